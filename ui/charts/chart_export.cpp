@@ -53,6 +53,7 @@ QImage TimeChart::picture() {
     wide.m_lines = m_lines;
     wide.m_leftOut = m_leftOut;
     wide.m_marks = m_marks;
+    wide.m_isReadingPast = m_isReadingPast;
     wide.m_showsTraces = m_showsTraces;
     wide.refresh();
     wide.m_legend->resize(kPlotSize.width(), wide.m_legend->sizeHint().height());
@@ -89,14 +90,19 @@ QString TimeChart::csv() const {
     QStringList titles{QStringLiteral("time")};
     for (const auto& line : m_lines)
         titles.append(line.name);
-    QString text = models::spreadsheetTitles(titles) + u'\n';
     const auto all = rows();
+    const bool showsOrigins = hasReconstructed(all);
+    for (const auto& line : showsOrigins ? m_lines : QList<ChartLine>())
+        titles.append(line.name + QStringLiteral(" source"));
+    QString text = models::spreadsheetTitles(titles) + u'\n';
     for (auto row = all.crbegin(); row != all.crend(); ++row) { // a file begins with the oldest
         const QDateTime time = models::zone::at(row->timeMs);
         QList<models::SpreadsheetCell> cells{{time.toOffsetFromUtc(time.offsetFromUtc()).toString(Qt::ISODateWithMs)}};
         for (const double value : row->values)
             cells.append({std::isnan(value) ? QString() : QString::number(value, 'g', 12),
                           models::SpreadsheetCell::Kind::Number});
+        for (const Origin origin : showsOrigins ? row->origins : QList<Origin>())
+            cells.append({nameOf(origin)});
         text += models::spreadsheetLine(cells) + u'\n';
     }
     return text;

@@ -63,7 +63,19 @@ int ChartLegend::wantedColumnWidth() const {
     return kNameIndent + names + theme::scaled(this, kLegendValueRoom);
 }
 
+int ChartLegend::inlineWidthOf(const Entry& entry) const {
+    const theme::Theme& t = theme::of(this);
+    return kNameIndent + theme::textWidth(t.font(theme::Face::Small), entry.name) + theme::kGap + 1 +
+           theme::textWidth(t.font(theme::Face::SmallMedium), entry.value);
+}
+
 QRect ChartLegend::rectOf(qsizetype entry) const {
+    if (m_isInline) { // The row ends at the right edge, and the widget has room for the widest values.
+        int left = width() + theme::kPad;
+        for (const Entry& each : m_entries.mid(entry))
+            left -= inlineWidthOf(each) + theme::kPad;
+        return {left, 0, inlineWidthOf(m_entries[entry]), height()};
+    }
     const int rows = legendRowsFor(m_entries.size());
     const int room = m_entries.size() == 1 ? width() : (width() - kLegendColumnGap) / 2;
     const int column = std::min(room, wantedColumnWidth());
@@ -72,12 +84,14 @@ QRect ChartLegend::rectOf(qsizetype entry) const {
 }
 
 QSize ChartLegend::sizeHint() const {
+    if (m_isInline)
+        return {static_cast<int>(m_entries.size()) * wantedColumnWidth(), rowHeight()};
     const int width = m_entries.size() > 1 ? 2 * wantedColumnWidth() + kLegendColumnGap : wantedColumnWidth();
     return {width, legendRowsFor(std::max(m_entries.size(), m_reserved)) * rowHeight()};
 }
 
 QSize ChartLegend::minimumSizeHint() const {
-    return {theme::scaled(this, 180), sizeHint().height()};
+    return m_isInline ? sizeHint() : QSize(theme::scaled(this, 180), sizeHint().height());
 }
 
 void ChartLegend::paintEvent(QPaintEvent*) {

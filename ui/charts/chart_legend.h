@@ -22,6 +22,9 @@ public:
     [[nodiscard]] const QList<Entry>& entries() const { return m_entries; }
     /// Keeps the height of this many entries, however few there are.
     void reserve(int entries);
+    /// Puts all entries in one row, each as wide as it needs to be.
+    void setInline() { m_isInline = true; }
+    [[nodiscard]] bool isInline() const { return m_isInline; }
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
@@ -32,10 +35,12 @@ protected:
 private:
     [[nodiscard]] int rowHeight() const;
     [[nodiscard]] int wantedColumnWidth() const;
+    [[nodiscard]] int inlineWidthOf(const Entry& entry) const;
     [[nodiscard]] QRect rectOf(qsizetype entry) const;
 
     QList<Entry> m_entries;
     qsizetype m_reserved = 1;
+    bool m_isInline = false;
 };
 
 } // namespace ui::charts

@@ -99,6 +99,7 @@ public:
         plotLayout()->setMargins(QMargins(0, 0, 0, 0));
         setNoAntialiasingOnDrag(false);
         setAntialiasedElements(QCP::aePlottables);
+        setNotAntialiasedElements(QCP::aeFills);
     }
     QSharedPointer<ValueTicker> values;
     QSharedPointer<TimeTicker> times;
@@ -149,7 +150,19 @@ void ChartPlot::applyTheme() {
         std::max(kTimeLabelDistancePx, QFontMetrics(font).horizontalAdvance(QStringLiteral("00:00:00")) + 16);
     for (int i = 0; i < m_surface->graphCount(); ++i) {
         m_surface->graph(i)->setPen(QPen(lineColour(t, m_lines.at(i).colour), 1.4, Qt::SolidLine, Qt::SquareCap));
+        QColor tint = lineColour(t, m_lines.at(i).colour);
+        tint.setAlphaF(0.1F);
+        m_surface->graph(i)->setBrush(m_lines.at(i).isFilled ? QBrush(tint) : QBrush());
     }
+    if (m_isStacked)
+        m_surface->axisRect()->setMinimumMargins(
+            {QFontMetrics(font).horizontalAdvance(QStringLiteral("000,000")) + 16, 8, 5, 6});
+}
+
+void ChartPlot::setStacked(bool hasTimeLabels) {
+    m_isStacked = true;
+    m_surface->xAxis->setTickLabels(hasTimeLabels);
+    applyTheme();
 }
 
 void ChartPlot::setTime(qint64 fromMs, qint64 toMs) {

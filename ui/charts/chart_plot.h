@@ -25,11 +25,14 @@ public:
     struct Line {
         QVector<ChartPoint> points;
         int colour = 0; ///< As lineColour() takes it.
+        bool isFilled = false;
     };
     explicit ChartPlot(QWidget* parent = nullptr);
     ~ChartPlot() override;
 
     void setTime(qint64 fromMs, qint64 toMs);
+    /// Leaves room for the widest labels, so that plots above one another line up.
+    void setStacked(bool hasTimeLabels);
     void setScale(const ValueScale& scale, Unit unit);
     [[nodiscard]] const ValueScale& scale() const { return m_scale; }
     /// So many pixels stay free of lines above the top of the scale; at most a third of the plot.
@@ -67,6 +70,7 @@ private:
     [[nodiscard]] double valuePerPixel() const;
     ValueScale m_scale;
     int m_headroom = 0;
+    bool m_isStacked = false;
     qint64 m_fromMs = 0;
     qint64 m_toMs = 1;
 };

@@ -92,9 +92,13 @@ QList<Stretch> drawnStretches(const QList<QVector<ChartPoint>>& lines) {
         for (qsizetype i = 1; i < points.size(); ++i)
             if (!std::isnan(points[i - 1].value) && !std::isnan(points[i].value))
                 segments.append({points[i - 1].timeMs, points[i].timeMs});
-    std::ranges::sort(segments, {}, &Stretch::fromMs);
+    return united(std::move(segments));
+}
+
+QList<Stretch> united(QList<Stretch> stretches) {
+    std::ranges::sort(stretches, {}, &Stretch::fromMs);
     QList<Stretch> merged;
-    for (const auto& segment : std::as_const(segments)) {
+    for (const auto& segment : std::as_const(stretches)) {
         if (merged.isEmpty() || segment.fromMs > merged.last().toMs)
             merged.append(segment);
         else
@@ -112,6 +116,13 @@ QList<Stretch> stretchesOutside(const QList<Stretch>& stretches, const Stretch& 
         fromMs = std::max(fromMs, stretch.toMs);
     }
     return outside;
+}
+
+QList<Stretch> without(const QList<Stretch>& stretches, const QList<Stretch>& taken) {
+    QList<Stretch> parts;
+    for (const auto& stretch : stretches)
+        parts += stretchesOutside(taken, stretch);
+    return parts;
 }
 
 double highestToShow(const QList<QVector<ChartPoint>>& lines, qint64 spanMs, qint64 stepMs) {
@@ -258,6 +269,12 @@ QString momentLabel(qint64 timeMs, qint64 nowMs, const QLocale& locale) {
     if (moment.date().year() == today.year())
         return models::format::dayAndClock(timeMs, true, locale);
     return models::format::day(moment.date(), true, locale) + moment.toString(u" HH:mm");
+}
+
+QString minuteLabel(qint64 timeMs, qint64 nowMs) {
+    const QDateTime time = models::zone::at(timeMs);
+    return time.date() == models::zone::at(nowMs).date() ? time.toString(u"HH:mm")
+                                                         : models::format::dayAndClock(timeMs, false);
 }
 
 } // namespace ui::charts

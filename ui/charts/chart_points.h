@@ -38,6 +38,10 @@ QVector<ChartPoint> peaksAbove(const QVector<ChartPoint>& points, double top);
 
 /// The stretches in which at least one line is drawn, oldest first.
 QList<Stretch> drawnStretches(const QList<QVector<ChartPoint>>& lines);
+/// The same times in order and without overlaps.
+QList<Stretch> united(QList<Stretch> stretches);
+/// The parts of `stretches` that lie outside `taken`. Both are in order, and have no overlaps.
+QList<Stretch> without(const QList<Stretch>& stretches, const QList<Stretch>& taken);
 /// The parts of `whole` that lie outside `stretches`, which are in order and do not overlap.
 QList<Stretch> stretchesOutside(const QList<Stretch>& stretches, const Stretch& whole);
 
@@ -68,5 +72,7 @@ TimeTicks timeTicks(qint64 fromMs, qint64 toMs, int widthPx, int minDistancePx, 
 QString timeLabel(qint64 timeMs, qint64 stepMs, const QLocale& locale = QLocale());
 /// "14:03:30"; with the day in front where that is not the day of `nowMs`.
 QString momentLabel(qint64 timeMs, qint64 nowMs, const QLocale& locale = QLocale());
+/// The same without seconds.
+QString minuteLabel(qint64 timeMs, qint64 nowMs);
 
 } // namespace ui::charts

@@ -1,7 +1,6 @@
 #include "ui/charts/chart_scene.h"
 
 #include "models/base/format.h"
-#include "ui/charts/mark_labels.h"
 #include "ui/charts/text.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
@@ -42,19 +41,54 @@ QRectF plateOf(const theme::Theme& t, const QString& text) {
     return QRect(0, 0, theme::textWidth(font, text) + 1, QFontMetrics(font).height());
 }
 
+/// The top of a plate that keeps as far from the lines as the top, the middle or the bottom of `area` allows.
+double freeTopFor(const ChartPlot& plot, const ChartScene& scene, const QRectF& plate, const QRectF& area) {
+    const auto clearanceOf = [&](double top) {
+        double clearance = area.height();
+        for (const auto& line : scene.lines)
+            for (const double x : {plate.left(), plate.center().x(), plate.right()})
+                clearance = std::fmin(clearance, std::abs(plot.yOf(drawnValueAt(line.points, plot.timeAt(x))) - top -
+                                                          plate.height() / 2));
+        return clearance;
+    };
+    return std::ranges::max({plate.top(), area.top() + 4, area.bottom() - 6 - plate.height()}, {}, clearanceOf);
+}
+
 void paintStretches(QPainter* painter, const ChartPlot& plot, const ChartScene& scene) {
     const theme::Theme& t = theme::of(&plot);
-    for (const auto& stretch : scene.watched) {
-        const QRect area = areaOf(plot, stretch).toRect();
-        painter->fillRect(area.left(), plot.plotRect().bottom() + kWatchedLineDrop, area.width(), 1, t.ink2);
+    for (const bool isWatched : {false, true}) {
+        for (const auto& stretch : isWatched ? scene.watched : scene.reconstructed) {
+            const QRect area = areaOf(plot, stretch).toAlignedRect();
+            if (scene.hasTimeAxis)
+                paintAxisPart(painter, t, area.left(), area.left() + area.width(),
+                              plot.plotRect().bottom() + kWatchedLineDrop, isWatched);
+        }
     }
     for (const auto& stretch : scene.unknown) {
         const QRectF area = areaOf(plot, stretch.time);
-        painter->fillRect(area.toRect(), QBrush(theme::mix(t.ink3, t.panel, 0.35), Qt::BDiagPattern));
+        paintHatching(painter, t, area.toRect(), stretch.isPartial);
         QRectF plate = plateOf(t, stretch.label);
         plate.moveCenter(area.center());
+        if (stretch.isPartial)
+            plate.moveTop(freeTopFor(plot, scene, plate, area));
         if (plate.width() + theme::kGap <= area.width())
             paintPlate(painter, t, plate, stretch.label, t.ink2);
+    }
+}
+
+void paintOwnMarks(QPainter* painter, const ChartPlot& plot, const ChartScene& scene) {
+    const theme::Theme& t = theme::of(&plot);
+    QPen pen(theme::mix(t.ink3, t.panel, 0.7), 1);
+    pen.setDashPattern({3, 3});
+    painter->setPen(pen);
+    constexpr int kLineDistanceMin = 12;
+    double lastX = -kLineDistanceMin;
+    for (const auto& mark : scene.ownMarks) {
+        const double x = std::floor(plot.xOf(mark.timeMs)) + 0.5;
+        if (x - lastX < kLineDistanceMin)
+            continue;
+        lastX = x;
+        painter->drawLine(QPointF(x, plot.yOf(scene.scale.top)), QPointF(x, plot.yOf(0)));
     }
 }
 
@@ -84,16 +118,6 @@ void paintCutPeaks(QPainter* painter, const ChartPlot& plot, const ChartScene& s
         taken += plate.toRect();
         paintPlate(painter, t, plate, text, t.ink2);
     }
-}
-
-QList<MarkLabel> labelsOfMarks(const ChartPlot& plot, const ChartScene& scene) {
-    const QFont font = theme::of(&plot).font(theme::Face::SmallMedium);
-    const int countWidth = theme::textWidth(font, QStringLiteral(" +99"));
-    QList<MarkSpot> spots;
-    for (const auto& mark : scene.marks)
-        spots.append({static_cast<int>(plot.xOf(mark.timeMs)),
-                      theme::textWidth(font, mark.text) + countWidth + kPillPadding, mark.severity});
-    return placeMarkLabels(spots, plot.plotRect().left(), plot.plotRect().right());
 }
 
 void paintMarks(QPainter* painter, const ChartPlot& plot, const ChartScene& scene) {
@@ -137,7 +161,7 @@ void paintTexts(QPainter* painter, const ChartPlot& plot, const ChartScene& scen
     const theme::Theme& t = theme::of(&plot);
     const QRect all = plot.plotRect();
     const QFont font = t.font(theme::Face::Small);
-    if (scene.known.isEmpty()) {
+    if (!scene.emptyText.isEmpty()) {
         constexpr int kFlags = static_cast<int>(Qt::AlignCenter) | Qt::TextWordWrap;
         painter->setFont(font);
         painter->fillRect(painter->boundingRect(all, kFlags, scene.emptyText).adjusted(-10, -4, 10, 4), t.panel);
@@ -154,69 +178,6 @@ void paintTexts(QPainter* painter, const ChartPlot& plot, const ChartScene& scen
         const int top = all.top() + scene.headroom() - kLabelRowHeight;
         widgets::drawPill(painter, QRect(all.left(), top, all.width(), kLabelRowHeight - 2), scene.pausedText,
                           theme::Tone::Info, t);
-    }
-}
-
-struct CursorRow {
-    QString text;
-    QString value = {};
-    QColor colour = {};
-};
-
-/// Lists the marks of the label that lies over `x`.
-QList<CursorRow> markRowsAt(const ChartPlot& plot, const ChartScene& scene, double x, qint64 nowMs) {
-    constexpr qsizetype kMarksListedMax = 5;
-    constexpr int kReachPx = 4;
-    const auto labels = labelsOfMarks(plot, scene);
-    const auto label = std::ranges::find_if(labels, [&](const MarkLabel& one) {
-        const auto isNear = [&](qsizetype index) {
-            return std::abs(plot.xOf(scene.marks[index].timeMs) - x) <= kReachPx;
-        };
-        return (x >= one.left && x <= one.right) || std::ranges::any_of(one.marks, isNear);
-    });
-    if (label == labels.end())
-        return {};
-    auto indexes = label->marks;
-    std::ranges::sort(indexes);
-    QList<CursorRow> rows;
-    for (const qsizetype index : indexes.mid(0, kMarksListedMax))
-        rows.append({scene.marks[index].text, momentLabel(scene.marks[index].timeMs, nowMs)});
-    if (indexes.size() > kMarksListedMax)
-        rows.append({Text::tr("and %1 more").arg(indexes.size() - kMarksListedMax)});
-    return rows;
-}
-
-void paintCursorBox(QPainter* painter, const ChartPlot& plot, const QList<CursorRow>& rows, const QPoint& corner) {
-    constexpr int kPadding = 10;
-    constexpr int kSwatchRoom = 16;
-    const theme::Theme& t = theme::of(&plot);
-    const QFont font = t.font(theme::Face::Small);
-    const int lineHeight = QFontMetrics(font).height() + 3;
-    const auto roomBesideText = [&font](const CursorRow& row) {
-        return (row.colour.isValid() ? kSwatchRoom : 0) +
-               (row.value.isEmpty() ? 0 : theme::kPad + theme::textWidth(font, row.value));
-    };
-    int width = 0;
-    for (const auto& row : rows)
-        width = std::max(width, theme::textWidth(font, row.text) + roomBesideText(row) + 1);
-    width = std::min(width + 2 * kPadding, plot.width() - 4);
-    QRect box(corner.x() + kPadding, corner.y(), width, static_cast<int>(rows.size()) * lineHeight + 12);
-    if (box.right() > plot.width() - 2)
-        box.moveRight(corner.x() - kPadding);
-    box.moveLeft(std::max(box.left(), 2));
-    box.moveTop(std::max(0, std::min(box.top(), plot.height() - box.height())));
-    theme::drawBox(painter, box, t.raised, t.line2, theme::kControlRadius);
-    QRect line(box.left() + kPadding, box.top() + 6, width - 2 * kPadding, lineHeight);
-    for (const auto& row : rows) {
-        if (row.colour.isValid())
-            theme::drawBox(painter, QRectF(line.left(), line.center().y() - 1, 10, 3), row.colour, {}, 1.5);
-        painter->setPen(t.ink2);
-        theme::drawLine(painter, font, line.adjusted(row.colour.isValid() ? kSwatchRoom : 0, 0, 0, 0),
-                        Qt::AlignVCenter | Qt::AlignLeft,
-                        theme::elided(font, row.text, Qt::ElideRight, line.width() - roomBesideText(row)));
-        painter->setPen(t.ink);
-        theme::drawLine(painter, font, line, Qt::AlignVCenter | Qt::AlignRight, row.value);
-        line.translate(0, lineHeight);
     }
 }
 
@@ -240,7 +201,14 @@ bool ChartScene::looksLike(const ChartScene& other, const QSize& size) const {
     const auto isSameLine = [&](const ChartPlot::Line& a, const ChartPlot::Line& b) {
         return a.colour == b.colour && std::ranges::equal(a.points, b.points, isSamePoint);
     };
+    const auto isSameStretch = [&](const Stretch& a, const Stretch& b) {
+        return std::abs(a.fromMs - b.fromMs) <= pixelMs && std::abs(a.toMs - b.toMs) <= pixelMs;
+    };
+    const auto isSameCoverage = [&](const LineCoverage& a, const LineCoverage& b) {
+        return a.doubts == b.doubts && std::ranges::equal(a.reconstructed, b.reconstructed, isSameStretch);
+    };
     return frameOf(*this) == frameOf(other) && names == other.names && areSameMarks(marks, other.marks) &&
+           areSameMarks(ownMarks, other.ownMarks) && std::ranges::equal(coverage, other.coverage, isSameCoverage) &&
            std::ranges::equal(lines, other.lines, isSameLine);
 }
 
@@ -251,46 +219,37 @@ bool areSameMarks(const QList<models::metrics::Mark>& a, const QList<models::met
     return std::ranges::equal(a, b, {}, shownOf, shownOf);
 }
 
+QList<MarkLabel> labelsOfMarks(const ChartPlot& plot, const ChartScene& scene) {
+    const QFont font = theme::of(&plot).font(theme::Face::SmallMedium);
+    const int countWidth = theme::textWidth(font, QStringLiteral(" +99"));
+    QList<MarkSpot> spots;
+    for (const auto& mark : scene.marks)
+        spots.append({static_cast<int>(plot.xOf(mark.timeMs)),
+                      theme::textWidth(font, mark.text) + countWidth + kPillPadding, mark.severity});
+    return placeMarkLabels(spots, plot.plotRect().left(), plot.plotRect().right());
+}
+
+void paintHatching(QPainter* painter, const theme::Theme& t, const QRect& area, bool isFaint) {
+    painter->fillRect(area, QBrush(theme::mix(t.ink3, t.panel, isFaint ? 0.25 : 0.35), Qt::BDiagPattern));
+}
+
+void paintAxisPart(QPainter* painter, const theme::Theme& t, int left, int right, int y, bool isWatched) {
+    constexpr int kDotDistance = 4;
+    if (isWatched) {
+        painter->fillRect(left, y, right - left, 2, t.ink2);
+        return;
+    }
+    for (int x = left; x < right; x += kDotDistance)
+        painter->fillRect(x, y, std::min(2, right - x), 2, t.ink3);
+}
+
 void paintScene(QPainter* painter, const ChartPlot& plot, const ChartScene& scene) {
     paintStretches(painter, plot, scene);
     painter->setRenderHint(QPainter::Antialiasing);
+    paintOwnMarks(painter, plot, scene);
     paintMarks(painter, plot, scene);
     paintCutPeaks(painter, plot, scene);
     paintTexts(painter, plot, scene);
-}
-
-void paintCursor(QPainter* painter, const ChartPlot& plot, const ChartScene& scene, qint64 timeMs, qint64 nowMs,
-                 bool listsValues) {
-    if (scene.known.isEmpty() || !scene.time.contains(timeMs))
-        return;
-    const theme::Theme& t = theme::of(&plot);
-    const QRect all = plot.plotRect();
-    const double x = std::floor(plot.xOf(timeMs)) + 0.5;
-    painter->setPen(QPen(t.ink3, 1));
-    painter->drawLine(QPointF(x, all.top()), QPointF(x, all.bottom()));
-
-    const auto unknown =
-        std::ranges::find_if(scene.unknown, [timeMs](const auto& one) { return one.time.contains(timeMs); });
-    const bool isKnown = unknown == scene.unknown.end();
-    const QString moment = momentLabel(timeMs, nowMs);
-    QList<CursorRow> rows{{moment}};
-    if (isKnown)
-        rows.first().text = Text::tr("%1, mean of %2").arg(moment, models::format::duration(scene.stepMs));
-    else
-        rows.append({unknown->reason});
-    for (qsizetype i = 0; isKnown && i < scene.lines.size(); ++i) {
-        const double value = drawnValueAt(scene.lines[i].points, timeMs);
-        const QColor colour = lineColour(t, scene.lines[i].colour);
-        if (listsValues)
-            rows.append({scene.names.value(i), valueText(value, scene.unit), colour});
-        if (std::isnan(value))
-            continue;
-        painter->setPen(QPen(t.panel, 1.5));
-        painter->setBrush(colour);
-        painter->drawEllipse(QPointF(x, plot.yOf(std::min(value, scene.scale.top))), 3.5, 3.5);
-    }
-    paintCursorBox(painter, plot, rows + markRowsAt(plot, scene, x, nowMs),
-                   QPoint(static_cast<int>(x), all.top() + scene.headroom() + 4));
 }
 
 } // namespace ui::charts

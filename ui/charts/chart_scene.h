@@ -3,16 +3,10 @@
 
 #include "models/metrics/metrics_store.h"
 #include "ui/charts/chart_plot.h"
+#include "ui/charts/coverage.h"
+#include "ui/charts/mark_labels.h"
 
 namespace ui::charts {
-
-/// A stretch in which no line has a value.
-struct UnknownStretch {
-    Stretch time;
-    QString label;  ///< Two or three words that stand in the stretch.
-    QString reason; ///< A sentence that stands beside the cursor.
-    bool operator==(const UnknownStretch&) const = default;
-};
 
 struct ChartScene {
     Stretch time;
@@ -21,10 +15,14 @@ struct ChartScene {
     ValueScale scale{0, 0};
     QVector<ChartPlot::Line> lines;
     QStringList names;      ///< Of the lines.
+    QList<LineCoverage> coverage; ///< Of the lines.
     QList<Stretch> known;   ///< Where a line is drawn.
     QList<Stretch> watched; ///< The part of that which Samsa measured itself.
+    QList<Stretch> reconstructed;
+    bool hasTimeAxis = true;
     QList<UnknownStretch> unknown;
     QList<models::metrics::Mark> marks;
+    QList<models::metrics::Mark> ownMarks; ///< They get a line, but no label.
     QString emptyText;  ///< It stands in the middle if nothing is known.
     QString pausedText; ///< It is empty while the axis is live.
     QString note;       ///< It stands in the lower left corner.
@@ -38,8 +36,13 @@ struct ChartScene {
 
 bool areSameMarks(const QList<models::metrics::Mark>& a, const QList<models::metrics::Mark>& b);
 
+QList<MarkLabel> labelsOfMarks(const ChartPlot& plot, const ChartScene& scene);
+
+void paintHatching(QPainter* painter, const theme::Theme& t, const QRect& area, bool isFaint = false);
+/// A part of a time axis. It is solid where Samsa watched, and dotted where it reconstructed.
+void paintAxisPart(QPainter* painter, const theme::Theme& t, int left, int right, int y, bool isWatched);
 void paintScene(QPainter* painter, const ChartPlot& plot, const ChartScene& scene);
-/// A line at `timeMs`, and a box with the time, the marks near it, and the reason if nothing is known there.
+/// A line at `timeMs`, and a box with the time, the marks near it, and how the values there are known.
 void paintCursor(QPainter* painter, const ChartPlot& plot, const ChartScene& scene, qint64 timeMs, qint64 nowMs,
                  bool listsValues);
 

@@ -2,7 +2,7 @@
 // The same numbers as a table: for those who cannot or do not want to read a curve.
 
 #include "models/base/snapshot_table_model.h"
-#include "ui/charts/chart_points.h"
+#include "ui/charts/coverage.h"
 
 #include <QWidget>
 
@@ -12,13 +12,17 @@ namespace ui::charts {
 struct ChartTableRow {
     qint64 timeMs = 0;
     QList<double> values;
+    QList<Origin> origins = {};
     bool operator==(const ChartTableRow& other) const;
 };
+
+/// Whether any value was reconstructed, so that a table has to say how each is known.
+bool hasReconstructed(const QList<ChartTableRow>& rows);
 
 class ChartTableModel : public models::SnapshotTableModel<ChartTableRow> {
     Q_OBJECT
 public:
-    ChartTableModel(const QStringList& names, Unit unit, QObject* parent = nullptr);
+    ChartTableModel(const QStringList& names, Unit unit, bool showsOrigins, QObject* parent = nullptr);
 
 protected:
     QString keyOf(const ChartTableRow& row) const override;

@@ -16,7 +16,6 @@
 #include <QSet>
 #include <algorithm>
 #include <cmath>
-#include <numeric>
 #include <utility>
 
 namespace ui::charts {
@@ -25,7 +24,6 @@ namespace {
 
 using models::metrics::isOthersKey;
 
-constexpr int kTableRowsMax = 2000;
 constexpr qint64 kDescribeEveryMs = 10'000;
 constexpr qint64 kCutAtLeastEveryMs = 10'000; ///< A long period moves rarely, but gets new values.
 constexpr int kScrollPx = 3;                  ///< A live chart moves by this much at a time,
@@ -169,7 +167,7 @@ void TimeChart::assignColours(const QList<ChartLine>& before) {
     for (const auto& line : std::as_const(byEntity)) {
         if (m_colours.contains(line.name))
             continue;
-        const int colour = isOthersKey(line.key) ? kOthersColour : freeColourFor(line, taken);
+        const int colour = isOthersKey(line.key) ? kOthersColour : line.colour.value_or(freeColourFor(line, taken));
         m_colours.insert(line.name, colour);
         taken.insert(colour);
     }
@@ -182,6 +180,24 @@ void TimeChart::setMarks(const QList<models::metrics::Mark>& marks) {
     refresh();
 }
 
+void TimeChart::setStacking(Stacking stacking) {
+    m_stacking = stacking;
+    m_plot->setStacked(stacking != Stacking::Upper);
+}
+
+void TimeChart::setReadingPast(bool isReading) {
+    if (std::exchange(m_isReadingPast, isReading) != isReading)
+        refresh();
+}
+
+Stretch TimeChart::drawnTime() const {
+    return m_scene->time;
+}
+
+const QList<LineCoverage>& TimeChart::coverage() const {
+    return m_scene->coverage;
+}
+
 QRect TimeChart::plotRect() const {
     return m_plot->plotRect();
 }
@@ -189,6 +205,12 @@ QRect TimeChart::plotRect() const {
 QWidget* TimeChart::legend(int linesReserved) {
     m_hasLegend = true;
     m_legend->reserve(linesReserved);
+    m_legend->setVisible(true);
+    return m_legend;
+}
+
+QWidget* TimeChart::inlineLegend() {
+    m_legend->setInline();
     m_legend->setVisible(true);
     return m_legend;
 }
@@ -267,6 +289,7 @@ void TimeChart::refresh() {
         m_plot->setHeadroom(m_scene->headroom());
         m_plot->setLines(m_scene->lines);
         m_plot->draw();
+        emit drawn();
     }
     showValues();
     if (std::abs(m_cutMs - m_describedMs) > kDescribeEveryMs) {
@@ -275,77 +298,24 @@ void TimeChart::refresh() {
     }
 }
 
-ChartScene TimeChart::cutScene(const Stretch& time, int columns) const {
-    const qint64 nowMs = m_axis->nowMs();
-    ChartScene scene;
-    scene.time = time;
-    scene.stepMs = models::metrics::columnStepMs(m_axis->spanMs(), columns);
-    scene.unit = m_unit;
-    const qint64 untilMs = std::max(nowMs, time.toMs);
-    const bool hasOutside = !m_showsTraces && !traces().traces().lines.isEmpty();
-    QList<QVector<ChartPoint>> points;
-    QList<QVector<ChartPoint>> ownPoints;
-    for (const auto& line : m_lines) {
-        points.append(pointsOf(m_past->cut(line.key, time.fromMs, time.toMs, columns), untilMs));
-        if (hasOutside)
-            ownPoints.append(pointsOf(m_past->ownCut(line.key, time.fromMs, time.toMs, columns), untilMs));
-        scene.lines.append({points.last(), colourOf(line.name)});
-        scene.names.append(line.name);
-    }
-    scene.scale = scaleFor(highestToShow(points, m_axis->spanMs(), scene.stepMs), m_unit,
-                           m_unit == m_scene->unit ? m_scene->scale : ValueScale{0, 0});
-    scene.known = drawnStretches(points);
-    scene.watched = hasOutside || m_showsTraces ? drawnStretches(ownPoints) : scene.known;
-    if (scene.known.isEmpty()) {
-        scene.emptyText = m_past->isLoading() ? tr("Loading history…") : m_emptyText;
-    } else {
-        // The newest values arrive late: reading, for example, is known only at the next commit.
-        const qint64 lastMs = scene.known.last().toMs;
-        const qint64 outsideStepMs = traces().traces().grid.stepMs;
-        const qint64 delayMaxMs = models::metrics::MetricsStore::kCurrentMs + outsideStepMs;
-        const qint64 dueMs = nowMs - lastMs <= delayMaxMs ? std::min(lastMs, time.toMs) : time.toMs;
-        for (const auto& stretch : stretchesOutside(scene.known, {time.fromMs, dueMs}))
-            if (stretch.toMs - stretch.fromMs > outsideStepMs) // Otherwise it only lies before Prometheus's next point.
-                scene.unknown.append(explain(stretch));
-    }
-    scene.marks = m_past->marks(time.fromMs, time.toMs);
-    std::ranges::copy_if(m_marks, std::back_inserter(scene.marks),
-                         [&time](const auto& mark) { return time.contains(mark.timeMs); });
-    std::ranges::stable_sort(scene.marks, {}, &models::metrics::Mark::timeMs);
-    if (!m_axis->isLive() && !m_forPicture)
-        scene.pausedText = tr("paused at %1; press Home for live view").arg(momentLabel(time.toMs, nowMs));
-    if (!m_showsTraces) {
-        scene.note = m_sourceNote;
-        scene.isNoteTrouble = !traces().trouble().isEmpty();
-    }
-    return scene;
-}
-
-UnknownStretch TimeChart::explain(const Stretch& time) const {
-    if (m_showsTraces)
-        return {time, tr("No data"), tr("Prometheus gave no values for this time.")};
-    const auto* cluster = m_store->series({});
-    if (cluster != nullptr && !std::isnan(cluster->valueAt(std::midpoint(time.fromMs, time.toMs))))
-        return {time, tr("Not measured"), tr("Samsa watched the cluster, but got no values for this chart.")};
-    if (m_past->isLoading())
-        return {time, tr("Loading…"), tr("Samsa is reading its history.")};
-    if (!m_past->problem().why.isEmpty())
-        return {time, tr("History unreadable"), tr("Samsa could not read its history.")};
-    return {time, tr("Not watched"), tr("Samsa was not watching this, and has no values for it.")};
+QString TimeChart::shortNameOf(const ChartLine& line) const {
+    return m_forPicture ? line.name : shortNamesOf(m_lines).of(line.name);
 }
 
 void TimeChart::showValues() {
     if (!m_axis)
         return;
-    const bool hasCursor = m_scene->time.contains(m_axis->cursorMs()) && !m_forPicture;
+    const bool hasCursor = m_scene->time.contains(m_axis->cursorMs()) && !m_forPicture && !m_legend->isInline();
     const qint64 timeMs = hasCursor ? m_axis->cursorMs() : m_scene->time.toMs;
     const auto shortNames = m_forPicture ? widgets::ShortNames() : shortNamesOf(m_lines);
     QList<ChartLegend::Entry> entries;
     for (const auto& line : std::as_const(m_lines)) {
-        const double value = m_axis->isLive() && !hasCursor
-                                 ? m_past->newest(line.key)
-                                 : drawnValueAt(m_scene->lines.value(entries.size()).points, timeMs);
-        entries.append({shortNames.of(line.name), line.name, colourOf(line.name), valueText(value, m_unit)});
+        const qsizetype i = entries.size();
+        const QString value = m_axis->isLive() && !hasCursor
+                                  ? valueText(m_past->newest(line.key), m_unit)
+                                  : valueText(drawnValueAt(m_scene->lines.value(i).points, timeMs), m_unit,
+                                              m_scene->coverage.value(i).originAt(timeMs));
+        entries.append({shortNames.of(line.name), line.name, colourOf(line.name), value});
     }
     m_legend->setEntries(entries);
 }
@@ -368,25 +338,6 @@ QString TimeChart::summary() const {
     const QString times = m_axis->isLive() ? tr("the last %1").arg(span)
                                            : tr("%1 to %2").arg(momentLabel(m_axis->fromMs(), m_axis->nowMs()), momentLabel(m_axis->toMs(), m_axis->nowMs()));
     return tr("%1 in %2: %3.").arg(m_title, times, parts.join(QStringLiteral("; ")));
-}
-
-QList<ChartTableRow> TimeChart::rows() const {
-    QList<ChartTableRow> rows;
-    QHash<qint64, qsizetype> rowOf;
-    for (qsizetype i = 0; i < m_lines.size(); ++i) {
-        for (const auto& bucket : m_past->cut(m_lines[i].key, m_axis->fromMs(), m_axis->toMs(), kTableRowsMax)) {
-            if (bucket.isGap())
-                continue;
-            auto it = rowOf.find(bucket.startMs);
-            if (it == rowOf.end()) {
-                it = rowOf.insert(bucket.startMs, rows.size());
-                rows.append({bucket.startMs, QList<double>(m_lines.size(), models::metrics::kGap)});
-            }
-            rows[*it].values[i] = bucket.mean;
-        }
-    }
-    std::sort(rows.begin(), rows.end(), [](const auto& a, const auto& b) { return a.timeMs > b.timeMs; });
-    return rows;
 }
 
 void TimeChart::showAsTable() {

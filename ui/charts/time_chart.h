@@ -1,6 +1,6 @@
 #pragma once
-// Lines over time, from the series of a MetricsStore. The time axis is solid where Samsa watched, and stretches
-// without values are hatched. Marks say what happened.
+// Lines over time, from the series of a MetricsStore. The time axis is solid where Samsa watched and dotted
+// where it reconstructed, and unknown stretches are hatched. Marks say what happened.
 //
 //     auto* chart = new TimeChart(tr("Messages per second"), Unit::MessagesPerSecond, session->metrics(), axis, card);
 //     card->body()->addWidget(chart, 1);
@@ -13,7 +13,7 @@
 
 #include "models/metrics/metrics_store.h"
 #include "models/metrics/past_view.h"
-#include "ui/charts/chart_points.h"
+#include "ui/charts/coverage.h"
 #include "ui/charts/time_axis.h"
 
 #include <QHash>
@@ -29,11 +29,13 @@ namespace ui::charts {
 class ChartLegend;
 class ChartPlot;
 struct ChartScene;
-struct UnknownStretch;
 
 struct ChartLine {
     QString name;                   ///< The legend drops the parts that the names of topics or groups share.
     models::metrics::SeriesKey key; ///< The line of an othersKey() is gray.
+    QString unknownLabel = {};      ///< "Reads unknown". If it is empty, the name makes one.
+    std::optional<int> colour = {}; ///< An index into Theme::series, for a line that always means the same.
+    bool isFilled = false;
     bool operator==(const ChartLine&) const = default;
 };
 
@@ -49,11 +51,21 @@ public:
     /// no line, and do not count in the line of an othersKey().
     void setLines(const QList<ChartLine>& lines, const QList<models::metrics::SeriesKey>& leftOut = {});
     [[nodiscard]] const QList<ChartLine>& lines() const { return m_lines; }
-    /// Marks that only this chart has, beside those of the store.
+    /// Marks that only this chart has, oldest first. They get a dashed line, and only the cursor names them.
     void setMarks(const QList<models::metrics::Mark>& marks);
+    /// Of two charts above one another, the upper shows the store's marks, and the lower the time axis.
+    enum class Stacking { Alone, Upper, Lower };
+    void setStacking(Stacking stacking);
+    /// While it is set, a stretch without values says that it is being read.
+    void setReadingPast(bool isReading);
+    /// The time that is drawn, and how each line is known in it.
+    [[nodiscard]] Stretch drawnTime() const;
+    [[nodiscard]] const QList<LineCoverage>& coverage() const;
     /// The lines with their values, which are the newest or those under the cursor. Place it once, below the chart. It
     /// keeps the height of `linesReserved` lines. Without a legend, the values stand beside the cursor.
     [[nodiscard]] QWidget* legend(int linesReserved = 1);
+    /// The lines with their newest values in one row, for the head of a card. Other values stand beside the cursor.
+    [[nodiscard]] QWidget* inlineLegend();
     /// "Full names: prod.eu-west-1.*.v1", or nothing if the legend shows whole names.
     [[nodiscard]] QString namesNote() const;
     /// A small button with all that can be done with the chart, for the head of the card. Place it once.
@@ -87,6 +99,7 @@ public:
 signals:
     void saved(const QString& path);
     void failed(const QString& sentence);
+    void drawn(); ///< It shows something else now.
     void tracesChanged();
     void sourceNoteChanged();
 
@@ -115,10 +128,16 @@ private:
     void follow();
     /// Cuts the lines again, and draws them if that changes a pixel.
     void refresh();
-    [[nodiscard]] ChartScene cutScene(const Stretch& time, int columns) const;
-    [[nodiscard]] UnknownStretch explain(const Stretch& time) const;
     void showValues();
-    [[nodiscard]] QList<struct ChartTableRow> rows() const;
+    [[nodiscard]] QString shortNameOf(const ChartLine& line) const;
+    // chart_cut.cpp
+    [[nodiscard]] ChartScene cutScene(const Stretch& time, int columns) const;
+    [[nodiscard]] LineCoverage coverageOf(const ChartLine& line, const QVector<ChartPoint>& points, const Stretch& time,
+                                          int columns) const;
+    [[nodiscard]] QList<UnknownStretch> unknownIn(const ChartScene& scene) const;
+    [[nodiscard]] UnknownStretch explain(const Stretch& time) const;
+    [[nodiscard]] QList<struct ChartTableRow> rows() const; ///< The newest comes first.
+    // time_chart.cpp
     void paintOver(QPainter* painter);
     void moveCursor(int steps);
 
@@ -136,6 +155,8 @@ private:
     const std::unique_ptr<ChartScene> m_scene; ///< What is drawn.
     QString m_emptyText;
     QString m_sourceNote;
+    Stacking m_stacking = Stacking::Alone;
+    bool m_isReadingPast = false;
     bool m_showsTraces = false;
     bool m_hasLegend = false;
     bool m_forPicture = false; ///< It shows whole names, and neither cursor nor focus.

@@ -1,0 +1,144 @@
+// What a chart takes from its PastView: the scene that it draws, and the rows of its table.
+#include "ui/charts/chart_scene.h"
+#include "ui/charts/chart_table.h"
+#include "ui/charts/time_chart.h"
+
+#include <numeric>
+
+namespace ui::charts {
+namespace {
+
+constexpr int kTableRowsMax = 2000;
+
+/// The columns in which something was reconstructed.
+QList<Stretch> columnsOfPieces(const models::metrics::Pieces& pieces, const Stretch& time, int columns) {
+    QList<Stretch> stretches;
+    for (const auto& bucket : models::metrics::cutOf(pieces, time.fromMs, time.toMs, columns))
+        if (!bucket.isGap())
+            stretches.append({bucket.startMs, bucket.endMs});
+    return united(stretches);
+}
+
+} // namespace
+
+LineCoverage TimeChart::coverageOf(const ChartLine& line, const QVector<ChartPoint>& points, const Stretch& time,
+                                   int columns) const {
+    const qint64 untilMs = std::max(m_axis->nowMs(), time.toMs);
+    LineCoverage coverage{.drawn = drawnStretches({points}),
+                          .doubts = m_past->doubts(line.key, time.fromMs, time.toMs),
+                          .unknownLabel =
+                              line.unknownLabel.isEmpty() ? tr("%1 unknown").arg(shortNameOf(line)) : line.unknownLabel,
+                          .isOthers = models::metrics::isOthersKey(line.key)};
+    if (m_showsTraces)
+        return coverage;
+    const auto pieces = m_store->reconstruction(line.key).pieces;
+    const auto& outside = traces().traces();
+    if (pieces.isEmpty() && outside.lines.isEmpty()) {
+        coverage.watched = coverage.drawn;
+        return coverage;
+    }
+    coverage.watched = drawnStretches({pointsOf(m_past->ownCut(line.key, time.fromMs, time.toMs, columns), untilMs)});
+    QList<Stretch> taken = coverage.watched;
+    if (line.key.quantity == m_lines.first().key.quantity) // Traces stand for only one kind of key.
+        taken += drawnStretches({pointsOf(outside.cut(line.key.entity, time.fromMs, time.toMs, columns), untilMs)});
+    coverage.reconstructed = without(columnsOfPieces(pieces, time, columns), united(taken));
+    return coverage;
+}
+
+ChartScene TimeChart::cutScene(const Stretch& time, int columns) const {
+    const qint64 nowMs = m_axis->nowMs();
+    ChartScene scene;
+    scene.time = time;
+    scene.stepMs = models::metrics::columnStepMs(m_axis->spanMs(), columns);
+    scene.unit = m_unit;
+    scene.hasTimeAxis = m_stacking != Stacking::Upper;
+    QList<QVector<ChartPoint>> points;
+    for (const auto& line : m_lines) {
+        points.append(pointsOf(m_past->cut(line.key, time.fromMs, time.toMs, columns), std::max(nowMs, time.toMs)));
+        scene.lines.append({points.last(), colourOf(line.name), line.isFilled});
+        scene.names.append(shortNameOf(line));
+        scene.coverage.append(coverageOf(line, points.last(), time, columns));
+    }
+    scene.scale = scaleFor(highestToShow(points, m_axis->spanMs(), scene.stepMs), m_unit,
+                           m_unit == m_scene->unit ? m_scene->scale : ValueScale{0, 0});
+    scene.known = stretchesOf(scene.coverage, &LineCoverage::drawn);
+    scene.watched = stretchesOf(scene.coverage, &LineCoverage::watched);
+    scene.reconstructed = without(stretchesOf(scene.coverage, &LineCoverage::reconstructed), scene.watched);
+    scene.unknown = unknownIn(scene);
+    if (scene.known.isEmpty() && scene.unknown.isEmpty())
+        scene.emptyText = m_past->isLoading()                     ? tr("Loading history…")
+                          : m_isReadingPast && !m_lines.isEmpty() ? tr("Reading the past…")
+                                                                  : m_emptyText;
+    if (m_stacking != Stacking::Lower)
+        scene.marks = m_past->marks(time.fromMs, time.toMs);
+    std::ranges::copy_if(m_marks, std::back_inserter(scene.ownMarks),
+                         [&time](const auto& mark) { return time.contains(mark.timeMs); });
+    if (!m_axis->isLive() && !m_forPicture && m_stacking != Stacking::Lower)
+        scene.pausedText = tr("paused at %1; press Home for live view").arg(momentLabel(time.toMs, nowMs));
+    if (!m_showsTraces) {
+        scene.note = m_sourceNote;
+        scene.isNoteTrouble = !traces().trouble().isEmpty();
+    }
+    return scene;
+}
+
+QList<UnknownStretch> TimeChart::unknownIn(const ChartScene& scene) const {
+    qint64 lastMs = scene.known.isEmpty() ? 0 : scene.known.last().toMs;
+    for (const auto& line : scene.coverage)
+        if (!line.doubts.isEmpty())
+            lastMs = std::max(lastMs, line.doubts.last().toMs);
+    if (lastMs == 0)
+        return {};
+    // The newest values arrive late: reading, for example, is known only at the next commit.
+    const qint64 outsideStepMs = traces().traces().grid.stepMs;
+    const bool isLate = m_axis->nowMs() - lastMs <= models::metrics::MetricsStore::kCurrentMs + outsideStepMs;
+    const Stretch due{scene.time.fromMs, isLate ? std::min(lastMs, scene.time.toMs) : scene.time.toMs};
+    auto all =
+        unknownStretches(scene.coverage, due, scene.stepMs, [this](const Stretch& time) { return explain(time); });
+    // Such a stretch only lies before Prometheus's next point.
+    all.removeIf([&](const UnknownStretch& one) { return one.time.toMs - one.time.fromMs <= outsideStepMs; });
+    return all;
+}
+
+UnknownStretch TimeChart::explain(const Stretch& time) const {
+    if (m_showsTraces)
+        return {time, tr("No data"), tr("Prometheus gave no values for this time.")};
+    const auto* cluster = m_store->series({});
+    if (cluster != nullptr && !std::isnan(cluster->valueAt(std::midpoint(time.fromMs, time.toMs))))
+        return {time, tr("Not measured"), tr("Samsa watched the cluster, but got no values for this chart.")};
+    if (m_past->isLoading())
+        return {time, tr("Loading…"), tr("Samsa is reading its history.")};
+    if (m_isReadingPast)
+        return {time, tr("Reading the past…"), tr("Samsa is reading this time from the cluster.")};
+    if (!m_past->problem().why.isEmpty())
+        return {time, tr("History unreadable"), tr("Samsa could not read its history.")};
+    return {time, tr("Not watched"), tr("Samsa was not watching this, and has no values for it.")};
+}
+
+QList<ChartTableRow> TimeChart::rows() const {
+    const Stretch time{m_axis->fromMs(), m_axis->toMs()};
+    const qint64 stepMs = models::metrics::columnStepMs(m_axis->spanMs(), kTableRowsMax);
+    std::map<qint64, ChartTableRow, std::greater<>> byColumn;
+    for (qsizetype i = 0; i < m_lines.size(); ++i) {
+        const auto buckets = m_past->cut(m_lines[i].key, time.fromMs, time.toMs, kTableRowsMax);
+        const auto coverage = coverageOf(m_lines[i], pointsOf(buckets, time.toMs + stepMs), time, kTableRowsMax);
+        for (const auto& bucket : buckets) {
+            if (bucket.isGap())
+                continue;
+            const ChartTableRow empty{bucket.startMs, QList<double>(m_lines.size(), models::metrics::kGap),
+                                      QList<Origin>(m_lines.size(), Origin::Unknown)};
+            auto& row = byColumn.try_emplace(bucket.startMs, empty).first->second;
+            row.values[i] = bucket.mean;
+            // The first and the last column reach beyond the period.
+            const qint64 middleMs =
+                std::midpoint(std::max(bucket.startMs, time.fromMs), std::min(bucket.endMs, time.toMs));
+            row.origins[i] = coverage.originAt(middleMs);
+        }
+    }
+    QList<ChartTableRow> rows;
+    for (const auto& [startMs, row] : byColumn)
+        rows.append(row);
+    return rows;
+}
+
+} // namespace ui::charts

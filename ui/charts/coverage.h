@@ -1,0 +1,47 @@
+#pragma once
+// How each part of a chart's lines is known, and which stretches are hatched. These are plain values and pure
+// functions.
+
+#include "ui/charts/chart_points.h"
+
+#include <functional>
+
+namespace ui::charts {
+
+enum class Origin { Unknown, Watched, Outside, Reconstructed, Approximate };
+/// The word for programs, such as "reconstructed".
+QString nameOf(Origin origin);
+/// The value's text, with "about" if it is approximate.
+QString valueText(double value, Unit unit, Origin origin);
+
+struct LineCoverage {
+    QList<Stretch> drawn = {};
+    QList<Stretch> watched = {};
+    QList<Stretch> reconstructed = {};
+    QList<models::metrics::Doubt> doubts = {};
+    QString unknownLabel = {}; ///< "Reads unknown"
+    bool isOthers = false;
+
+    [[nodiscard]] Origin originAt(qint64 timeMs) const;
+    /// Why the line is approximate or unknown at that moment, as a clause. It is empty if there is no doubt.
+    [[nodiscard]] QString reasonAt(qint64 timeMs) const;
+};
+
+/// A stretch in which at least one line is unknown.
+struct UnknownStretch {
+    Stretch time;
+    QString label;          ///< Two or three words that stand in the stretch.
+    QString sentence = {};  ///< It stands beside the cursor if no line has a reason of its own.
+    bool isPartial = false; ///< Other lines are drawn there.
+    bool operator==(const UnknownStretch&) const = default;
+};
+
+/// The stretches of `whole` in which no line is drawn, or in which a line is unknown for a reason. `explain` words
+/// those without a reason. What is shorter than `stepMs` joins its neighbor.
+QList<UnknownStretch> unknownStretches(const QList<LineCoverage>& lines, const Stretch& whole, qint64 stepMs,
+                                       const std::function<UnknownStretch(const Stretch&)>& explain);
+
+/// One list of the lines, such as `&LineCoverage::watched`, for all of them together.
+QList<Stretch> stretchesOf(const QList<LineCoverage>& lines, QList<Stretch> LineCoverage::* list);
+
+} // namespace ui::charts
