@@ -1,5 +1,5 @@
 samsa_qt_library(models_activity
-  OPERATIONS topic_activity_query.cpp
+  OPERATIONS topic_activity_query.cpp group_timeline_query.cpp
   SOURCES
     # Topics.
     period_options.cpp
@@ -7,6 +7,8 @@ samsa_qt_library(models_activity
     past_request.cpp past_request.h
 
     # Groups.
+    group_events.cpp group_headline.cpp group_past.cpp group_replay.cpp member_events.cpp partition_past.cpp
+    past_jobs.cpp past_of_watch.cpp reconstructor.cpp
   LINKS models_base models_client models_diagnosis models_metrics models_operations models_past models_timeline Qt6::Core
-  PRIVATE_LINKS models_session)
+  PRIVATE_LINKS models_session models_store)
 samsa_warm(models_activity)

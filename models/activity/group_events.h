@@ -26,10 +26,14 @@ struct GroupEvent {
 /// The word for programs, such as "members-changed".
 QString nameOf(GroupEvent::Kind kind);
 
+/// It stands for the members that a group had before the oldest record of them.
+inline constexpr QStringView kUnknownMemberId = u"?";
+
 /// The group's changes of members and jumps of offsets, oldest first. Those that lie close together are one event.
 QList<GroupEvent> changesOf(const timeline::GroupState& group);
-/// For a problem of a group.
-GroupEvent eventOf(const timeline::Problem& problem);
+/// The changes together with the problems of this group, as far as they reach into [fromMs, toMs), oldest first.
+QList<GroupEvent> eventsOf(const QString& group, const QList<GroupEvent>& changes,
+                           const QList<timeline::Problem>& problems, qint64 fromMs, qint64 toMs);
 
 /// The first lines of a group's page.
 struct Headline {

@@ -20,6 +20,9 @@ struct GroupPast {
     QString whyUnknown = {};                ///< As in GroupLog.
 };
 
+/// A replay begins this long before its period, because the first commit only starts the line of reading.
+inline constexpr qint64 kLeadInMs = 2 * metrics::kMinuteMs;
+
 /// The times, beside the boundaries of the period, at which the ends of partitions tell since when messages waited.
 QHash<client::TopicPartition, QList<qint64>> standstillsIn(const past::GroupLog& group, const past::TopicLogs& topics,
                                                            const past::Period& period);

@@ -1,1 +1,410 @@
 #include "models/activity/past_request.h"
+
+#include "models/activity/past_jobs.h"
+#include "models/base/task.h"
+#include "models/metrics/metrics_store.h"
+#include "models/session/cluster_session.h"
+#include "models/timeline/problem_log.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QDeadlineTimer>
+#include <QPointer>
+#include <QTimer>
+
+namespace models::activity {
+
+using namespace std::chrono_literals;
+using metrics::kMinuteMs;
+using timeline::Problem;
+
+namespace {
+
+/// By then the first readings have shown open transactions, and a group that commits at the usual rate has moved. Both
+/// could otherwise look like a stall, the latter if the cluster's clock differs from this one.
+constexpr qint64 kSettledMs = 9000;
+/// A problem that lasted until the watching began is seen again within this time, if it is still there.
+constexpr qint64 kSeenAgainMs = 5 * kMinuteMs;
+
+enum class View { None, Topic, Group, Lines };
+
+/// What has been read of one topic's or group's series.
+struct Done {
+    past::Period period = {};
+    qint64 resumedMs = 0; ///< A later break leaves a new gap.
+};
+
+/// What was found about a group, beside its series.
+struct Found {
+    QList<std::pair<qint64, qint64>> replayed = {};
+    QList<GroupEvent> changes = {};
+    std::shared_ptr<const timeline::GroupRecord> unjoined = {};
+    QList<Problem> unconfirmed = {};
+
+    [[nodiscard]] bool covers(qint64 timeMs) const {
+        return std::ranges::any_of(replayed,
+                                   [=](const auto& time) { return time.first < timeMs && timeMs <= time.second; });
+    }
+};
+
+} // namespace
+
+struct PastRequest::Private {
+    void want(View wantedView, const QStringList& wantedTopics, const QStringList& wantedGroups, qint64 fromMs,
+              qint64 toMs) {
+        const past::Period wanted = past::Period::rounded(fromMs, toMs);
+        const bool isOtherSubject = (wantedView == View::Topic && wantedTopics != topics) ||
+                                    (wantedView == View::Group && wantedGroups != groups);
+        if (wantedView != view || isOtherSubject || wanted.stepMs != period.stepMs) {
+            abandonJob();
+            view = wantedView;
+            if (isOtherSubject)
+                activity.reset();
+            allowsTieredStorage = allowsTieredStorage && !isOtherSubject;
+            restart();
+        }
+        topics = wantedTopics;
+        groups = wantedGroups;
+        period = wanted;
+        isPaused = false;
+        if (!soon.isActive()) // The period may still be moving under the user's hand.
+            soon.start();
+    }
+
+    void restart() {
+        budget = view == View::Group ? past::Budget::ofGroup() : past::Budget::ofOverview();
+        budget.allowsTieredStorage = allowsTieredStorage;
+        renewal.setRemainingTime(10min);
+        retry = {};
+        done.clear();
+        activityPeriod = {};
+        setState(State::Waiting);
+    }
+
+    void abandonJob() {
+        if (!std::exchange(isBusy, false))
+            return;
+        ++jobNumber;
+        std::exchange(reconstructor, nullptr)->cancel();
+    }
+
+    void setState(State wanted) {
+        if (std::exchange(state, wanted) != wanted)
+            emit owner->changed();
+    }
+
+    [[nodiscard]] bool isDone(const metrics::SeriesKey& key, qint64 watchedSinceMs) const {
+        const auto known = done.constFind(key);
+        return known != done.cend() && known->resumedMs == session->timeline()->resumedMs &&
+               known->period.fromMs <= period.fromMs && known->period.toMs >= std::min(period.toMs, watchedSinceMs);
+    }
+
+    [[nodiscard]] bool isActivityDue() const {
+        const qint64 refreshMs = std::clamp<qint64>(period.stepMs / 4, 5000, 30'000);
+        return view == View::Topic &&
+               (activityPeriod.fromMs != period.fromMs || std::abs(period.toMs - activityPeriod.toMs) >= refreshMs);
+    }
+
+    /// It is 0 until the group has been seen in this run.
+    [[nodiscard]] qint64 watchedSinceMs(const QString& group) const {
+        const timeline::Timeline& timeline = *session->timeline();
+        const timeline::GroupRecord* record = timeline.groupOf(group);
+        const bool isSeen = record != nullptr && record->fromMs > 0 && record->nowMs >= timeline.resumedMs;
+        return isSeen ? std::max(record->resumedMs, timeline.resumedMs) : 0;
+    }
+
+    void startNextJob() {
+        constexpr qint64 kTimelineFreshMs = 30'000;
+        if (!session || isBusy || isPaused || view == View::None || state == State::Cancelled || !retry.hasExpired())
+            return;
+        const timeline::Timeline& timeline = *session->timeline();
+        if (session->state() != session::SessionState::Connected || session->problems()->isReading() ||
+            std::abs(QDateTime::currentMSecsSinceEpoch() - timeline.nowMs) > kTimelineFreshMs)
+            return;
+        if (renewal.hasExpired()) {
+            renewal.setRemainingTime(10min);
+            budget.spent = {};
+        }
+        if (isActivityDue())
+            return startActivity();
+        QStringList dueTopics = view == View::Lines ? topics : QStringList();
+        dueTopics.removeIf([&](const QString& topic) { return isDone(topicKey(topic), timeline.resumedMs); });
+        if (!dueTopics.isEmpty())
+            return startTopics(dueTopics);
+        QStringList dueGroups = groups;
+        dueGroups.removeIf([this](const QString& group) {
+            const qint64 sinceMs = watchedSinceMs(group);
+            return sinceMs == 0 || isDone(timeline::Timeline::writtenKey(group), sinceMs);
+        });
+        if (!dueGroups.isEmpty())
+            return startGroup(dueGroups.first(), dueGroups.size());
+        if (view != View::Group || !done.isEmpty())
+            setState(State::Done);
+    }
+
+    PastJob jobFor(const QList<metrics::SeriesKey>& keys, qint64 sinceMs) {
+        if (reconstructor == nullptr)
+            reconstructor = std::make_shared<Reconstructor>(session->config().client, session->metrics()->history());
+        PastJob job{.reconstructor = reconstructor,
+                    .cluster = session->key(),
+                    .period = period,
+                    .watchedSinceMs = sinceMs,
+                    .budget = budget};
+        for (const auto& key : keys)
+            if (const auto* series = session->metrics()->series(key))
+                job.recent.insert(key, series->pieces());
+        return job;
+    }
+
+    /// Runs `work(job)` on a worker, and `take(job, value)` here unless the job has failed or was abandoned.
+    template <class Work, class Take>
+    void run(const PastJob& started, Work work, Take take) {
+        isBusy = true;
+        const auto job = std::make_shared<PastJob>(started);
+        const auto finish = [this, job, take, number = ++jobNumber](const auto& result) {
+            if (number != jobNumber || !session)
+                return;
+            isBusy = false;
+            job->budget.limit = budget.limit;
+            budget = job->budget;
+            if (result) {
+                take(*job, *result);
+                startNextJob();
+            } else {
+                error = result.error();
+                retry.setRemainingTime(15s);
+                state = State::Failed;
+            }
+            emit owner->changed();
+        };
+        task::run(
+            owner, [job, work] { return work(*job); }, finish, task::Lane::Blocking);
+    }
+
+    void startActivity() {
+        if (activityPeriod.stepMs == 0) // Following the present is not worth a notice.
+            setState(State::Reading);
+        PastJob started = jobFor({topicKey(topics.first())}, 0);
+        started.period.toMs = std::min(period.toMs, QDateTime::currentMSecsSinceEpoch());
+        run(
+            started, [topic = topics.first()](PastJob& job) { return readActivity(job, topic); },
+            [this, wanted = period](const PastJob&, const TopicActivity& read) {
+                activityPeriod = wanted;
+                activity = std::make_shared<const TopicActivity>(read);
+            });
+    }
+
+    void startTopics(const QStringList& names) {
+        QList<metrics::SeriesKey> keys;
+        for (const QString& topic : names)
+            keys.append(topicKey(topic));
+        setState(State::Reading);
+        run(
+            jobFor(keys, session->timeline()->resumedMs), [names](PastJob& job) { return readTopicGaps(job, names); },
+            [this, keys](const PastJob& job, const QList<Filling>& fillings) {
+                for (const Filling& each : fillings)
+                    session->metrics()->fill(each.key, each.fromMs, each.toMs, each.series);
+                for (const auto& key : keys)
+                    done.insert(key, {job.period, job.watchedSinceMs});
+            });
+    }
+
+    /// The groups that are due share what is left of the budget.
+    void startGroup(const QString& group, qsizetype due) {
+        const metrics::SeriesKey key = timeline::Timeline::writtenKey(group);
+        PastJob started = jobFor({key}, watchedSinceMs(group));
+        started.budget.limit.bytes = budget.spent.bytes + budget.left().bytes / due;
+        started.budget.hasRunOut = false;
+        const Problem* open = session->problems()->find(Problem::Kind::Stalled, group);
+        const bool isYoung = session->timeline()->nowMs - started.watchedSinceMs < 2 * kSeenAgainMs;
+        const GroupGaps gaps{.group = group,
+                             .needsLeadUp = isYoung || (open != nullptr && open->beganEarlier),
+                             .onsetWithinMs = view == View::Group ? 7 * metrics::kDayMs : 6 * metrics::kHourMs,
+                             .take = partTaker()};
+        setState(State::Reading);
+        const auto work = [gaps](PastJob& job) -> Result<void*> {
+            // A group that has just been deleted has no past, which is no reason to try again.
+            if (const auto read = readGroupGaps(job, gaps); !read && read.error().code != ErrorCode::NotFound)
+                return std::unexpected(read.error());
+            return nullptr;
+        };
+        run(started, work,
+            [this, key, hadRunOut = budget.hasRunOut, resumedMs = session->timeline()->resumedMs](const PastJob& job,
+                                                                                                  void*) {
+                budget.hasRunOut = budget.hasRunOut || hadRunOut;
+                done.insert(key, {job.period, resumedMs});
+            });
+    }
+
+    /// A function for the next job's worker. The application object receives, because it outlives this one.
+    [[nodiscard]] std::function<void(const GroupPast&, bool)> partTaker() const {
+        return [request = QPointer(owner), number = jobNumber + 1](const GroupPast& part, bool isLast) {
+            QMetaObject::invokeMethod(
+                QCoreApplication::instance(),
+                [=] {
+                    if (request && request->m_private->jobNumber == number && request->m_private->session)
+                        request->m_private->takePart(part, isLast);
+                },
+                Qt::QueuedConnection);
+        };
+    }
+
+    void takePart(const GroupPast& part, bool isLast) {
+        for (const auto& [key, series] : part.series.asKeyValueRange())
+            session->metrics()->fill(key, part.period.fromMs, part.period.toMs, series);
+        Found& group = found[part.group];
+        const Found fresh{.replayed = part.replayed};
+        group.changes.removeIf([&fresh](const GroupEvent& event) { return fresh.covers(event.timeMs); });
+        group.changes += part.changes;
+        group.replayed.removeIf([&part](const auto& time) { return part.replayed.contains(time); });
+        group.replayed += part.replayed;
+        if (part.period.toMs >= session->timeline()->resumedMs)
+            group.unjoined = std::make_shared<const timeline::GroupRecord>(part.record);
+        if (isLast)
+            group.unconfirmed += part.problems;
+        settle();
+        emit owner->changed();
+    }
+
+    /// Hands on the records and problems that had to wait for the session to see the present.
+    void settle() {
+        for (const auto& [id, group] : found.asKeyValueRange()) {
+            const timeline::GroupRecord* record = session->timeline()->groupOf(id);
+            if (record == nullptr)
+                continue;
+            if (group.unjoined && record->nowMs - watchedSinceMs(id) >= kSettledMs)
+                session->takePast(std::exchange(group.unjoined, nullptr));
+            for (const Problem& problem : std::exchange(group.unconfirmed, {})) {
+                const Problem* open = session->problems()->find(problem.kind, id);
+                const bool isConfirmed = !problem.isOpen() || (open != nullptr && open->seenMs >= problem.seenMs);
+                if (!isConfirmed && record->nowMs - problem.seenMs < kSeenAgainMs)
+                    group.unconfirmed.append(problem);
+                else if (isConfirmed || problem.seenMs - problem.startMs >= kSeenAgainMs)
+                    session->problems()->takePast(problem);
+            }
+        }
+    }
+
+    PastRequest* owner = nullptr;
+    QPointer<session::ClusterSession> session;
+    QTimer soon;
+    View view = View::None;
+    QStringList topics;
+    QStringList groups;
+    past::Period period;
+    bool isPaused = false;
+    bool allowsTieredStorage = false;
+
+    State state = State::Waiting;
+    Error error;
+    past::Budget budget;
+    QDeadlineTimer renewal; ///< A view that stays open gets its budget again then.
+    QDeadlineTimer retry;
+    std::shared_ptr<Reconstructor> reconstructor;
+    bool isBusy = false;
+    quint64 jobNumber = 0;
+
+    QHash<metrics::SeriesKey, Done> done;
+    QHash<QString, Found> found;
+    std::shared_ptr<const TopicActivity> activity;
+    past::Period activityPeriod; ///< What was wanted when `activity` was read.
+};
+
+PastRequest::PastRequest(session::ClusterSession* session, QObject* parent)
+    : QObject(parent)
+    , m_private(std::make_unique<Private>()) {
+    m_private->owner = this;
+    m_private->session = session;
+    m_private->soon.setSingleShot(true);
+    m_private->soon.setInterval(100ms);
+    connect(&m_private->soon, &QTimer::timeout, this, [this] { m_private->startNextJob(); });
+    if (session == nullptr)
+        return;
+    connect(session, &session::ClusterSession::groupsChanged, this, [this] {
+        m_private->settle();
+        m_private->startNextJob();
+    });
+    // Another page may fill the same series with other steps while this one is hidden.
+    connect(session->metrics(), &metrics::MetricsStore::filled, this, [this](const metrics::SeriesKey& key) {
+        if (m_private->isPaused)
+            m_private->done.remove(key);
+    });
+    // The store has forgotten what was filled in, or the connection leads elsewhere now.
+    const auto forget = [this] {
+        m_private->abandonJob();
+        m_private->reconstructor.reset();
+        m_private->done.clear();
+    };
+    connect(session->metrics(), &metrics::MetricsStore::historyChanged, this, forget);
+    connect(session, &session::ClusterSession::stateChanged, this, forget);
+}
+
+PastRequest::~PastRequest() {
+    m_private->abandonJob();
+}
+
+void PastRequest::wantTopic(const QString& topic, const QStringList& readers, qint64 fromMs, qint64 toMs) {
+    m_private->want(View::Topic, {topic}, readers, fromMs, toMs);
+}
+
+void PastRequest::wantGroup(const QString& group, qint64 fromMs, qint64 toMs) {
+    m_private->want(View::Group, {}, {group}, fromMs, toMs);
+}
+
+void PastRequest::wantLines(const QStringList& topics, const QStringList& groups, qint64 fromMs, qint64 toMs) {
+    m_private->want(View::Lines, topics, groups, fromMs, toMs);
+}
+
+void PastRequest::pause() {
+    m_private->isPaused = true;
+    m_private->abandonJob();
+    m_private->reconstructor.reset(); // That closes its connections.
+    if (m_private->state == State::Reading)
+        m_private->setState(State::Waiting);
+}
+
+void PastRequest::cancel() {
+    m_private->abandonJob();
+    m_private->setState(State::Cancelled);
+}
+
+void PastRequest::resume() {
+    m_private->abandonJob();
+    m_private->restart();
+    m_private->startNextJob();
+}
+
+void PastRequest::includeTieredStorage() {
+    m_private->allowsTieredStorage = true;
+    resume();
+}
+
+PastRequest::State PastRequest::state() const {
+    return m_private->state;
+}
+
+const Error& PastRequest::error() const {
+    return m_private->error;
+}
+
+const past::Budget& PastRequest::budget() const {
+    return m_private->budget;
+}
+
+std::shared_ptr<const TopicActivity> PastRequest::topicActivity() const {
+    return m_private->activity;
+}
+
+QList<GroupEvent> PastRequest::events(const QString& group, qint64 fromMs, qint64 toMs) const {
+    const auto& session = m_private->session;
+    if (!session)
+        return {};
+    const Found found = m_private->found.value(group);
+    const timeline::GroupRecord* record = session->timeline()->groupOf(group);
+    QList<GroupEvent> changes = record != nullptr ? changesOf(*record) : QList<GroupEvent>();
+    changes.removeIf([&found](const GroupEvent& event) { return found.covers(event.timeMs); });
+    const timeline::ProblemLog& problems = *session->problems();
+    return eventsOf(group, found.changes + changes, problems.ended(fromMs, toMs) + problems.open(), fromMs, toMs);
+}
+
+} // namespace models::activity

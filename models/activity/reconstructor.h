@@ -1,6 +1,6 @@
 #pragma once
 // Reads the past of topics and groups from one cluster, and keeps what it has read in history.db. It serves the window
-// and the commands. The calls block and must not overlap, but cancel() may come from any thread.
+// and the commands. The calls block, and take turns. Any thread.
 
 #include "models/activity/group_past.h"
 #include "models/activity/topic_activity.h"
@@ -28,16 +28,18 @@ public:
     struct GroupQuestion {
         QString group = {};
         past::Period period = {};
-        /// If a problem lasts from before the period to its end, it reads further back to find the start.
-        bool findsOnset = false;
-        /// It gets the newest part first, and then longer ones. If it returns false, that part is the result.
-        std::function<bool(const GroupPast&)> takePart = {};
+        /// If a problem lasts from before the period to its end, it reads back up to this far to find the start.
+        qint64 onsetWithinMs = 0;
+        /// It gets the newest part first, and then longer ones, but not the result.
+        std::function<void(const GroupPast&)> takePart = {};
     };
     Result<GroupPast> readGroup(const GroupQuestion& question, past::Budget& budget);
 
     /// What the window has watched of this cluster under the key `cluster`, as far as history.db has it.
     metrics::PiecesByKey readWatched(const QString& cluster, const QList<metrics::SeriesKey>& keys, qint64 fromMs,
                                      qint64 toMs);
+    QList<timeline::Problem> readWatchedProblems(const QString& cluster);
+    [[nodiscard]] const std::shared_ptr<metrics::History>& history() const;
     /// Ends what waits now, and lets every later call fail.
     void cancel();
 

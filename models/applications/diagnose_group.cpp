@@ -1,4 +1,5 @@
 // `group diagnose`. It is declared above models/diagnosis, because it also reads messages.
+#include "models/activity/past_of_watch.h"
 #include "models/applications/text.h"
 #include "models/base/moment.h"
 #include "models/client/admin_types.h"
@@ -56,11 +57,28 @@ struct DiagnosisRecord {
     }
 };
 
-operations::Section diagnosisSection(const Diagnosis& found) {
+/// Since when the group has had its problem, and what came just before.
+void addOnset(DiagnosisRecord& record, const Diagnosis& found, const activity::Headline& headline) {
+    const bool hasProblem = headline.sinceMs > 0;
+    record.add(u"headline"_s, Text::tr("When"), hasProblem ? headline.text : QString(),
+               hasProblem ? QJsonValue(headline.text) : QJsonValue());
+    const auto& before = headline.before;
+    record.add(u"before"_s, {}, {},
+               before ? QJsonObject{{u"time"_s, operations::toJson(operations::timeCell(before->timeMs))},
+                                    {u"kind"_s, nameOf(before->kind)},
+                                    {u"summary"_s, before->title}}
+                      : QJsonValue());
+    const PlainCell known = operations::timeCell(found.watchedMs > 0 ? found.takenMs - found.watchedMs : 0);
+    record.add(u"knownSince"_s, Text::tr("Known since"), found.watchedMs > 0 ? known.text : QString(),
+               operations::toJson(known));
+}
+
+operations::Section diagnosisSection(const Diagnosis& found, const activity::Headline& headline, qint64 watchedMs) {
     DiagnosisRecord record(u"diagnosis"_s, Text::tr("Diagnosis"));
     record.add(u"group"_s, Text::tr("Group"), found.group, found.group);
     record.add(u"topic"_s, Text::tr("Topic"), found.topic, found.topic.isEmpty() ? QJsonValue() : found.topic);
     record.addFinding(found.first());
+    addOnset(record, found, headline);
     record.add(u"causes"_s, {}, {}, summaryJson(found)[u"causes"]);
     record.add(u"lag"_s, Text::tr("Lag"), operations::figureCell(found.lag).text, models::toJson(found.lag));
     // Rates count offsets. Where those include markers or gaps, the lag is an upper bound too.
@@ -69,8 +87,7 @@ operations::Section diagnosisSection(const Diagnosis& found) {
     record.addRate(u"readPerSecond"_s, Text::tr("Read"), found.readPerSecond, ofRates);
     record.addEstimate(u"catchUp"_s, Text::tr("Catches up"), found.catchUp);
     record.addEstimate(u"expiry"_s, Text::tr("Unread messages expire"), found.expiry);
-    record.add(u"watchedMs"_s, Text::tr("Watched for"), format::duration(found.watchedMs / 1000 * 1000),
-               found.watchedMs);
+    record.add(u"watchedMs"_s, Text::tr("Watched for"), format::duration(watchedMs / 1000 * 1000), watchedMs);
     return record.section;
 }
 
@@ -186,17 +203,28 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
                std::ranges::none_of(history.partitions,
                                     [&](const auto& each) { return each.partition.topic == topic; });
     };
+    // It has a reconstructor of its own, because it cancels that when it has seen enough.
+    activity::PastOfWatch past(std::make_shared<activity::Reconstructor>(
+        context.cluster().config, TRY(context.backend<activity::Reconstructor>())->history()));
+    qint64 resumedMs = 0;
+    const auto extend = [&](timeline::GroupRecord& record) {
+        resumedMs = record.resumedMs;
+        past.join(record);
+    };
     const auto isEnough = [&](const diagnosis::History& history, qint64 watchedMs) {
-        if (lacksTopic(history) || watchedMs >= (watchMs >= 0 ? watchMs : kWatchMaxMs))
+        const bool awaitsPast = past.isReading() && history.lag.value > 0;
+        if (lacksTopic(history) || watchedMs >= (watchMs >= 0 ? watchMs + (awaitsPast ? kWatchMinMs : 0) : kWatchMaxMs))
             return true;
-        if (watchMs >= 0 || watchedMs < kWatchMinMs)
+        if (watchMs >= 0 || watchedMs < kWatchMinMs || awaitsPast)
             return false;
         // A lag that has only begun to grow looks harmless at first.
         const Diagnosis found = diagnose(history, topic);
-        return isAlarming(found.cause()) || (found.cause() == Cause::None && found.lag.value <= 0);
+        const bool isFine = found.cause() == Cause::None || found.cause() == Cause::Harmless;
+        return isAlarming(found.cause()) || (found.cause() == Cause::None && found.lag.value <= 0) ||
+               (isFine && found.watchedMs >= kWatchMaxMs);
     };
     auto* observer = TRY(context.backend<session::Observer>());
-    const auto history = TRY(diagnosis::watchGroup(*observer, context.cluster().config, group, isEnough));
+    const auto history = TRY(diagnosis::watchGroup(*observer, context.cluster().config, group, extend, isEnough));
     if (lacksTopic(history))
         return fail(ErrorCode::NotFound, Text::tr("diagnose group %1").arg(group),
                     Text::tr("the group does not read the topic %1").arg(topic));
@@ -218,7 +246,13 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
     }
     if (!found.otherCauses().isEmpty())
         answer.sections.prepend(otherCausesSection(found));
-    answer.sections.prepend(diagnosisSection(found));
+    const auto problems = topic.isEmpty() ? past.past().problems : QList<timeline::Problem>();
+    const auto events = activity::eventsOf(group, activity::changesOf(history), problems, 0, history.nowMs + 1);
+    const activity::Headline headline = activity::headlineOf(found, events);
+    answer.sections.prepend(diagnosisSection(found, headline, resumedMs > 0 ? history.nowMs - resumedMs : 0));
+    if ((headline.beganEarlier || found.cause() == Cause::Unknown) && !past.isReading() &&
+        past.past().replayed.isEmpty())
+        answer.notes.append(Text::tr("The group's past is not known, because %1.").arg(past.past().whyUnknown));
     if (!history.isShare)
         answer.sections.append(memberLagSection(found));
     answer.sections.append(verdictSection(found, history));
@@ -237,17 +271,18 @@ void declareDiagnoseGroup(operations::Registry& registry) {
     registry.add({
         .id = u"group diagnose"_s,
         .title = Text::tr("Say why a group is behind"),
-        .description = Text::tr("Watches the group, and gives the cause, the evidence, a forecast and the next step. "
-                                "A group that commits nothing may take three minutes to tell from one that commits "
-                                "rarely."),
+        .description =
+            Text::tr("Reads the group's past, watches it for a few seconds, and gives the cause, since when, "
+                     "the evidence, a forecast and the next step. Where the past cannot be read, a group "
+                     "that commits nothing may take three minutes to tell from one that commits rarely."),
         .parameters = {{.name = u"group"_s,
                         .help = Text::tr("The group."),
                         .positional = true,
                         .required = true,
                         .completion = Parameter::Names::Groups},
                        {.name = u"watch"_s,
-                        .help = Text::tr("Watch for this long, such as 3m. By default it stops when it finds a "
-                                         "problem or no lag, and within a minute."),
+                        .help = Text::tr("Watch for this long, such as 3m. By default it stops when it is sure, "
+                                         "and within a minute."),
                         .chooser = Parameter::Chooser::Duration},
                        {.name = u"topic"_s,
                         .help = Text::tr("Report only on this topic."),

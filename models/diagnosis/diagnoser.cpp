@@ -32,8 +32,8 @@ struct Diagnoser::Private {
         const auto* record = seen().groupOf(group);
         if (record == nullptr)
             return 0;
-        return std::max(
-            {record->membersChangedMs, record->disturbedMs, record->jumps.value(record->jumps.size() - 1).timeMs});
+        return std::max({record->membersChangedMs, record->disturbedMs, record->resumedMs,
+                         record->jumps.value(record->jumps.size() - 1).timeMs});
     }
 
     [[nodiscard]] bool hasLag(const QString& group) const {

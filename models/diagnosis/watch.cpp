@@ -14,12 +14,18 @@
 namespace models::diagnosis {
 
 Result<History> watchGroup(session::Observer& observer, const client::ClientConfig& config, const QString& group,
+                           const std::function<void(timeline::GroupRecord&)>& extend,
                            const std::function<bool(const History&, qint64 watchedMs)>& isEnough) {
     using namespace std::chrono_literals;
     constexpr qint64 kFirstAnswersMs = 10'000;
     Inquirer inquirer;
     session::Observation last;
-    const auto history = [&] { return inquirer.historyOf(*last.timeline, group, last.groups->find(group)); };
+    const auto history = [&] {
+        timeline::Timeline extended = *last.timeline;
+        if (const auto record = extended.groups.find(group); record != extended.groups.end())
+            extend(*record);
+        return inquirer.historyOf(extended, group, last.groups->find(group));
+    };
     inquirer.setSeesTransactions(wire::WireClient::supportsConfig(config));
     const auto admin = std::make_shared<wire::AdminClient>(config);
     const auto endInquiry = qScopeGuard([&admin] { admin->cancel(); });

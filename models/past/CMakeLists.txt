@@ -2,10 +2,10 @@ samsa_qt_library(models_past
   SOURCES
     # Topics.
 
-    period.cpp
+    period.cpp saved_past.cpp
 
     # Groups.
     group_log.cpp group_reader.cpp group_span.cpp member_changes.cpp offsets_walk.cpp
   LINKS models_base models_client models_metrics models_timeline Qt6::Core
-  PRIVATE_LINKS models_wire)
+  PRIVATE_LINKS models_store models_wire)
 samsa_warm(models_past)

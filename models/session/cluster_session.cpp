@@ -300,6 +300,11 @@ void ClusterSession::lookAtGroup(const QString& group) {
         m_poll->lookAtGroup(group);
 }
 
+void ClusterSession::takePast(std::shared_ptr<const timeline::GroupRecord> past) {
+    if (m_poll)
+        m_poll->takePast(std::move(past));
+}
+
 void ClusterSession::setState(SessionState state, const Error& error) {
     if (m_state == state && m_stateError == error)
         return;

@@ -143,6 +143,10 @@ void PollThread::resumeFrom(std::shared_ptr<const timeline::Timeline> past) {
     refresh(); // Whatever was read before has not been recorded.
 }
 
+void PollThread::takePast(std::shared_ptr<const timeline::GroupRecord> past) {
+    post([this, past = std::move(past)] { m_view.recorder().takePast(*past); });
+}
+
 void PollThread::noteRetention(const QHash<QString, TopicRetention>& retention) {
     post([this, retention] {
         m_view.setRetention(retention);

@@ -1,6 +1,7 @@
 // The part of Recorder that notes groups: their members, commits, jumps and runs, and the series of each.
 #include "models/session/commit_step.h"
 #include "models/session/recorder.h"
+#include "models/timeline/past_join.h"
 
 #include <QMap>
 #include <algorithm>
@@ -373,6 +374,11 @@ void Recorder::countReading(GroupRecord& record, const Visit& visit) {
     if (byTopic.size() > 1)
         for (const auto& [topic, trails] : byTopic.asKeyValueRange())
             addPieces(m_timeline.readKey(record.group, topic), trails, fromMs, toMs);
+}
+
+void Recorder::takePast(const GroupRecord& past) {
+    if (const auto watched = m_timeline.groups.find(past.group); watched != m_timeline.groups.end())
+        timeline::joinPast(*watched, past);
 }
 
 void Recorder::forgetGoneGroups(const GroupsSnapshot& groups) {

@@ -1,4 +1,5 @@
 samsa_qt_library(models_timeline
-  SOURCES problem.cpp problem_log.cpp problem_log.h problem_store.cpp timeline.cpp timeline_store.cpp trail.cpp
+  SOURCES past_join.cpp problem.cpp problem_log.cpp problem_log.h problem_store.cpp timeline.cpp
+          timeline_store.cpp trail.cpp
   LINKS models_base models_client models_metrics Qt6::Core)
 samsa_warm(models_timeline)

@@ -75,6 +75,25 @@ void shiftProblem(Problem& problem, qint64 byMs) {
     }
 }
 
+/// Whether both were there at the same time. One that lasted until Samsa began to watch took a while to be seen again.
+bool isSameProblem(const Problem& record, const Problem& past) {
+    constexpr qint64 kSeenAgainWithinMs = 5 * 60'000LL;
+    const qint64 recordUntilMs = record.isOpen() || record.endedEarlier ? record.seenMs : record.endMs;
+    const qint64 pastUntilMs = past.isOpen() ? past.seenMs + kSeenAgainWithinMs : past.endMs;
+    return problemKeyOf(record) == problemKeyOf(past) && past.startMs <= recordUntilMs && record.startMs <= pastUntilMs;
+}
+
+/// Returns whether the record has changed.
+bool backdate(Problem& record, const Problem& past) {
+    const bool hasWatchedStart = !record.beganEarlier && !past.isOpen();
+    if (past.startMs >= record.startMs || hasWatchedStart)
+        return false;
+    record.startMs = past.startMs;
+    record.beganEarlier = past.beganEarlier;
+    record.isReconstructed = true;
+    return true;
+}
+
 } // namespace
 
 struct ProblemLog::Private {
@@ -177,6 +196,37 @@ struct ProblemLog::Private {
         emit owner->changed();
     }
 
+    void takePast(const Problem& past) {
+        const auto isSame = [&past](const Problem& record) { return isSameProblem(record, past); };
+        const bool hasKnownEnd = !past.isOpen() && !past.endedEarlier;
+        const auto running = open.find(problemKeyOf(past));
+        if (const auto record = std::ranges::find_if(ended, isSame); record != ended.end()) {
+            backdate(*record, past);
+            if (record->endedEarlier && hasKnownEnd && past.endMs < record->endMs) {
+                record->endMs = std::max(past.endMs, record->seenMs);
+                record->endedEarlier = false;
+            }
+            write({*record});
+        } else if (running != open.end() && isSame(running->second.problem)) {
+            Problem& problem = running->second.problem;
+            if (backdate(problem, past))
+                save(running->second);
+            if (hasKnownEnd && problem.seenMs < past.endMs) {
+                problem.seenMs = past.endMs;
+                finish(problemKeyOf(past), past.endMs);
+            }
+        } else {
+            Problem problem = past;
+            problem.id = takeId(past.startMs);
+            problem.endMs = past.isOpen() ? past.seenMs : past.endMs;
+            problem.isReconstructed = true;
+            ended.append(problem);
+            write({problem});
+        }
+        std::ranges::stable_sort(ended, {}, &Problem::endMs);
+        emit owner->changed();
+    }
+
     /// Joins the saved problems with those that were reported while they were being read.
     void merge(const QList<Problem>& saved) {
         isReading = false;
@@ -195,6 +245,7 @@ struct ProblemLog::Private {
             problem.id = old.id;
             problem.startMs = old.startMs;
             problem.beganEarlier = old.beganEarlier;
+            problem.isReconstructed = old.isReconstructed;
             problem.amount = std::max(problem.amount, old.amount);
             if (problem.kind == old.kind || old.mutedUntilMs != Problem::kUntilItChanges)
                 problem.mutedUntilMs = std::max(problem.mutedUntilMs, old.mutedUntilMs);
@@ -305,6 +356,10 @@ void ProblemLog::reportGone(Problem::Kind kind, const QString& subject, qint64 n
     if (const Problem* problem = find(kind, subject))
         m_private->finish(problemKeyOf(kind, subject),
                           problem->recoveringSinceMs > 0 ? problem->recoveringSinceMs : nowMs);
+}
+
+void ProblemLog::takePast(const Problem& past) {
+    m_private->takePast(past);
 }
 
 void ProblemLog::shift(qint64 byMs) {

@@ -26,6 +26,7 @@ QString storedProblem(const Problem& problem) {
                            {u"seenMs"_s, problem.seenMs},
                            {u"recoveringSinceMs"_s, problem.recoveringSinceMs},
                            {u"endedEarlier"_s, problem.endedEarlier},
+                           {u"reconstructed"_s, problem.isReconstructed},
                            {u"mutedUntilMs"_s, problem.mutedUntilMs},
                            {u"amount"_s, problem.amount},
                            {u"partitions"_s, partitions},
@@ -49,6 +50,7 @@ std::optional<Problem> restoredProblem(qint64 id, qint64 endMs, const QString& s
                     .recoveringSinceMs = data[u"recoveringSinceMs"].toInteger(),
                     .endMs = endMs,
                     .endedEarlier = data[u"endedEarlier"].toBool(),
+                    .isReconstructed = data[u"reconstructed"].toBool(),
                     .mutedUntilMs = data[u"mutedUntilMs"].toInteger(),
                     .amount = data[u"amount"].toDouble()};
     for (const QJsonArray partitions = data[u"partitions"].toArray(); const auto& partition : partitions)

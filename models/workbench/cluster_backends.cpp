@@ -1,5 +1,6 @@
 #include "models/workbench/cluster_backends.h"
 
+#include "models/activity/reconstructor.h"
 #include "models/audit/audit_log.h"
 #include "models/backup/keep_copy.h"
 #include "models/client/cluster_handle.h"
@@ -19,6 +20,7 @@
 #include "models/state/bulk_topics.h"
 #include "models/wire/admin_client.h"
 #include "models/workbench/other_clusters.h"
+#include "models/workbench/shared_history.h"
 
 namespace models::workbench {
 
@@ -31,6 +33,10 @@ void provideKafka(operations::Backends& backends, const Result<std::shared_ptr<c
     backends.provide<session::Observer>([handle]() -> Result<std::shared_ptr<session::Observer>> {
         const auto open = TRY(handle);
         return std::make_shared<session::Observer>(open->config());
+    });
+    backends.provide<activity::Reconstructor>([handle]() -> Result<std::shared_ptr<activity::Reconstructor>> {
+        const auto open = TRY(handle);
+        return std::make_shared<activity::Reconstructor>(open->config(), sharedHistory().value_or(nullptr));
     });
     if (handle)
         compaction::provideEstimator(backends, (*handle)->config());

@@ -13,6 +13,7 @@
 #include "models/workbench/services_urls.h"
 #include "models/workbench/session_lock.h"
 #include "models/workbench/session_target.h"
+#include "models/workbench/shared_history.h"
 
 #include <QPointer>
 
@@ -59,7 +60,7 @@ Services::~Services() {
 void Services::openHistory() {
     // Checking a large file takes a while, and the window does not wait for it.
     task::run(
-        this, [path = store::historyPath()] { return metrics::History::open(path); },
+        this, [path = store::historyPath()] { return sharedHistory(path); },
         [this](const Result<std::shared_ptr<metrics::History>>& opened) {
             if (!opened) {
                 historyProblem = opened.error().why;

@@ -1,0 +1,250 @@
+#include "models/activity/group_past.h"
+
+#include "models/activity/group_replay.h"
+#include "models/activity/text.h"
+
+#include <algorithm>
+
+namespace models::activity {
+
+using metrics::Doubt;
+using metrics::Piece;
+using metrics::Quantity;
+using metrics::Reconstruction;
+using metrics::Scope;
+using metrics::Source;
+
+namespace {
+
+/// The doubt that applies at that time, or null.
+const Doubt* doubtAt(const QList<Doubt>& doubts, qint64 timeMs) {
+    const auto found = std::ranges::upper_bound(doubts, timeMs, {}, &Doubt::toMs);
+    return found != doubts.end() && found->fromMs <= timeMs ? &*found : nullptr;
+}
+
+void appendDoubt(QList<Doubt>& doubts, const Doubt& doubt) {
+    if (!doubts.isEmpty() && doubts.last().toMs == doubt.fromMs && doubts.last().isUnknown == doubt.isUnknown &&
+        doubts.last().reason == doubt.reason)
+        doubts.last().toMs = doubt.toMs;
+    else
+        doubts.append(doubt);
+}
+
+/// Sorted by name. A topic that has been deleted, or is hidden from the login, is left out.
+QList<PartitionPast> partitionsIn(const past::GroupSpan& span, const past::TopicLogs& topics,
+                                  const QSet<QString>& inexactTopics) {
+    QList<PartitionPast> partitions;
+    for (const auto& [name, commits] : span.commits.asKeyValueRange()) {
+        const auto log = topics.constFind(name.topic);
+        if (log != topics.cend() && name.partition >= 0 && name.partition < log->partitions.size())
+            partitions.append({*log, name.partition, commits, !inexactTopics.contains(name.topic)});
+    }
+    return partitions;
+}
+
+/// The lag and the time behind at one boundary. They are -1 where they are not known.
+struct Levels {
+    qint64 lag = -1;
+    qint64 behindMs = -1;
+    QString reason = {}; ///< Why the lag is unknown, or only approximate.
+};
+
+Levels levelsAt(const QList<PartitionPast>& partitions, qint64 timeMs, const Reconstruction& written) {
+    const Doubt* doubt = doubtAt(written.doubts, timeMs);
+    Levels levels{0, 0, doubt != nullptr ? doubt->reason : QString()};
+    bool hasCommit = false;
+    for (const PartitionPast& partition : partitions) {
+        const past::Commit* commit = partition.commitAt(timeMs);
+        if (commit == nullptr)
+            return {.reason = Text::tr("the commits before that time were not found")};
+        if (commit->offset < 0) {
+            if (partition.cautiousEndAt(timeMs) > 0)
+                levels.reason = Text::tr("the group had not committed in every partition");
+            continue;
+        }
+        const auto lag = partition.lagAt(timeMs);
+        if (!lag)
+            return {.reason =
+                        doubt != nullptr ? doubt->reason : Text::tr("the messages' timestamps do not fit the commits")};
+        const auto behindMs = partition.behindMsAt(timeMs);
+        hasCommit = true;
+        levels.lag += *lag;
+        levels.behindMs = behindMs && levels.behindMs >= 0 ? std::max(levels.behindMs, *behindMs) : -1;
+    }
+    return hasCommit ? levels : Levels{.reason = Text::tr("the group had no committed offsets")};
+}
+
+/// Joins the values at the boundaries by short pieces, so that a chart draws a slope.
+Reconstruction levelSeries(const QList<qint64>& timesMs, const QList<Levels>& levels, qint64 Levels::*value) {
+    constexpr qint64 kPartsOfStep = 3;
+    Reconstruction series;
+    for (qsizetype i = 0; i + 1 < timesMs.size(); ++i) {
+        const qint64 first = levels[i].*value, last = levels[i + 1].*value, spanMs = timesMs[i + 1] - timesMs[i];
+        QString reason = levels[first < 0 || (last >= 0 && !levels[i].reason.isEmpty()) ? i : i + 1].reason;
+        const bool isUnknown = first < 0 || last < 0;
+        if (isUnknown && reason.isEmpty())
+            reason = Text::tr("the oldest unread message is older than the period");
+        if (!reason.isEmpty())
+            appendDoubt(series.doubts, {timesMs[i], timesMs[i + 1], isUnknown, reason});
+        const qint64 parts = isUnknown ? 0 : std::min(kPartsOfStep, spanMs);
+        for (qint64 part = 0; part < parts; ++part) {
+            const double share = (static_cast<double>(part) + 0.5) / static_cast<double>(parts);
+            Piece piece = Piece::ofLevel(timesMs[i] + spanMs * part / parts, timesMs[i] + spanMs * (part + 1) / parts,
+                                         std::lerp(static_cast<double>(first), static_cast<double>(last), share));
+            piece.source = reason.isEmpty() ? Source::Reconstructed : Source::Approximate;
+            metrics::appendPiece(series.pieces, piece);
+        }
+    }
+    return series;
+}
+
+class GroupPastBuilder {
+public:
+    GroupPastBuilder(const past::GroupLog& log, const past::TopicLogs& topics, const past::Period& period)
+        : m_log(log)
+        , m_topics(topics)
+        , m_timesMs(period.boundaries())
+        , m_past{.group = log.group, .period = period, .whyUnknown = log.whyUnknown} {
+        if (m_past.whyUnknown.isEmpty())
+            m_past.whyUnknown = Text::tr("the group's commits of that time have not been read");
+        m_levels.fill({.reason = m_past.whyUnknown}, m_timesMs.size());
+    }
+
+    void addWritten(QList<client::TopicPartition> partitions) {
+        partitions.removeIf([this](const auto& each) { return !m_topics.contains(each.topic); });
+        if (!partitions.isEmpty())
+            m_written = past::writtenIn(m_topics, partitions, m_past.period);
+        m_past.series.insert(timeline::Timeline::writtenKey(m_log.group), m_written);
+        for (const past::TopicLog& topic : m_topics) {
+            const Reconstruction written = past::writtenIn(m_topics, past::partitionsOf(topic), m_past.period);
+            m_past.series.insert(timeline::Timeline::writtenKey(m_log.group, topic.topic), written);
+            if (std::ranges::count(written.pieces, Source::Approximate, &Piece::source) > 0)
+                m_inexactTopics.insert(topic.topic);
+        }
+    }
+
+    /// Spans come oldest first.
+    void addSpan(const past::GroupSpan& span, qint64 fromMs) {
+        fromMs = std::max(fromMs, span.fromMs);
+        const qint64 toMs = std::min(m_past.period.toMs, span.toMs);
+        if (toMs <= fromMs)
+            return;
+        const QList<PartitionPast> partitions = partitionsIn(span, m_topics, m_inexactTopics);
+        for (qsizetype i = 0; i < m_timesMs.size() && !m_log.isShare; ++i)
+            if (m_timesMs[i] >= fromMs && m_timesMs[i] <= toMs)
+                m_levels[i] = levelsAt(partitions, m_timesMs[i], m_written);
+
+        const Replayed replayed = replaySpan(m_log, span, partitions, fromMs, toMs);
+        endOpenProblem(fromMs);
+        m_past.replayed.append({replayed.fromMs, toMs});
+        m_past.changes += replayed.changes;
+        m_past.problems += replayed.problems;
+        m_past.record = replayed.record;
+        for (const auto& [key, pieces] : replayed.read.asKeyValueRange())
+            m_read[key] += pieces;
+        for (const PartitionPast& partition : partitions)
+            m_doubtfulSteps += partition.doubtfulSteps();
+    }
+
+    GroupPast finish() {
+        if (!m_past.replayed.isEmpty() && m_past.replayed.last().second < m_past.period.toMs)
+            endOpenProblem(m_past.period.toMs);
+        m_past.series.insert({Quantity::Lag, Scope::Group, m_log.group},
+                             levelSeries(m_timesMs, m_levels, &Levels::lag));
+        m_past.series.insert({Quantity::TimeBehind, Scope::Group, m_log.group},
+                             levelSeries(m_timesMs, m_levels, &Levels::behindMs));
+        for (const Levels& levels : std::as_const(m_levels))
+            m_past.lags.append(levels.lag);
+        m_read[{Quantity::ReadPerSecond, Scope::Group, m_log.group}]; // It has doubts even without pieces.
+        for (const auto& [key, pieces] : m_read.asKeyValueRange())
+            m_past.series.insert(key, readSeries(pieces));
+        return m_past;
+    }
+
+private:
+    /// Nothing is known from the end of the last span until this time.
+    void endOpenProblem(qint64 timeMs) {
+        if (m_past.problems.isEmpty() || !m_past.problems.last().isOpen())
+            return;
+        m_past.problems.last().endMs = timeMs;
+        m_past.problems.last().endedEarlier = true;
+    }
+
+    [[nodiscard]] bool isDoubtful(qint64 fromMs, qint64 toMs) const {
+        constexpr qint64 kReadingLateMs = 25'000;
+        return std::ranges::any_of(m_doubtfulSteps, [&](const auto& step) {
+            return step.first < toMs && fromMs < step.second + kReadingLateMs;
+        });
+    }
+
+    [[nodiscard]] QString whyReadIsUnknown(qint64 fromMs, qint64 toMs) const {
+        const qint64 middleMs = std::midpoint(fromMs, toMs);
+        const auto contains = [middleMs](const auto& time) { return time.first <= middleMs && middleMs < time.second; };
+        if (m_log.isShare || std::ranges::none_of(m_past.replayed, contains))
+            return m_past.whyUnknown;
+        if (isDoubtful(fromMs, toMs))
+            return Text::tr("the group passed messages that may have expired unread");
+        return Text::tr("the commits of that time do not tell how much was read");
+    }
+
+    /// The line ends at the last commit, as a watched one does, so the time after that has no doubt.
+    [[nodiscard]] Reconstruction readSeries(metrics::Pieces pieces) const {
+        const past::Period& period = m_past.period;
+        pieces.removeIf(
+            [this](const Piece& piece) { return piece.amount > 0 && isDoubtful(piece.startMs, piece.endMs); });
+        Reconstruction series;
+        qint64 untilMs = period.fromMs;
+        const auto noteHoleBefore = [&](qint64 timeMs) {
+            if (timeMs - untilMs >= period.stepMs / 2)
+                appendDoubt(series.doubts, {untilMs, timeMs, true, whyReadIsUnknown(untilMs, timeMs)});
+        };
+        for (const Piece& piece : metrics::overlapping(pieces, period.fromMs, period.toMs)) {
+            Piece part = metrics::partOf(piece, period.fromMs, period.toMs);
+            part.source = Source::Reconstructed;
+            noteHoleBefore(part.startMs);
+            series.pieces.append(part);
+            untilMs = part.endMs;
+        }
+        if (series.pieces.isEmpty() || m_past.replayed.last().second < period.toMs)
+            noteHoleBefore(period.toMs);
+        if (period.fromMs % period.stepMs == 0)
+            metrics::thin(series.pieces, period.stepMs, period.toMs);
+        return series;
+    }
+
+    const past::GroupLog& m_log;
+    const past::TopicLogs& m_topics;
+    QList<qint64> m_timesMs;
+    GroupPast m_past;
+    QList<Levels> m_levels; ///< One for each time.
+    Reconstruction m_written;
+    QSet<QString> m_inexactTopics;
+    metrics::PiecesByKey m_read;
+    QList<std::pair<qint64, qint64>> m_doubtfulSteps;
+};
+
+} // namespace
+
+QHash<client::TopicPartition, QList<qint64>> standstillsIn(const past::GroupLog& group, const past::TopicLogs& topics,
+                                                           const past::Period& period) {
+    constexpr qsizetype kStandstillsMax = 12; // Each costs a request to each leader, for all partitions together.
+    QHash<client::TopicPartition, QList<qint64>> timesMs;
+    for (const past::GroupSpan& span : group.spans)
+        for (const PartitionPast& partition : partitionsIn(span, topics, {})) {
+            const auto found = partition.standstillsMs(period.fromMs, std::min(period.toMs, span.toMs));
+            if (!found.isEmpty())
+                timesMs[partition.name()] += found.mid(0, kStandstillsMax);
+        }
+    return timesMs;
+}
+
+GroupPast replayGroup(const past::GroupLog& group, const past::TopicLogs& topics,
+                      const QList<client::TopicPartition>& partitions, const past::Period& period) {
+    GroupPastBuilder builder(group, topics, period);
+    builder.addWritten(partitions);
+    for (const past::GroupSpan& span : group.spans)
+        builder.addSpan(span, period.fromMs - kLeadInMs);
+    return builder.finish();
+}
+
+} // namespace models::activity

@@ -1,0 +1,202 @@
+// `samsa group timeline`.
+#include "models/activity/period_options.h"
+#include "models/activity/reconstructor.h"
+#include "models/activity/text.h"
+
+#include <QDateTime>
+#include <algorithm>
+
+namespace models::activity {
+
+using namespace Qt::StringLiterals;
+using metrics::Quantity;
+using metrics::Scope;
+using metrics::SeriesKey;
+
+namespace {
+
+/// One figure of a point.
+struct PointValue {
+    qint64 value = -1;
+    Knowledge knowledge = Knowledge::Unknown;
+    QString reason = {}; ///< Why it is not exact.
+};
+
+/// What the cluster remembers of one series, and what the window has watched of it.
+struct PointSource {
+    metrics::Reconstruction past;
+    metrics::Pieces watched;
+
+    [[nodiscard]] QString reasonIn(qint64 fromMs, qint64 toMs) const {
+        const auto doubt = std::ranges::upper_bound(past.doubts, fromMs, {}, &metrics::Doubt::toMs);
+        return doubt != past.doubts.end() && doubt->fromMs < toMs ? doubt->reason : QString();
+    }
+
+    /// The last step ends before the commits that will tell what was read in its last seconds.
+    [[nodiscard]] PointValue amountIn(qint64 fromMs, qint64 toMs, bool isLastStep) const {
+        const metrics::Total total = metrics::totalOf(past.pieces, fromMs, toMs);
+        QString reason = reasonIn(fromMs, toMs);
+        if (total.isExact && reason.isEmpty())
+            return {std::llround(total.amount), Knowledge::Reconstructed};
+        if (const metrics::Total seen = metrics::totalOf(watched, fromMs, toMs); seen.isExact)
+            return {std::llround(seen.amount), Knowledge::Watched};
+        if (reason.isEmpty())
+            reason = isLastStep ? Text::tr("the next commit has not come yet")
+                                : Text::tr("only a part of the step is known");
+        const bool isKnown = total.isExact || total.amount >= 1;
+        return isKnown ? PointValue{std::llround(total.amount), Knowledge::Reconstructed, reason}
+                       : PointValue{.reason = reason};
+    }
+
+    [[nodiscard]] PointValue levelAt(qint64 timeMs, qint64 reconstructed) const {
+        const auto doubt = std::ranges::upper_bound(past.doubts, timeMs, {}, &metrics::Doubt::toMs);
+        const bool hasDoubt = doubt != past.doubts.end() && doubt->fromMs <= timeMs;
+        const QString reason = hasDoubt && (reconstructed < 0 || !doubt->isUnknown) ? doubt->reason : QString();
+        const auto seen = metrics::overlapping(watched, timeMs, timeMs + 1);
+        if (!reason.isEmpty() && !seen.empty() && seen.front().source == metrics::Source::Watched)
+            return {std::llround(seen.front().value()), Knowledge::Watched};
+        return {reconstructed, reconstructed < 0 ? Knowledge::Unknown : Knowledge::Reconstructed, reason};
+    }
+};
+
+PlainRow pointRow(qint64 timeMs, const std::array<PointValue, 3>& values) {
+    PlainRow row{QString::number(timeMs), {operations::timeCell(timeMs)}};
+    QStringList reasons;
+    Knowledge knowledge = Knowledge::Watched;
+    for (const PointValue& each : values) {
+        row.cells.append(countCell(each.value));
+        knowledge = std::max(knowledge, each.knowledge);
+        if (!each.reason.isEmpty() && !reasons.contains(each.reason))
+            reasons.append(each.reason);
+    }
+    row.cells << operations::flagCell(reasons.isEmpty()) << PlainCell{nameOf(knowledge)}
+              << (reasons.isEmpty() ? operations::nullCell() : PlainCell{reasons.join(u"; ")});
+    return row;
+}
+
+operations::Section pointsSection(const GroupPast& past, const std::array<PointSource, 3>& sources) {
+    const auto& [lag, written, read] = sources;
+    PlainTable table{{{u"time"_s, Text::tr("Time")},
+                      {u"lag"_s, Text::tr("Lag"), true},
+                      {u"written"_s, Text::tr("Written"), true},
+                      {u"read"_s, Text::tr("Read"), true},
+                      {u"exact"_s, Text::tr("Exact")},
+                      {.id = u"source"_s, .title = Text::tr("Source"), .shownAtFirst = false},
+                      {.id = u"reason"_s, .title = Text::tr("Reason"), .shownAtFirst = false}}};
+    const QList<qint64> timesMs = past.period.boundaries();
+    for (qsizetype i = 0; i + 1 < timesMs.size(); ++i) {
+        const qint64 fromMs = timesMs[i], toMs = timesMs[i + 1];
+        table.rows.append(pointRow(fromMs, {lag.levelAt(fromMs, past.lags[i]), written.amountIn(fromMs, toMs, false),
+                                            read.amountIn(fromMs, toMs, toMs == past.period.toMs)}));
+    }
+    return {.id = u"points"_s,
+            .title = Text::tr("Lag, written and read"),
+            .table = table,
+            .plots = {{u"lag"_s, true}, {u"written"_s}, {u"read"_s}}};
+}
+
+/// Problems come from the window's records where the commits are no longer there to tell them.
+operations::Section eventsSection(const GroupPast& past, QList<timeline::Problem> watched) {
+    watched.removeIf([&past](const timeline::Problem& problem) {
+        return problem.isOfProgress() && std::ranges::any_of(past.replayed, [&problem](const auto& time) {
+                   return problem.seenMs > time.first && problem.startMs < time.second;
+               });
+    });
+    for (timeline::Problem& problem : watched) // The window may have been closed since.
+        if (problem.isOpen()) {
+            problem.endMs = problem.seenMs;
+            problem.endedEarlier = true;
+        }
+    PlainTable table{{{u"time"_s, Text::tr("Time")},
+                      {.id = u"kind"_s, .title = Text::tr("Kind"), .shownAtFirst = false},
+                      {u"summary"_s, Text::tr("What happened")},
+                      {u"detail"_s, Text::tr("Detail")},
+                      {.id = u"until"_s, .title = Text::tr("Until"), .shownAtFirst = false},
+                      {.id = u"beganEarlier"_s, .title = Text::tr("Began earlier"), .shownAtFirst = false}}};
+    const past::Period& period = past.period;
+    for (const GroupEvent& event :
+         eventsOf(past.group, past.changes, watched + past.problems, period.fromMs, period.toMs))
+        table.rows.append(
+            {QString::number(table.rows.size()),
+             {operations::timeCell(event.timeMs),
+              {nameOf(event.kind)},
+              {event.beganEarlier && event.untilMs == 0 ? Text::tr("%1, and began earlier").arg(event.title)
+                                                        : event.title},
+              {event.detail},
+              operations::timeCell(event.untilMs),
+              operations::flagCell(event.beganEarlier)}});
+    const bool isWhole = past.replayed.size() == 1 && past.replayed.first().first <= period.fromMs &&
+                         past.replayed.first().second >= period.toMs;
+    return {.id = u"events"_s,
+            .title = Text::tr("Events"),
+            .table = table,
+            .certainty = isWhole ? Certainty() : Certainty::atLeast(past.whyUnknown),
+            .emptyText = isWhole ? Text::tr("No change of members, reset or problem was found in this period.")
+                                 : Text::tr("No event was found in the part of this period that is known.")};
+}
+
+/// One sentence for each reason why a part of the series is unknown or approximate.
+QStringList doubtNotes(const QString& name, const metrics::Reconstruction& series) {
+    QList<metrics::Doubt> spans;
+    for (const metrics::Doubt& doubt : series.doubts) {
+        const auto same = std::ranges::find_if(
+            spans, [&](const auto& each) { return each.reason == doubt.reason && each.isUnknown == doubt.isUnknown; });
+        if (same == spans.end())
+            spans.append(doubt);
+        else
+            same->toMs = doubt.toMs;
+    }
+    QStringList notes;
+    for (const metrics::Doubt& doubt : std::as_const(spans))
+        notes.append((doubt.isUnknown ? Text::tr("%1 is unknown in steps between %2 and %3, because %4.")
+                                      : Text::tr("%1 is approximate in steps between %2 and %3, because %4."))
+                         .arg(name, format::dayAndClock(doubt.fromMs), format::dayAndClock(doubt.toMs), doubt.reason));
+    return notes;
+}
+
+Result<operations::Answer> groupTimeline(const operations::Arguments& arguments, operations::Context& context) {
+    const QString group = arguments.text(u"group"_s);
+    const past::Period period = TRY(periodOf(arguments, 6 * metrics::kHourMs, QDateTime::currentMSecsSinceEpoch()));
+    past::Budget budget = budgetOf(arguments, past::Budget::ofGroup());
+    auto* reconstructor = TRY(context.backend<Reconstructor>());
+    const GroupPast past =
+        TRY(reconstructor->readGroup({.group = group, .period = period, .onsetWithinMs = kWeekMs}, budget));
+
+    const QList<SeriesKey> keys{{Quantity::Lag, Scope::Group, group},
+                                {Quantity::MessagesPerSecond, Scope::Group, group},
+                                {Quantity::ReadPerSecond, Scope::Group, group}};
+    const auto watched = reconstructor->readWatched(context.cluster().key, keys, period.fromMs, period.toMs);
+    const auto sourceOf = [&](const SeriesKey& key) { return PointSource{past.series.value(key), watched.value(key)}; };
+    const std::array sources{sourceOf(keys[0]), sourceOf(keys[1]), sourceOf(keys[2])};
+    operations::Answer answer{
+        {pointsSection(past, sources), eventsSection(past, reconstructor->readWatchedProblems(context.cluster().key))}};
+    answer.notes << Text::tr("Writes are counted by message timestamp, and reading by commits.")
+                 << doubtNotes(Text::tr("The lag"), sources[0].past)
+                 << doubtNotes(Text::tr("What was written"), sources[1].past)
+                 << doubtNotes(Text::tr("What was read"), sources[2].past) << notesOn(budget);
+    return answer;
+}
+
+} // namespace
+
+void declareGroupTimelineQuery(operations::Registry& registry) {
+    using operations::Parameter;
+    const Parameter group{.name = u"group"_s,
+                          .help = Text::tr("The group."),
+                          .positional = true,
+                          .required = true,
+                          .completion = Parameter::Names::Groups};
+    registry.add({
+        .id = u"group timeline"_s,
+        .title = Text::tr("Show what happened to a group"),
+        .description = Text::tr("Reads the group's past from the cluster, by default for the last 6 hours. Each point "
+                                "has the lag at its time, and the messages that were written and read in the step "
+                                "after it. The events are changes of members, resets and problems. Commits and "
+                                "members need the right to read __consumer_offsets."),
+        .parameters = QList<Parameter>{group} + periodParameters(),
+        .examples = {{u"billing"_s}, {u"billing"_s, u"--from"_s, u"1 h ago"_s, u"--step"_s, u"5m"_s}},
+        .query = groupTimeline,
+    });
+}
+
+} // namespace models::activity

@@ -1,0 +1,187 @@
+#include "models/activity/member_events.h"
+
+#include "models/activity/text.h"
+
+#include <algorithm>
+
+namespace models::activity {
+
+using timeline::Member;
+
+namespace {
+
+constexpr qint64 kSameBurstMs = 30'000;
+/// Kubernetes waits for up to five minutes before it starts a failed container again.
+constexpr qint64 kRestartApartMaxMs = 6 * 60'000;
+
+bool isShortLived(const Member* member) {
+    return member->joinedMs > 0 && member->leftMs > 0 && member->leftMs - member->joinedMs < kRestartApartMaxMs;
+}
+
+/// Members that joined and left at about the same time.
+struct Burst {
+    qint64 fromMs = 0;
+    qint64 toMs = 0;
+    QList<const Member*> joined = {};
+    QList<const Member*> left = {};
+    qsizetype membersBefore = 0;
+    bool hadUnknownMembers = false;
+
+    void add(const Burst& later) {
+        toMs = later.toMs;
+        joined += later.joined;
+        left += later.left;
+        hadUnknownMembers = hadUnknownMembers || later.hadUnknownMembers;
+    }
+    [[nodiscard]] bool isReplacement() const { return !joined.isEmpty() && !left.isEmpty(); }
+    /// Those that joined and left again within it.
+    [[nodiscard]] qsizetype restarts() const {
+        return std::ranges::count_if(left, [this](const Member* each) { return each->joinedMs >= fromMs; });
+    }
+    [[nodiscard]] bool isOfShortLives() const {
+        return std::ranges::all_of(left.isEmpty() ? joined : left, isShortLived);
+    }
+    /// A rolling deployment replaces the old members one by one, and a crash loop the same one again and again.
+    [[nodiscard]] bool isContinuedBy(const Burst& later) const {
+        if (later.fromMs - toMs <= kSameBurstMs)
+            return true;
+        const auto isOld = [this](const Member* each) { return each->joinedMs < fromMs; };
+        const bool isRolling = isReplacement() && later.isReplacement() && std::ranges::all_of(later.left, isOld);
+        return later.fromMs - toMs <= kRestartApartMaxMs && isRolling;
+    }
+};
+
+QList<Burst> burstsOf(const timeline::GroupState& group) {
+    QList<Burst> moves;
+    qsizetype members = 0;
+    for (const auto* list : {&group.departed, &group.members})
+        for (const Member& member : *list) {
+            if (member.id == kUnknownMemberId) {
+                if (member.leftMs > 0)
+                    moves.append({.fromMs = member.leftMs, .toMs = member.leftMs, .hadUnknownMembers = true});
+                continue;
+            }
+            if (member.joinedMs > 0)
+                moves.append({.fromMs = member.joinedMs, .toMs = member.joinedMs, .joined = {&member}});
+            else
+                ++members;
+            if (member.leftMs > 0)
+                moves.append({.fromMs = member.leftMs, .toMs = member.leftMs, .left = {&member}});
+        }
+    std::ranges::stable_sort(moves, {}, &Burst::fromMs);
+    QList<Burst> bursts;
+    for (Burst& move : moves) {
+        move.membersBefore = members;
+        members += move.joined.size() - move.left.size();
+        if (!bursts.isEmpty() && move.fromMs - bursts.last().toMs <= kSameBurstMs)
+            bursts.last().add(move);
+        else
+            bursts.append(move);
+    }
+    bursts.removeIf([](const Burst& burst) { return burst.joined.isEmpty() && burst.left.isEmpty(); });
+    return bursts;
+}
+
+/// Two short lives may be two deployments, so a loop takes more.
+QList<Burst> mergedBursts(const QList<Burst>& bursts) {
+    constexpr qsizetype kLoopRestartsMin = 3;
+    QList<Burst> merged;
+    for (qsizetype first = 0; first < bursts.size();) {
+        Burst loop = bursts[first];
+        qsizetype next = first + 1;
+        for (; bursts[first].isOfShortLives() && next < bursts.size() && bursts[next].isOfShortLives() &&
+               bursts[next].fromMs - loop.toMs <= kRestartApartMaxMs;
+             ++next)
+            loop.add(bursts[next]);
+        if (next - first >= kLoopRestartsMin && loop.restarts() >= kLoopRestartsMin) {
+            merged.append(loop);
+            first = next;
+        } else if (!merged.isEmpty() && merged.last().isContinuedBy(bursts[first])) {
+            merged.last().add(bursts[first++]);
+        } else {
+            merged.append(bursts[first++]);
+        }
+    }
+    return merged;
+}
+
+QStringList clientIdsOf(const QList<const Member*>& members) {
+    QStringList ids;
+    for (const Member* member : members)
+        ids.append(member->instanceId.isEmpty() ? member->clientId : member->instanceId);
+    ids.sort();
+    ids.removeDuplicates();
+    return ids;
+}
+
+QString namesText(const QList<const Member*>& members) {
+    const QStringList ids = clientIdsOf(members);
+    return ids.size() == 1 ? ids.first() : Text::tr("%1 and %2 more").arg(ids.value(0)).arg(ids.size() - 1);
+}
+
+void describeReplacement(const Burst& burst, GroupEvent& event) {
+    const qsizetype restarts = burst.restarts();
+    const int left = static_cast<int>(burst.left.size() - restarts);
+    const int joined = static_cast<int>(burst.joined.size() - restarts);
+    if (restarts > std::max(1, left)) {
+        event.label = Text::tr("Members restarting");
+        event.title = Text::tr("Members kept restarting");
+        event.detail = Text::tr("%Ln member(s) joined and left again.", nullptr, static_cast<int>(restarts));
+        event.clause = Text::tr("its members began to restart");
+        return;
+    }
+    event.detail = clientIdsOf(burst.left) == clientIdsOf(burst.joined)
+                       ? Text::tr("The client IDs stayed the same.")
+                       : Text::tr("%1 left, and %2 joined.").arg(namesText(burst.left), namesText(burst.joined));
+    const bool isWhole = left > 0 && left == burst.membersBefore && joined > 0;
+    if (!isWhole && (left != joined || left == 0)) {
+        event.label = Text::tr("Members changed");
+        event.title = Text::tr("The members changed");
+        event.clause = Text::tr("its members changed");
+    } else if (left == 1) {
+        event.label = Text::tr("Member replaced");
+        event.title = isWhole ? Text::tr("Its only member was replaced") : Text::tr("One member was replaced");
+        event.clause = isWhole ? Text::tr("its member was replaced") : Text::tr("a member was replaced");
+    } else {
+        event.label = Text::tr("Members replaced");
+        event.title =
+            (isWhole ? Text::tr("All %1 members were replaced") : Text::tr("%1 members were replaced")).arg(left);
+        event.clause = isWhole ? Text::tr("its members were replaced") : Text::tr("some members were replaced");
+    }
+}
+
+GroupEvent eventOfBurst(const Burst& burst) {
+    GroupEvent event{.kind = GroupEvent::Kind::MembersChanged, .timeMs = burst.fromMs, .untilMs = burst.toMs};
+    const int joined = static_cast<int>(burst.joined.size()), left = static_cast<int>(burst.left.size());
+    if (burst.hadUnknownMembers) {
+        event.label = Text::tr("Members changed");
+        event.title = Text::tr("The members changed");
+        event.detail = Text::tr("The earlier members are not known.");
+        event.clause = Text::tr("its members changed");
+    } else if (burst.isReplacement()) {
+        describeReplacement(burst, event);
+    } else if (joined > 0) {
+        event.label = event.title = Text::tr("%Ln member(s) joined", nullptr, joined);
+        event.detail = Text::tr("%1 joined.").arg(namesText(burst.joined));
+        event.clause = joined == 1 ? Text::tr("a member joined") : Text::tr("new members joined");
+    } else {
+        const bool isLast = left == burst.membersBefore;
+        event.label = Text::tr("%Ln member(s) left", nullptr, left);
+        event.title = isLast ? Text::tr("The last member left") : event.label;
+        event.detail = Text::tr("%1 left.").arg(namesText(burst.left));
+        event.clause = isLast ? Text::tr("its last member left")
+                              : (left == 1 ? Text::tr("a member left") : Text::tr("some members left"));
+    }
+    return event;
+}
+
+} // namespace
+
+QList<GroupEvent> memberEventsOf(const timeline::GroupState& group) {
+    QList<GroupEvent> events;
+    for (const Burst& burst : mergedBursts(burstsOf(group)))
+        events.append(eventOfBurst(burst));
+    return events;
+}
+
+} // namespace models::activity

@@ -1,0 +1,118 @@
+#include "models/activity/past_jobs.h"
+
+#include <algorithm>
+
+namespace models::activity {
+
+using metrics::kMinuteMs;
+using metrics::Piece;
+using metrics::Pieces;
+
+namespace {
+
+constexpr qint64 kLeadUpMs = 15 * kMinuteMs;
+
+/// What the history has of the series, and then what is in memory.
+metrics::PiecesByKey watchedPieces(const PastJob& job, const QList<metrics::SeriesKey>& keys) {
+    auto all = job.reconstructor->readWatched(job.cluster, keys, job.period.fromMs, job.period.toMs);
+    for (const auto& [key, recent] : job.recent.asKeyValueRange()) {
+        Pieces& pieces = all[key];
+        if (recent.isEmpty())
+            continue;
+        const qint64 seamMs = recent.first().startMs;
+        pieces.removeIf([seamMs](const Piece& piece) { return piece.startMs >= seamMs; });
+        if (!pieces.isEmpty())
+            pieces.last() = metrics::partOf(pieces.last(), pieces.last().startMs, seamMs);
+        pieces += recent;
+    }
+    return all;
+}
+
+} // namespace
+
+metrics::SeriesKey topicKey(const QString& topic) {
+    return {metrics::Quantity::MessagesPerSecond, metrics::Scope::Topic, topic};
+}
+
+QList<past::Period> gapsIn(const Pieces& watched, const past::Period& period, qint64 watchedSinceMs) {
+    constexpr qint64 kGapMinMs = 20'000;
+    constexpr qint64 kFirstReadingsMs = 2 * kMinuteMs;
+    constexpr qsizetype kGapsMax = 12;
+    const qint64 apartMinMs = std::max(kLeadUpMs, 2 * period.stepMs);
+    const qint64 toMs = std::min(period.toMs, watchedSinceMs);
+    QList<past::Period> gaps;
+    qint64 laterMs = toMs;
+    const auto noteGapFrom = [&](qint64 timeMs) {
+        if (laterMs - timeMs < kGapMinMs)
+            return;
+        const qint64 fromMs = period.fromMs + (timeMs - period.fromMs) / period.stepMs * period.stepMs;
+        if (!gaps.isEmpty() && (gaps.last().fromMs - laterMs < apartMinMs || gaps.size() == kGapsMax))
+            gaps.last().fromMs = fromMs;
+        else // Not every series begins at the same moment.
+            gaps.append({fromMs, toMs - laterMs < kFirstReadingsMs ? toMs : laterMs, period.stepMs});
+    };
+    for (const Piece& piece : metrics::overlapping(watched, period.fromMs, toMs) | std::views::reverse) {
+        if (piece.source != metrics::Source::Watched)
+            continue;
+        noteGapFrom(piece.endMs);
+        laterMs = piece.startMs;
+    }
+    noteGapFrom(period.fromMs);
+    return gaps;
+}
+
+Result<TopicActivity> readActivity(PastJob& job, const QString& topic) {
+    QList<qint64> timesMs = job.period.boundaries();
+    timesMs += job.period.shifted(-kWeekMs).boundaries();
+    const past::TopicLog log = TRY(job.reconstructor->readTopics({topic}, timesMs, job.budget)).value(topic);
+    if (log.error)
+        return std::unexpected(*log.error);
+    return activityOf(log, job.period, watchedPieces(job, {topicKey(topic)}).value(topicKey(topic)));
+}
+
+Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics) {
+    QList<metrics::SeriesKey> keys;
+    for (const QString& topic : topics)
+        keys.append(topicKey(topic));
+    const auto watched = watchedPieces(job, keys);
+    // One request asks about a time for all topics, so they share their lookups.
+    QHash<QString, QList<past::Period>> gaps;
+    QList<qint64> timesMs;
+    for (const QString& topic : topics)
+        for (const past::Period& gap : gapsIn(watched.value(topicKey(topic)), job.period, job.watchedSinceMs)) {
+            gaps[topic].append(gap);
+            timesMs += gap.boundaries();
+        }
+    if (gaps.isEmpty())
+        return {};
+    std::ranges::sort(timesMs);
+    timesMs.erase(std::unique(timesMs.begin(), timesMs.end()), timesMs.end());
+    const past::TopicLogs logs = TRY(job.reconstructor->readTopics(gaps.keys(), timesMs, job.budget));
+    QList<Filling> fillings;
+    for (const past::TopicLog& log : logs)
+        for (const past::Period& gap : gaps.value(log.topic))
+            fillings.append(
+                {topicKey(log.topic), gap.fromMs, gap.toMs, past::writtenIn(logs, past::partitionsOf(log), gap)});
+    return fillings;
+}
+
+Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
+    const metrics::SeriesKey key = timeline::Timeline::writtenKey(gaps.group);
+    QList<past::Period> periods = gapsIn(watchedPieces(job, {key}).value(key), job.period, job.watchedSinceMs);
+    const qint64 leadUpMs = metrics::roundedDown(job.watchedSinceMs - kLeadUpMs, job.period.stepMs);
+    if (!periods.isEmpty() && periods.first().toMs == job.watchedSinceMs)
+        periods.first().fromMs = std::min(periods.first().fromMs, leadUpMs);
+    else if (gaps.needsLeadUp)
+        periods.prepend(past::Period::rounded(job.watchedSinceMs - kLeadUpMs, job.watchedSinceMs));
+    for (const past::Period& period : std::as_const(periods)) {
+        const Reconstructor::GroupQuestion question{
+            .group = gaps.group,
+            .period = period,
+            .onsetWithinMs = period.toMs == job.watchedSinceMs ? gaps.onsetWithinMs : 0,
+            .takePart = [&gaps](const GroupPast& part) { gaps.take(part, false); }};
+        gaps.take(TRY(job.reconstructor->readGroup(question, job.budget)), true);
+    }
+    return {};
+}
+
+} // namespace models::activity

@@ -1,0 +1,45 @@
+#pragma once
+// Inside models/activity: the work that a PastRequest hands to a worker. It finds the gaps in what a session has
+// watched, and reads only those. The calls block.
+
+#include "models/activity/reconstructor.h"
+
+namespace models::activity {
+
+struct PastJob {
+    std::shared_ptr<Reconstructor> reconstructor;
+    QString cluster = {}; ///< The session's key.
+    past::Period period = {};
+    metrics::PiecesByKey recent = {}; ///< What the session has in memory of the series in question.
+    /// Since when the session has watched without a break. No gap lies after that.
+    qint64 watchedSinceMs = 0;
+    past::Budget budget = {};
+};
+
+/// A reconstructed stretch of one series.
+struct Filling {
+    metrics::SeriesKey key;
+    qint64 fromMs = 0;
+    qint64 toMs = 0;
+    metrics::Reconstruction series = {};
+};
+
+metrics::SeriesKey topicKey(const QString& topic);
+/// The stretches of the period before `watchedSinceMs` that `watched` does not cover, newest first. Each begins on a
+/// boundary, and close ones are merged.
+QList<past::Period> gapsIn(const metrics::Pieces& watched, const past::Period& period, qint64 watchedSinceMs);
+
+Result<TopicActivity> readActivity(PastJob& job, const QString& topic);
+Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics);
+
+struct GroupGaps {
+    QString group = {};
+    /// The minutes before the watching began are read whatever the period is, because the diagnosis needs them.
+    bool needsLeadUp = false;
+    qint64 onsetWithinMs = 0;
+    /// It gets each part as it is read. The problems of a gap are certain only in its last part.
+    std::function<void(const GroupPast& part, bool isLast)> take = {};
+};
+Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps);
+
+} // namespace models::activity

@@ -1,0 +1,133 @@
+#include "models/timeline/past_join.h"
+
+#include <algorithm>
+
+namespace models::timeline {
+namespace {
+
+/// The time from `startMs` to `seamMs` is taken from the past. What the first reading after a break noticed is dated at
+/// the seam, although it happened at some time in that break.
+struct Seam {
+    qint64 startMs = 0;
+    qint64 seamMs = 0;
+
+    /// Gives a time of "since" or "last" its real value, unless it has changed while Samsa watched.
+    void take(qint64& watchedMs, qint64 pastMs) const {
+        if (watchedMs <= seamMs)
+            watchedMs = pastMs;
+    }
+
+    /// `timeOf` projects an item to its time.
+    template <class T>
+    void splice(QList<T>& watched, const QList<T>& past, const auto& timeOf) const {
+        watched.removeIf(
+            [&](const T& each) { return std::invoke(timeOf, each) > startMs && std::invoke(timeOf, each) <= seamMs; });
+        watched += past;
+        std::ranges::stable_sort(watched, {}, timeOf);
+    }
+};
+
+const Member* memberIn(const QList<Member>& members, const QString& id) {
+    const auto found = std::ranges::find(members, id, &Member::id);
+    return found == members.end() ? nullptr : &*found;
+}
+
+void joinMembers(GroupRecord& watched, const GroupRecord& past, const Seam& seam) {
+    for (auto* list : {&watched.members, &watched.departed})
+        for (Member& member : *list) {
+            const Member* before = memberIn(past.members, member.id);
+            if (before != nullptr && (before->joinedMs > 0 || member.joinedMs > seam.startMs))
+                member.joinedMs = before->joinedMs;
+        }
+    for (Member& member : watched.departed) // One that the past does not know had left before it.
+        if (member.leftMs == seam.seamMs && memberIn(past.departed, member.id) == nullptr &&
+            memberIn(past.members, member.id) == nullptr)
+            member.leftMs = seam.startMs;
+    seam.splice(watched.departed, past.departed, &Member::leftMs);
+    seam.splice(watched.rebalancesMs, past.rebalancesMs, std::identity());
+    seam.splice(watched.memberlessMs, watched.members.isEmpty() ? past.memberlessMs : QList<qint64>(), std::identity());
+    seam.take(watched.membersChangedMs, past.membersChangedMs);
+}
+
+void joinJumps(GroupRecord& watched, const GroupRecord& past, const Seam& seam) {
+    QList<Jump> jumps = past.jumps;
+    for (const Jump& jump : std::as_const(watched.jumps)) {
+        if (jump.timeMs <= seam.startMs || jump.timeMs > seam.seamMs)
+            continue;
+        if (jump.kind == Jump::Kind::Expired) // The past does not tell what retention had deleted.
+            jumps.append(jump);
+        else if (std::ranges::count(past.jumps, jump.partition, &Jump::partition) == 0)
+            jumps.append({jump.kind, seam.startMs, jump.partition, jump.from, jump.to});
+    }
+    seam.splice(watched.jumps, jumps, &Jump::timeMs);
+}
+
+void joinRuns(GroupRecord& watched, const GroupRecord& past, const Seam& seam) {
+    constexpr qint64 kPauseMinMs = 30'000;
+    QList<Run> runs = watched.runs;
+    runs.removeIf([&](const Run& run) { return run.toMs >= seam.startMs; });
+    runs += past.runs;
+    for (Run run : std::as_const(watched.runs)) {
+        if (run.toMs <= seam.seamMs)
+            continue;
+        const qint64 pauseMs = past.runs.isEmpty() ? 0 : run.fromMs - runs.last().toMs;
+        if (!past.runs.isEmpty() && pauseMs < kPauseMinMs) {
+            runs.last().toMs = run.toMs;
+            runs.last().caughtUp = runs.last().caughtUp || run.caughtUp;
+            continue;
+        }
+        run.pauseMs = std::max(run.pauseMs, pauseMs);
+        runs.append(run);
+    }
+    watched.runs = runs;
+}
+
+void joinProgress(Progress& watched, const Progress& past, const Seam& seam) {
+    watched.pastEnds = past.pastEnds;
+    if (watched.memberId == past.memberId)
+        seam.take(watched.ownerSinceMs, past.ownerSinceMs);
+    if (watched.resetMs <= seam.seamMs && past.resetMs > 0) {
+        watched.resetMs = past.resetMs;
+        watched.resetBy = past.resetBy;
+        watched.resets = past.resets;
+    }
+    if (watched.hasCommit != past.hasCommit || watched.commits.isEmpty() || watched.commits.firstMs() > seam.seamMs)
+        return;
+    watched.commits = joinedTrail(past.commits, watched.commits, seam.seamMs);
+    watched.clearMs = std::max(watched.clearMs, past.clearMs);
+}
+
+} // namespace
+
+Trail joinedTrail(const Trail& earlier, const Trail& later, qint64 seamMs) {
+    const auto rest = std::ranges::lower_bound(later.points, seamMs, {}, &Trail::Point::timeMs);
+    if (rest == later.points.end() || earlier.isEmpty())
+        return later;
+    Trail joined;
+    for (const auto& point : earlier.points)
+        if (point.timeMs < rest->timeMs && point.offset <= rest->offset)
+            joined.note(point.timeMs, point.offset);
+    for (const auto& point : std::ranges::subrange(rest, later.points.end()))
+        joined.note(point.timeMs, point.offset);
+    joined.observedFromMs = later.observedFromMs > seamMs ? later.observedFromMs : earlier.observedFromMs;
+    return joined;
+}
+
+void joinPast(GroupRecord& watched, const GroupRecord& past) {
+    constexpr qint64 kApartMaxMs = 15'000;
+    const bool meets = past.nowMs >= watched.resumedMs - kApartMaxMs && past.nowMs <= watched.nowMs;
+    if (past.fromMs == 0 || watched.fromMs == 0 || past.resumedMs >= watched.resumedMs || !meets)
+        return;
+    const Seam seam{past.resumedMs, std::max(past.nowMs, watched.resumedMs)};
+    joinMembers(watched, past, seam);
+    joinJumps(watched, past, seam);
+    joinRuns(watched, past, seam);
+    for (Progress& progress : watched.partitions)
+        if (const Progress* before = past.find(progress.partition))
+            joinProgress(progress, *before, seam);
+    seam.take(watched.disturbedMs, past.disturbedMs);
+    watched.fromMs = std::min(watched.fromMs, past.fromMs);
+    watched.resumedMs = past.resumedMs;
+}
+
+} // namespace models::timeline
