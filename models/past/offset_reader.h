@@ -32,13 +32,16 @@ struct TopicFacts {
     bool operator==(const TopicFacts&) const = default;
 };
 
-/// A batch or a few, from the offset that was asked for.
+/// A batch or a few, from the offset that was asked for, with transaction markers. It is empty if they were too large.
 struct Sample {
     client::TopicPartition partition = {};
     QList<std::pair<qint64, qint64>> timestamps = {}; ///< Offsets and their timestamps, in order.
     bool isTransactional = false;
     std::optional<Error> error = {};
 };
+
+/// The error of whatever a reader leaves unanswered because the budget has run out.
+Error budgetError();
 
 class OffsetReader {
 public:
@@ -49,10 +52,10 @@ public:
     virtual Result<QString> clusterId(Budget& budget) = 0;
     /// Each topic answers for itself. One that does not exist fails with NotFound.
     virtual Result<QHash<QString, Result<TopicFacts>>> describe(const QStringList& topics, Budget& budget) = 0;
-    /// The first offset at or after each time, or -1. A partition may be named many times. The results are in the
-    /// order of the queries.
+    /// The first offset at or after each time, or -1. A partition may be named many times, and its earlier
+    /// queries are the first to be paid for. The results are in the order of the queries.
     virtual Result<QList<client::OffsetResult>> lookUp(const QList<client::OffsetQuery>& queries, Budget& budget) = 0;
-    /// Each partition may be named once.
+    /// The same rules hold for samples.
     virtual Result<QList<Sample>> sample(const QList<std::pair<client::TopicPartition, qint64>>& offsets,
                                          Budget& budget) = 0;
     /// Ends what waits now, and lets every later call fail. Any thread.

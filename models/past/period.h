@@ -34,6 +34,8 @@ struct Budget {
     bool allowsTieredStorage = false;
     bool hasRunOut = false;           ///< Something was left unread because of the limit.
     bool hasLeftTieredStorage = false; ///< Something was left unread because it is only in tiered storage.
+    /// Whoever needs only ends turns this off, and is spared the samples that look for transactions and disorder.
+    bool checksCounts = true;
 
     static Budget ofTopic() { return {{.requests = 3000, .bytes = 16'000'000}}; }
     static Budget ofGroup() { return {{.requests = 3000, .bytes = 128'000'000}}; }
@@ -42,6 +44,12 @@ struct Budget {
 
     [[nodiscard]] Cost left() const {
         return {std::max<qint64>(0, limit.requests - spent.requests), std::max<qint64>(0, limit.bytes - spent.bytes)};
+    }
+    /// Notes that the budget has run out if it does not.
+    bool affords(const Cost& cost) {
+        const bool isLeft = cost.requests <= left().requests && cost.bytes <= left().bytes;
+        hasRunOut = hasRunOut || !isLeft;
+        return isLeft;
     }
 };
 

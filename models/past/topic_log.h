@@ -16,10 +16,27 @@ struct Lookup {
     bool operator==(const Lookup&) const = default;
 };
 
+/// What a sample showed.
+struct Finding {
+    bool isDue = true;      ///< The sample is needed, but could not be taken yet.
+    bool hasOffset = false; ///< The offset that was asked for has a record.
+    qint64 oldestMs = -1;
+    qint64 disorderMs = 0; ///< How far the timestamps repeatedly go back.
+    bool operator==(const Finding&) const = default;
+};
+
 struct PartitionLog {
-    QMap<qint64, Lookup> lookups = {}; ///< By time. Only answers that can be trusted are kept.
+    QMap<qint64, Lookup> lookups = {}; ///< By time. None is kept that deleted messages may have changed.
     qint64 firstMessageMs = -1;        ///< Both are -1 if there is no message, or if that is not known.
     qint64 lastMessageMs = -1;
+    qint64 datedBegin = -1; ///< The log start and the end for which those two were asked.
+    qint64 datedEnd = -1;
+    qint64 provisionalMs = -1;           ///< The lookup at the present, which the next one replaces.
+    QMap<qint64, Finding> findings = {}; ///< By the offset that was sampled.
+    /// The offsets of messages that are stamped ahead of those after them, and from when lookups that find them
+    /// mislead.
+    QMap<qint64, qint64> misleadingFromMs = {};
+    std::optional<Error> error = {}; ///< Why a lookup has failed since the last refresh.
     bool operator==(const PartitionLog&) const = default;
 };
 
@@ -29,6 +46,10 @@ struct TopicLog {
     TopicFacts facts = {};
     QList<PartitionLog> partitions = {}; ///< By number.
     std::optional<Error> error = {};     ///< Why the topic could not be described the last time.
+    bool isTransactional = false;        ///< These two are what samples showed.
+    bool hasGaps = false;
+    std::optional<Error> sampleError = {}; ///< Why the last samples failed.
+    qint64 samplesRefusedMs = std::numeric_limits<qint64>::min();
     bool operator==(const TopicLog&) const = default;
 };
 using TopicLogs = QHash<QString, TopicLog>;
@@ -49,6 +70,18 @@ std::optional<qint64> endAt(const TopicLog& log, int partition, qint64 timeMs);
 /// All times at which the end is known, including those of the messages that lookups found. Between two points, it is
 /// known only that the end lay between them.
 timeline::Trail knownEnds(const TopicLog& log, int partition);
+
+struct StepCount {
+    qint64 messages = -1; ///< It is -1 if it is unknown.
+    QString reason = {};  ///< Why it is not exact, as a clause that can follow "because".
+    bool operator==(const StepCount&) const = default;
+};
+/// The messages of a partition in each step of the period.
+QList<StepCount> countsIn(const TopicLog& log, int partition, const Period& period);
+/// Their sums. A sum is approximate if only small partitions are unknown, but it is then never zero.
+QList<StepCount> countsIn(const TopicLogs& logs, const QList<client::TopicPartition>& partitions, const Period& period);
+/// A TopicLog's error as a clause that can follow "because".
+QString reasonOf(const Error& error);
 /// The messages written to these partitions: one piece for each step of the period that is not unknown. The topics
 /// must be among the logs.
 metrics::Reconstruction writtenIn(const TopicLogs& logs, const QList<client::TopicPartition>& partitions,

@@ -203,14 +203,16 @@ Result<QList<OffsetResult>> AdminClient::Private::offsets(const QList<client::Of
                                                           std::chrono::seconds retryFor) {
     if (unusable)
         return std::unexpected(*unusable);
-    if (library)
-        return library->listOffsets(queries, ofCommitted).result();
     QHash<TopicPartition, client::OffsetQuery> byPartition;
     QList<TopicPartition> partitions;
     for (const auto& query : queries) {
+        if (byPartition.contains(query.partition)) // Kafka refuses a request that names a partition twice.
+            return offsetsInRounds(queries, ofCommitted, retryFor);
         byPartition.insert(query.partition, query);
         partitions.append(query.partition);
     }
+    if (library)
+        return library->listOffsets(queries, ofCommitted).result();
     const auto ask = [&](const Address& leader, const QList<TopicPartition>& some) {
         QList<client::OffsetQuery> asked;
         for (const auto& partition : some)
@@ -222,6 +224,25 @@ Result<QList<OffsetResult>> AdminClient::Private::offsets(const QList<client::Of
             [](const Response& answer) -> Result<QList<OffsetResult>> { return offsetsIn(answer); });
     };
     return ofLeaders(partitions, ask, retryFor);
+}
+
+Result<QList<OffsetResult>> AdminClient::Private::offsetsInRounds(const QList<client::OffsetQuery>& queries,
+                                                                  bool ofCommitted, std::chrono::seconds retryFor) {
+    QMap<int, QList<client::OffsetQuery>> rounds;
+    QHash<TopicPartition, int> counts;
+    for (const auto& query : queries)
+        rounds[counts[query.partition]++].append(query);
+    QHash<TopicPartition, QList<OffsetResult>> answers;
+    for (const auto& round : std::as_const(rounds)) {
+        const auto results = TRY(offsets(round, ofCommitted, retryFor));
+        for (const auto& result : results)
+            answers[result.partition].append(result);
+    }
+    QList<OffsetResult> all;
+    for (const auto& query : queries)
+        if (auto& left = answers[query.partition]; !left.isEmpty())
+            all.append(left.takeFirst());
+    return all;
 }
 
 Result<void> AdminClient::createTopic(const ApprovedPlan& plan, const client::NewTopic& topic) {

@@ -96,6 +96,9 @@ struct AdminClient::Private {
                                                   std::chrono::seconds retryFor = RequestRouter::kTimeout);
     Result<QList<client::OffsetResult>> offsets(const QList<client::OffsetQuery>& queries, bool ofCommitted,
                                                 std::chrono::seconds retryFor);
+    /// For queries that name a partition more than once.
+    Result<QList<client::OffsetResult>> offsetsInRounds(const QList<client::OffsetQuery>& queries, bool ofCommitted,
+                                                        std::chrono::seconds retryFor);
 
     template <class Response, class Request, class CodeOf>
     Result<Response> ofController(const Request& request, const QString& what, Versions allowed, CodeOf codeOf) {

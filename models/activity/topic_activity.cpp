@@ -1,0 +1,142 @@
+#include "models/activity/topic_activity.h"
+
+#include "models/activity/text.h"
+#include "models/activity/topic_headline.h"
+
+#include <cmath>
+
+namespace models::activity {
+namespace {
+
+/// A poll sees a message up to this long after it was written.
+constexpr qint64 kPollErrorMs = 2000;
+
+struct WatchedCount {
+    double messages = 0;
+    double error = 0; ///< How many of them, or of their neighbours, may belong to the other side of a boundary.
+};
+
+/// Returns nothing unless the whole step was watched.
+std::optional<WatchedCount> watchedCountOf(const metrics::Pieces& watched, qint64 fromMs, qint64 toMs, bool isOpen) {
+    WatchedCount count;
+    qint64 coveredMs = 0;
+    for (const auto& piece : metrics::overlapping(watched, fromMs - kPollErrorMs, toMs + kPollErrorMs)) {
+        const bool isInside = piece.endMs > fromMs && piece.startMs < toMs;
+        if (piece.source != metrics::Source::Watched) {
+            if (isInside)
+                return std::nullopt;
+            count.error += piece.amount;
+            continue;
+        }
+        if (isInside) {
+            const auto part = metrics::partOf(piece, fromMs, toMs);
+            count.messages += part.amount;
+            coveredMs += part.endMs - part.startMs;
+        }
+        // Nothing says when in a piece its messages came.
+        if (piece.startMs < fromMs + kPollErrorMs || piece.endMs > toMs - kPollErrorMs)
+            count.error += piece.amount;
+    }
+    // The series always ends a poll before the present.
+    if (coveredMs == 0 || toMs - fromMs - coveredMs > (isOpen ? kPollErrorMs : 0))
+        return std::nullopt;
+    return count;
+}
+
+ActivityStep activityStepOf(qint64 fromMs, qint64 toMs, const past::StepCount& count,
+                            const std::optional<WatchedCount>& watched, bool isOpen) {
+    ActivityStep step{fromMs, toMs, count.messages, count.reason.isEmpty(), Knowledge::Reconstructed, count.reason};
+    if (!watched) {
+        step.knowledge = count.messages < 0 ? Knowledge::Unknown : Knowledge::Reconstructed;
+        return step;
+    }
+    step.knowledge = Knowledge::Watched;
+    // In the open step, the lookups may have seen messages that no poll has.
+    const double surplus = static_cast<double>(count.messages) - watched->messages;
+    const bool agrees = std::abs(surplus) <= watched->error + 0.5 || (isOpen && surplus > 0);
+    if (step.isExact && agrees)
+        return step;
+    const bool isCertainlyEmpty = watched->messages + watched->error == 0 && count.messages <= 0;
+    step.messages = std::llround(watched->messages);
+    if (step.messages == 0 && count.messages > 0 && agrees)
+        step.messages = count.messages;
+    if (step.isExact)
+        step.reason = Text::tr("it was counted as the messages arrived, and their timestamps say otherwise");
+    else if (count.messages < 0)
+        step.reason = Text::tr("it was counted from polls of the offsets");
+    step.isExact = isCertainlyEmpty;
+    if (isCertainlyEmpty)
+        step.reason.clear();
+    return step;
+}
+
+PartitionActivity partitionActivityOf(const past::TopicLog& log, int partition, const past::Period& period) {
+    PartitionActivity activity{.partition = partition, .lastMessageMs = log.partitions[partition].lastMessageMs};
+    for (const auto& count : past::countsIn(log, partition, period))
+        activity.messages.append(count.messages);
+    for (const qint64 timeMs : period.boundaries())
+        activity.ends.append(past::endAt(log, partition, timeMs).value_or(-1));
+    return activity;
+}
+
+/// The topic's first and last message are known only if those of all partitions with messages are.
+void addExtent(TopicActivity& activity, const past::TopicLog& log) {
+    QList<qint64> firsts, lasts;
+    for (qsizetype number = 0; number < log.partitions.size(); ++number) {
+        const auto& facts = log.facts.partitions[number];
+        if (facts.error || facts.begin < facts.end) {
+            firsts.append(log.partitions[number].firstMessageMs);
+            lasts.append(facts.error ? -1 : log.partitions[number].lastMessageMs);
+        }
+    }
+    activity.isEmpty = !log.error && !log.partitions.isEmpty() && firsts.isEmpty();
+    if (firsts.isEmpty() || log.error)
+        return;
+    activity.firstMessageMs = std::ranges::min(firsts);
+    activity.lastMessageMs = lasts.contains(-1) ? -1 : std::ranges::max(lasts);
+}
+
+} // namespace
+
+ActivitySum TopicActivity::sum(qsizetype first, qsizetype last) const {
+    ActivitySum total{.isExact = first < last, .weekBefore = first < last ? 0 : -1};
+    for (qsizetype i = std::max<qsizetype>(0, first); i < std::min(last, steps.size()); ++i) {
+        const ActivityStep& step = steps[i];
+        if (step.messages >= 0)
+            total.messages = std::max<qint64>(0, total.messages) + step.messages;
+        total.isExact = total.isExact && step.isExact;
+        total.hasUnknownSteps = total.hasUnknownSteps || step.messages < 0;
+        total.weekBefore = total.weekBefore < 0 || step.weekBefore < 0 ? -1 : total.weekBefore + step.weekBefore;
+    }
+    return total;
+}
+
+QList<qint64> activityTimes(const past::Period& period) {
+    return period.shifted(-kWeekMs).boundaries() + period.boundaries();
+}
+
+TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, const metrics::Pieces& watched) {
+    TopicActivity activity{
+        .topic = log.topic, .period = period, .readMs = log.facts.readMs, .retentionMs = log.facts.retentionMs};
+    const past::TopicLogs logs{{log.topic, log}};
+    // Without partitions, the first one says why there are none.
+    const auto partitions =
+        log.partitions.isEmpty() ? QList<client::TopicPartition>{{log.topic, 0}} : partitionsOf(log);
+    const auto counts = past::countsIn(logs, partitions, period);
+    const auto weekBefore = past::countsIn(logs, partitions, period.shifted(-kWeekMs));
+    const auto boundaries = period.boundaries();
+    for (qsizetype i = 0; i < counts.size(); ++i) {
+        const qint64 fromMs = boundaries[i], toMs = boundaries[i + 1];
+        const bool isOpen = !watched.isEmpty() && toMs > watched.last().endMs;
+        activity.steps.append(
+            activityStepOf(fromMs, toMs, counts[i], watchedCountOf(watched, fromMs, toMs, isOpen), isOpen));
+        activity.steps.last().weekBefore = weekBefore[i].messages;
+    }
+    for (int number = 0; number < log.partitions.size(); ++number)
+        activity.partitions.append(partitionActivityOf(log, number, period));
+    addExtent(activity, log);
+    addHeadline(activity);
+    return activity;
+}
+
+} // namespace models::activity

@@ -1,0 +1,249 @@
+#include "models/activity/topic_headline.h"
+
+#include "models/activity/text.h"
+#include "models/base/certainty.h"
+#include "models/base/format.h"
+#include "models/base/time_zone.h"
+
+#include <cmath>
+
+namespace models::activity {
+namespace {
+
+/// Fewer messages than this may come or stay away by chance.
+constexpr double kNoticeableMessages = 20;
+
+class TopicHeadline {
+public:
+    explicit TopicHeadline(TopicActivity& activity)
+        : m_activity(activity)
+        , m_steps(activity.steps)
+        , m_total(activity.sum(0, activity.steps.size())) {}
+
+    void write() {
+        if (m_total.messages < 0)
+            say(Text::tr("Nothing is known about this period."), doubt());
+        else if (m_total.messages == 0)
+            sayEmpty();
+        else if (const auto silence = unusualSilence())
+            saySilence(*silence);
+        else
+            saySummary();
+    }
+
+private:
+    /// The steps [first, last).
+    struct Run {
+        qsizetype first = 0;
+        qsizetype last = 0;
+        [[nodiscard]] qsizetype size() const { return last - first; }
+    };
+
+    void say(const QString& headline, const QString& detail) {
+        m_activity.headline = headline;
+        m_activity.detail = detail;
+    }
+
+    [[nodiscard]] bool isToday(qint64 timeMs) const {
+        return zone::at(timeMs).date() == zone::at(std::max(m_activity.readMs, m_activity.period.toMs)).date();
+    }
+
+    [[nodiscard]] QString timeText(qint64 timeMs) const {
+        const bool withSeconds = m_activity.period.stepMs < metrics::kMinuteMs;
+        return isToday(timeMs) ? format::clock(timeMs, false).left(withSeconds ? 8 : 5)
+                               : format::dayAndClock(timeMs, withSeconds);
+    }
+
+    [[nodiscard]] bool reachesPresent() const {
+        return m_activity.period.toMs >= m_activity.readMs - std::min(m_activity.period.stepMs, metrics::kMinuteMs);
+    }
+
+    /// A sentence about the newest step that is unknown, or else approximate. It is empty if all are exact.
+    [[nodiscard]] QString doubt() const {
+        const auto step = std::find_if(m_steps.rbegin(), m_steps.rend(), [this](const ActivityStep& each) {
+            return m_total.hasUnknownSteps ? each.messages < 0 : !each.isExact;
+        });
+        if (step == m_steps.rend())
+            return {};
+        if (m_total.messages < 0)
+            return explanation(Certainty::unknown(step->reason));
+        return m_total.hasUnknownSteps ? Text::tr("A part of the period is unknown because %1.").arg(step->reason)
+                                       : Text::tr("The figures are approximate because %1.").arg(step->reason);
+    }
+
+    [[nodiscard]] QString totalSentence() const {
+        const QString count = format::count(m_total.messages);
+        if (m_total.hasUnknownSteps)
+            return m_total.messages == 1 ? Text::tr("At least one message in this period.")
+                                         : Text::tr("At least %1 messages in this period.").arg(count);
+        if (m_total.messages == 1)
+            return m_total.isExact ? Text::tr("One message in this period.")
+                                   : Text::tr("About one message in this period.");
+        return m_total.isExact ? Text::tr("%1 messages in this period.").arg(count)
+                               : Text::tr("About %1 messages in this period.").arg(count);
+    }
+
+    [[nodiscard]] double lengthInSteps(Run run) const {
+        return static_cast<double>(m_steps[run.last - 1].toMs - m_steps[run.first].fromMs) /
+               static_cast<double>(m_activity.period.stepMs);
+    }
+
+    /// The known counts of the whole steps, sorted.
+    [[nodiscard]] QList<qint64> sortedCounts(Run run) const {
+        QList<qint64> counts;
+        for (const auto& step : m_steps.mid(run.first, run.size()))
+            if (step.messages >= 0 && step.toMs - step.fromMs == m_activity.period.stepMs)
+                counts.append(step.messages);
+        std::ranges::sort(counts);
+        return counts;
+    }
+
+    /// The median of the steps just before a run, or 0 unless enough of them are known and nearly all have messages.
+    [[nodiscard]] double usualBefore(Run run) const {
+        constexpr qsizetype kStepsMin = 5, kStepsMax = 12;
+        const auto counts = sortedCounts({std::max<qsizetype>(0, run.first - kStepsMax), run.first});
+        if (counts.size() < kStepsMin || counts[counts.size() / 10] == 0)
+            return 0;
+        return static_cast<double>(counts[counts.size() / 2]);
+    }
+
+    [[nodiscard]] std::optional<Run> unusualSilence() const {
+        QList<Run> runs;
+        for (qsizetype i = 0; i < m_steps.size(); ++i) {
+            if (m_steps[i].messages == 0 && !runs.isEmpty() && runs.last().last == i)
+                ++runs.last().last;
+            else if (m_steps[i].messages == 0)
+                runs.append({i, i + 1});
+        }
+        // Before its first message, a topic is not silent but new.
+        runs.removeIf([](Run run) { return run.first == 0; });
+        std::ranges::stable_sort(runs, std::greater(), &Run::size);
+        if (runs.isEmpty() || (runs.size() > 2 && runs[0].size() < 3 * runs[2].size()))
+            return std::nullopt;
+        const Run run = runs.first();
+        const double expected = usualBefore(run) * lengthInSteps(run);
+        const qint64 weekBefore = m_activity.sum(run.first, run.last).weekBefore;
+        const bool isHabit =
+            m_total.weekBefore != 0 && weekBefore >= 0 && static_cast<double>(weekBefore) < expected / 10;
+        if (expected < kNoticeableMessages || lengthInSteps(run) < 1 || isHabit)
+            return std::nullopt;
+        return run;
+    }
+
+    void sayEmpty() {
+        const qint64 lastMs = m_activity.lastMessageMs;
+        QString headline = m_total.hasUnknownSteps ? Text::tr("No messages in the known part of this period.")
+                                                   : Text::tr("No messages in this period.");
+        if (lastMs >= 0 && lastMs < m_activity.period.fromMs) {
+            const QDate day = zone::at(lastMs).date();
+            const bool withYear = day.year() != zone::at(m_activity.readMs).date().year() &&
+                                  m_activity.readMs - lastMs > 180 * metrics::kDayMs;
+            headline += u' ';
+            headline += isToday(lastMs) ? Text::tr("The last came at %1.").arg(timeText(lastMs))
+                                        : Text::tr("The last came on %1.").arg(format::day(day, withYear));
+        }
+        say(headline, m_total.hasUnknownSteps || m_total.weekBefore <= 0 ? doubt() : weekSentence());
+    }
+
+    void saySilence(Run silence) {
+        m_activity.silentFromMs = m_steps[silence.first].fromMs;
+        m_activity.silentToMs = m_steps[silence.last - 1].toMs;
+        const QString from = timeText(m_activity.silentFromMs), to = timeText(m_activity.silentToMs);
+        const double usual = usualBefore(silence);
+        const QString before = Text::tr("Before that, it got about %1 per %2.")
+                                   .arg(format::count(std::llround(usual)), format::duration(m_activity.period.stepMs));
+        if (silence.last == m_steps.size() && reachesPresent()) {
+            say(Text::tr("Silent since %1.").arg(from), before);
+            return;
+        }
+        // The first step after the silence may be mostly silent itself.
+        const auto isBusy = [&](qsizetype i) { return static_cast<double>(m_steps.value(i).messages) > 2 * usual + 5; };
+        Run burst{silence.last, silence.last};
+        if (!isBusy(burst.last) && isBusy(burst.last + 1) && m_steps[burst.last].messages >= 0)
+            ++burst.last;
+        while (isBusy(burst.last))
+            ++burst.last;
+        QString headline = burst.size() > 0 ? Text::tr("Silent from %1 to %2, then a burst.").arg(from, to)
+                                            : Text::tr("Silent from %1 to %2.").arg(from, to);
+        if (isNormal({burst.last, m_steps.size()}, usual)) {
+            headline += u' ';
+            headline += burst.size() > 0
+                            ? Text::tr("Back to normal since %1.").arg(timeText(m_steps[burst.last].fromMs))
+                            : Text::tr("Back to normal since then.");
+        }
+        say(headline, burst.size() > 0 ? burstSentence(silence, burst, usual) : before);
+    }
+
+    /// Whether the run lasts until now, and nearly all its steps are near the usual count or that of the week before.
+    [[nodiscard]] bool isNormal(Run run, double usual) const {
+        if (run.size() < 3 || !reachesPresent())
+            return false;
+        const auto isNear = [](double count, double other) { return count >= other / 2.5 && count <= other * 2.5; };
+        qsizetype odd = 0;
+        for (qsizetype i = run.first; i < run.last - 1; ++i) { // The last step is not over.
+            const auto count = static_cast<double>(m_steps[i].messages);
+            if (count <= 0)
+                return false;
+            if (!isNear(count, usual) && !isNear(count, static_cast<double>(m_steps[i].weekBefore)))
+                odd += i + 2 == run.last ? run.size() : 1;
+        }
+        return odd <= run.size() / 5;
+    }
+
+    [[nodiscard]] QString burstSentence(Run silence, Run burst, double usual) const {
+        const double missing = usual * lengthInSteps(silence);
+        const double extra =
+            static_cast<double>(m_activity.sum(burst.first, burst.last).messages) - usual * lengthInSteps(burst);
+        const QString sentence =
+            extra > 0.7 * missing && extra < 1.4 * missing
+                ? Text::tr("The burst roughly made up for the gap: about %1 messages short, then %2 extra.")
+                : Text::tr("The topic was about %1 messages short, and then got %2 extra.");
+        return sentence.arg(format::count(std::llround(missing)), format::count(std::llround(extra)));
+    }
+
+    [[nodiscard]] QString weekSentence() const {
+        return Text::tr("The same period a week earlier had %1.").arg(format::count(m_total.weekBefore));
+    }
+
+    /// What stands out in the counts, or nothing.
+    [[nodiscard]] QString shapeSentence() const {
+        const auto total = static_cast<double>(m_total.messages), before = static_cast<double>(m_total.weekBefore);
+        if (before > 0 && total >= 2 * before + kNoticeableMessages)
+            return Text::tr("That is far more than a week earlier.");
+        if (!m_total.hasUnknownSteps && before >= 2 * total + kNoticeableMessages)
+            return Text::tr("That is far fewer than a week earlier.");
+        const auto counts = sortedCounts({0, m_steps.size()});
+        if (counts.size() < 5 || m_total.hasUnknownSteps)
+            return {};
+        const qint64 median = counts[counts.size() / 2];
+        const auto busiest = std::ranges::max_element(m_steps, {}, &ActivityStep::messages);
+        if (static_cast<double>(busiest->messages) >= static_cast<double>(4 * median) + kNoticeableMessages)
+            return Text::tr("The peak was %1 in the %2 from %3.")
+                .arg(format::count(busiest->messages), format::duration(busiest->toMs - busiest->fromMs),
+                     timeText(busiest->fromMs));
+        if (median > 0 && 2 * counts.first() >= median && busiest->messages <= 2 * median)
+            return Text::tr("They came steadily, at about %1 per %2.")
+                .arg(format::count(median), format::duration(m_activity.period.stepMs));
+        return {};
+    }
+
+    void saySummary() {
+        QStringList headline{totalSentence(), shapeSentence()};
+        QStringList detail{m_total.weekBefore > 0 ? weekSentence() : QString(), doubt()};
+        headline.removeAll(QString());
+        detail.removeAll(QString());
+        say(headline.join(u' '), detail.join(u' '));
+    }
+
+    TopicActivity& m_activity;
+    const QList<ActivityStep>& m_steps;
+    const ActivitySum m_total;
+};
+
+} // namespace
+
+void addHeadline(TopicActivity& activity) {
+    TopicHeadline(activity).write();
+}
+
+} // namespace models::activity

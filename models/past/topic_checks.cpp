@@ -1,0 +1,231 @@
+// Looks for what makes lookups misleading: future timestamps, gaps from compaction, and transactions. It chooses its
+// samples from the lookups alone, so a repeated call chooses the same ones, and finds them in the log.
+#include "models/past/topic_log_private.h"
+
+#include <QSet>
+#include <bit>
+
+namespace models::past {
+namespace {
+
+using client::TopicPartition;
+using SamplePosition = std::pair<TopicPartition, qint64>;
+
+/// Empty steps in a row, and the messages of the step after them.
+struct EmptyRun {
+    Lookup next = {};
+    qint64 spike = 0;
+    qint64 lengthMs = 0;
+};
+
+QList<EmptyRun> emptyRunsOf(const TopicLog& log, int partition, const QList<qint64>& timesMs) {
+    const qint64 end = log.facts.partitions[partition].end;
+    const auto& lookups = log.partitions[partition].lookups;
+    QList<EmptyRun> runs;
+    for (qsizetype i = 1; i < timesMs.size(); ++i) {
+        const auto from = lookupAt(log, partition, timesMs[i - 1]), to = lookupAt(log, partition, timesMs[i]);
+        if (!from || !to || from->offset != to->offset || to->offset == end)
+            continue;
+        if (runs.isEmpty() || runs.last().next.offset != to->offset) {
+            auto later = lookups.upperBound(timesMs[i]);
+            while (later != lookups.end() && later->offset == to->offset)
+                ++later;
+            runs.append({*to, (later == lookups.end() ? end : later->offset) - to->offset});
+        }
+        runs.last().lengthMs += timesMs[i] - timesMs[i - 1];
+    }
+    return runs;
+}
+
+/// The runs that are worth a sample. They rank by powers of two, so that a growing spike rarely changes the choice.
+QList<EmptyRun> largestRuns(QList<EmptyRun> runs, qint64 EmptyRun::* size, qsizetype count) {
+    std::ranges::stable_sort(runs, std::greater(),
+                             [size](const EmptyRun& run) { return std::bit_width(static_cast<quint64>(run.*size)); });
+    return runs.mid(0, count);
+}
+
+/// A message that is stamped ahead of the clock hides all that follow it.
+void markFutureMessages(TopicLog& log, int partition) {
+    PartitionLog& kept = log.partitions[partition];
+    for (const Lookup& lookup : std::as_const(kept.lookups))
+        if (lookup.timestampMs > log.facts.readMs + kClockSkewMs &&
+            lookup.offset + 1 < log.facts.partitions[partition].end)
+            kept.misleadingFromMs.insert(lookup.offset, 0);
+}
+
+/// The messages after a run say whether the one that ends it was stamped ahead of them.
+void judgeRun(PartitionLog& log, const EmptyRun& run) {
+    constexpr qint64 kJitterMs = 2000;
+    const auto& [offset, timestampMs] = run.next;
+    const auto& findings = log.findings;
+    for (auto each = findings.upperBound(offset); each != findings.end() && each.key() < offset + run.spike; ++each) {
+        if (each->oldestMs < 0 || timestampMs - each->oldestMs <= kJitterMs)
+            continue;
+        // Messages that were not sampled may be older still.
+        const qint64 fromMs = each->oldestMs - std::min(each->oldestMs, timestampMs - each->oldestMs);
+        log.misleadingFromMs.insert(offset, std::min(fromMs, log.misleadingFromMs.value(offset, fromMs)));
+    }
+}
+
+/// Chooses the samples of one call, the most telling first.
+class SampleChoice {
+public:
+    SampleChoice(TopicLogs& logs, Budget& budget)
+        : m_logs(logs)
+        , m_budget(budget) {}
+
+    void want(const TopicPartition& partition, qint64 offset) {
+        TopicLog& log = m_logs[partition.topic];
+        const PartitionFacts& facts = log.facts.partitions[partition.partition];
+        if (offset < facts.begin || offset >= facts.end || !log.partitions[partition.partition].findings[offset].isDue)
+            return;
+        if (offset < facts.localBegin && !m_budget.allowsTieredStorage)
+            m_budget.hasLeftTieredStorage = true;
+        else if (log.facts.readMs >= log.samplesRefusedMs + kRefusedPauseMs && !m_chosen.contains({partition, offset}))
+            m_positions.append({partition, offset});
+        m_chosen.insert({partition, offset});
+    }
+
+    /// Makes sure that some partitions are sampled in each quarter of the times.
+    void survey(const QString& topic, const QHash<TopicPartition, QList<qint64>>& timesMs) {
+        constexpr qsizetype kParts = 4, kPartitionsMax = 8;
+        constexpr qint64 kMessages = 20;
+        const TopicLog& log = m_logs[topic];
+        for (qsizetype part = kParts; part > 0; --part) {
+            QList<std::pair<qint64, SamplePosition>> candidates; // With the number of their messages.
+            qsizetype sampled = 0;
+            for (const auto& partition : partitionsOf(log)) {
+                const auto times = timesMs.value(partition);
+                const qsizetype first = (times.size() - 1) * (part - 1) / kParts;
+                const auto [from, to] = offsetsBetween(
+                    log, partition.partition, times.mid(first, (times.size() - 1) * part / kParts - first + 1));
+                if (from >= to)
+                    continue;
+                const auto& findings = log.partitions[partition.partition].findings;
+                const auto found = findings.lowerBound(from);
+                if (found == findings.end() || found.key() >= to) {
+                    candidates.append({to - from, {partition, std::max(from, to - kMessages)}});
+                } else {
+                    ++sampled;
+                    want(partition, found.key());
+                }
+            }
+            std::ranges::stable_sort(candidates, std::greater(), [](const auto& each) { return each.first; });
+            for (const auto& [messages, position] : candidates.mid(0, std::max<qsizetype>(0, kPartitionsMax - sampled)))
+                want(position.first, position.second);
+        }
+    }
+
+    [[nodiscard]] const QList<SamplePosition>& positions() const { return m_positions; }
+
+private:
+    static constexpr qint64 kRefusedPauseMs = 10 * metrics::kMinuteMs;
+
+    /// The known offsets of these times that can still be read.
+    [[nodiscard]] std::pair<qint64, qint64> offsetsBetween(const TopicLog& log, int partition,
+                                                           const QList<qint64>& timesMs) const {
+        const PartitionFacts& facts = log.facts.partitions[partition];
+        qint64 from = facts.end, to = 0;
+        for (const qint64 timeMs : timesMs) {
+            if (const auto lookup = lookupAt(log, partition, timeMs)) {
+                from = std::min(from, lookup->offset);
+                to = lookup->offset;
+            }
+        }
+        return {std::max({from, facts.begin, m_budget.allowsTieredStorage ? 0 : facts.localBegin}), to};
+    }
+
+    TopicLogs& m_logs;
+    Budget& m_budget;
+    QList<SamplePosition> m_positions;
+    QSet<SamplePosition> m_chosen;
+};
+
+/// The second largest step back in time. One step may be a single wrong timestamp, which judgeRun() deals with.
+qint64 disorderOf(const Sample& sample) {
+    qint64 largest = 0, second = 0;
+    for (qsizetype i = 1; i < sample.timestamps.size(); ++i) {
+        const qint64 before = sample.timestamps[i - 1].second, after = sample.timestamps[i].second;
+        if (after < 0 || before <= after)
+            continue;
+        second = std::max(second, std::min(largest, before - after));
+        largest = std::max(largest, before - after);
+    }
+    return second;
+}
+
+void keepSample(TopicLog& log, const SamplePosition& position, const Sample& sample) {
+    PartitionLog& kept = log.partitions[position.first.partition];
+    if (sample.error) {
+        if (sample.error->code == ErrorCode::NotAuthorized || sample.error->code == ErrorCode::Unsupported)
+            log.samplesRefusedMs = log.facts.readMs;
+        log.sampleError = sample.error;
+        return;
+    }
+    Finding finding{.isDue = false, .disorderMs = disorderOf(sample)};
+    qint64 expected = position.second;
+    for (const auto& [offset, timestampMs] : sample.timestamps) {
+        finding.hasOffset = finding.hasOffset || offset == position.second;
+        log.hasGaps = log.hasGaps || offset != expected;
+        expected = offset + 1;
+        if (timestampMs >= 0 && (finding.oldestMs < 0 || timestampMs < finding.oldestMs))
+            finding.oldestMs = timestampMs;
+        // This serves where the newest timestamp is in the future, or the broker cannot look it up.
+        if (expected == log.facts.partitions[position.first.partition].end && kept.lastMessageMs < 0 &&
+            timestampMs <= log.facts.readMs)
+            kept.lastMessageMs = timestampMs;
+    }
+    kept.findings.insert(position.second, finding);
+    log.isTransactional = log.isTransactional || sample.isTransactional;
+}
+
+} // namespace
+
+Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs, const QHash<TopicPartition, QList<qint64>>& timesMs,
+                       Budget& budget) {
+    constexpr qsizetype kRunsPerTopic = 48, kRunsPerPartitionMax = 8;
+    QMap<TopicPartition, QList<EmptyRun>> runs;
+    QSet<QString> topics;
+    for (const auto& [partition, times] : timesMs.asKeyValueRange()) {
+        TopicLog& log = logs[partition.topic];
+        markFutureMessages(log, partition.partition);
+        runs.insert(partition, emptyRunsOf(log, partition.partition, times));
+        topics.insert(partition.topic);
+    }
+
+    SampleChoice choice(logs, budget);
+    for (const auto& [partition, all] : runs.asKeyValueRange()) {
+        const TopicLog& log = logs[partition.topic];
+        const qsizetype count = std::clamp<qsizetype>(kRunsPerTopic / log.partitions.size(), 1, kRunsPerPartitionMax);
+        for (const auto& [next, spike, lengthMs] : largestRuns(all, &EmptyRun::spike, count)) {
+            const PartitionLog& kept = log.partitions[partition.partition];
+            if (spike < 2 || log.facts.hasAppendTimes || kept.misleadingFromMs.contains(next.offset))
+                continue;
+            choice.want(partition, next.offset + 1);
+            // A whole batch may be stamped ahead, so a large spike is also sampled near its middle.
+            if (spike >= 8)
+                choice.want(partition, next.offset + static_cast<qint64>(std::bit_floor(quint64(spike)) / 2));
+        }
+        if (mayBeCompacted(log))
+            for (const auto& run : largestRuns(all, &EmptyRun::lengthMs, count))
+                choice.want(partition, run.next.offset - 1);
+    }
+    if (budget.checksCounts)
+        for (const auto& topic : std::as_const(topics))
+            choice.survey(topic, timesMs);
+
+    const auto& positions = choice.positions();
+    if (!positions.isEmpty()) {
+        const auto samples = TRY(reader.sample(positions, budget));
+        for (const auto& position : positions)
+            logs[position.first.topic].sampleError.reset();
+        for (qsizetype i = 0; i < positions.size(); ++i)
+            keepSample(logs[positions[i].first.topic], positions[i], samples[i]);
+    }
+    for (const auto& [partition, all] : runs.asKeyValueRange())
+        for (const auto& run : all)
+            judgeRun(logs[partition.topic].partitions[partition.partition], run);
+    return {};
+}
+
+} // namespace models::past
