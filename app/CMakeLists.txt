@@ -31,8 +31,9 @@ samsa_library(app_rdkafka
   LINKS broker_base
   PRIVATE_LINKS fmt::fmt PkgConfig::RDKAFKA)
 samsa_library(app_demo
-  SOURCES demo/group_member.cpp demo/load.cpp demo/ownership.cpp demo/shop.cpp demo/stories.cpp demo/story_messages.cpp
-  LINKS app_rdkafka broker_base
+  SOURCES demo/group_member.cpp demo/group_records.cpp demo/load.cpp demo/ownership.cpp demo/past.cpp demo/shop.cpp
+    demo/stories.cpp demo/story_messages.cpp
+  LINKS app_rdkafka broker_base broker_protocol
   PRIVATE_LINKS fmt::fmt nlohmann_json::nlohmann_json PkgConfig::RDKAFKA Threads::Threads)
 add_executable(samsa-demo demo/main.cpp demo/target.cpp)
 target_link_libraries(samsa-demo PRIVATE project_warnings app_demo broker_cluster fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
@@ -90,7 +91,7 @@ if(SAMSA_BUILD_DESKTOP)
     LINKS models_serdes models_workbench Qt6::Core)
 
   samsa_qt_library(app_demo_workbench
-    SOURCES demo/workbench_target.cpp demo/queue.cpp
+    SOURCES demo/held_group.cpp demo/past_writer.cpp demo/queue.cpp demo/workbench_target.cpp
     LINKS app_common app_demo models_client models_registry PkgConfig::RDKAFKA models_wire)
   target_link_libraries(samsa-demo PRIVATE app_demo_workbench)
 

@@ -5,6 +5,7 @@
 #include "app/demo/ownership.h"
 #include "app/demo/requests.h"
 #include "app/demo/stories.h"
+#include "app/demo/traffic.h"
 
 #include <algorithm>
 #include <cmath>
@@ -21,21 +22,18 @@ using std::chrono::milliseconds;
 
 namespace {
 
-constexpr int kMembersPerGroup = 2;
 constexpr int kConnectTimeoutMs = 15'000;
-constexpr const char* kGroups[] = {"billing", "warehouse"};
 
 std::int64_t toMs(Clock::duration time) { return std::chrono::duration_cast<milliseconds>(time).count(); }
-
-std::int64_t wallMs() {
-    return std::chrono::duration_cast<milliseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
-}
 
 /// Around 1, swinging: the load by a fifth in 45 s, the slow group's capacity by a half in 60 s.
 double loadSwing(double seconds) { return 1 + 0.2 * std::sin(2 * std::numbers::pi * seconds / 45); }
 /// A shop that opens has orders only: payments and shipments follow. So it begins with the share of orders, and no topic with a peak.
 double opening(double seconds) { return std::min(1.0, (1 + seconds / 3) / 3); }
 double warehouseSwing(double seconds) { return 1.1 - 0.5 * std::sin(2 * std::numbers::pi * seconds / 60); }
+double keepsUp(Clock::duration) {
+    return 0;
+}
 
 class Load {
 public:
@@ -48,7 +46,7 @@ public:
             return;
         m_stories.emplace(m_shop);
         m_topics.insert(m_topics.end(), std::begin(kStoryTopics), std::end(kStoryTopics));
-        m_groups.push_back(kAccounting);
+        m_groups.push_back(kAccounting.name);
     }
 
     Result<Progress> run() {
@@ -60,7 +58,8 @@ public:
             TRY(setUpStories());
         if (m_options.local)
             m_checkout = TRY(makeProducer(Role::Checkout));
-        TRY(joinGroups());
+        if (m_billing.empty())
+            TRY(joinGroups());
         const auto queue = m_options.startQueue ? m_options.startQueue() : nullptr;
         m_begin = Clock::now();
         TRY(produceUntilStopped());
@@ -200,25 +199,36 @@ private:
         }
         common::Properties properties = common();
         properties.insert(properties.end(), m_options.properties.begin(), m_options.properties.end());
-        return m_stories->setUp(properties, schemaId, wallMs());
+        return m_stories->setUp(properties, schemaId, [this, schemaId] { writePast(schemaId); });
+    }
+
+    void writePast(std::optional<int> schemaId) {
+        if (!m_options.writePast || m_options.messagesPerSecond > kPastRateMax)
+            return;
+        const auto written = m_options.writePast(
+            {m_shop, m_options.messagesPerSecond, schemaId, [this] { return joinGroups(); }, m_stop});
+        if (!written)
+            notice(fmt::format("the shop's history is incomplete: {}", written.error().message));
     }
 
     Result<void> joinGroups() {
         const double warehouseRate = m_options.messagesPerSecond * 2 / 3; // orders and shipments are two of three messages
-        const auto keepsUp = [](Clock::duration) { return 0.0; };
-        const auto inWaves = [warehouseRate](Clock::duration since) {
-            return warehouseRate / kMembersPerGroup * warehouseSwing(std::chrono::duration<double>(since).count());
+        GroupMember::Capacity ofWarehouse = [warehouseRate](Clock::duration since) {
+            return warehouseRate / kWarehouse.members * warehouseSwing(std::chrono::duration<double>(since).count());
         };
         GroupMember::Handler bill;
         if (m_stories) {
             bill = std::bind_front(&Stories::bill, &*m_stories);
+            ofWarehouse = keepsUp;
             TRY(runAccounting(true));
         }
-        for (int i = 0; i < kMembersPerGroup; ++i) {
-            auto billing = TRY(join("billing", i, {kOrders, kPayments}, keepsUp, bill));
-            m_billing.push_back(std::move(billing));
-            auto warehouse = TRY(join("warehouse", i, {kOrders, kShipments}, inWaves));
-            m_warehouse.push_back(std::move(warehouse));
+        for (int i = 0; i < kWarehouse.members; ++i) {
+            auto member = TRY(join(kWarehouse, i, ofWarehouse));
+            m_warehouse.push_back(std::move(member));
+        }
+        for (int i = 0; i < kBilling.members; ++i) {
+            auto member = TRY(join(kBilling, i, keepsUp, bill));
+            m_billing.push_back(std::move(member));
         }
         return {};
     }
@@ -228,20 +238,18 @@ private:
         if (!runs)
             m_accounting.reset();
         else if (!m_accounting)
-            m_accounting = TRY(
-                join(kAccounting, 0, {kRefunds, kShipments}, [](Clock::duration) { return 0.0; }, &Stories::account));
+            m_accounting = TRY(join(kAccounting, 0, keepsUp, &Stories::account));
         return {};
     }
 
-    Result<std::unique_ptr<GroupMember>> join(const std::string& group, int index,
-                                              const std::vector<std::string>& topics, GroupMember::Capacity capacity,
+    Result<std::unique_ptr<GroupMember>> join(const ShopGroup& group, int index, GroupMember::Capacity capacity,
                                               GroupMember::Handler handler = {}) {
-        const std::string name = fmt::format("{}-{}", group, index + 1);
+        const std::string name = fmt::format("{}{}", group.clientIdPrefix, index + 1);
         const common::Properties own{
-            {"group.id", group},
+            {"group.id", group.name},
             {"client.id", name},
             {"auto.offset.reset", "earliest"},
-            {"auto.commit.interval.ms", "1000"},
+            {"auto.commit.interval.ms", std::to_string(m_stories ? group.sampleCommitIntervalMs : 1000)},
             {"enable.auto.offset.store", handler ? "false" : "true"},
             {"session.timeout.ms",
              "6000"}, // the least that Kafka allows: members that were killed hold their group up no longer
@@ -252,12 +260,13 @@ private:
         auto conf = TRY(common::makeConf({&shared, &own, &m_options.properties}));
         rd_kafka_conf_set_log_cb(conf.get(), [](const rd_kafka_t*, int, const char*, const char*) {});
         auto consumer = TRY(common::makeClient(RD_KAFKA_CONSUMER, std::move(conf)));
-        return GroupMember::start(std::move(consumer), topics, std::move(capacity), std::move(handler), name);
+        return GroupMember::start(std::move(consumer), {group.topics.begin(), group.topics.end()}, std::move(capacity),
+                                  std::move(handler), name);
     }
 
     Result<void> produceUntilStopped() {
-        const auto opened = Clock::now(); // making the topics took its time
-        auto before = opened;
+        const bool continuesPast = m_shop.hasOpenOrders();
+        auto before = m_begin;
         auto nextReport = m_begin + milliseconds(1000);
         double owed = 0;
         while (!m_stop.load(std::memory_order_relaxed)) {
@@ -271,7 +280,9 @@ private:
             if (m_options.duration.count() > 0 && now - m_begin >= m_options.duration)
                 break;
             const double since = std::chrono::duration<double>(now - m_begin).count();
-            owed += m_options.messagesPerSecond * loadSwing(since) * opening(std::chrono::duration<double>(now - opened).count()) * std::chrono::duration<double>(now - before).count();
+            const double level =
+                (m_stories ? shopLevel(wallMs()) : loadSwing(since)) * (continuesPast ? 1 : opening(since));
+            owed += m_options.messagesPerSecond * level * std::chrono::duration<double>(now - before).count();
             before = now;
             owed = std::min(owed, std::max(1.0, m_options.messagesPerSecond)); // after a hang: no burst of more than a second
             const bool isPaused = m_options.paused != nullptr && *m_options.paused;
@@ -368,7 +379,7 @@ private:
     Shop m_shop;
     std::optional<Stories> m_stories; ///< It outlives the members that call it.
     std::vector<WantedTopic> m_topics{std::begin(kShopTopics), std::end(kShopTopics)};
-    std::vector<const char*> m_groups{std::begin(kGroups), std::end(kGroups)};
+    std::vector<const char*> m_groups{kBilling.name, kWarehouse.name};
     std::string m_shippedOrder;
     common::Handle m_producer;
     common::Handle m_checkout; ///< Null unless the cluster is local.

@@ -2,9 +2,10 @@
 // The demo load itself: producers and two consumer groups over librdkafka, until it is told to stop.
 //
 // `billing` keeps up; `warehouse` works in waves, a little faster than the load on average, so that its lag rises and
-// falls. Threads: run() produces on the caller's thread; each group member has one of its own, joined before run()
-// returns.
+// falls. With the stories it keeps up too, and the load follows traffic.h.
+// Threads: run() produces on the caller's thread; each group member has one of its own, joined before run() returns.
 
+#include "app/demo/shop.h"
 #include "embedded-broker/base/error.h"
 
 #include <atomic>
@@ -21,6 +22,15 @@ namespace app::demo {
 /// How long run() waits for outstanding acknowledgements once `stop` is set.
 inline constexpr std::chrono::seconds kFlushAfterStop{4};
 
+struct PastOptions {
+    Shop& shop;
+    double rate;
+    std::optional<int> schemaId; ///< Of the refunds.
+    /// Starts the members of all groups. It is called at most once, and not at all if the cluster is not new.
+    std::function<broker::Result<void>()> startMembers;
+    const std::atomic<bool>& stop;
+};
+
 struct LoadOptions {
     std::string bootstrapServers;
     std::vector<std::pair<std::string, std::string>> properties; ///< librdkafka's, over ours
@@ -33,6 +43,8 @@ struct LoadOptions {
     /// Starts the share group of queue.h, which runs until the result is destroyed. Null: the load has no queue.
     std::function<std::shared_ptr<void>()> startQueue;
     bool stories = false; ///< See stories.h.
+    /// Gives the stories a past, as past_writer.h describes. Without it, they begin in the present.
+    std::function<broker::Result<void>(const PastOptions&)> writePast;
     /// Registers a JSON Schema and returns its ID. Null if the cluster has no registry.
     std::function<broker::Result<int>(const std::string& subject, const std::string& schema)> registerSchema;
     /// While it is set, the shop produces nothing. The consumers stay in their groups. It may be null.

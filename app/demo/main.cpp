@@ -1,6 +1,7 @@
 // samsa-demo, started by `samsa demo`: a realistic load on any cluster.
 #include "app/common/exit_code.h"
 #include "app/demo/target.h"
+#include "app/demo/traffic.h"
 #include "embedded-broker/platform/process.h"
 #include "embedded-broker/platform/program_end.h"
 #include "embedded-broker/platform/system.h"
@@ -137,15 +138,17 @@ int runDemo(int argc, char** argv) {
         ->type_name("TEXT:FILE");
     app.add_option("-X,--property", properties, "a librdkafka client property, KEY=VALUE; may be repeated")
         ->allow_extra_args(false);
-    app.add_option("--rate", options.messagesPerSecond, "messages per second (default: 200)")
-        ->check(CLI::Range(0.1, 1e6));
+    const auto* rate =
+        app.add_option("--rate", options.messagesPerSecond, "messages per second (default: 200, or 10 with --stories)")
+            ->check(CLI::Range(0.1, 1e6));
     app.add_option("--duration", durationS, "seconds; 0 = until interrupted")->check(CLI::Range(0, 1'000'000'000));
     app.add_option("--seed", options.seed, "the same seed produces the same data");
     app.add_option("--unlock", wanted.unlock,
                    "name of the connection, when the cluster is marked production or read-only in the window");
     app.add_flag(
         "--stories", options.stories,
-        "on a local cluster: add dead letters, a stuck group and a topic to compact, and limit the topics' size");
+        "on a local cluster: add dead letters, a stuck group and a topic to compact, and limit the topics' size; "
+        "at a rate of up to 15, new topics also get six hours of history");
     app.add_flag("--pausable", pausable, "obey the lines 'pause' and 'resume' on standard input");
     app.add_flag("--json", json, "print JSON, one object per line");
     app.add_option("--report-fd", reportFd,
@@ -164,6 +167,8 @@ int runDemo(int argc, char** argv) {
         }
         wanted.properties.emplace_back(property.substr(0, equals), property.substr(equals + 1));
     }
+    if (options.stories && rate->empty())
+        options.messagesPerSecond = app::demo::kSampleRate;
     options.duration = std::chrono::seconds(durationS);
     app::demo::Target target;
     if (const int code = target.open(wanted, options); code != kOk)

@@ -11,6 +11,11 @@ namespace app::demo {
 
 inline constexpr int kTimeoutMs = 15'000;
 
+inline std::int64_t wallMs() {
+    using namespace std::chrono;
+    return duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
+}
+
 /// A broker that restarts, or hands a partition over, fails a request now and then.
 template <class Attempt>
 bool succeedsInTime(Attempt attempt, int timeoutMs = kTimeoutMs) {

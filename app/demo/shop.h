@@ -39,6 +39,8 @@ public:
     Message next(std::int64_t nowMs);
     /// Leaves out so many order numbers, which an earlier run may have used.
     void skipOrders(std::uint64_t count) { m_orders += count; }
+    /// Whether a payment or a shipment is still to come.
+    [[nodiscard]] bool hasOpenOrders() const { return !m_due.empty(); }
     /// A new order that nothing follows until pay() is called with it.
     Message unpaidOrder(std::int64_t nowMs) { return newOrder(nowMs, false); }
     /// The authorized payment of an order, which is shipped later. Nothing if the JSON is not that of an order.

@@ -1,6 +1,7 @@
 #include "app/demo/stories.h"
 
 #include "app/demo/requests.h"
+#include "app/demo/traffic.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -8,7 +9,6 @@
 namespace app::demo {
 namespace {
 
-constexpr std::size_t kDeadLetters = 12;
 constexpr std::int64_t kFirstRefunds = 60;
 constexpr std::int64_t kBrokenRefund = 24;
 
@@ -35,10 +35,13 @@ Number numberHeaderOf(const rd_kafka_message_t& message, const char* name) {
 
 broker::Result<void> limitSize(rd_kafka_t* client, const SizeLimit& limit) {
     rd_kafka_ConfigResource_t* resource = rd_kafka_ConfigResource_new(RD_KAFKA_RESOURCE_TOPIC, limit.topic);
-    for (const auto& [name, bytes] :
-         {std::pair("segment.bytes", kSmallSegmentBytes), std::pair("retention.bytes", limit.retentionBytes)})
+    std::vector settings{std::pair("segment.bytes", kSmallSegmentBytes),
+                         std::pair("retention.bytes", limit.retentionBytes)};
+    if (limit.uncompactedMs > 0)
+        settings.emplace_back("min.compaction.lag.ms", limit.uncompactedMs);
+    for (const auto& [name, value] : settings)
         rd_kafka_error_destroy(rd_kafka_ConfigResource_add_incremental_config(
-            resource, name, RD_KAFKA_ALTER_CONFIG_OP_TYPE_SET, std::to_string(bytes).c_str()));
+            resource, name, RD_KAFKA_ALTER_CONFIG_OP_TYPE_SET, std::to_string(value).c_str()));
     const bool isLimited = succeedsInTime([&] {
         const auto event = ask(client, [&](rd_kafka_queue_t* queue) {
             rd_kafka_IncrementalAlterConfigs(client, &resource, 1, nullptr, queue);
@@ -74,7 +77,8 @@ public:
     static broker::Result<Clients> open(const common::Properties& properties) {
         const common::Properties own{{"enable.idempotence", "true"}};
         auto writing = TRY(common::makeConf({&properties, &own}));
-        auto reading = TRY(common::makeConf({&properties}));
+        const common::Properties prompt{{"fetch.wait.max.ms", "10"}}; // A waiting fetch would delay the next topic's.
+        auto reading = TRY(common::makeConf({&properties, &prompt}));
         for (auto* conf : {writing.get(), reading.get()})
             rd_kafka_conf_set_log_cb(conf, [](const rd_kafka_t*, int, const char*, const char*) {});
         rd_kafka_conf_set_dr_msg_cb(writing.get(), [](rd_kafka_t*, const rd_kafka_message_t* message, void*) {
@@ -132,7 +136,7 @@ private:
 };
 
 broker::Result<void> Stories::setUp(const common::Properties& properties, std::optional<int> schemaId,
-                                    std::int64_t nowMs) {
+                                    const std::function<void()>& writePast) {
     m_schemaId = schemaId;
     auto clients = TRY(Clients::open(properties));
     for (const auto& limit : kSizeLimits)
@@ -142,19 +146,20 @@ broker::Result<void> Stories::setUp(const common::Properties& properties, std::o
         const auto range = TRY(clients.rangeOf(orders.name, partition));
         m_shop.skipOrders(static_cast<std::uint64_t>(range.next));
     }
-    TRY(setUpDeadLetters(clients, nowMs));
-    TRY(setUpRefunds(clients));
     const auto customers = TRY(clients.rangeOf(kCustomers));
     if (customers.size() == 0) {
-        TRY(clients.write(customerHistory(m_shop, nowMs)));
+        TRY(clients.write(customerHistory(m_shop, wallMs())));
         TRY(clients.write({newCustomer(m_shop)}));
     }
-    return {};
+    writePast();
+    TRY(setUpDeadLetters(clients));
+    return setUpRefunds(clients);
 }
 
-broker::Result<void> Stories::setUpDeadLetters(Clients& clients, std::int64_t nowMs) {
+broker::Result<void> Stories::setUpDeadLetters(Clients& clients) {
     const auto range = TRY(clients.rangeOf(kDeadOrders));
     if (range.size() == 0) {
+        const std::int64_t nowMs = wallMs();
         std::vector<Message> messages(kDeadLetters);
         for (auto& order : messages) {
             order = m_shop.unpaidOrder(nowMs);
@@ -168,6 +173,7 @@ broker::Result<void> Stories::setUpDeadLetters(Clients& clients, std::int64_t no
     const std::int64_t all = kDeadLetters;
     clients.read(kDeadOrders, range.size() == 0 ? all : std::min(range.size(), all),
                  [this](const rd_kafka_message_t& letter) {
+                     const std::lock_guard lock(m_mutex);
                      m_failed[headerOf(letter, "trace-id")] = {
                          numberHeaderOf<std::int32_t>(letter, "kafka_dlt-original-partition"),
                          numberHeaderOf<std::int64_t>(letter, "kafka_dlt-original-offset")};
@@ -178,12 +184,15 @@ broker::Result<void> Stories::setUpDeadLetters(Clients& clients, std::int64_t no
 broker::Result<void> Stories::setUpRefunds(Clients& clients) {
     const auto range = TRY(clients.rangeOf(kRefunds));
     m_refunds = range.size();
-    if (m_refunds > 0)
+    bool hasBroken = range.first > 0; // It may have been deleted. A past that was interrupted has none.
+    clients.read(kRefunds, hasBroken ? 0 : m_refunds,
+                 [&hasBroken](const rd_kafka_message_t& each) { hasBroken = hasBroken || !account(each); });
+    if (hasBroken)
         return {};
     std::vector<Message> messages;
-    for (; m_refunds < kFirstRefunds; ++m_refunds)
-        messages.push_back(m_refunds == kBrokenRefund ? brokenRefund(m_shop, m_refunds)
-                                                      : refund(m_shop, m_refunds, m_schemaId));
+    for (std::int64_t i = 0; i < kFirstRefunds; ++i, ++m_refunds)
+        messages.push_back(i == kBrokenRefund ? brokenRefund(m_shop, m_refunds)
+                                              : refund(m_shop, m_refunds, m_schemaId));
     TRY(clients.write(messages));
     return {};
 }
@@ -191,7 +200,7 @@ broker::Result<void> Stories::setUpRefunds(Clients& clients) {
 std::vector<Message> Stories::due(std::int64_t nowMs, bool isPaused) {
     std::vector<Message> messages;
     if (!isPaused && nowMs >= m_nextRefundMs && m_refunds < kRefundsMax) {
-        m_nextRefundMs = nowMs + 1'000;
+        m_nextRefundMs = nowMs + refundIntervalMs(nowMs);
         messages.push_back(refund(m_shop, m_refunds++, m_schemaId));
     }
     const std::lock_guard lock(m_mutex);
@@ -204,11 +213,10 @@ std::vector<Message> Stories::due(std::int64_t nowMs, bool isPaused) {
 bool Stories::bill(const rd_kafka_message_t& message) {
     if (std::string_view(rd_kafka_topic_name(message.rkt)) != kOrders)
         return true;
+    const std::lock_guard lock(m_mutex);
     const auto failed = m_failed.find(headerOf(message, "trace-id"));
-    if (failed != m_failed.end() && failed->second != Position{message.partition, message.offset}) {
-        const std::lock_guard lock(m_mutex);
+    if (failed != m_failed.end() && failed->second != Position{message.partition, message.offset})
         m_sentAgain.emplace_back(payloadOf(message), failed->first);
-    }
     return true;
 }
 

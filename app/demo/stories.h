@@ -7,7 +7,8 @@
 // - `customers` has ten values for each key, and is not compacted.
 // - The topics that keep growing get a limit on their size.
 //
-// A topic that has messages is left as it is, so a second run doubles nothing. Private to this library.
+// On a new cluster, the dead letters and the refunds are part of the past (past.h).
+// A topic that has its story is left as it is, so a second run doubles nothing. Private to this library.
 
 #include "app/demo/ownership.h"
 #include "app/demo/story_messages.h"
@@ -17,23 +18,23 @@
 
 namespace app::demo {
 
-inline constexpr const char* kAccounting = "accounting";
 inline constexpr WantedTopic kStoryTopics[] = {
     {kDeadOrders, 1}, {kCustomers, 1, {"segment.ms", "3600000"}}, {kRefunds, 1, {"retention.ms", "-1"}}};
 
 /// No more refunds are granted once their topic has so many.
-inline constexpr std::int64_t kRefundsMax = 5'000;
+inline constexpr std::int64_t kRefundsMax = 10'000;
 /// The smallest segment that Kafka allows.
 inline constexpr std::int64_t kSmallSegmentBytes = 1 << 20;
 struct SizeLimit {
     const char* topic;
     std::int64_t retentionBytes; ///< For each partition. It is -1 where compaction or a coordinator removes messages.
+    std::int64_t uncompactedMs = 0; ///< For so long, compaction leaves a record alone.
 };
 /// Shipments are kept longest and orders shortest, so that the oldest orders do not look unpaid or unshipped.
 inline constexpr SizeLimit kSizeLimits[] = {{kOrders, 2 << 20},
                                             {kPayments, 2 << 20},
                                             {kShipments, 6 << 20},
-                                            {"__consumer_offsets", -1},
+                                            {"__consumer_offsets", -1, 6 * 3'600'000},
                                             {"__share_group_state", -1}};
 
 class Stories {
@@ -41,9 +42,11 @@ public:
     explicit Stories(Shop& shop)
         : m_shop(shop) {}
 
-    /// Limits and fills the topics, which must exist. Call it before the groups join.
-    broker::Result<void> setUp(const common::Properties& properties, std::optional<int> schemaId, std::int64_t nowMs);
-    /// The payments of orders that were sent again and, unless the load is paused, a refund every second.
+    /// Limits and fills the topics, which must exist. `writePast` is called once the limits are set, and may start the
+    /// groups. What it does not write is added in the present.
+    broker::Result<void> setUp(const common::Properties& properties, std::optional<int> schemaId,
+                               const std::function<void()>& writePast);
+    /// The payments of orders that were sent again and, unless the load is paused, the next refund.
     std::vector<Message> due(std::int64_t nowMs, bool isPaused);
 
     // What the groups do with a message, on their own threads.
@@ -52,15 +55,15 @@ public:
 
 private:
     class Clients;
-    broker::Result<void> setUpDeadLetters(Clients& clients, std::int64_t nowMs);
+    broker::Result<void> setUpDeadLetters(Clients& clients);
     broker::Result<void> setUpRefunds(Clients& clients);
 
     Shop& m_shop;
     std::optional<int> m_schemaId;
     std::int64_t m_refunds = 0;
     std::int64_t m_nextRefundMs = 0;
-    std::map<std::string, Position> m_failed; ///< The orders that failed, by trace ID. It is constant after setUp().
-    std::mutex m_mutex;                       ///< Guards m_sentAgain.
+    std::mutex m_mutex;                                           ///< Guards what follows.
+    std::map<std::string, Position> m_failed;                     ///< The orders that failed, by trace ID.
     std::vector<std::pair<std::string, std::string>> m_sentAgain; ///< Each order's JSON and trace ID.
 };
 

@@ -8,6 +8,7 @@ namespace app::demo {
 inline constexpr const char* kDeadOrders = "orders.DLT";
 inline constexpr const char* kCustomers = "customers";
 inline constexpr const char* kRefunds = "refunds";
+inline constexpr std::size_t kDeadLetters = 12;
 
 inline constexpr const char* kRefundSchema =
     R"({"title":"Refund","type":"object","additionalProperties":false,"properties":{"refundId":{"type":"string"},)"

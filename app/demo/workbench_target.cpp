@@ -3,6 +3,7 @@
 #include "app/common/open_cluster.h"
 #include "app/common/rdkafka.h"
 #include "app/common/terminal.h"
+#include "app/demo/past_writer.h"
 #include "app/demo/queue.h"
 #include "app/demo/target.h"
 #include "models/client/platform_settings.h"
@@ -124,8 +125,10 @@ int Target::open(TargetOptions wanted, LoadOptions& options) {
     options.bootstrapServers = info.config.bootstrapServers.toStdString();
     options.properties = std::move(*properties);
     options.local = info.local;
-    if (info.local)
+    if (info.local) {
         options.startQueue = [config = info.config] { return startQueue(config); };
+        options.writePast = std::bind_front(writePast, info.config);
+    }
     if (info.config.properties.contains(u"schema.registry.url"_s))
         options.registerSchema = std::bind_front(registerJsonSchema, info.config);
     options.mayWrite = [target = state->cluster.get(),

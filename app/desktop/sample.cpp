@@ -1,6 +1,8 @@
 #include "app/desktop/sample.h"
 
 #include "models/localcluster/logins.h"
+#include "models/session/cluster_session.h"
+#include "models/timeline/timeline.h"
 #include "ui/theme/icons.h"
 
 #include <QMenu>
@@ -11,6 +13,8 @@ namespace app::desktop {
 using namespace Qt::StringLiterals;
 using models::localcluster::DemoLoad;
 using models::localcluster::StartOptions;
+using models::session::ClusterSession;
+using models::session::SessionState;
 using models::workbench::Services;
 using ui::theme::Tone;
 
@@ -19,6 +23,11 @@ namespace {
 const auto kSampleCluster = u"demo"_s;
 const auto kSampleGroup = u"sample"_s;
 const auto kOpenedStories = u"openedStories"_s; ///< One bit for each story.
+
+bool hasOrders(const models::timeline::Timeline& timeline) {
+    const auto* log = timeline.logOf({QString::fromLatin1(demo::kOrders), 0});
+    return log != nullptr && !log->ends.isEmpty() && log->ends.last() > 0;
+}
 
 } // namespace
 
@@ -63,8 +72,12 @@ Sample::Sample(Services& services, ui::shell::MainWindow& main, ui::shell::Windo
                                                     "stay in their groups"),
                                   .run = [this] { toggle(); }},
                                  &main);
-    connect(&services.demo, &DemoLoad::progressed, this, &Sample::refresh);
+    connect(&services.demo, &DemoLoad::progressed, this, [this] {
+        arrive();
+        refresh();
+    });
     connect(&services.demo, &DemoLoad::ended, this, [this](const QString& problem) {
+        arrive();
         if (!problem.isEmpty())
             m_main.notify({tr("Stopped producing sample data. %1").arg(problem), Tone::Bad});
         refresh();
@@ -94,6 +107,7 @@ void Sample::startIn(const QString& cluster) {
     StartOptions options;
     options.name = cluster;
     const auto known = m_services.local.cluster(cluster);
+    m_isNew = !known;
     if (!known) {
         startCluster(models::localcluster::asSample(options));
     } else if (known->up && known->serving()) {
@@ -119,7 +133,6 @@ void Sample::startCluster(const StartOptions& options) {
 }
 
 void Sample::startLoad(const QString& cluster) {
-    emit started(cluster);
     if (cluster == kSampleCluster) {
         runLoad(cluster, true);
         return;
@@ -133,10 +146,49 @@ void Sample::runLoad(const QString& cluster, bool withStories) {
     if (!isRunningIn(cluster)) {
         m_clusterId = m_services.local.cluster(cluster).value_or(models::localcluster::LocalCluster()).clusterId;
         m_hasStories = withStories;
+        m_awaitsPast.reset();
+        if (withStories)
+            awaitPast(cluster);
+        if (!m_awaitsPast)
+            emit started(cluster);
         m_services.demo.start(cluster, m_rate, withStories);
+    } else if (!m_awaitsPast) {
+        emit started(cluster);
     }
     refresh();
     emit changed();
+}
+
+/// A session that saw six hours of messages arrive within seconds would record them as traffic, and as lag.
+void Sample::awaitPast(const QString& cluster) {
+    auto* session = m_services.session(Services::localKey(cluster));
+    if (session == nullptr)
+        return;
+    if (session->state() == SessionState::Connected && hasOrders(*session->timeline()))
+        return;
+    m_awaitsPast = std::make_unique<QObject>();
+    const auto keepIdle = [session] {
+        if (session->state() != SessionState::Idle)
+            session->disconnectFromCluster();
+    };
+    keepIdle();
+    // Every local cluster that runs is connected again whenever its status changes.
+    connect(session, &ClusterSession::stateChanged, m_awaitsPast.get(), keepIdle, Qt::QueuedConnection);
+}
+
+/// The load reports its progress, or has ended, so it writes no more of the past.
+void Sample::arrive() {
+    if (!m_awaitsPast)
+        return;
+    m_awaitsPast.reset();
+    const QString name = m_services.demo.cluster();
+    const auto cluster = m_services.local.cluster(name);
+    if (!cluster || !cluster->up)
+        return;
+    const bool wasShown = shownCluster() == name;
+    emit started(name);
+    if (m_isNew && !wasShown && m_rate <= demo::kPastRateMax)
+        m_main.go({Services::localKey(name), u"overview"_s, {}, {{u"period"_s, u"6h"_s}}});
 }
 
 /// Deleting a cluster or its data takes the load's topics away.

@@ -2,6 +2,7 @@
 // The sample in the window: it starts a cluster and the demo load, and offers the stories and the pause in the
 // sidebar's foot. Use it on the interface thread. It must not outlive the Window that creates it.
 
+#include "app/demo/traffic.h"
 #include "models/workbench/services.h"
 #include "ui/shell/main_window.h"
 
@@ -20,7 +21,7 @@ QList<SampleStory> sampleStories(const QString& order = {});
 class Sample : public QObject {
     Q_OBJECT
 public:
-    static constexpr double kRate = 100; ///< Messages a second: enough to see, and little for any computer.
+    static constexpr double kRate = demo::kSampleRate;
 
     Sample(models::workbench::Services& services, ui::shell::MainWindow& main, ui::shell::WindowState& state);
 
@@ -32,7 +33,7 @@ public:
     [[nodiscard]] QList<QAction*> footActions(const QString& key) const;
 
 signals:
-    void started(const QString& cluster); ///< Its cluster serves.
+    void started(const QString& cluster); ///< Its cluster serves, and has its past.
     void changed();                       ///< footActions() may have changed.
 
 private:
@@ -40,6 +41,8 @@ private:
     void startCluster(const models::localcluster::StartOptions& options);
     void startLoad(const QString& cluster);
     void runLoad(const QString& cluster, bool withStories);
+    void awaitPast(const QString& cluster);
+    void arrive();
     void followCluster();
     void openStory(int index);
     void toggle();
@@ -54,6 +57,8 @@ private:
     double m_rate = kRate;
     QString m_clusterId;       ///< Of the cluster in which the load was started.
     bool m_hasStories = false; ///< Whether the load was started with them.
+    bool m_isNew = false;      ///< Whether the cluster was created for this start.
+    std::unique_ptr<QObject> m_awaitsPast; ///< It keeps the session disconnected while the load fills the cluster.
     QAction* m_stories;
     QList<QAction*> m_storyActions;
     ui::shell::Action* m_pause;
