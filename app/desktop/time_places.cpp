@@ -10,7 +10,7 @@ namespace app::desktop {
 QList<ui::shell::PaletteItem> messagesAt(const ui::shell::Location& shown, const QString& words) {
     static const QStringList ofTopics{QStringLiteral("messages"),      QStringLiteral("topics"),
                                       QStringLiteral("send"),          QStringLiteral("deadletters"),
-                                      QStringLiteral("partitions"),    QStringLiteral("consumers"),
+                                      QStringLiteral("partitions"),    QStringLiteral("activity"),
                                       QStringLiteral("topic-settings")};
     if (shown.cluster.isEmpty())
         return {};

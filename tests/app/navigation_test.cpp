@@ -77,6 +77,7 @@ private slots:
             "import flow flow-list groups transactions applications connectors mirrors ksql schemas brokers settings "
             "metrics limits access users quotas state backups alerts audit experiments checkup fault-scripts traffic "
             "client-connections client-checkup segments metadata-log"_s.split(u' ');
+        const auto shownFor = [](const QString& kind) { return kind == u"consumers" ? u"activity"_s : kind; };
         QJsonArray stored;
         for (const QString& kind : kinds) {
             const QJsonObject place{{u"kind"_s, kind}, {u"name"_s, QString()}, {u"view"_s, QJsonObject()}};
@@ -89,12 +90,12 @@ private slots:
         for (qsizetype i = 0; i < kinds.size(); ++i) {
             m_rig->window->showTab(m_rig->window->tabs()[i]);
             QVERIFY(m_rig->page() != nullptr);
-            QCOMPARE(m_rig->window->place().kind, kinds[i]);
+            QCOMPARE(m_rig->window->place().kind, shownFor(kinds[i]));
         }
         for (const QString& kind : kinds) {
-            const QString link = u"samsa:prod/%1?filter=x"_s.arg(kind);
-            m_rig->window->openLink(ui::shell::Location::fromText(link).value());
-            QCOMPARE(m_rig->window->place().toText(), link);
+            const QString link = u"samsa:prod/%1?filter=x"_s;
+            m_rig->window->openLink(ui::shell::Location::fromText(link.arg(kind)).value());
+            QCOMPARE(m_rig->window->place().toText(), link.arg(shownFor(kind)));
         }
     }
 
@@ -114,7 +115,7 @@ private slots:
                                               {"cust retent", "topic-settings/customers"},
                                               {"grant orders", "access?grant=orders"},
                                               {"give access to orders", "access?grant=orders"},
-                                              {"lag orders", "consumers/orders"},
+                                              {"lag orders", "activity/orders"},
                                               {"produce orders", "send/orders"},
                                               {"schemas", "schemas"},
                                               {"ksqldb", "ksql"},

@@ -110,7 +110,7 @@ private slots:
                  u"overview groups transactions brokers settings access users quotas alerts audit schemas"_s.split(
                      u' '))
                 open({key, kind, {}, {}});
-            for (const auto& kind : u"deadletters partitions consumers topic-settings send import"_s.split(u' '))
+            for (const auto& kind : u"deadletters partitions activity topic-settings send import"_s.split(u' '))
                 open({key, kind, u"orders"_s, {}});
             main.goInNewTab({key, u"copy"_s, u"orders"_s, {{u"source"_s, key}, {u"topic"_s, u"orders"_s}}});
             UNTIL(rig.action(u"copy.apply"_s)->isEnabled());

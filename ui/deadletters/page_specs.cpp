@@ -35,7 +35,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .about = shell::kAboutTopic,
              .requiresName = true,
              .icon = u"message"_s,
-             .subTab = {u"topic"_s, DeadLettersPage::tr("Dead letters"), 1, count},
+             .subTab = {u"topic"_s, DeadLettersPage::tr("Dead letters"), 2, count},
              .keywords = u"dlq dlt failed retry poison"_s}};
 }
 

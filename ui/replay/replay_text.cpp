@@ -194,7 +194,7 @@ widgets::PlanText resultText(const models::operations::Plan& plan, const models:
             : CardText::tr("%Ln message(s) arrived in %1.", nullptr, widgets::many(report.tally.sent)).arg(plan.target);
     if (arrivals.isEmpty()) {
         text.consequences << CardText::tr("Samsa did not note their offsets, so it cannot say who has read them. The "
-                                          "topic's Consumers tab shows how far each group is.");
+                                          "topic's Activity tab shows how far each group is.");
         return text;
     }
     for (const auto& [place, arrival] : arrivals.asKeyValueRange())

@@ -1,7 +1,7 @@
 #include "ui/topics/page_specs.h"
 
 #include "ui/shell/sidebar_health.h"
-#include "ui/topics/consumers_page.h"
+#include "ui/topics/activity_page.h"
 #include "ui/topics/partitions_page.h"
 #include "ui/topics/topic_settings_page.h"
 #include "ui/topics/topics_page.h"
@@ -30,6 +30,12 @@ shell::Location redirectFromCompaction(shell::Location place) {
     return place;
 }
 
+/// Activity has taken over the sub-tab Consumers.
+shell::Location redirectFromConsumers(shell::Location place) {
+    place.kind = u"activity"_s;
+    return place;
+}
+
 shell::PageSpec topicSubTab(const QString& kind, const shell::PageSpec::Factory& make, const shell::SubTab& subTab,
                             const QString& keywords, const QString& linkText = {}) {
     return {.kind = kind,
@@ -55,10 +61,6 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         const auto* topic = session != nullptr && session->topics() ? session->topics()->find(name) : nullptr;
         return topic == nullptr || topic->partitions.isEmpty() ? QString()
                                                                : models::format::count(topic->partitions.size());
-    };
-    const auto consumers = [&services](const QString& cluster, const QString& name) {
-        const auto* session = services.session(cluster);
-        return session != nullptr && session->groups() ? consumerCount(*session->groups(), name) : QString();
     };
     const auto settings =
         shell::clusterPage(services, [&services](shell::PageContext& context, auto* session, QWidget* parent) {
@@ -92,13 +94,15 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                           {u"topics.delete"_s, TopicsPage::tr("Delete topic"), true}},
              .icon = u"topic"_s,
              .redirect = redirectFromTopics},
+            topicSubTab(u"activity"_s, shell::clusterPage<ActivityPage>(services),
+                        {u"topic"_s, TopicsPage::tr("Activity"), 1},
+                        u"consumers lag offset offsets readers throughput traffic skew"_s),
             topicSubTab(u"partitions"_s, shell::clusterPage<PartitionsPage>(services),
-                        {u"topic"_s, TopicsPage::tr("Partitions"), 2, partitions}, u"replicas leader isr"_s),
-            topicSubTab(u"consumers"_s, shell::clusterPage<ConsumersPage>(services),
-                        {u"topic"_s, TopicsPage::tr("Consumers"), 3, consumers}, u"lag offset offsets readers"_s),
+                        {u"topic"_s, TopicsPage::tr("Partitions"), 3, partitions}, u"replicas leader isr"_s),
             topicSubTab(u"topic-settings"_s, settings, {u"topic"_s, TopicsPage::tr("Settings"), 4},
                         u"compact compaction retention cleanup.policy ttl config"_s,
                         TopicsPage::tr("Cleanup and settings")),
+            {.kind = u"consumers"_s, .title = {}, .make = {}, .redirect = redirectFromConsumers},
             {.kind = u"compaction"_s, .title = {}, .make = {}, .redirect = redirectFromCompaction}};
 }
 

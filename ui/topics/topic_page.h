@@ -1,5 +1,5 @@
 #pragma once
-// What the sub-tabs Partitions, Consumers and Settings share. The Location's name is the topic.
+// What the sub-tabs Activity, Partitions and Settings share. The Location's name is the topic.
 
 #include "models/session/cluster_session.h"
 #include "ui/changes/list_state.h"

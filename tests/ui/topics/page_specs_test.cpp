@@ -24,6 +24,7 @@ private slots:
               {u"7/topics/orders"_s, u"7/partitions/orders"_s},
               {u"7/topics/orders?partition=3"_s, u"7/partitions/orders?selected=orders-3"_s},
               {u"7/compaction/orders"_s, u"7/topic-settings/orders?compaction=1"_s},
+              {u"7/consumers/orders?selected=billing"_s, u"7/activity/orders?selected=billing"_s},
               {u"7/compaction"_s, u"7/topics"_s},
               {u"7/access?filter=bob&show=users"_s, u"7/users?filter=bob"_s},
               {u"7/access/bob?show=resource"_s, u"7/access/bob?show=resource"_s}}) {

@@ -1,11 +1,11 @@
-// The sub-tabs Partitions and Consumers of a topic.
+// The sub-tabs Activity and Partitions of a topic, on a cluster that is made up.
 #include "models/changes/change_service.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/played_group.h"
 #include "tests/support/test_registry.h"
 #include "ui/theme/style.h"
-#include "ui/topics/consumers_page.h"
+#include "ui/topics/activity_page.h"
 #include "ui/topics/partitions_page.h"
 #include "ui/widgets/table_view.h"
 
@@ -46,33 +46,40 @@ private slots:
 
     void consumersShowTheirLagInThisTopic() {
         Cluster cluster;
-        ui::topics::ConsumersPage page(cluster.context, &cluster.session, &cluster.changes);
-        page.open({u"here"_s, u"consumers"_s, u"eu-orders"_s, {{u"selected"_s, u"warehouse"_s}}});
+        ui::topics::ActivityPage page(cluster.context, &cluster.session, &cluster.changes);
+        page.open(
+            {u"here"_s, u"activity"_s, u"eu-orders"_s, {{u"selected"_s, u"warehouse"_s}, {u"period"_s, u"6h"_s}}});
         page.show();
         auto* table = page.findChild<ui::widgets::TableView*>();
         QCOMPARE(table->shownCount(), 2);
-        QCOMPARE(table->model()->index(0, 3).data().toString(), u"12"_s);
-        QCOMPARE(table->model()->index(1, 3).data().toString(), u"0"_s);
+        QCOMPARE(table->model()->index(0, 4).data().toString(), u"12"_s);
+        QCOMPARE(table->model()->index(1, 4).data().toString(), u"0"_s);
         QTest::keyClick(table, Qt::Key_Return);
-        QCOMPARE(cluster.context.went, (ui::shell::Location{u"here"_s, u"groups"_s, u"warehouse"_s, {}}));
+        QCOMPARE(cluster.context.went,
+                 (ui::shell::Location{u"here"_s, u"groups"_s, u"warehouse"_s, {{u"period"_s, u"6h"_s}}}));
 
-        QCOMPARE(ui::topics::consumerCount(cluster.groups, u"eu-orders"_s), u"2"_s);
+        page.open({u"here"_s, u"activity"_s, u"eu-orders"_s, {}});
+        QCOMPARE(page.location().view.value(u"period"_s), u"6h"_s);
+
+        QCOMPARE(page.header().pills.size(), 0);
         cluster.groups.completeness = Certainty::atLeast(u"broker 2 does not answer"_s);
-        QVERIFY(ui::topics::consumerCount(cluster.groups, u"eu-orders"_s).startsWith(u'\u2265'));
+        session::SessionFiller::show(cluster.session, {}, *cluster.session.topics().data, cluster.groups, 2);
+        QCOMPARE(page.header().pills.value(0).text, u"groups may be missing"_s);
+        QCOMPARE(cluster.context.registry.problems(), QStringList());
     }
 
     void aVerdictIsAboutThisTopicOnly() {
         Cluster cluster;
         tests::playGroup(cluster.session, u"stuck-elsewhere"_s,
                          {{{u"eu-orders"_s, 0}, u"member-1"_s, 10, 10}, {{u"payments"_s, 3}, u"member-1"_s, 10, 0}});
-        ui::topics::ConsumersPage page(cluster.context, &cluster.session, &cluster.changes);
+        ui::topics::ActivityPage page(cluster.context, &cluster.session, &cluster.changes);
         const auto rowIn = [&page](const QString& topic) {
-            page.open({u"here"_s, u"consumers"_s, topic, {}});
+            page.open({u"here"_s, u"activity"_s, topic, {}});
             page.show();
             const auto* model = page.findChild<ui::widgets::TableView*>()->model();
-            return QStringList{model->index(0, 5).data().toString(), model->index(0, 6).data().toString()};
+            return QStringList{model->index(0, 1).data().toString(), model->index(0, 7).data().toString()};
         };
-        QCOMPARE(rowIn(u"payments"_s).first(), u"stalled"_s);
+        QVERIFY(rowIn(u"payments"_s).first().startsWith(u"stalled"));
         QCOMPARE(rowIn(u"eu-orders"_s).first(), u"keeping up"_s);
         QVERIFY(!rowIn(u"eu-orders"_s).last().contains(u"payments"));
     }

@@ -1,0 +1,274 @@
+#include "ui/topics/readers_card.h"
+
+#include "models/base/plain_table.h"
+#include "models/base/time_zone.h"
+#include "models/diagnosis/diagnoser.h"
+#include "models/groups/group_table_model.h"
+#include "models/groups/verdict_text.h"
+#include "models/metrics/past_view.h"
+#include "models/session/cluster_session.h"
+#include "models/timeline/problem.h"
+#include "ui/topics/activity_figures.h"
+#include "ui/widgets/name_column.h"
+#include "ui/widgets/table_view.h"
+
+#include <QGuiApplication>
+#include <QHeaderView>
+#include <algorithm>
+
+namespace ui::topics {
+
+using namespace Qt::StringLiterals;
+using models::CellState;
+
+enum ReaderColumn {
+    IdColumn,
+    VerdictColumn,
+    LineColumn,
+    MembersColumn,
+    LagColumn,
+    BehindColumn,
+    StateColumn,
+    ReasonColumn
+};
+
+struct ReaderRow {
+    QList<models::PlainCell> cells; ///< By ReaderColumn.
+    QList<int> line = {};           ///< Time behind in percent of its scale, or -1 where it is unknown.
+    bool operator==(const ReaderRow&) const = default;
+    [[nodiscard]] const QString& id() const { return cells[IdColumn].text; }
+    [[nodiscard]] CellState state() const { return cells[VerdictColumn].state; }
+};
+
+namespace {
+
+constexpr qsizetype kReconstructedMax = 5;
+constexpr qsizetype kLinesMax = 50;
+constexpr int kRowsShownMax = 12;
+constexpr int kLineColumns = 100;
+/// A line reaches the top of its cell only with this much time behind, so that a few seconds look flat.
+constexpr double kLineScaleMinMs = 5 * models::metrics::kMinuteMs;
+
+models::metrics::SeriesKey timeBehindKey(const QString& group) {
+    return {models::metrics::Quantity::TimeBehind, models::metrics::Scope::Group, group};
+}
+
+models::PlainCell figureCell(const models::Figure& figure, const QString& text) {
+    return {models::qualifiedShort(text, figure.certainty), static_cast<double>(figure.value)};
+}
+
+models::PlainCell verdictCell(const models::session::Group& group, const models::diagnosis::Diagnosis& diagnosis,
+                              const models::timeline::Problem* problem) {
+    const auto cause = models::groups::shownCause(diagnosis, problem);
+    QString text = models::groups::diagnosedVerdict(group, diagnosis, problem);
+    if (!isAlarming(cause))
+        return models::stateCell(text, CellState::Quiet);
+    if (problem != nullptr) {
+        const QDateTime start = models::zone::at(problem->startMs);
+        const QString since =
+            start.date() == models::zone::today() ? start.toString(u"HH:mm") : models::format::day(start.date());
+        text = (problem->beganEarlier ? ReadersCard::tr("%1 since at least %2") : ReadersCard::tr("%1 since %2"))
+                   .arg(text, since);
+    }
+    return models::stateCell(text, stateOf(cause) == u"error" ? CellState::Error : CellState::Warning);
+}
+
+ReaderRow readerRow(const models::session::Group& group, const models::diagnosis::Diagnosis& diagnosis,
+                    const models::timeline::Problem* problem, const QString& topic, qint64 nowMs) {
+    models::FigureSum sum;
+    models::Figure oldest;
+    std::optional<models::Certainty> unknownAge;
+    QSet<QString> members;
+    for (const auto& partition : group.partitions) {
+        if (partition.partition.topic != topic)
+            continue;
+        sum.add(partition.lagFigure());
+        const auto age = partition.timeLagFigure(nowMs);
+        if (age.value < 0)
+            unknownAge = models::Certainty::atLeast(age.certainty.reason);
+        else
+            oldest = {std::max(oldest.value, age.value),
+                      oldest.value < 0 ? age.certainty : models::weakest(oldest.certainty, age.certainty)};
+        if (!partition.memberId.isEmpty())
+            members.insert(partition.memberId);
+    }
+    if (unknownAge)
+        oldest.certainty = models::weakest(oldest.certainty, *unknownAge);
+    const auto lag = sum.total();
+    return {{{group.id},
+             verdictCell(group, diagnosis, problem),
+             {},
+             models::countCell(group.error ? -1 : members.size()),
+             figureCell(lag, models::format::count(lag.value)),
+             figureCell(oldest, models::groups::lagTimeText(oldest)),
+             {models::groups::stateText(group)},
+             models::stateCell(diagnosis.headline(), CellState::Quiet)}};
+}
+
+QList<models::Column> readerColumns() {
+    return {{u"id"_s, ReadersCard::tr("Group")},
+            {u"verdict"_s, ReadersCard::tr("State"), false, ReadersCard::tr("For this topic only")},
+            {.id = u"line"_s,
+             .title = ReadersCard::tr("Time behind in this period"),
+             .toolTip = ReadersCard::tr("Over all topics of the group. Each line has its own scale."),
+             .picture = true},
+            {u"members"_s, ReadersCard::tr("Members"), true, ReadersCard::tr("Members with partitions of this topic")},
+            {u"lag"_s, ReadersCard::tr("Lag"), true, ReadersCard::tr("Unread messages in this topic")},
+            {u"behind"_s, ReadersCard::tr("Behind"), true,
+             ReadersCard::tr("The age of the oldest unread message in this topic")},
+            {.id = u"state"_s, .title = ReadersCard::tr("State in Kafka"), .shownAtFirst = false},
+            {.id = u"reason"_s, .title = ReadersCard::tr("Diagnosis"), .shownAtFirst = false}};
+}
+
+QVariant cellOf(const ReaderRow& row, int column, int role) {
+    const auto& cell = row.cells.at(column);
+    if (role == Qt::ToolTipRole && column == VerdictColumn)
+        return row.cells.at(ReasonColumn).text;
+    if ((role == models::SortRole || role == models::NumberRole) && cell.number)
+        return *cell.number;
+    return role == Qt::DisplayRole || role == models::SortRole ? cell.text : QVariant();
+}
+
+widgets::CellStyle styleOf(const ReaderRow& row, int column) {
+    widgets::CellStyle look;
+    if (column == VerdictColumn || column == LineColumn || column == ReasonColumn)
+        look.ink = theme::Ink::Secondary;
+    if (row.state() != CellState::Quiet) {
+        const bool isError = row.state() == CellState::Error;
+        if (column == VerdictColumn)
+            look.pill = isError ? theme::Tone::Bad : theme::Tone::Warn;
+        if (column == LineColumn)
+            look.ink = isError ? theme::Ink::Bad : theme::Ink::Warn;
+    }
+    if (column == LineColumn) {
+        for (const int percent : row.line)
+            look.spark.append(percent < 0 ? models::metrics::kGap : percent / 100.0);
+    }
+    return look;
+}
+
+} // namespace
+
+class ReadersModel : public models::SnapshotTableModel<ReaderRow> {
+public:
+    explicit ReadersModel(QObject* parent)
+        : SnapshotTableModel(readerColumns(), parent) {
+        setCellFunction(cellOf);
+    }
+
+protected:
+    [[nodiscard]] QString keyOf(const ReaderRow& row) const override { return row.id(); }
+};
+
+ReadersCard::ReadersCard(models::session::ClusterSession* session, QWidget* parent)
+    : Card(tr("Who reads it"), {}, parent)
+    , m_session(session)
+    , m_past(new models::metrics::PastView(session->metrics(), this))
+    , m_model(new ReadersModel(this))
+    , m_table(new widgets::TableView(this)) {
+    m_table->setAccessibleName(tr("Groups that read this topic"));
+    m_table->setSource(m_model);
+    m_table->sortByColumn(-1, Qt::AscendingOrder);
+    m_table->setInitialWidths({{u"id"_s, 260},
+                               {u"verdict"_s, 220},
+                               {u"line"_s, 240},
+                               {u"members"_s, 104},
+                               {u"lag"_s, 104},
+                               {u"behind"_s, 126},
+                               {u"reason"_s, 300}},
+                              u"line"_s);
+    m_table->setNarrow({{u"id"_s, 170}, {u"verdict"_s, 190}, {u"behind"_s, 110}},
+                       {u"members"_s, u"line"_s, u"behind"_s});
+    m_table->setCellStyle(
+        [this](const QModelIndex& index) { return styleOf(m_model->rowAt(index.row()), index.column()); });
+    widgets::NameColumn::add(m_table, IdColumn);
+    fill(m_table);
+    connect(m_table, &widgets::TableView::rowActivated, this, &ReadersCard::groupChosen);
+    connect(m_table, &QAbstractItemView::clicked, this, [this](const QModelIndex& index) {
+        if (QGuiApplication::keyboardModifiers() == Qt::NoModifier) // With a modifier, a click selects rows.
+            emit groupChosen(index.data(models::KeyRole).toString());
+    });
+    connect(m_past, &models::metrics::PastView::loaded, this, [this] {
+        if (isVisible())
+            refresh();
+    });
+}
+
+void ReadersCard::showReaders(const QString& topic, const charts::Stretch& time) {
+    m_topic = topic;
+    m_time = time;
+    refresh();
+}
+
+void ReadersCard::refresh() {
+    QList<ReaderRow> rows;
+    if (const auto groups = m_session->groups(); groups && !m_topic.isEmpty()) {
+        auto* diagnoser = models::diagnosis::Diagnoser::of(m_session);
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        for (const auto& group : groups->groups) {
+            if (readsTopic(group, m_topic))
+                rows.append(readerRow(group, *diagnoser->summary(group.id, m_topic),
+                                      models::groups::problemOf(*m_session, group.id, m_topic), m_topic, nowMs));
+        }
+    }
+    std::ranges::stable_sort(rows, std::greater(), &ReaderRow::state);
+    const qsizetype lineCount = parentWidget()->isVisible() ? std::min(rows.size(), kLinesMax) : 0;
+    QList<models::metrics::SeriesKey> keys;
+    for (qsizetype i = 0; i < lineCount; ++i)
+        keys.append(timeBehindKey(rows[i].id()));
+    if (!keys.isEmpty())
+        m_past->want(keys, m_time.fromMs, m_time.toMs, kLineColumns);
+    for (qsizetype i = 0; i < lineCount; ++i)
+        rows[i].line = timeBehindOf(rows[i].id());
+    m_model->setRows(rows);
+    explainList(rows.size());
+    const int rowsShown = rows.isEmpty() ? 2 : static_cast<int>(std::min<qsizetype>(rows.size(), kRowsShownMax));
+    m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height() + rowsShown * theme::of(this).rowHeight());
+}
+
+QList<int> ReadersCard::timeBehindOf(const QString& group) const {
+    const qint64 stepMs = models::metrics::columnStepMs(m_time.toMs - m_time.fromMs, kLineColumns);
+    const qint64 fromMs = models::metrics::roundedDown(m_time.fromMs, stepMs);
+    auto buckets = m_past->cut(timeBehindKey(group), m_time.fromMs, m_time.toMs, kLineColumns);
+    buckets.removeIf([](const auto& bucket) { return bucket.isGap(); });
+    double highest = kLineScaleMinMs;
+    for (const auto& bucket : std::as_const(buckets))
+        highest = std::max(highest, bucket.mean);
+    // Each column has two points, so that a single one between gaps is drawn too.
+    QList<int> line(2 * ((m_time.toMs - 1 - fromMs) / stepMs + 1), -1);
+    for (const auto& bucket : std::as_const(buckets)) {
+        const qsizetype at = 2 * ((bucket.startMs - fromMs) / stepMs);
+        if (at < 0 || at >= line.size())
+            continue;
+        line[at] = line[at + 1] = qRound(100 * bucket.mean / highest);
+        if (at > 0 && line[at - 1] >= 0)
+            line[at - 1] = (line[at - 2] + line[at]) / 2;
+    }
+    return line;
+}
+
+void ReadersCard::explainList(qsizetype count) {
+    const auto groups = m_session->groups();
+    const int n = static_cast<int>(count);
+    if (!groups) {
+        setNote({});
+        m_table->setEmptyText(tr("The cluster has not listed its groups yet."));
+    } else if (groups->completeness.isExact()) {
+        setNote(count > 0 ? tr("%Ln group(s)", nullptr, n) : QString());
+        m_table->setEmptyText(tr("No group reads this topic. Consumers without a group are not listed."));
+    } else {
+        const QString reason = groups->completeness.reason;
+        setNote(count > 0 ? tr("%Ln group(s). There may be more, because %1.", nullptr, n).arg(reason) : QString());
+        m_table->setEmptyText(tr("No known group reads this topic. There may be some, because %1.").arg(reason));
+    }
+}
+
+QStringList ReadersCard::firstGroups() const {
+    QStringList groups;
+    for (const ReaderRow& row : m_model->rows().mid(0, kReconstructedMax))
+        groups.append(row.id());
+    groups.sort(); // The request stays the same when they only change places.
+    return groups;
+}
+
+} // namespace ui::topics
