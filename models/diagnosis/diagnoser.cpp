@@ -5,7 +5,6 @@
 #include "models/diagnosis/inquirer.h"
 #include "models/diagnosis/judge.h"
 #include "models/session/cluster_session.h"
-#include "models/wire/admin_client.h"
 #include "models/wire/wire_client.h"
 
 #include <QDateTime>
@@ -87,8 +86,7 @@ struct Diagnoser::Private {
         task::run(
             owner,
             [inquiry, handle = session->handle()] {
-                wire::AdminClient admin(handle->config(), handle);
-                return inquire(admin, inquiry, QDateTime::currentMSecsSinceEpoch());
+                return inquire(InquiryClients(handle->config(), handle), inquiry, QDateTime::currentMSecsSinceEpoch());
             },
             [this](const Replies& replies) {
                 isAsking = false;

@@ -1,8 +1,10 @@
 #include "models/diagnosis/inquiry.h"
 
 #include "models/maintenance/transaction_report.h"
+#include "models/past/topic_log.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
+#include "models/wire/shared_connections.h"
 
 namespace models::diagnosis {
 
@@ -66,35 +68,55 @@ QHash<client::TopicPartition, OpenTransaction> askTransactions(wire::AdminClient
     return oldest;
 }
 
-/// The first offset at or after a time is where the partition ended then.
-QHash<client::TopicPartition, Trail> askEarlierEnds(wire::AdminClient& admin,
-                                                    const QSet<client::TopicPartition>& partitions, qint64 nowMs) {
+QHash<client::TopicPartition, Trail> readEarlierEnds(past::OffsetReader& reader,
+                                                     const QSet<client::TopicPartition>& partitions, qint64 nowMs) {
+    QList<qint64> timesMs;
+    for (const qint64 seconds : {1800, 600, 240, 120, 70, 40, 20, 10})
+        timesMs.append(nowMs - seconds * 1000);
+    QSet<QString> topics;
+    QHash<client::TopicPartition, QList<qint64>> asked;
+    for (const auto& partition : partitions) {
+        topics.insert(partition.topic);
+        asked.insert(partition, timesMs);
+    }
+    past::Budget budget{.limit = {.requests = 1000, .bytes = 4'000'000}, .checksCounts = false};
+    past::TopicLogs logs;
+    if (!past::refreshTopics(reader, logs, topics.values(), budget) || !past::lookUpEnds(reader, logs, asked, budget))
+        return {};
+
     QHash<client::TopicPartition, Trail> trails;
-    for (const qint64 seconds : {1800, 600, 240, 120, 70, 40, 20, 10}) {
-        const qint64 thenMs = nowMs - seconds * 1000;
-        QList<client::OffsetQuery> queries;
-        for (const auto& partition : partitions)
-            queries.append({partition, client::OffsetAt::Timestamp, thenMs});
-        const auto found = admin.offsetsQuickly(queries);
-        if (!found)
-            return {};
-        for (const auto& each : *found) {
-            if (each.error || each.offset < 0)
-                continue;
-            Trail& trail = trails[each.partition];
-            if (!trail.isEmpty() && each.offset <= trail.last())
-                continue;
-            // The message's own timestamp says for how long nothing was written after that time.
-            trail.note(thenMs, each.offset);
-            trail.note(std::clamp(each.timestampMs, thenMs, nowMs), each.offset);
-        }
+    for (const auto& partition : partitions) {
+        const past::TopicLog& log = logs[partition.topic];
+        // The timestamps of the messages that were found say for how long nothing was written.
+        QList<qint64> knownMs = timesMs;
+        const Trail known = past::knownEnds(log, partition.partition);
+        for (const auto& point : known.points)
+            if (point.timeMs > timesMs.first() && point.timeMs < timesMs.last())
+                knownMs.append(point.timeMs);
+        std::ranges::sort(knownMs);
+        for (const qint64 timeMs : std::as_const(knownMs))
+            if (const auto end = past::endAt(log, partition.partition, timeMs))
+                trails[partition].note(timeMs, *end);
     }
     return trails;
 }
 
 } // namespace
 
-Replies inquire(wire::AdminClient& admin, const Inquiry& inquiry, qint64 nowMs) {
+InquiryClients::InquiryClients(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> library) {
+    wire::SharedConnections connections;
+    const wire::SharedConnections::Use use(&connections);
+    admin = std::make_shared<wire::AdminClient>(config, std::move(library));
+    offsets = past::OffsetReader::open(config);
+}
+
+void InquiryClients::cancel() const {
+    admin->cancel();
+    offsets->cancel();
+}
+
+Replies inquire(const InquiryClients& clients, const Inquiry& inquiry, qint64 nowMs) {
+    wire::AdminClient& admin = *clients.admin;
     Replies replies;
     if (inquiry.quotas) {
         const auto quotas = admin.maintenance().quotas();
@@ -108,7 +130,7 @@ Replies inquire(wire::AdminClient& admin, const Inquiry& inquiry, qint64 nowMs) 
     if (!inquiry.transactions.isEmpty())
         replies.transactions = askTransactions(admin, inquiry.transactions);
     if (!inquiry.earlierEnds.isEmpty())
-        replies.earlierEnds = askEarlierEnds(admin, inquiry.earlierEnds, nowMs);
+        replies.earlierEnds = readEarlierEnds(*clients.offsets, inquiry.earlierEnds, nowMs);
     return replies;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 // What a diagnosis needs beyond a session's snapshots. It is asked only about groups that are behind or being looked
-// at, and reads no messages.
+// at, and reads messages only to check the timestamps after a pause.
 
 #include "models/client/admin_types.h"
 #include "models/diagnosis/history.h"
@@ -8,6 +8,13 @@
 #include <QHash>
 #include <QSet>
 
+namespace models::client {
+class ClusterHandle;
+struct ClientConfig;
+} // namespace models::client
+namespace models::past {
+class OffsetReader;
+}
 namespace models::wire {
 class AdminClient;
 }
@@ -35,7 +42,18 @@ struct Replies {
     QHash<client::TopicPartition, Trail> earlierEnds = {};
 };
 
-/// Blocks.
-Replies inquire(wire::AdminClient& admin, const Inquiry& inquiry, qint64 nowMs);
+/// They share their connections.
+struct InquiryClients {
+    /// `library` is as for AdminClient.
+    explicit InquiryClients(const client::ClientConfig& config, std::shared_ptr<client::ClusterHandle> library = {});
+    /// Ends what waits now, and lets every later inquiry fail. Any thread.
+    void cancel() const;
+
+    std::shared_ptr<wire::AdminClient> admin;
+    std::shared_ptr<past::OffsetReader> offsets;
+};
+
+/// Blocks. Inquiries with the same clients must not overlap.
+Replies inquire(const InquiryClients& clients, const Inquiry& inquiry, qint64 nowMs);
 
 } // namespace models::diagnosis

@@ -4,7 +4,6 @@
 #include "models/diagnosis/inquirer.h"
 #include "models/diagnosis/text.h"
 #include "models/session/observer.h"
-#include "models/wire/admin_client.h"
 #include "models/wire/wire_client.h"
 
 #include <QElapsedTimer>
@@ -27,8 +26,8 @@ Result<History> watchGroup(session::Observer& observer, const client::ClientConf
         return inquirer.historyOf(extended, group, last.groups->find(group));
     };
     inquirer.setSeesTransactions(wire::WireClient::supportsConfig(config));
-    const auto admin = std::make_shared<wire::AdminClient>(config);
-    const auto endInquiry = qScopeGuard([&admin] { admin->cancel(); });
+    const InquiryClients clients(config);
+    const auto endInquiry = qScopeGuard([&clients] { clients.cancel(); });
     std::future<Replies> replies;
     const auto takeReplies = [&](std::chrono::seconds patience) {
         if (replies.valid() && replies.wait_for(patience) == std::future_status::ready)
@@ -48,7 +47,7 @@ Result<History> watchGroup(session::Observer& observer, const client::ClientConf
             !inquiry.isEmpty()) {
             const auto promise = std::make_shared<std::promise<Replies>>();
             replies = promise->get_future();
-            task::start([=, nowMs = seen.takenMs] { promise->set_value(inquire(*admin, inquiry, nowMs)); },
+            task::start([=, nowMs = seen.takenMs] { promise->set_value(inquire(clients, inquiry, nowMs)); },
                         task::Lane::Blocking);
         }
         const bool isAwaited = found != nullptr ? found->pending : seen.groups->pending;

@@ -34,7 +34,7 @@ struct Budget {
     bool allowsTieredStorage = false;
     bool hasRunOut = false;           ///< Something was left unread because of the limit.
     bool hasLeftTieredStorage = false; ///< Something was left unread because it is only in tiered storage.
-    /// Whoever needs only ends turns this off, and is spared the samples that look for transactions and disorder.
+    /// Whoever needs only ends turns this off, and is spared the samples that look for gaps and transactions.
     bool checksCounts = true;
 
     static Budget ofTopic() { return {{.requests = 3000, .bytes = 16'000'000}}; }

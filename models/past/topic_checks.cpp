@@ -206,7 +206,7 @@ Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs, const QHash<TopicP
             if (spike >= 8)
                 choice.want(partition, next.offset + static_cast<qint64>(std::bit_floor(quint64(spike)) / 2));
         }
-        if (mayBeCompacted(log))
+        if (budget.checksCounts && mayBeCompacted(log))
             for (const auto& run : largestRuns(all, &EmptyRun::lengthMs, count))
                 choice.want(partition, run.next.offset - 1);
     }
