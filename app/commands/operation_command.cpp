@@ -147,7 +147,8 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
             common::printToStderr(note);
         return printOutput(writesFile ? QString() : answerText({answer.sections}), answer.ok ? kOk : kNotOk);
     }
-    return printOutput(parsed.json() ? jsonText(toJson(answer)) : answerText(answer), answer.ok ? kOk : kNotOk);
+    return printOutput(parsed.json() ? jsonText(toJson(answer)) : answerText(answer, outputScreen()),
+                       answer.ok ? kOk : kNotOk);
 }
 
 /// Standard input is data, unless --generate makes it a template. With --generate or --template it is read only for

@@ -63,9 +63,11 @@ QString certaintyText(const Section& section) {
     return explanation(certainty);
 }
 
-QString sectionText(const Section& section) {
+QString sectionText(const Section& section, const std::optional<Screen>& screen) {
     QString text;
-    if (!section.table.rows.isEmpty())
+    if (screen && !section.plots.isEmpty() && !section.table.rows.isEmpty())
+        text = chartText(section, *screen);
+    else if (!section.table.rows.isEmpty())
         text = section.isRecord ? recordText(section.table) : listText(section.table);
     else if (!section.certainty.isExact()) // The section's own text would claim that there is nothing.
         text = Text::tr("Nothing was seen.") + u'\n';
@@ -106,7 +108,7 @@ bool isBareText(const models::operations::Section& section) {
            (columns.first().id == u"text" || columns.first().title.isEmpty());
 }
 
-QString answerText(const models::operations::Answer& answer) {
+QString answerText(const models::operations::Answer& answer, const std::optional<Screen>& screen) {
     QStringList blocks;
     for (const auto& section : answer.sections) {
         const bool hasTitle = answer.sections.size() > 1 && !section.title.isEmpty();
@@ -115,7 +117,7 @@ QString answerText(const models::operations::Answer& answer) {
             const QString content = safeText(section.table.rows.first().cells.first().text, true);
             text += content.endsWith(u'\n') ? content : QString(content + u'\n');
         } else {
-            text += sectionText(section);
+            text += sectionText(section, screen);
         }
         blocks.append(text);
     }

@@ -1,8 +1,121 @@
-// `samsa topic activity`.
+// `samsa topic activity`: the messages that a topic got over a period, read from the cluster afterwards.
 #include "models/activity/period_options.h"
+#include "models/activity/reconstructor.h"
+#include "models/activity/text.h"
+
+#include <QDateTime>
 
 namespace models::activity {
+namespace {
 
-void declareTopicActivityQuery(operations::Registry&) {}
+using namespace Qt::StringLiterals;
+
+PlainCell textOrNullCell(const QString& text) {
+    return text.isEmpty() ? PlainCell{.text = {}, .json = QJsonValue::Null} : PlainCell{text};
+}
+
+operations::Section activitySummaryOf(const TopicActivity& activity) {
+    const ActivitySum total = activity.sum(0, activity.steps.size());
+    const bool isUnknown = total.messages < 0 || (total.messages == 0 && total.hasUnknownSteps);
+    const QString summary = (activity.headline + u' ' + activity.detail).trimmed();
+    // People read the summary, so the figures that it gives are only for programs.
+    const PlainTable table{{{u"topic"_s, Text::tr("Topic")},
+                            {u"summary"_s, Text::tr("Summary")},
+                            {u"lastMessage"_s, Text::tr("Last message")},
+                            {u"from"_s, {}},
+                            {u"until"_s, {}},
+                            {u"stepMs"_s, {}},
+                            {u"messages"_s, {}},
+                            {u"exact"_s, {}},
+                            {u"weekBefore"_s, {}}},
+                           {{activity.topic,
+                             {{activity.topic},
+                              {summary},
+                              operations::timeCell(activity.lastMessageMs),
+                              operations::timeCell(activity.period.fromMs),
+                              operations::timeCell(activity.period.toMs),
+                              durationCell(activity.period.stepMs),
+                              countCell(isUnknown ? -1 : total.messages),
+                              operations::flagCell(total.isExact),
+                              countCell(total.weekBefore)}}}};
+    return {.id = u"activity"_s, .title = {}, .table = table, .isRecord = true};
+}
+
+operations::Section activityPointsOf(const TopicActivity& activity) {
+    operations::Section section{.id = u"points"_s,
+                                .title = {},
+                                .table = {{{u"time"_s, Text::tr("Time")},
+                                           {u"messages"_s, Text::tr("Messages"), true},
+                                           {u"exact"_s, Text::tr("Exact")},
+                                           {u"source"_s, Text::tr("Source")},
+                                           {u"reason"_s, Text::tr("Reason")}}},
+                                .plots = {{u"messages"_s}}};
+    for (const auto& step : activity.steps) {
+        section.table.rows.append({QString::number(step.fromMs),
+                                   {operations::timeCell(std::max<qint64>(1, step.fromMs)),
+                                    countCell(step.messages),
+                                    operations::flagCell(step.isExact),
+                                    {nameOf(step.knowledge)},
+                                    textOrNullCell(step.reason)}});
+        if (step.messages < 0)
+            section.certainty = Certainty::atLeast(step.reason);
+    }
+    return section;
+}
+
+/// A chart does not show the reasons of its steps. These are the ones that the summary has not given.
+QStringList notesOnSteps(const TopicActivity& activity) {
+    QStringList notes;
+    for (const auto& step : activity.steps)
+        if (!step.isExact && !activity.detail.contains(step.reason))
+            notes.append(step.messages < 0 ? Text::tr("Some steps are unknown because %1.").arg(step.reason)
+                                           : Text::tr("Some steps are approximate because %1.").arg(step.reason));
+    notes.removeDuplicates();
+    return notes;
+}
+
+Result<operations::Answer> showTopicActivity(const operations::Arguments& arguments, operations::Context& context) {
+    const QString topic = arguments.text(u"topic"_s);
+    const auto period = TRY(periodOf(arguments, metrics::kDayMs, QDateTime::currentMSecsSinceEpoch()));
+    auto* reconstructor = TRY(context.backend<Reconstructor>());
+    past::Budget budget = budgetOf(arguments, past::Budget::ofTopic());
+    const auto log = TRY(reconstructor->readTopics({topic}, activityTimes(period), budget)).value(topic);
+    if (log.error)
+        return fail(log.error->code, Text::tr("read the activity of %1").arg(topic), past::reasonOf(*log.error),
+                    log.error->kafkaCode);
+
+    const metrics::SeriesKey key{metrics::Quantity::MessagesPerSecond, metrics::Scope::Topic, topic};
+    const auto watched = reconstructor->readWatched(context.cluster().key, {key}, period.fromMs - metrics::kMinuteMs,
+                                                    period.toMs + metrics::kMinuteMs);
+    const TopicActivity activity = activityOf(log, period, watched.value(key));
+    // The week before is only a comparison, so what is missing there needs no note.
+    const bool isWhole = !activity.sum(0, activity.steps.size()).hasUnknownSteps;
+    budget.hasRunOut = budget.hasRunOut && !isWhole;
+    budget.hasLeftTieredStorage = budget.hasLeftTieredStorage && !isWhole;
+    return operations::Answer{
+        .sections = {activitySummaryOf(activity), activityPointsOf(activity)},
+        .notes = notesOnSteps(activity) +
+                 QStringList{Text::tr("The steps are counted from offsets, by message timestamp.")} + notesOn(budget),
+        .detail = activity};
+}
+
+} // namespace
+
+void declareTopicActivityQuery(operations::Registry& registry) {
+    const operations::Parameter topic{.name = u"topic"_s,
+                                      .help = Text::tr("The topic."),
+                                      .positional = true,
+                                      .required = true,
+                                      .completion = operations::Parameter::Names::Topics};
+    registry.add({.id = u"topic activity"_s,
+                  .title = Text::tr("Show how many messages a topic got over time"),
+                  .description = Text::tr("By default it shows the last 24 hours. It counts offsets by message "
+                                          "timestamp, so Samsa need not have been running. A step says why it is "
+                                          "approximate or unknown, and an unknown one is null. A terminal shows a "
+                                          "chart, and a pipe gets a table."),
+                  .parameters = QList<operations::Parameter>{topic} + periodParameters(),
+                  .examples = {{u"orders"_s}, {u"orders"_s, u"--from"_s, u"2 h ago"_s, u"--step"_s, u"5m"_s}},
+                  .query = showTopicActivity});
+}
 
 } // namespace models::activity

@@ -1,9 +1,13 @@
 #include "embedded-broker/platform/terminal.h"
 
 #include "embedded-broker/platform/files.h"
+#include "embedded-broker/platform/screen.h"
 
+#include <cstdlib>
 #include <cwchar>
 #include <mutex>
+#include <string_view>
+#include <sys/ioctl.h>
 #include <termios.h>
 #include <unistd.h>
 
@@ -78,6 +82,23 @@ void discardStandardError() {
 int columnsOf(char32_t character) {
     const int columns = ::wcwidth(static_cast<wchar_t>(character));
     return columns < 0 ? 1 : columns;
+}
+
+std::optional<int> screenColumns() {
+    winsize size{};
+    if (::ioctl(kStandardOutput, TIOCGWINSZ, &size) != 0 || size.ws_col == 0)
+        return std::nullopt;
+    return size.ws_col;
+}
+
+bool screenShowsUnicode() {
+    // Qt may have changed the locale of the process, so the user's own is read from the environment.
+    for (const char* name : {"LC_ALL", "LC_CTYPE", "LANG"}) {
+        const char* value = std::getenv(name); // NOLINT(concurrency-mt-unsafe)
+        if (const std::string_view locale = value != nullptr ? value : ""; !locale.empty())
+            return locale.contains("UTF") || locale.contains("utf");
+    }
+    return false;
 }
 
 } // namespace platform

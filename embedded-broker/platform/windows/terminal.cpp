@@ -1,6 +1,7 @@
 #include "embedded-broker/platform/terminal.h"
 
 #include "embedded-broker/platform/files.h"
+#include "embedded-broker/platform/screen.h"
 #include "embedded-broker/platform/windows/native.h"
 
 #include <atomic>
@@ -86,6 +87,17 @@ int columnsOf(char32_t character) {
     const bool isHangul = character >= 0xac00 && character <= 0xd7a3;
     const bool isWide = (type & (C3_FULLWIDTH | C3_IDEOGRAPH | C3_HIRAGANA | C3_KATAKANA)) != 0 || isHangul;
     return isWide && (type & C3_HALFWIDTH) == 0 ? 2 : 1;
+}
+
+std::optional<int> screenColumns() {
+    CONSOLE_SCREEN_BUFFER_INFO screen{};
+    if (!::GetConsoleScreenBufferInfo(handleOf(kStandardOutput), &screen))
+        return std::nullopt;
+    return screen.srWindow.Right - screen.srWindow.Left + 1;
+}
+
+bool screenShowsUnicode() {
+    return true;
 }
 
 } // namespace platform
