@@ -83,6 +83,7 @@ class StoryTest : public QObject, tests::StoryHands {
 
     void aBrokerDies() {
         m_desktop->key(u"F6"_s);
+        tabTo({u"Brokers"_s});
         EXPECT(u"the brokers have the keyboard"_s, sight.focusName() == u"Brokers"_s);
         pressUntil(u"Down"_s, u"Broker 2"_s, [](const Sight& sight) { return sight.chosen(u"Brokers"_s); });
         m_desktop->key(u"ctrl+shift+k"_s); // it can be undone, so nobody is asked
@@ -172,6 +173,7 @@ class StoryTest : public QObject, tests::StoryHands {
     void aBrokerHangs() {
         goTo(u"overview"_s, u"overview"_s);
         m_desktop->key(u"F6"_s);
+        tabTo({u"Brokers"_s});
         EXPECT(u"a broker is selected"_s, !sight.chosen(u"Brokers"_s).isEmpty());
         const QString broker = m_desktop->look().chosen(u"Brokers"_s).section(u' ', 1);
         act(u"pause broker"_s, {});

@@ -150,9 +150,9 @@ void DiagnosisCard::addStepRow() {
     m_steps.append(step);
 }
 
-void DiagnosisCard::showDiagnosis(const Diagnosis& diagnosis) {
+void DiagnosisCard::showDiagnosis(const Diagnosis& diagnosis, const QString& headline) {
     m_findings = QList{diagnosis.first()} + diagnosis.otherCauses();
-    m_headline->setText(diagnosis.headline());
+    m_headline->setText(headline);
     m_evidence->setText(diagnosis.first().evidence);
     m_evidence->setVisible(!m_evidence->text().isEmpty());
     while (m_steps.size() < m_findings.size())

@@ -17,7 +17,7 @@ class DiagnosisCard : public widgets::Card {
     Q_OBJECT
 public:
     explicit DiagnosisCard(QWidget* parent = nullptr);
-    void showDiagnosis(const models::diagnosis::Diagnosis& diagnosis);
+    void showDiagnosis(const models::diagnosis::Diagnosis& diagnosis, const QString& headline);
 
 signals:
     /// The user has pressed the button of this finding's next step.

@@ -1,23 +1,28 @@
 #include "ui/groups/group_view.h"
 
+#include "models/activity/past_request.h"
 #include "models/base/format.h"
 #include "models/diagnosis/diagnoser.h"
 #include "models/groups/group_table_model.h"
 #include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
+#include "ui/charts/period_choice.h"
+#include "ui/charts/time_axis.h"
 #include "ui/groups/diagnosis_card.h"
 #include "ui/groups/evidence_card.h"
-#include "ui/groups/rates_card.h"
+#include "ui/groups/happened_list.h"
+#include "ui/groups/timeline_card.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
-#include <QDateTime>
+#include <QGridLayout>
 #include <QHeaderView>
 #include <QMenu>
 #include <QScrollArea>
+#include <QScrollBar>
 
 namespace ui::groups {
 
@@ -28,7 +33,8 @@ using PartitionModel = models::groups::GroupPartitionTableModel;
 namespace {
 
 constexpr int kMemberRowsShownMax = 5;
-constexpr int kLowViewHeight = 680;
+constexpr int kPartitionRowsShownMin = 3, kPartitionRowsShownMax = 8;
+constexpr int kSideColumnViewWidthMin = 1000;
 constexpr int kEvidenceWidthMin = 280, kEvidenceWidthMax = 420;
 
 widgets::CellStyle memberCellStyle(const QModelIndex& index) {
@@ -67,6 +73,10 @@ widgets::CellStyle partitionCellStyle(const QModelIndex& index) {
     return look;
 }
 
+int heightOfRows(const widgets::TableView& table, int rows) {
+    return table.horizontalHeader()->sizeHint().height() + rows * table.verticalHeader()->defaultSectionSize() + 2;
+}
+
 } // namespace
 
 theme::Tone toneOfState(const QString& state) {
@@ -85,36 +95,45 @@ GroupView::GroupView(shell::PageContext& context, models::session::ClusterSessio
     , m_flow(flow)
     , m_pageActions(actions)
     , m_partitions(new PartitionModel(this))
-    , m_members(new MemberModel(this)) {
+    , m_members(new MemberModel(this))
+    , m_axis(new charts::TimeAxis(this))
+    , m_period(new charts::PeriodChoice(m_axis, this))
+    , m_past(new models::activity::PastRequest(session, this)) {
     makeActions();
-    auto* scroll = widgets::pageScroll(this);
+    m_scroll = widgets::pageScroll(this);
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins({});
-    outer->addWidget(scroll);
-    QWidget* content = scroll->widget();
+    outer->addWidget(m_scroll);
+    QWidget* content = m_scroll->widget();
     m_diagnosisCard = new DiagnosisCard(content);
-    m_ratesCard = new RatesCard(session->metrics(), content);
-    m_memberCard = new widgets::Card(tr("Lag by member"), {}, content);
-    makeMembers();
+    m_timelineCard = new TimelineCard(session->metrics(), m_axis, m_past, content);
+    m_side = new QWidget(content);
+    auto* readAgain = widgets::localAction(this, tr("Try again"), [this] { readEvidence(); });
+    m_evidenceCard = new EvidenceCard({m_openEvidence, m_skip, readAgain}, m_side);
+    m_evidenceCard->hide();
+    m_happened = new HappenedList(m_side);
     m_partitionCard = new widgets::Card(tr("Lag by partition"), {}, content);
     makePartitions();
-    auto* readAgain = widgets::localAction(this, tr("Try again"), [this] { readEvidence(); });
-    m_evidenceCard = new EvidenceCard({m_openEvidence, m_skip, readAgain}, content);
-    m_evidenceCard->hide();
+    m_memberCard = new widgets::Card(tr("Lag by member"), {}, content);
+    makeMembers();
 
-    m_column = new QVBoxLayout;
-    m_column->setSpacing(theme::kCardGap);
-    m_column->addWidget(m_ratesCard, 4);
-    m_column->addWidget(m_memberCard);
-    m_column->addWidget(m_partitionCard, 5);
-    auto* row = widgets::cardRow();
-    row->addLayout(m_column, 1);
-    row->addWidget(m_evidenceCard);
+    m_sideLayout = new QBoxLayout(QBoxLayout::TopToBottom, m_side);
+    m_sideLayout->setContentsMargins({});
+    m_sideLayout->setSpacing(theme::kCardGap);
+    m_sideLayout->addWidget(m_evidenceCard, 1);
+    m_sideLayout->addWidget(m_happened);
+    m_grid = new QGridLayout;
+    m_grid->setSpacing(theme::kCardGap);
+    m_grid->addWidget(m_timelineCard, 0, 0);
+    m_grid->setColumnStretch(0, 1);
+    m_grid->setRowStretch(2, 1);
     auto* page = widgets::pageLayout(content);
     page->addWidget(m_diagnosisCard);
-    page->addLayout(row, 1);
+    page->addLayout(m_grid, 1);
+    page->addWidget(m_memberCard);
+    arrange();
 
-    context.onTick(m_ratesCard, [this] { m_ratesCard->tick(QDateTime::currentMSecsSinceEpoch()); });
+    followPast();
     connect(m_diagnosisCard, &DiagnosisCard::stepChosen, this, &GroupView::takeStep);
     if (masks != nullptr)
         connect(masks, &models::masking::ClusterMasks::changed, this, &GroupView::readEvidence);
@@ -196,26 +215,40 @@ void GroupView::makePartitions() {
     connect(m_partitionTable, &QAbstractItemView::clicked, this, [choose] { choose(true); });
     m_partitionStack = new widgets::StateStack(m_partitionTable, m_partitionCard);
     m_partitionStack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_partitionStack->setMinimumHeight(theme::scaled(this, 130));
     m_partitionCard->fill(m_partitionStack);
 }
 
 void GroupView::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    // In a low window the partitions come before the members, so that the row with the focus is in view.
-    const bool isLow = height() < theme::scaled(this, kLowViewHeight);
-    if (const int place = isLow ? 2 : 1; m_column->indexOf(m_memberCard) != place) {
-        m_column->removeWidget(m_memberCard);
-        m_column->insertWidget(place, m_memberCard);
-        setTabOrder(isLow ? m_partitionTable : m_memberTable, isLow ? m_memberTable : m_partitionTable);
-    }
-    m_evidenceCard->setFixedWidth(
-        std::clamp(width() * 3 / 10, theme::scaled(this, kEvidenceWidthMin), theme::scaled(this, kEvidenceWidthMax)));
+    arrange();
+}
+
+/// The side cards stand to the right of the charts and the partitions, or in a row between them.
+void GroupView::arrange() {
+    const bool isWide = width() >= theme::scaled(this, kSideColumnViewWidthMin);
+    const int sideWidth =
+        std::clamp(width() * 3 / 10, theme::scaled(this, kEvidenceWidthMin), theme::scaled(this, kEvidenceWidthMax));
+    m_side->setMinimumWidth(isWide ? sideWidth : 0);
+    m_side->setMaximumWidth(isWide ? sideWidth : QWIDGETSIZE_MAX);
+    const auto direction = isWide ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight;
+    if (m_grid->indexOf(m_side) >= 0 && m_sideLayout->direction() == direction)
+        return;
+    m_sideLayout->setDirection(direction);
+    m_sideLayout->setStretchFactor(m_happened, isWide ? 0 : 1);
+    m_grid->removeWidget(m_side);
+    m_grid->removeWidget(m_partitionCard);
+    m_grid->addWidget(m_partitionCard, isWide ? 1 : 2, 0, isWide ? 2 : 1, 1);
+    m_grid->addWidget(m_side, isWide ? 0 : 1, isWide ? 1 : 0, isWide ? 3 : 1, 1);
 }
 
 void GroupView::open(const shell::Location& place) {
+    if (const QString period = place.view.value(u"period"_s); !period.isEmpty()) {
+        m_period->setPeriod(period);
+        m_isPeriodChosen = true;
+    }
     if (std::exchange(m_place, place).name == place.name)
         return;
+    m_scroll->verticalScrollBar()->setValue(0);
     m_diagnosis = {};
     m_choice = {};
     m_evidence = {};
@@ -250,11 +283,10 @@ void GroupView::refresh() {
     auto* diagnoser = models::diagnosis::Diagnoser::of(m_session);
     m_diagnosis = shown != nullptr ? diagnoser->diagnose(shown->id) : models::diagnosis::Diagnosis();
     // Of a group that is not known there is one thing to say, and it needs the room.
-    for (auto* card : std::initializer_list<QWidget*>{m_diagnosisCard, m_ratesCard, m_memberCard})
+    for (auto* card : std::initializer_list<QWidget*>{m_diagnosisCard, m_timelineCard, m_side, m_memberCard})
         card->setVisible(shown != nullptr);
     if (shown != nullptr) {
-        m_diagnosisCard->showDiagnosis(m_diagnosis);
-        m_ratesCard->showRates(m_diagnosis, *m_session->timeline());
+        showPast(*shown);
         showMembers(*shown);
     }
     showPartitions();
@@ -285,8 +317,7 @@ void GroupView::showMembers(const models::session::Group& group) {
     m_memberCard->setNote(note);
     m_memberStack->setVisible(!group.members.isEmpty());
     const int rows = std::clamp(m_members->rowCount(), 1, kMemberRowsShownMax);
-    m_memberStack->setFixedHeight(m_memberTable->horizontalHeader()->sizeHint().height() +
-                                  rows * m_memberTable->verticalHeader()->defaultSectionSize() + 2);
+    m_memberStack->setFixedHeight(heightOfRows(*m_memberTable, rows));
 }
 
 void GroupView::showPartitions() {
@@ -299,6 +330,8 @@ void GroupView::showPartitions() {
                                            : tr("%1 of %2 affected")
                                                  .arg(models::format::count(troubled),
                                                       models::format::count(m_diagnosis.partitions.size())));
+    const int rows = std::clamp(m_partitions->rowCount(), kPartitionRowsShownMin, kPartitionRowsShownMax);
+    m_partitionStack->setMinimumHeight(std::max(theme::scaled(this, 130), heightOfRows(*m_partitionTable, rows)));
     if (m_partitions->rowCount() > 0)
         return m_partitionStack->showContent();
     auto* state = m_partitionStack->state();

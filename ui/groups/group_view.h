@@ -1,12 +1,17 @@
 #pragma once
-// One group: its diagnosis, rates, members and partitions, and the messages that explain its lag.
+// One group: its diagnosis, past, members and partitions, and the messages that explain its lag.
 
 #include "models/diagnosis/diagnosis.h"
 #include "ui/groups/evidence_choice.h"
 #include "ui/shell/page.h"
 
-class QVBoxLayout;
+class QBoxLayout;
+class QGridLayout;
+class QScrollArea;
 
+namespace models::activity {
+class PastRequest;
+}
 namespace models::masking {
 class ClusterMasks;
 }
@@ -23,6 +28,10 @@ class GroupPartitionTableModel;
 namespace ui::changes {
 class ChangeFlow;
 }
+namespace ui::charts {
+class PeriodChoice;
+class TimeAxis;
+} // namespace ui::charts
 namespace ui::widgets {
 class Card;
 class StateStack;
@@ -33,7 +42,8 @@ namespace ui::groups {
 
 class DiagnosisCard;
 class EvidenceCard;
-class RatesCard;
+class HappenedList;
+class TimelineCard;
 
 class GroupView : public QWidget {
     Q_OBJECT
@@ -59,16 +69,32 @@ public:
     [[nodiscard]] QList<models::client::TopicPartition> selectedPartitions() const;
     [[nodiscard]] shell::Action* openTopicAction() const { return m_openTopic; }
     [[nodiscard]] QWidget* firstFocus() const;
+    /// The page puts it into its header.
+    [[nodiscard]] charts::PeriodChoice* periodChoice() const { return m_period; }
+    /// Adds the period to a place that has charts, once the user or a link has chosen one.
+    [[nodiscard]] shell::Location withPeriod(shell::Location place) const;
+
+signals:
+    void periodChosen();
+    void pastChanged(); ///< More of the past is known, which may change the diagnosis.
 
 protected:
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     // group_view.cpp
+    void arrange();
     void makeMembers();
     void makePartitions();
     void showMembers(const models::session::Group& group);
     void showPartitions();
+    // group_view_past.cpp
+    void followPast();
+    void wantPast();
+    void showPast(const models::session::Group& group);
+    void showEvents();
     // group_view_actions.cpp
     void makeActions();
     void refreshActions();
@@ -87,9 +113,16 @@ private:
     PageActions m_pageActions;
     models::groups::GroupPartitionTableModel* m_partitions;
     models::groups::GroupMemberTableModel* m_members;
-    QVBoxLayout* m_column = nullptr;
+    charts::TimeAxis* m_axis;
+    charts::PeriodChoice* m_period;
+    models::activity::PastRequest* m_past;
+    QScrollArea* m_scroll = nullptr;
+    QGridLayout* m_grid = nullptr;
+    QWidget* m_side = nullptr; ///< The evidence and what happened.
+    QBoxLayout* m_sideLayout = nullptr;
     DiagnosisCard* m_diagnosisCard = nullptr;
-    RatesCard* m_ratesCard = nullptr;
+    TimelineCard* m_timelineCard = nullptr;
+    HappenedList* m_happened = nullptr;
     EvidenceCard* m_evidenceCard = nullptr;
     widgets::Card* m_memberCard = nullptr;
     widgets::Card* m_partitionCard = nullptr;
@@ -112,6 +145,7 @@ private:
     bool m_isMessageOdd = false; ///< It differs from the messages before it.
     bool m_isNeighborOdd = false;
     bool m_hasChosenPartition = false; ///< The table selects its first row by itself when it gets the focus.
+    bool m_isPeriodChosen = false;
     bool m_hidesMemberLag = false;
 };
 

@@ -15,6 +15,7 @@
 #include "ui/widgets/chosen_row.h"
 
 #include <QJsonDocument>
+#include <QScrollArea>
 
 namespace ui::groups {
 
@@ -39,10 +40,10 @@ void GroupView::makeActions() {
     };
     const auto openTopic = [this, chosenPartition] {
         if (const auto partition = chosenPartition())
-            m_context.go({m_place.cluster,
-                          u"partitions"_s,
-                          partition->topic,
-                          {{u"selected"_s, models::client::partitionName(*partition)}}});
+            m_context.go(withPeriod({m_place.cluster,
+                                     u"partitions"_s,
+                                     partition->topic,
+                                     {{u"selected"_s, models::client::partitionName(*partition)}}}));
     };
     m_openTopic = actions.add({.id = u"groups.topic"_s,
                                .text = tr("Open topic"),
@@ -120,9 +121,10 @@ void GroupView::refreshActions() {
 
 void GroupView::takeStep(const models::diagnosis::Finding& finding) {
     if (const auto place = placeOfStep(m_place.cluster, finding); !place.isEmpty())
-        return m_context.go(place);
+        return m_context.go(withPeriod(place));
     m_memberTable->selectKey(finding.memberId);
     m_memberTable->setFocus(Qt::OtherFocusReason);
+    m_scroll->ensureWidgetVisible(m_memberCard, 0, theme::kPageGap);
 }
 
 void GroupView::openMessages(const models::client::TopicPartition& partition) {

@@ -6,7 +6,9 @@
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
 #include "ui/charts/chart_commands.h"
+#include "ui/charts/period_choice.h"
 #include "ui/groups/group_view.h"
+#include "ui/shell/pieces.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/chosen_row.h"
@@ -44,6 +46,7 @@ GroupsPage::GroupsPage(shell::PageContext& context, models::session::ClusterSess
     makeActions();
     m_group = new GroupView(context, session, masks, m_flow, {m_reset, m_again}, m_views);
     m_views->addWidget(m_group);
+    makeGroupTools();
     charts::addChartCommands(context, this, QStringLiteral("groups"));
     const auto follow = [this] {
         if (isVisible())
@@ -51,12 +54,61 @@ GroupsPage::GroupsPage(shell::PageContext& context, models::session::ClusterSess
     };
     connect(session, &models::session::ClusterSession::groupsChanged, this, follow);
     connect(session, &models::session::ClusterSession::stateChanged, this, follow);
+    connect(m_group, &GroupView::pastChanged, this, follow);
+    connect(m_group, &GroupView::periodChosen, this, &GroupsPage::locationChanged);
     connect(alerts, &models::groups::AlertService::changed, this, [this] { refresh(); });
     connect(alerts, &models::groups::AlertService::failed, this, [this](const models::Error& error) {
         this->context().notify({tr("Could not save the lag alert: %1").arg(error.why), theme::Tone::Bad});
     });
     connect(session, &models::session::ClusterSession::readOnlyChanged, this, follow);
     connect(m_model, &GroupTableModel::rowsUpdated, this, &GroupsPage::headerChanged);
+}
+
+void GroupsPage::makeGroupTools() {
+    m_groupTools = new QWidget(this);
+    m_groupTools->hide(); // The header shows it.
+    m_groupTools->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    auto* open = widgets::localAction(this, tr("More"), [this] {
+        auto* menu = new QMenu(this);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        for (auto* action : lesserGroupActions())
+            menu->addAction(action);
+        menu->popup(m_more->mapToGlobal(QPoint(0, m_more->height() + 2)));
+    });
+    const auto content = [](const theme::Theme& t, bool hovered) {
+        const QColor ink = hovered ? t.ink : t.ink2;
+        return shell::PieceLine{{shell::Piece::text(tr("More"), theme::Face::Medium, ink),
+                                 shell::Piece::icon(QStringLiteral("chevron-down"), ink, 12)}};
+    };
+    m_more = new shell::FlatButton(open, content, m_groupTools);
+    auto* layout = new QHBoxLayout(m_groupTools);
+    layout->setContentsMargins({});
+    layout->addWidget(m_group->periodChoice());
+    layout->addWidget(m_more);
+}
+
+QList<shell::Action*> GroupsPage::lesserGroupActions() const {
+    QList<shell::Action*> actions{m_group->openTopicAction(), m_access, m_delete};
+    if (m_group->group() != nullptr && m_details->refusal().isEmpty())
+        actions.insert(1, m_details);
+    return actions;
+}
+
+bool GroupsPage::isCompact() const {
+    constexpr int kRoomyGroupPageWidth = 1100;
+    return width() < theme::scaled(this, kRoomyGroupPageWidth);
+}
+
+void GroupsPage::resizeEvent(QResizeEvent* event) {
+    Page::resizeEvent(event);
+    m_group->periodChoice()->setCompact(isCompact());
+    m_more->setVisible(!isCompact());
+    m_groupTools->layout()->activate();
+    emit headerChanged();
+}
+
+shell::Location GroupsPage::location() const {
+    return m_place.name.isEmpty() ? m_listState.applyTo(m_place) : m_group->withPeriod(m_place);
 }
 
 void GroupsPage::showEvent(QShowEvent* event) {
@@ -213,8 +265,10 @@ shell::PageHeader GroupsPage::header() const {
         header.title = m_place.name;
         header.crumb = tr("Consumers");
         header.crumbLocation = {m_place.cluster, QStringLiteral("groups"), {}, {}};
-        header.actions = {m_delete, m_access, m_group->openTopicAction(), m_alert, m_reset};
-        header.quiet = {m_delete, m_access};
+        header.tools = m_groupTools;
+        // A narrow header has a More of its own, into which it folds the quiet actions.
+        header.quiet = (isCompact() ? lesserGroupActions() : QList<shell::Action*>()) + QList{m_alert};
+        header.actions = header.quiet + QList{m_reset};
         if (const auto* group = m_group->group()) {
             const auto& diagnosis = m_group->diagnosis();
             const auto* problem = models::groups::problemOf(*m_session, group->id, diagnosis.topic);
@@ -225,8 +279,6 @@ shell::PageHeader GroupsPage::header() const {
             header.pills.append({models::groups::stateText(*group)});
             if (const QString protocol = group->type.toLower(); !protocol.isEmpty() && protocol != u"classic")
                 header.pills.append({tr("%1 group").arg(protocol)});
-            if (m_details->refusal().isEmpty())
-                header.actions.insert(2, m_details);
         }
         if (const auto pill = alertPill(); !pill.text.isEmpty())
             header.pills.append(pill);

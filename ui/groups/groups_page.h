@@ -43,17 +43,19 @@ public:
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] QStringList status() const override;
-    [[nodiscard]] shell::Location location() const override {
-        return m_place.name.isEmpty() ? m_listState.applyTo(m_place) : m_place;
-    }
+    [[nodiscard]] shell::Location location() const override;
     [[nodiscard]] QWidget* firstFocus() override;
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void takeGroups();
     QWidget* makeList();
+    void makeGroupTools();
+    [[nodiscard]] QList<shell::Action*> lesserGroupActions() const; ///< Those that More holds.
+    [[nodiscard]] bool isCompact() const;
     void makeActions();
     void refresh();
     [[nodiscard]] bool onlyBehind() const; ///< only groups that do not keep up are listed
@@ -70,6 +72,8 @@ private:
     changes::ChangeFlow* m_flow;
     models::groups::GroupTableModel* m_model;
     GroupView* m_group = nullptr;
+    QWidget* m_groupTools = nullptr; ///< The period and More, for the header of one group.
+    QWidget* m_more = nullptr;
     QStackedWidget* m_views;
     widgets::StateStack* m_list = nullptr;
     widgets::SearchField* m_search;

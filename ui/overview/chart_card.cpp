@@ -44,12 +44,22 @@ void ChartCard::setTitles(const QString& title, charts::Unit unit, const QString
     m_openChoices->setToolTip(tr("What the chart shows"));
 }
 
-QStringList ChartCard::chooseEntities(const Entities& entities, const QStringList& ranked) {
-    using namespace models::metrics;
-    QStringList shown;
+void ChartCard::setReadingPast(bool isReading) {
+    m_isReadingPast = isReading;
+    m_chart->setReadingPast(isReading);
+}
+
+QStringList ChartCard::drawn(models::metrics::Quantity quantity, models::metrics::Scope scope) const {
+    QStringList names;
     for (const auto& line : m_chart->lines())
-        if (line.key.quantity == entities.quantity && line.key.scope == entities.scope && !isOthersKey(line.key))
-            shown.append(line.key.entity);
+        if (line.key.quantity == quantity && line.key.scope == scope && !isOthersKey(line.key))
+            names.append(line.key.entity);
+    return names;
+}
+
+QStringList ChartCard::chooseEntities(const Entities& entities, QStringList ranked) {
+    using namespace models::metrics;
+    QStringList shown = drawn(entities.quantity, entities.scope);
     if (m_ranking->isLoading() && !shown.isEmpty())
         return shown;
     if (std::exchange(m_chosenForSpanMs, m_axis->spanMs()) != m_axis->spanMs())
@@ -58,7 +68,13 @@ QStringList ChartCard::chooseEntities(const Entities& entities, const QStringLis
         const auto* series = m_store->series({entities.quantity, entities.scope, name});
         return series == nullptr ? 0 : weightOf(series->pieces(), entities.quantity, m_axis->fromMs(), m_axis->toMs());
     };
-    QStringList chosen = chooseLines({entities.troubled, ranked, shown, recentWeight});
+    const auto pastWeight = [&](const QString& name) {
+        return weightOf(m_store->reconstruction({entities.quantity, entities.scope, name}).pieces, entities.quantity,
+                        m_axis->fromMs(), m_axis->toMs());
+    };
+    if (m_isReadingPast)
+        std::ranges::stable_partition(ranked, [&shown](const QString& name) { return shown.contains(name); });
+    QStringList chosen = chooseLines({entities.troubled, ranked, shown, recentWeight, pastWeight});
     if (entities.scope == Scope::Broker)
         std::ranges::sort(chosen, {}, [](const QString& id) { return id.toInt(); });
     return chosen;
@@ -75,6 +91,11 @@ void ChartCard::showEntities(const Entities& entities) {
     if (entities.scope == Scope::Topic)
         ranked.removeIf(models::isInternalTopic);
     QSet<QString> all(ranked.cbegin(), ranked.cend());
+    for (const auto& name : entities.likely) {
+        if (!all.contains(name))
+            ranked.append(name);
+        all.insert(name);
+    }
     for (const auto& name : entities.current) {
         // A line at zero says that a group keeps up. An idle topic is not worth one.
         if (entities.scope != Scope::Topic && !all.contains(name) && m_store->series(keyOf(name)) != nullptr)
@@ -82,20 +103,20 @@ void ChartCard::showEntities(const Entities& entities) {
         all.insert(name);
     }
 
-    Entities drawn = entities;
+    Entities wanted = entities;
     const QSet<QString> leftOut(entities.leftOut.cbegin(), entities.leftOut.cend());
     const auto isLeftOut = [&leftOut](const QString& name) { return leftOut.contains(name); };
     if (std::ranges::all_of(ranked, isLeftOut)) {
-        drawn.leftOut.clear();
+        wanted.leftOut.clear();
     } else {
         ranked.removeIf(isLeftOut);
-        drawn.troubled.removeIf(isLeftOut);
+        wanted.troubled.removeIf(isLeftOut);
         all.subtract(leftOut);
     }
     QList<charts::ChartLine> lines;
     if (entities.scope == Scope::Cluster)
         lines.append({tr("whole cluster"), keyOf({})});
-    for (const auto& name : entities.scope == Scope::Cluster ? QStringList() : chooseEntities(drawn, ranked)) {
+    for (const auto& name : entities.scope == Scope::Cluster ? QStringList() : chooseEntities(wanted, ranked)) {
         lines.append({entities.scope == Scope::Broker ? tr("broker %1").arg(name) : name, keyOf(name)});
         all.remove(name);
     }
@@ -104,7 +125,7 @@ void ChartCard::showEntities(const Entities& entities) {
                                                  : tr("Sum of %Ln other(s)", nullptr, others),
                       othersKey(entities.quantity, entities.scope)});
     QList<SeriesKey> leftOutKeys;
-    for (const auto& name : std::as_const(drawn.leftOut))
+    for (const auto& name : std::as_const(wanted.leftOut))
         leftOutKeys.append(keyOf(name));
     m_chart->setLines(lines, leftOutKeys);
 

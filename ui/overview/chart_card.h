@@ -22,6 +22,8 @@ public:
         QStringList current = {};  ///< Those that exist now. Deleted ones count too, if they have values in the period.
         QStringList troubled = {}; ///< They get the first lines.
         QStringList leftOut = {};  ///< They are drawn only if there are no others.
+        /// These get the lines that are left while the watched time tells too little. The likeliest comes first.
+        QStringList likely = {};
     };
 
     ChartCard(const models::metrics::MetricsStore* store, charts::TimeAxis* axis, QWidget* parent);
@@ -29,6 +31,10 @@ public:
     /// `choice` is the text of the button that opens choices().
     void setTitles(const QString& title, charts::Unit unit, const QString& choice);
     void showEntities(const Entities& entities);
+    /// While the past is being read, lines give way only to problems.
+    void setReadingPast(bool isReading);
+    /// The entities that have a line of this quantity and scope.
+    [[nodiscard]] QStringList drawn(models::metrics::Quantity quantity, models::metrics::Scope scope) const;
     [[nodiscard]] QMenu* choices() const { return m_choices; }
     [[nodiscard]] charts::TimeChart* chart() const { return m_chart; }
 
@@ -36,7 +42,7 @@ signals:
     void rankingChanged(); ///< The lines should be chosen again.
 
 private:
-    [[nodiscard]] QStringList chooseEntities(const Entities& entities, const QStringList& ranked);
+    [[nodiscard]] QStringList chooseEntities(const Entities& entities, QStringList ranked);
 
     const models::metrics::MetricsStore* m_store;
     charts::TimeAxis* m_axis;
@@ -46,6 +52,7 @@ private:
     QAction* m_openChoices;
     widgets::PlainLabel* m_notes;
     qint64 m_chosenForSpanMs = 0;
+    bool m_isReadingPast = false;
 };
 
 } // namespace ui::overview

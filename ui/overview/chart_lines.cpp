@@ -1,6 +1,8 @@
 #include "ui/overview/chart_lines.h"
 
+#include "models/base/names.h"
 #include "models/metrics/pieces.h"
+#include "models/session/snapshots.h"
 #include "models/timeline/timeline.h"
 
 #include <QSet>
@@ -21,7 +23,8 @@ QStringList chooseLines(const LineCandidates& candidates) {
         const double weight = candidates.weightOf(name);
         const auto staying = std::ranges::find_if(leaving, [&](const QString& other) {
             const double otherWeight = candidates.weightOf(other);
-            return std::min(weight, otherWeight) > kAboutAsLarge * std::max(weight, otherWeight);
+            return std::min(weight, otherWeight) > kAboutAsLarge * std::max(weight, otherWeight) ||
+                   candidates.pastWeightOf(other) > kAboutAsLarge * weight;
         });
         if (staying != leaving.end())
             name = leaving.takeAt(staying - leaving.begin());
@@ -42,6 +45,31 @@ QStringList troubledSubjects(QList<models::timeline::Problem> open, qint64 nowMs
             subjects.append(problem.subject);
     subjects.removeDuplicates();
     return subjects;
+}
+
+QStringList likelyTopics(const models::session::TopicsSnapshot& topics) {
+    QList<const models::session::Topic*> all;
+    for (const auto& topic : topics.topics)
+        if (topics.messagesPerSecond >= 0 && topic.messages > 0 && !models::isInternalTopic(topic.name))
+            all.append(&topic);
+    std::ranges::stable_sort(all, std::greater(), &models::session::Topic::messages);
+    QStringList names;
+    for (const auto* topic : all.mid(0, kChartLinesMax))
+        names.append(topic->name);
+    return names;
+}
+
+QStringList likelyGroups(const models::session::GroupsSnapshot& groups) {
+    QList<const models::session::Group*> all;
+    for (const auto& group : groups.groups)
+        if (!groups.pending && group.lag >= 0)
+            all.append(&group);
+    std::ranges::stable_sort(all, std::greater(),
+                             [](const auto* group) { return std::pair(group->lag, group->members.size()); });
+    QStringList names;
+    for (const auto* group : std::as_const(all))
+        names.append(group->id);
+    return names;
 }
 
 QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const models::timeline::Timeline& timeline,

@@ -7,6 +7,9 @@
 #include <QStringList>
 #include <functional>
 
+namespace models::session {
+struct TopicsSnapshot;
+}
 namespace models::timeline {
 struct Timeline;
 }
@@ -21,16 +24,25 @@ struct LineCandidates {
     QStringList shown = {};    ///< The lines so far.
     /// The recent total or peak of an entity.
     std::function<double(const QString&)> weightOf;
+    /// The same of its reconstructed past, which only those have that were shown.
+    std::function<double(const QString&)> pastWeightOf = [](const QString&) { return 0.0; };
 };
 
 /// The troubled entities, and then the largest. A line that is shown does not give way to one that is about as large,
-/// and the order stays while the lines do.
+/// or
+/// to one of which less was watched than its own past has. The order stays while the lines do.
 QStringList chooseLines(const LineCandidates& candidates);
 
 /// The subjects of the open problems that `concerns` accepts and nobody has muted: the severe ones first, and then the
 /// newest.
 QStringList troubledSubjects(QList<models::timeline::Problem> open, qint64 nowMs,
                              const std::function<bool(const models::timeline::Problem&)>& concerns);
+
+/// The topics that hold the most messages, which are the likeliest to have had traffic. It is empty until the present
+/// rates are known, because those come first.
+QStringList likelyTopics(const models::session::TopicsSnapshot& topics);
+/// The groups with the largest lag, and then those with the most members.
+QStringList likelyGroups(const models::session::GroupsSnapshot& groups);
 
 /// The groups whose old backlogs would flatten every other line: those whose problems are all muted, and the abandoned
 /// ones. A group is abandoned if it is idle, has lag, has not read since `fromMs`, and either has no open problem or is

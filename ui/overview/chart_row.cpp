@@ -1,8 +1,11 @@
 #include "ui/overview/chart_row.h"
 
+#include "models/activity/past_request.h"
 #include "models/base/names.h"
 #include "models/session/cluster_session.h"
 #include "models/timeline/problem_log.h"
+#include "ui/charts/past_key.h"
+#include "ui/charts/past_status.h"
 #include "ui/overview/chart_card.h"
 #include "ui/overview/chart_lines.h"
 #include "ui/overview/sentences.h"
@@ -13,6 +16,7 @@ namespace ui::overview {
 
 using namespace Qt::StringLiterals;
 using charts::Unit;
+using models::activity::PastRequest;
 using models::metrics::Quantity;
 using models::metrics::Scope;
 
@@ -21,15 +25,28 @@ ChartRow::ChartRow(shell::PageContext& context, models::session::ClusterSession*
     : QWidget(page)
     , m_session(session)
     , m_axis(axis)
-    , m_layout(new QBoxLayout(QBoxLayout::TopToBottom, this))
+    , m_past(new PastRequest(session, this))
+    , m_layout(new QBoxLayout(QBoxLayout::TopToBottom))
     , m_traffic(new ChartCard(session->metrics(), axis, this))
     , m_groups(new ChartCard(session->metrics(), axis, this)) {
-    m_layout->setContentsMargins({});
+    auto* footer = new QHBoxLayout;
+    footer->setContentsMargins(14, 0, 14, 0);
+    footer->addWidget(new charts::PastKey({m_traffic->chart(), m_groups->chart()}, this), 1);
+    footer->addWidget(new charts::PastStatus(m_past, this), 0, Qt::AlignTop);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(4);
+    column->addLayout(m_layout, 1);
+    column->addLayout(footer);
     m_layout->setSpacing(theme::kCardGap);
     for (auto* card : {m_traffic, m_groups}) {
         m_layout->addWidget(card, 1);
         connect(card, &ChartCard::rankingChanged, this, &ChartRow::refresh);
     }
+    connect(m_past, &PastRequest::changed, this, [this] {
+        for (auto* card : {m_traffic, m_groups})
+            card->setReadingPast(m_past->state() == PastRequest::State::Reading);
+    });
     addChoices(context, page);
     retitle();
 }
@@ -85,6 +102,15 @@ void ChartRow::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
 }
 
+void ChartRow::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    m_past->pause();
+}
+
+QList<charts::Stretch> ChartRow::reconstructedForGroups() const {
+    return stretchesOf(m_groups->chart()->coverage(), &charts::LineCoverage::reconstructed);
+}
+
 QRect ChartRow::lagPlotRect() const {
     return m_groups->chart()->plotRect().translated(m_groups->chart()->mapTo(this, QPoint()));
 }
@@ -105,6 +131,21 @@ void ChartRow::chooseLag(bool inMessages) {
 void ChartRow::refresh() {
     refreshTraffic();
     refreshGroups();
+    wantPast();
+}
+
+void ChartRow::wantPast() {
+    const auto topics = m_traffic->drawn(Quantity::MessagesPerSecond, Scope::Topic);
+    const auto groups = m_groups->drawn(m_showsLagInMessages ? Quantity::Lag : Quantity::TimeBehind, Scope::Group);
+    if (isVisible() && !window()->isMinimized() && !(topics.isEmpty() && groups.isEmpty()))
+        m_past->wantLines(topics, groups, m_axis->fromMs(), m_axis->toMs());
+    else
+        m_past->pause();
+}
+
+bool ChartRow::reachesBack() const {
+    const qint64 sinceMs = m_session->metrics()->liveSinceMs();
+    return sinceMs > 0 && m_axis->fromMs() < sinceMs;
 }
 
 void ChartRow::refreshTraffic() {
@@ -120,6 +161,8 @@ void ChartRow::refreshTraffic() {
             for (const auto& topic : topics->topics)
                 if (!models::isInternalTopic(topic.name))
                     entities.current.append(topic.name);
+        if (topics && !m_bytes && reachesBack())
+            entities.likely = likelyTopics(*topics.data);
     } else if (m_by == By::Broker) {
         entities.scope = Scope::Broker;
         entities.troubled = troubledSubjects(m_session->problems()->open(), m_axis->nowMs(), [](const auto& problem) {
@@ -143,6 +186,8 @@ void ChartRow::refreshGroups() {
         for (const auto& group : groups->groups)
             if (!group.readsNothing())
                 entities.current.append(group.id);
+        if (reachesBack())
+            entities.likely = likelyGroups(*groups.data);
         entities.leftOut = groupsLeftOut(*groups.data, *m_session->timeline(), open, m_axis->fromMs(), m_axis->nowMs());
     }
     m_groups->showEntities(entities);

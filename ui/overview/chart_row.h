@@ -1,6 +1,8 @@
 #pragma once
 // The two charts: what goes through the cluster, and how far its readers are behind. They stack when the row is narrow.
+// While it is visible, it has the past of their lines read from the cluster.
 
+#include "ui/charts/chart_points.h"
 #include "ui/charts/time_axis.h"
 #include "ui/shell/page.h"
 
@@ -8,6 +10,9 @@
 
 class QBoxLayout;
 
+namespace models::activity {
+class PastRequest;
+}
 namespace models::session {
 class ClusterSession;
 }
@@ -33,21 +38,28 @@ public:
     void refresh();
     /// Where the second chart draws its lines, in the row's coordinates.
     [[nodiscard]] QRect lagPlotRect() const;
+    /// The times in which the past of at least one charted group was reconstructed.
+    [[nodiscard]] QList<charts::Stretch> reconstructedForGroups() const;
 
 signals:
     void chosen(); ///< by the user: to be remembered
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
 
 private:
     void addChoices(shell::PageContext& context, shell::Page* page);
     void retitle();
     void refreshTraffic();
     void refreshGroups();
+    void wantPast();
+    /// Whether the period begins before Samsa began to watch in this run.
+    [[nodiscard]] bool reachesBack() const;
 
     models::session::ClusterSession* m_session;
     charts::TimeAxis* m_axis;
+    models::activity::PastRequest* m_past;
     QBoxLayout* m_layout;
     ChartCard* m_traffic;
     ChartCard* m_groups;

@@ -92,8 +92,10 @@ void HappenedCard::refresh() {
     }
     if (!m_past->isLoading() && !m_log->isReading()) {
         const auto wasOpen = [&period](const auto& problem) { return problem.startMs < period.toMs; };
+        const bool hasPast =
+            !m_reconstructed.isEmpty() || std::ranges::any_of(ended, &models::timeline::Problem::isReconstructed);
         setNote(happenedSentence(period, m_watched, widgets::many(ended.size()),
-                                 std::ranges::any_of(m_log->open(), wasOpen)));
+                                 std::ranges::any_of(m_log->open(), wasOpen), hasPast));
     }
     refreshLane();
 }
@@ -144,6 +146,7 @@ void HappenedCard::refreshRows() {
         row.label->setMinimumHeight(theme::of(this).rowHeight() - 1);
         row.sentence->set(sentenceOf(problem), namesOf(problem), m_names);
         row.times->setText(timesText(problem, m_todayMs));
+        row.times->setToolTip(problem.isReconstructed ? tr("Reconstructed from timestamps and commits") : QString());
     }
     m_table->setVisible(shown > 0);
     const int more = widgets::many(std::min(m_ended.size() - shown, kRowsMore));
@@ -170,6 +173,7 @@ void HappenedCard::refreshLane() {
         content.bars.append({{m_ended[i].startMs, m_ended[i].endMs}, row.top(), row.height()});
     }
     content.watched = m_watched;
+    content.reconstructed = charts::without(m_reconstructed, m_watched);
     m_lane->setContent(content);
 }
 

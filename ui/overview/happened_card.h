@@ -35,6 +35,8 @@ public:
 
     /// Reads the log and the watched time again. It changes only the widgets that say something else now.
     void refresh();
+    /// The times in which problems of some groups were found afterwards. Call refresh() after it.
+    void setReconstructed(const QList<Stretch>& reconstructed) { m_reconstructed = reconstructed; }
     void setNames(const ClusterNames& names);
     /// Puts the lane below a chart's plot, which is given in the coordinates of the card's parent. There is no lane
     /// if the plot takes more than half of the card's width.
@@ -62,6 +64,7 @@ private:
     models::metrics::PastView* m_past;
     QList<models::timeline::Problem> m_ended;
     QList<Stretch> m_watched;
+    QList<Stretch> m_reconstructed;
     qint64 m_todayMs = 0; ///< The rows are worded again when the day or the time zone changes.
     ClusterNames m_names;
     qsizetype m_rowsMax = kRowsAtFirst;

@@ -93,6 +93,7 @@ OverviewPage::OverviewPage(shell::PageContext& context, models::session::Cluster
 
 void OverviewPage::makeCards() {
     m_scroll = widgets::pageScroll(this);
+    m_scroll->setAccessibleName(tr("Overview"));
     auto* content = m_scroll->widget();
     m_attention = new AttentionCard(content);
     m_charts = new ChartRow(context(), m_session, m_axis, this);
@@ -318,10 +319,7 @@ void OverviewPage::resizeEvent(QResizeEvent* event) {
 // What is shown
 
 void OverviewPage::advanceAxis() {
-    const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    const qint64 since = m_session->metrics()->shownSinceMs(now, m_axis->defaultSpanMs());
-    m_axis->setDataStart(since > 0 ? since : now);
-    m_axis->tick(now);
+    m_axis->tick(QDateTime::currentMSecsSinceEpoch());
 }
 
 void OverviewPage::tick() {
@@ -383,6 +381,7 @@ void OverviewPage::refreshCards(qint64 nowMs) {
 void OverviewPage::refreshPast() {
     m_charts->refresh();
     m_happened->alignWith(m_charts->lagPlotRect().translated(m_charts->pos()));
+    m_happened->setReconstructed(m_charts->reconstructedForGroups());
     m_happened->refresh();
     if (!m_events->isHidden())
         m_events->refresh();
@@ -589,7 +588,8 @@ QStringList OverviewPage::status() const {
 shell::Location OverviewPage::location() const { return m_place; }
 
 QWidget* OverviewPage::firstFocus() {
-    return m_brokers->firstFocus();
+    // The table selects a broker when it gets the focus, so the focus goes there only after the user chose one.
+    return m_brokers->table()->selectionModel()->hasSelection() ? m_brokers->firstFocus() : m_scroll;
 }
 
 } // namespace ui::overview

@@ -1,7 +1,7 @@
 #include "ui/overview/problem_lane.h"
 
 #include "models/base/time_zone.h"
-#include "ui/charts/chart_points.h"
+#include "ui/charts/chart_scene.h"
 #include "ui/overview/sentences.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
@@ -32,8 +32,8 @@ void ProblemLane::setContent(const Content& content) {
     const qint64 pixelMs = (content.toMs - content.fromMs) / std::max(1, content.width);
     const bool hasMoved =
         std::abs(content.fromMs - old.fromMs) > pixelMs || std::abs(content.toMs - old.toMs) > pixelMs;
-    if (!hasMoved && std::tie(content.left, content.width, content.bars, content.watched) ==
-                         std::tie(old.left, old.width, old.bars, old.watched))
+    if (!hasMoved && std::tie(content.left, content.width, content.bars, content.watched, content.reconstructed) ==
+                         std::tie(old.left, old.width, old.bars, old.watched, old.reconstructed))
         return;
     m_content = content;
     update();
@@ -72,7 +72,9 @@ void ProblemLane::paintAxis(QPainter* painter) const {
     }
     painter->fillRect(QRect(m_content.left, y, m_content.width, 1), t.line);
     for (const Stretch& stretch : m_content.watched)
-        painter->fillRect(QRect(xOf(stretch.fromMs), y, xOf(stretch.toMs) - xOf(stretch.fromMs), 2), t.ink3);
+        charts::paintAxisPart(painter, t, xOf(stretch.fromMs), xOf(stretch.toMs), y + 1, true);
+    for (const Stretch& stretch : m_content.reconstructed)
+        charts::paintAxisPart(painter, t, xOf(stretch.fromMs), xOf(stretch.toMs), y + 1, false);
 }
 
 void ProblemLane::paintBar(QPainter* painter, const Bar& bar) const {

@@ -1,6 +1,6 @@
 #pragma once
 // Bars for the rows of "What happened", drawn on the time axis of the chart above. Below them, a line is solid where
-// Samsa watched. The rows say the same in words.
+// Samsa watched, and dotted where it reconstructed. The rows say the same in words.
 
 #include "ui/overview/watched_time.h"
 
@@ -24,6 +24,7 @@ public:
         int width = 0; ///< Of the chart's plot.
         QList<Bar> bars = {};
         QList<Stretch> watched = {};
+        QList<Stretch> reconstructed = {};
     };
     explicit ProblemLane(QWidget* parent);
     /// It paints again only if something moves by a pixel.

@@ -2,7 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/names.h"
-#include "models/base/time_zone.h"
+#include "ui/charts/chart_points.h"
 #include "ui/overview/text.h"
 
 namespace ui::overview {
@@ -34,8 +34,7 @@ Sentence upSentence(const BrokerFacts& facts, qint64 nowMs) {
 } // namespace
 
 QString timeText(qint64 timeMs, qint64 nowMs) {
-    const QDateTime time = models::zone::at(timeMs);
-    return time.date() == models::zone::at(nowMs).date() ? time.toString(u"HH:mm") : format::dayAndClock(timeMs, false);
+    return charts::minuteLabel(timeMs, nowMs);
 }
 
 QString minutesText(qint64 ms) {

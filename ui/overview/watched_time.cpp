@@ -36,24 +36,14 @@ qint64 watchedMsOf(const Period& period, const QList<Stretch>& watched) {
     return sumMs;
 }
 
-} // namespace
-
-QList<Stretch> watchedStretches(const QList<models::metrics::Bucket>& columns) {
-    QList<Stretch> stretches;
-    for (const auto& column : columns) {
-        if (column.isGap())
-            continue;
-        if (!stretches.isEmpty() && stretches.last().toMs >= column.startMs)
-            stretches.last().toMs = column.endMs;
-        else
-            stretches.append({column.startMs, column.endMs});
-    }
-    return stretches;
+bool isWhollyWatched(const Period& period, const QList<Stretch>& watched) {
+    const qint64 watchedMs = watchedMsOf(period, watched);
+    return watchedMs > 0 && period.toMs - period.fromMs - watchedMs < kUnwatchedMinMs;
 }
 
-QString happenedSentence(const Period& period, const QList<Stretch>& watched, int endedCount, bool hasOpenProblems) {
+QString watchedSentence(const Period& period, const QList<Stretch>& watched, int endedCount, bool hasOpenProblems) {
     const qint64 watchedMs = watchedMsOf(period, watched);
-    const bool isWhole = watchedMs > 0 && period.toMs - period.fromMs - watchedMs < kUnwatchedMinMs;
+    const bool isWhole = isWhollyWatched(period, watched);
     const bool isStillWatching =
         period.isLive && watched.size() == 1 && period.toMs - watched[0].toMs < kUnwatchedMinMs;
     const QString start = isStillWatching ? timeText(watched[0].fromMs, period.nowMs) : QString();
@@ -73,6 +63,29 @@ QString happenedSentence(const Period& period, const QList<Stretch>& watched, in
                                 : Text::tr("No problems since Samsa began to watch at %1."))
             .arg(start);
     return Text::tr("Samsa watched for only %1 of this period, and saw no problem end.").arg(minutesText(watchedMs));
+}
+
+} // namespace
+
+QList<Stretch> watchedStretches(const QList<models::metrics::Bucket>& columns) {
+    QList<Stretch> stretches;
+    for (const auto& column : columns) {
+        if (column.isGap())
+            continue;
+        if (!stretches.isEmpty() && stretches.last().toMs >= column.startMs)
+            stretches.last().toMs = column.endMs;
+        else
+            stretches.append({column.startMs, column.endMs});
+    }
+    return stretches;
+}
+
+QString happenedSentence(const Period& period, const QList<Stretch>& watched, int endedCount, bool hasOpenProblems,
+                         bool hasReconstructedGroups) {
+    QStringList sentences{watchedSentence(period, watched, endedCount, hasOpenProblems)};
+    if (hasReconstructedGroups && !isWhollyWatched(period, watched))
+        sentences.append(Text::tr("For the rest of the time, it knows only the groups whose past it has read."));
+    return sentences.join(u' ');
 }
 
 } // namespace ui::overview

@@ -20,6 +20,7 @@ struct Period {
 /// Joins the columns that have a value. Oldest first.
 QList<Stretch> watchedStretches(const QList<models::metrics::Bucket>& columns);
 /// "No problems in the last 6 hours." It says so if Samsa did not watch all of the period.
-QString happenedSentence(const Period& period, const QList<Stretch>& watched, int endedCount, bool hasOpenProblems);
+QString happenedSentence(const Period& period, const QList<Stretch>& watched, int endedCount, bool hasOpenProblems,
+                         bool hasReconstructedGroups = false);
 
 } // namespace ui::overview

@@ -1,4 +1,5 @@
 // One group's page: its headline, rows that agree with it, and the way to the message that it is stuck on.
+#include "models/activity/past_request.h"
 #include "models/changes/change_service.h"
 #include "models/groups/alert_service.h"
 #include "models/groups/group_table_model.h"
@@ -12,7 +13,8 @@
 #include "ui/groups/evidence_card.h"
 #include "ui/groups/evidence_choice.h"
 #include "ui/groups/groups_page.h"
-#include "ui/groups/rates_card.h"
+#include "ui/groups/happened_list.h"
+#include "ui/groups/timeline_card.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/label.h"
@@ -162,12 +164,68 @@ private slots:
         metrics::MetricsStore measured;
         measured.add({{timeline::Timeline::writtenKey(u"billing"_s), {kNow - 60'000, kNow, 60 * 57}},
                       {seen.readKey(u"billing"_s), {kNow - 60'000, kNow - 10'000, 50 * 51}}});
-        ui::groups::RatesCard card(&measured);
+        ui::charts::TimeAxis axis;
+        axis.tick(kNow);
+        activity::PastRequest past(nullptr, nullptr);
+        ui::groups::TimelineCard card(&measured, &axis, &past);
         card.show();
-        card.showRates({.group = u"billing"_s}, seen);
-        card.tick(kNow);
-        const QString summary = card.findChild<ui::charts::TimeChart*>()->summary();
+        card.showGroup({.group = u"billing"_s}, seen);
+        const auto* rates = card.findChildren<ui::charts::TimeChart*>().last();
+        const QString summary = rates->summary();
+        QVERIFY(!card.knowsWholePeriod());
         QVERIFY2(summary.contains(u"written now 57/s") && summary.contains(u"read now 51/s"), qPrintable(summary));
+        card.showGroup({.group = u"billing"_s, .topic = u"orders"_s}, seen);
+        QCOMPARE(rates->lines().last().key.entity, u"orders/billing"_s);
+    }
+
+    void thePeriodFollowsLinks() {
+        OpenGroup open(10, 10);
+        const auto* axis = open.page.findChild<ui::charts::TimeAxis*>();
+        QCOMPARE(axis->spanMs(), 6 * metrics::kHourMs);
+        QCOMPARE(open.page.header().actions.size(), 2);
+        open.page.open({u"here"_s, u"groups"_s, u"warehouse"_s, {{u"period"_s, u"1d"_s}}});
+        open.page.open({u"here"_s, u"groups"_s, u"warehouse"_s, {}});
+        QCOMPARE(axis->spanMs(), metrics::kDayMs);
+        QCOMPARE(open.page.location().toText(), u"samsa:here/groups/warehouse?period=1d"_s);
+        open.context.registry.find(u"groups.topic"_s)->trigger();
+        QCOMPARE(open.context.went.view.value(u"period"_s), u"1d"_s);
+    }
+
+    void closeEventsShareAMarkThatMovesTheCursor() {
+        using Event = activity::GroupEvent;
+        constexpr qint64 kNow = 1'800'000'000'000;
+        const metrics::MetricsStore measured;
+        ui::charts::TimeAxis axis;
+        axis.setDefaultSpan(6 * metrics::kHourMs);
+        axis.tick(kNow);
+        activity::PastRequest past(nullptr, nullptr);
+        ui::groups::TimelineCard card(&measured, &axis, &past);
+        card.resize(800, 450);
+        card.show();
+        ui::groups::GroupEvents events;
+        for (int i = 0; i < 30; ++i)
+            events.append({.kind = Event::Kind::Expired, .timeMs = kNow - 14'400'000 + i * 1000, .label = u"Lost"_s});
+        events.append({.kind = Event::Kind::MembersChanged, .timeMs = kNow - metrics::kHourMs, .label = u"New"_s});
+        card.showEvents(events);
+        auto* lanes = card.findChild<ui::groups::EventLanes*>();
+        QTRY_COMPARE(lanes->marks().size(), 2);
+        const auto first = lanes->marks().first();
+        QCOMPARE(first.text, u"Lost +29"_s);
+        QTest::mouseClick(lanes, Qt::LeftButton, {}, QPoint(first.x, first.top + 5));
+        QCOMPARE(axis.cursorMs(), events.first().timeMs);
+        QTest::keyClick(lanes, Qt::Key_Right);
+        QCOMPARE(axis.cursorMs(), events.last().timeMs);
+    }
+
+    void noEventsIsSaidOnlyOfAKnownPeriod() {
+        using Knowledge = ui::groups::HappenedList::Knowledge;
+        ui::groups::HappenedList list;
+        list.show();
+        list.showEvents({}, Knowledge::Partial, 0);
+        QVERIFY(textOf(list).contains(u"only a part"));
+        list.showEvents({{.timeMs = 1, .title = u"Older"_s}, {.timeMs = 2, .title = u"Newer"_s}}, Knowledge::Whole, 0);
+        const QString text = textOf(list);
+        QVERIFY2(!text.contains(u"only a part") && text.section(u"Newer"_s, 1).contains(u"Older"), qPrintable(text));
     }
 
     void theCardMarksTheFieldAndHidesSubstitutes() {

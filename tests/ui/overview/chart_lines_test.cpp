@@ -35,6 +35,25 @@ private slots:
         QCOMPARE(chosen({}, u"bcdef"_s, u"abcde"_s), u"bcdef"_s);
     }
 
+    void aLineWithAPastStaysUntilMoreWasWatchedOfAnother() {
+        const QStringList shown{u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s};
+        LineCandidates candidates{{}, QStringList{u"new"_s} + shown, shown};
+        candidates.weightOf = [](const QString& name) { return name == u"new" ? 100.0 : 1.0; };
+        candidates.pastWeightOf = [](const QString&) { return 5000.0; };
+        QCOMPARE(chooseLines(candidates), shown);
+        candidates.pastWeightOf = [](const QString&) { return 50.0; };
+        QVERIFY(chooseLines(candidates).contains(u"new"_s));
+    }
+
+    void withoutMeasurementsTheLargestLagComesFirst() {
+        models::session::GroupsSnapshot groups;
+        for (const int lag : {0, -1, 900, 20}) {
+            groups.groups.emplaceBack().id = QString::number(lag);
+            groups.groups.last().lag = lag;
+        }
+        QCOMPARE(likelyGroups(groups).join(u' '), u"900 20 0"_s);
+    }
+
     void theGravestProblemThatIsNotMutedComesFirst() {
         const QList<Problem> open{{.subject = u"old"_s, .startMs = 1},
                                   {.subject = u"severe"_s, .isSevere = true, .startMs = 2},

@@ -47,6 +47,16 @@ private slots:
         QVERIFY(said({lastHour}, 5).endsWith(u"Samsa has watched since %1."_s.arg(start)));
     }
 
+    void aReconstructedTimeIsKnownOnlyForSomeGroups() {
+        const auto saidWithPast = [](const Stretch& watched) {
+            return ui::overview::happenedSentence({kNow - 6 * kHour, kNow, kNow}, {watched}, 1, false, true);
+        };
+        const QString young = saidWithPast({kNow - kHour, kNow});
+        QVERIFY(young.contains(u"Samsa has watched since") &&
+                young.contains(u"only the groups whose past it has read"));
+        QVERIFY(!saidWithPast({kNow - 7 * kHour, kNow}).contains(u"only"));
+    }
+
     void aGapSplitsTheWatchedTime() {
         QCOMPARE(ui::overview::watchedStretches({{0, 10, 1, 1, 1}, {10, 20, 0, 0, 0}, {20, 50}, {50, 60, 2, 2, 2}}),
                  (QList<Stretch>{{0, 20}, {50, 60}}));

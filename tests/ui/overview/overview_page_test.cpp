@@ -179,6 +179,17 @@ private slots:
         QCOMPARE(shop.context.went.toText(), u"samsa:shop/groups/warehouse?period=6h"_qs);
     }
 
+    void itOpensWithoutSelectingABroker() {
+        Shop shop;
+        auto* brokers = shop.page.findChild<BrokersCard*>();
+        button(shop.page, u"All brokers"_qs)->click();
+        QTRY_COMPARE(brokers->table()->shownCount(), 1);
+        brokers->table()->clearSelection();
+        QVERIFY(!brokers->isAncestorOf(shop.page.firstFocus()));
+        brokers->table()->selectRow(0);
+        QCOMPARE(shop.page.firstFocus(), brokers->table());
+    }
+
     void aFoldedRowIsMutedAtOnce() {
         Shop shop;
         const qint64 now = QDateTime::currentMSecsSinceEpoch();

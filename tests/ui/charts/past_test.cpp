@@ -1,0 +1,96 @@
+// Charts of a past that was read from the cluster: what they hatch, and what they say about each value.
+#include "tests/support/test_registry.h"
+#include "ui/charts/chart_legend.h"
+#include "ui/charts/past_key.h"
+#include "ui/charts/past_status.h"
+#include "ui/charts/time_chart.h"
+#include "ui/widgets/button.h"
+#include "ui/widgets/label.h"
+
+#include <QTest>
+
+using namespace models::metrics;
+using namespace ui::charts;
+using namespace Qt::StringLiterals;
+
+class ChartPastTest : public QObject {
+    Q_OBJECT
+    static qint64 at(int minute) { return 1'800'000'000'000 + minute * kMinuteMs; }
+
+    /// An hour of which the last ten minutes were watched. Reading is unknown at first, and then approximate.
+    struct Hour {
+        const SeriesKey written{Quantity::MessagesPerSecond, Scope::Group, u"billing"_s};
+        const SeriesKey read{Quantity::ReadPerSecond, Scope::Group, u"billing"_s};
+        MetricsStore store;
+        TimeAxis axis;
+        TimeChart chart{{}, Unit::MessagesPerSecond, &store, &axis};
+
+        Hour() {
+            store.add({{written, Piece::ofLevel(at(50), at(60), 9)}, {read, Piece::ofLevel(at(50), at(60), 9)}});
+            axis.setDefaultSpan(kHourMs);
+            axis.tick(at(60));
+            chart.setLines({{u"written"_s, written}, {u"read"_s, read, u"Reads unknown"_s}});
+            chart.show();
+            store.fill(written, at(0), at(50), {{{at(0), at(50), 8 * 3000, Source::Reconstructed}}});
+            store.fill(read, at(0), at(50),
+                       {{{at(20), at(50), 7 * 1800, Source::Approximate}},
+                        {{at(0), at(20), true, u"the commits are gone"_s}, {at(20), at(50), false, u"of gaps"_s}}});
+        }
+    };
+
+private slots:
+    void oneUnknownLineIsHatched() {
+        const Hour hour;
+        const auto explain = [](const Stretch& time) { return UnknownStretch{time, u"Not watched"_s}; };
+        const Stretch drawn = hour.chart.drawnTime();
+        QCOMPARE(unknownStretches(hour.chart.coverage(), {drawn.fromMs, at(70)}, kMinuteMs, explain),
+                 (QList<UnknownStretch>{{{drawn.fromMs, at(20)}, u"Reads unknown"_s, {}, true},
+                                        {{at(60), at(70)}, u"Not watched"_s}}));
+        const auto clock = [](int minute) { return minuteLabel(at(minute), at(60)); };
+        QCOMPARE(keyOf(hour.chart.coverage(), hour.chart.drawnTime(), at(60)),
+                 (QList<KeyEntry>{{Origin::Watched, u"Watched since "_s + clock(50)},
+                                  {Origin::Reconstructed, u"Reconstructed"_s, u"from timestamps and commits"_s},
+                                  {Origin::Unknown, u"Unknown before %1:"_s.arg(clock(20)), u"the commits are gone"_s},
+                                  {Origin::Approximate, u"Partly approximate:"_s, u"of gaps"_s}}));
+    }
+
+    void eachValueSaysHowItIsKnown() {
+        Hour hour;
+        const auto readAt = [&hour](int minute) {
+            hour.axis.setCursor(at(minute));
+            return hour.chart.findChild<ChartLegend*>()->entries().last().value;
+        };
+        QCOMPARE((QStringList{readAt(10), readAt(30), readAt(55)}),
+                 (QStringList{u"\u2013"_s, u"about 7.0/s"_s, u"9.0/s"_s}));
+        QStringList rows;
+        for (const QString& line : hour.chart.csv().trimmed().split(u'\n'))
+            rows.append(line.section(u',', 1));
+        rows.removeDuplicates();
+        QCOMPARE(rows, (QStringList{u"written,read,written source,read source"_s, u"8,,reconstructed,unknown"_s,
+                                    u"8,7,reconstructed,approximate"_s, u"9,9,watched,watched"_s}));
+    }
+
+    void theStatusOffersOnlyWhatHelps() {
+        using State = models::activity::PastRequest::State;
+        models::activity::PastRequest request(nullptr, nullptr);
+        PastStatus status(&request, nullptr);
+        auto budget = models::past::Budget::ofGroup();
+        const auto offered = [&](State state) {
+            status.showState(state, budget);
+            QStringList texts;
+            for (const auto* button : status.findChildren<ui::widgets::Button*>())
+                if (!button->isHidden())
+                    texts.append(button->text());
+            return texts.join(u'|');
+        };
+        QCOMPARE(offered(State::Reading), u"Cancel"_s);
+        QCOMPARE(offered(State::Done), QString());
+        QCOMPARE(offered(State::Cancelled), u"Continue reading"_s);
+        budget.hasRunOut = budget.hasLeftTieredStorage = true;
+        QCOMPARE(offered(State::Done), u"Continue reading|Include tiered storage"_s);
+        QVERIFY(status.findChild<ui::widgets::PlainLabel*>()->text().contains(u"128 MB"));
+    }
+};
+
+SAMSA_TEST(ChartPastTest)
+#include "past_test.moc"

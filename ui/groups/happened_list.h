@@ -1,0 +1,47 @@
+#pragma once
+// "What happened": a group's changes and problems in the period of its page, the newest first.
+
+#include "ui/groups/event_lanes.h"
+#include "ui/widgets/card.h"
+
+class QGridLayout;
+
+namespace ui::widgets {
+class Button;
+}
+
+namespace ui::groups {
+
+class HappenedList : public widgets::Card {
+    Q_OBJECT
+public:
+    explicit HappenedList(QWidget* parent = nullptr);
+
+    enum class Knowledge { Reading, Partial, Whole };
+    /// `events` are oldest first. Only a period that is wholly known can have had no events.
+    void showEvents(const GroupEvents& events, Knowledge knowledge, qint64 nowMs);
+
+    static constexpr qsizetype kRowsAtFirst = 5;
+    static constexpr qsizetype kRowsMore = 20;
+
+private:
+    class Sign;
+    struct Row {
+        widgets::PlainLabel* time;
+        Sign* sign;
+        widgets::PlainLabel* title;
+        widgets::PlainLabel* detail;
+    };
+    void addRow();
+    void refreshRows();
+
+    GroupEvents m_events;
+    qint64 m_nowMs = 0;
+    qsizetype m_rowsMax = kRowsAtFirst;
+    QGridLayout* m_grid;
+    widgets::PlainLabel* m_footer;
+    widgets::Button* m_more = nullptr;
+    QList<Row> m_rows;
+};
+
+} // namespace ui::groups
