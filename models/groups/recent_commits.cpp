@@ -3,12 +3,10 @@
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/text.h"
+#include "models/past/offsets_walk.h"
 #include "models/wire/admin_client.h"
-#include "models/wire/record_copy.h"
-#include "models/wire/topic_tail.h"
 
 #include <QDateTime>
-#include <QtEndian>
 
 namespace models::groups {
 
@@ -18,28 +16,26 @@ namespace {
 
 constexpr qint64 kCommitHistoryMs = 3'600'000;
 constexpr qint64 kCommitRecordsMax = 20'000;
-constexpr qint64 kCommitBytesMax = 16 << 20;
+constexpr past::Cost kCommitCostMax{.requests = 50, .bytes = 16 << 20};
 
 struct CommitHistory {
-    QList<client::Record> records;
+    QList<wire::GroupRecord> records;
     bool isComplete = false; ///< It covers all of kCommitHistoryMs.
 };
 
-CommitHistory readCommitHistory(const client::ClientConfig& config, const QString& topic, int partition) {
-    const auto scan = wire::TopicScan::open(config);
-    if (!scan)
-        return {};
-    const auto spans = (*scan)->spans(topic, {QDateTime::currentMSecsSinceEpoch() - kCommitHistoryMs, {partition}});
-    if (!spans || !spans->contains(partition) || spans->value(partition).error)
-        return {};
-    const auto span = spans->value(partition);
-    const qint64 from = std::max(span.begin, span.end - kCommitRecordsMax);
-    QList<client::Record> records;
-    const auto read = wire::visitRecords(
-        **scan, topic, {{partition, from, span.end}},
-        {.bytesMax = kCommitBytesMax, .patience = std::chrono::seconds(3)},
-        [&](const wire::ScanBatch& batch, const wire::RawRecord& raw) { records.append(wire::recordOf(batch, raw)); });
-    return {records, read && read->end == wire::ScanEnd::Finished && read->problems.isEmpty() && from == span.begin};
+Result<CommitHistory> readCommitHistory(const client::ClientConfig& config, const wire::GroupRecordFilter& filter) {
+    const auto topic = wire::OffsetsTopic::open(config);
+    const auto positions = TRY(topic->positions(filter.partition, {topic->nowMs() - kCommitHistoryMs}));
+    // Only the record before the first one proves that compaction has removed none.
+    const qint64 needed = std::max<qint64>(0, positions.offsets.first() - 1);
+    past::OffsetsWalk walk(topic, filter);
+    past::Budget budget{kCommitCostMax};
+    walk.endAt(positions.end);
+    TRY(walk.readWholeTo(std::max({needed, positions.begin, positions.end - kCommitRecordsMax}), budget));
+    const auto& found = walk.found();
+    auto records = past::settleTransactions(found.records).records;
+    records.removeIf([&found](const wire::GroupRecord& record) { return record.offset < found.wholeFrom; });
+    return CommitHistory{records, found.wholeFrom <= needed && !found.hasMisplaced};
 }
 
 /// Whether the group was created by a commit and has never had a member.
@@ -63,32 +59,23 @@ bool CommitRun::isOngoing(qint64 nowMs) const {
     return count >= kCommitsMin && nowMs - lastMs <= std::max(kPauseMinMs, 3 * (lastMs - firstMs) / (count - 1));
 }
 
-CommitRun commitRunOf(const QList<client::Record>& records, const QString& group) {
-    // Each key begins with a record type and the group's ID. Types 0 and 1 are commits, whose value begins with a
-    // version and the offset. The other types record members.
-    constexpr qsizetype kTypeBytes = 2;
+CommitRun commitRunOf(const QList<wire::GroupRecord>& records, const QString& group) {
     constexpr qint64 kSameCommitMs = 200; // The subtasks of a job commit one checkpoint separately.
-    QByteArray name = group.toUtf8();
-    const auto length = qToBigEndian(static_cast<quint16>(name.size()));
-    name.prepend(reinterpret_cast<const char*>(&length), sizeof length);
     CommitRun run;
-    QHash<QByteArray, qint64> offsets;
+    QHash<client::TopicPartition, qint64> offsets;
     for (const auto& record : records) {
-        if (!record.key || record.key->size() < kTypeBytes ||
-            !QByteArrayView(*record.key).sliced(kTypeBytes).startsWith(name))
+        if (record.group != group)
             continue;
-        if (qFromBigEndian<qint16>(record.key->constData()) > 1 || !record.value ||
-            record.value->size() < kTypeBytes + 8) {
+        if (record.kind != wire::GroupRecord::Kind::Commit || record.committed < 0) {
             run = {};
             continue;
         }
-        const auto offset = qFromBigEndian<qint64>(record.value->constData() + kTypeBytes);
-        if (std::exchange(offsets[*record.key], offset) > offset)
+        if (std::exchange(offsets[record.partition], record.committed) > record.committed)
             run = {};
         if (run.count == 0)
-            run = {1, record.timestampMs, record.timestampMs};
-        else if (record.timestampMs - run.lastMs > kSameCommitMs)
-            run = {run.count + 1, run.firstMs, record.timestampMs};
+            run = {1, record.timeMs, record.timeMs};
+        else if (record.timeMs - run.lastMs > kSameCommitMs)
+            run = {run.count + 1, run.firstMs, record.timeMs};
     }
     return run;
 }
@@ -98,9 +85,11 @@ void warnIfStillCommitting(operations::Context& context, const QString& group, o
     CommitHistory history;
     if (const auto* offsets = changes::topicIn(metadata, u"__consumer_offsets"_s);
         offsets != nullptr && !offsets->partitions.isEmpty()) {
-        const int partition = changes::offsetsPartitionOf(group, *offsets).partition;
-        history = context.once(u"groups/commits/%1"_s.arg(partition),
-                               [&] { return readCommitHistory(context.cluster().config, offsets->name, partition); });
+        const auto count = static_cast<int>(offsets->partitions.size());
+        const wire::GroupRecordFilter allGroups{{}, past::offsetsPartitionOf(group, count), count};
+        history = context.once(u"groups/commits/%1"_s.arg(allGroups.partition), [&] {
+            return readCommitHistory(context.cluster().config, allGroups).value_or(CommitHistory());
+        });
     }
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     if (const auto run = commitRunOf(history.records, group); run.isOngoing(nowMs))

@@ -2,8 +2,8 @@
 // Finds out whether a group without members is in use. Consumers that pick their own partitions, as Flink's do, commit
 // without joining, so Kafka calls their group empty and accepts a reset while they run.
 
-#include "models/client/kafka_types.h"
 #include "models/operations/change.h"
+#include "models/wire/group_records.h"
 
 namespace models::groups {
 
@@ -16,8 +16,8 @@ struct CommitRun {
     [[nodiscard]] bool isOngoing(qint64 nowMs) const;
 };
 
-/// `records` are of one partition of __consumer_offsets, in order.
-CommitRun commitRunOf(const QList<client::Record>& records, const QString& group);
+/// `records` are of one partition of __consumer_offsets, in order, with their transactions settled.
+CommitRun commitRunOf(const QList<wire::GroupRecord>& records, const QString& group);
 
 /// Reads the end of __consumer_offsets, and warns if the group still commits or if that cannot be ruled out. It blocks.
 void warnIfStillCommitting(operations::Context& context, const QString& group, operations::Plan& plan);

@@ -105,18 +105,15 @@ private slots:
     }
 
     void commitsEndWithAMemberOrALongPause() {
-        const auto record = [](char type, qint64 timeMs) {
-            client::Record made;
-            made.timestampMs = timeMs;
-            made.key = QByteArray::fromHex("00") + type + QByteArray::fromHex("0003") + "job";
-            made.value = QByteArray(10, '\0');
-            return made;
+        using Kind = wire::GroupRecord::Kind;
+        const auto record = [](Kind kind, qint64 timeMs) {
+            return wire::GroupRecord{.kind = kind, .timeMs = timeMs, .group = u"job"_s, .committed = 0};
         };
-        QList<client::Record> records{record(1, 0), record(1, 60'000), record(1, 120'000)};
+        QList records{record(Kind::Commit, 0), record(Kind::Commit, 60'000), record(Kind::Commit, 120'000)};
         QVERIFY(groups::commitRunOf(records, u"job"_s).isOngoing(290'000));
         QVERIFY(!groups::commitRunOf(records, u"job"_s).isOngoing(310'000));
         QCOMPARE(groups::commitRunOf(records, u"jo"_s).count, 0);
-        records.append(record(2, 121'000));
+        records.append(record(Kind::ClassicMembers, 121'000));
         QCOMPARE(groups::commitRunOf(records, u"job"_s).count, 0);
     }
 };
