@@ -74,7 +74,7 @@ public:
             return fail(ErrorCode::Cancelled, {}, Text::tr("cancelled"));
         toMs = std::min(toMs, m_topic->nowMs());
         turnTo(log.group);
-        if (!m_hasAskedCoordinator)
+        if (m_presentMs < 0)
             TRY(askCoordinator(budget));
         if (m_present && exists()) {
             log.isShare = m_present->description.type == u"share";
@@ -83,14 +83,13 @@ public:
         if (m_whyClosed.isEmpty())
             if (const auto done = readHoles(log, fromMs, toMs, budget); !done)
                 TRY(explain(done.error(), log));
-        m_isPresentFresh = false;
         if (log.isShare)
             for (auto& span : log.spans)
                 span.commits.clear();
         if (!m_whyClosed.isEmpty())
             log.whyUnknown = m_whyClosed;
         if (m_present && !exists() && !hasTrace(log)) {
-            m_hasAskedCoordinator = false;
+            m_presentMs = -1;
             return fail(ErrorCode::NotFound, log.group, Text::tr("there is no such group"));
         }
         if (log.isShare && log.whyUnknown.isEmpty())
@@ -102,7 +101,7 @@ public:
         turnTo(group);
         budget.spent.requests += kCoordinatorRequests;
         m_present = TRY(m_topic->group(group));
-        m_hasAskedCoordinator = true;
+        m_presentMs = m_topic->nowMs();
         QList<client::TopicPartition> partitions;
         for (const auto& each : std::as_const(m_present->offsets))
             if (each.offset >= 0)
@@ -121,6 +120,7 @@ public:
 
 private:
     static constexpr int kCoordinatorRequests = 6;
+    static constexpr qint64 kClockErrorMs = 60'000;
     static constexpr qint64 kLookBackBytesMin = 4 << 20;
     static constexpr qint64 kLookBackBytesMax = 16 << 20;
 
@@ -129,7 +129,7 @@ private:
             return;
         m_present.reset();
         m_walk.reset();
-        m_hasAskedCoordinator = m_isPresentFresh = false;
+        m_presentMs = -1;
     }
 
     [[nodiscard]] bool exists() const {
@@ -143,7 +143,7 @@ private:
         if (!present && !present.error().isRefusal())
             return std::unexpected(present.error());
         m_present = present ? std::optional(std::move(*present)) : std::nullopt;
-        m_hasAskedCoordinator = m_isPresentFresh = true;
+        m_presentMs = m_topic->nowMs();
         return {};
     }
 
@@ -209,8 +209,8 @@ private:
         auto& bounds = hole.bounds;
         const bool continuesKnown = hole.before && hole.before->hasAllPartitions && hole.before->members;
         const bool needsPresent = !hole.after && !continuesKnown && m_present;
-        // The coordinator is asked before the end, so that every change that it reports is among the records.
-        if (needsPresent && !m_isPresentFresh)
+        // The coordinator's answer must date from within the records that are read, so it is asked before the end.
+        if (needsPresent && m_presentMs < bounds.fromMs + kClockErrorMs)
             TRY(askCoordinator(budget));
         QList<qint64> timesMs{bounds.fromMs, bounds.toMs};
         if (!log.spans.isEmpty())
@@ -391,8 +391,7 @@ private:
     QString m_source;
     int m_partition = 0;
     std::optional<wire::PresentGroup> m_present;
-    bool m_hasAskedCoordinator = false;
-    bool m_isPresentFresh = false;     ///< It is from this call of read().
+    qint64 m_presentMs = -1;           ///< When the coordinator was last asked.
     bool m_reachesEnd = false;         ///< The walk began at the partition's end.
     std::optional<OffsetsWalk> m_walk; ///< It keeps the records before the last span for the next call.
 };
