@@ -37,11 +37,11 @@ QList<EmptyRun> emptyRunsOf(const TopicLog& log, int partition, const QList<qint
     return runs;
 }
 
-/// The runs that are worth a sample. They rank by powers of two, so that a growing spike rarely changes the choice.
-QList<EmptyRun> largestRuns(QList<EmptyRun> runs, qint64 EmptyRun::* size, qsizetype count) {
+/// Runs rank by powers of two, so that a growing spike rarely changes which ones are sampled.
+EmptyRun runOfRank(QList<EmptyRun> runs, qint64 EmptyRun::* size, qsizetype rank) {
     std::ranges::stable_sort(runs, std::greater(),
                              [size](const EmptyRun& run) { return std::bit_width(static_cast<quint64>(run.*size)); });
-    return runs.mid(0, count);
+    return runs.value(rank);
 }
 
 /// A message that is stamped ahead of the clock hides all that follow it.
@@ -84,6 +84,21 @@ public:
         else if (log.facts.readMs >= log.samplesRefusedMs + kRefusedPauseMs && !m_chosen.contains({partition, offset}))
             m_positions.append({partition, offset});
         m_chosen.insert({partition, offset});
+    }
+
+    /// Looks behind the spike of this rank, and for a gap at the end of the run whose length has that rank.
+    void checkRuns(const TopicPartition& partition, const QList<EmptyRun>& runs, qsizetype rank) {
+        const TopicLog& log = m_logs[partition.topic];
+        const auto [next, spike, lengthMs] = runOfRank(runs, &EmptyRun::spike, rank);
+        if (spike > 1 && !log.facts.hasAppendTimes &&
+            !log.partitions[partition.partition].misleadingFromMs.contains(next.offset)) {
+            want(partition, next.offset + 1);
+            // A whole batch may be stamped ahead, so a large spike is also sampled near its middle.
+            if (spike >= 8)
+                want(partition, next.offset + static_cast<qint64>(std::bit_floor(static_cast<quint64>(spike)) / 2));
+        }
+        if (m_budget.checksCounts && mayBeCompacted(log))
+            want(partition, runOfRank(runs, &EmptyRun::lengthMs, rank).next.offset - 1);
     }
 
     /// Makes sure that some partitions are sampled in each quarter of the times.
@@ -183,7 +198,7 @@ void keepSample(TopicLog& log, const SamplePosition& position, const Sample& sam
 
 Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs, const QHash<TopicPartition, QList<qint64>>& timesMs,
                        Budget& budget) {
-    constexpr qsizetype kRunsPerTopic = 48, kRunsPerPartitionMax = 8;
+    constexpr qsizetype kRunsPerTopic = 48, kRunsPerPartitionMin = 2, kRunsPerPartitionMax = 8;
     QMap<TopicPartition, QList<EmptyRun>> runs;
     QSet<QString> topics;
     for (const auto& [partition, times] : timesMs.asKeyValueRange()) {
@@ -194,26 +209,18 @@ Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs, const QHash<TopicP
     }
 
     SampleChoice choice(logs, budget);
-    for (const auto& [partition, all] : runs.asKeyValueRange()) {
-        const TopicLog& log = logs[partition.topic];
-        const qsizetype count = std::clamp<qsizetype>(kRunsPerTopic / log.partitions.size(), 1, kRunsPerPartitionMax);
-        for (const auto& [next, spike, lengthMs] : largestRuns(all, &EmptyRun::spike, count)) {
-            const PartitionLog& kept = log.partitions[partition.partition];
-            if (spike < 2 || log.facts.hasAppendTimes || kept.misleadingFromMs.contains(next.offset))
-                continue;
-            choice.want(partition, next.offset + 1);
-            // A whole batch may be stamped ahead, so a large spike is also sampled near its middle.
-            if (spike >= 8)
-                choice.want(partition, next.offset + static_cast<qint64>(std::bit_floor(quint64(spike)) / 2));
-        }
-        if (budget.checksCounts && mayBeCompacted(log))
-            for (const auto& run : largestRuns(all, &EmptyRun::lengthMs, count))
-                choice.want(partition, run.next.offset - 1);
-    }
+    for (qsizetype rank = 0; rank < kRunsPerPartitionMax; ++rank)
+        for (const auto& [partition, all] : runs.asKeyValueRange())
+            if (rank < kRunsPerPartitionMin || rank < kRunsPerTopic / logs[partition.topic].partitions.size())
+                choice.checkRuns(partition, all, rank);
     if (budget.checksCounts)
         for (const auto& topic : std::as_const(topics))
             choice.survey(topic, timesMs);
 
+    const auto compactedTopics = [&] {
+        return std::ranges::count_if(topics, [&logs](const QString& topic) { return mayBeCompacted(logs[topic]); });
+    };
+    const auto compactedBefore = compactedTopics();
     const auto& positions = choice.positions();
     if (!positions.isEmpty()) {
         const auto samples = TRY(reader.sample(positions, budget));
@@ -225,7 +232,8 @@ Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs, const QHash<TopicP
     for (const auto& [partition, all] : runs.asKeyValueRange())
         for (const auto& run : all)
             judgeRun(logs[partition.topic].partitions[partition.partition], run);
-    return {};
+    // A gap that the settings did not announce calls for further samples.
+    return compactedTopics() > compactedBefore ? checkEnds(reader, logs, timesMs, budget) : Result<void>();
 }
 
 } // namespace models::past

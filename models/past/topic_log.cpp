@@ -84,7 +84,7 @@ QList<OffsetQuery> updatePartition(TopicLog& log, int number, const TopicFacts& 
         kept.lookups.lastKey() < before.readMs)
         kept.lookups.insert(before.readMs, {formerEnd});
     // One lookup finds the first message after a pause, and so answers for all the times in it.
-    if (quietFromMs && *quietFromMs > 0 && *quietFromMs < before.readMs - kClockSkewMs)
+    if (quietFromMs && *quietFromMs > 0 && (*quietFromMs < log.facts.readMs - kClockSkewMs || kept.lookups.isEmpty()))
         queries.append({partition, OffsetAt::Timestamp, *quietFromMs});
 
     if (facts.begin != kept.datedBegin)
@@ -255,6 +255,9 @@ Result<void> lookUpEnds(OffsetReader& reader, TopicLogs& logs, const QHash<Topic
         replaceProvisional(*log, partition.partition, times);
         askable.insert(partition, askableTimes(*log, partition.partition, times, budget));
         sorted.insert(partition, times);
+        if (auto& error = log->partitions[partition.partition].error;
+            error == budgetError() && !askable[partition].isEmpty())
+            error.reset(); // This call may have another budget.
     }
     // A part of the budget is held back, because lookups that were not checked give no exact count.
     const Cost limit = budget.limit;

@@ -54,13 +54,14 @@ bool readPartitionLog(QDataStream& in, PartitionFacts& facts, PartitionLog& log)
     return in.status() == QDataStream::Ok;
 }
 
-/// Keeps the first lookup between two round times, which is the one at the round time if there is one.
-void keepOnePerTierStep(PartitionLog& log, qint64 nowMs) {
+/// Keeps the first lookup between two round times, which is the one at the round time if there is one. Each
+/// lookup counts as `ageFactor` times as old as it is.
+void keepOnePerTierStep(PartitionLog& log, qint64 nowMs, qint64 ageFactor) {
     std::optional<qint64> lastCellMs;
     for (auto each = log.lookups.begin(); each != log.lookups.end();) {
         qint64 stepMs = 5000;
         for (const auto& tier : metrics::kTiers)
-            stepMs = nowMs - each.key() >= tier.ageMs ? tier.stepMs : stepMs;
+            stepMs = nowMs - each.key() >= tier.ageMs / ageFactor ? tier.stepMs : stepMs;
         const qint64 cellMs = metrics::roundedDown(each.key(), stepMs);
         const bool isKept = std::exchange(lastCellMs, cellMs) != cellMs || each->timestampMs < 0;
         each = isKept ? std::next(each) : log.lookups.erase(each);
@@ -71,8 +72,10 @@ void keepOnePerTierStep(PartitionLog& log, qint64 nowMs) {
 
 void thinLookups(PartitionLog& log, qint64 nowMs, qsizetype lookupsMax) {
     if (log.lookups.size() > lookupsMax) {
-        keepOnePerTierStep(log, nowMs);
-        while (log.lookups.size() > lookupsMax * 9 / 10)
+        const qsizetype wanted = lookupsMax * 9 / 10;
+        for (qint64 ageFactor = 1; ageFactor <= 64 && log.lookups.size() > wanted; ageFactor *= 4)
+            keepOnePerTierStep(log, nowMs, ageFactor);
+        while (log.lookups.size() > wanted)
             log.lookups.erase(log.lookups.begin());
     }
     while (log.findings.size() > lookupsMax)

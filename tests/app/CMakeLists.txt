@@ -102,6 +102,7 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
   target_compile_definitions(app_watch_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_watch_test samsa samsa-broker)
   samsa_test(app_commands_test LABEL cluster TIMEOUT 400 SOURCES commands_test.cpp completion_test.cpp command_text_test.cpp
+    chart_text_test.cpp
     habits_test.cpp
     LIBS app_commands test_cluster_home PkgConfig::RDKAFKA)
   target_compile_definitions(app_commands_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\""

@@ -1,4 +1,11 @@
 # Topics.
+samsa_test(models_past_topics_test LABEL unit SOURCES topic_doubts_test.cpp topic_property_test.cpp LIBS models_past)
+if(TARGET samsa-broker)
+  samsa_test(models_past_topics_cluster_test LABEL cluster TIMEOUT 240
+    SOURCES topic_cluster_test.cpp ../../support/process_cluster.cpp LIBS models_past models_wire)
+  target_compile_definitions(models_past_topics_cluster_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
+  add_dependencies(models_past_topics_cluster_test samsa-broker)
+endif()
 
 
 # Groups.

@@ -1,0 +1,111 @@
+// What a topic's steps and headline say, and the period that a command's options choose.
+#include "models/activity/period_options.h"
+#include "models/base/time_zone.h"
+#include "tests/models/past/topic_reading.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+
+using namespace models;
+using namespace Qt::StringLiterals;
+using tests::TopicReading;
+
+class TopicActivityTest : public QObject {
+    Q_OBJECT
+
+    static constexpr qint64 kWeekSteps = activity::kWeekMs / TopicReading::kStepMs;
+
+    static activity::TopicActivity activityOf(TopicReading& reading, const metrics::Pieces& watched = {}) {
+        reading.lookUp(activity::activityTimes(reading.period));
+        return activity::activityOf(reading.log(), reading.period, watched);
+    }
+    static QString textOf(TopicReading& reading) {
+        const auto made = activityOf(reading);
+        return (made.headline + u" | "_s + made.detail).simplified();
+    }
+
+private slots:
+    void initTestCase() { QVERIFY(zone::set(u"UTC"_s)); }
+    void cleanupTestCase() { QVERIFY(zone::set({})); }
+
+    void itTellsOfASilenceAndTheBurstAfterIt() {
+        TopicReading reading(30);
+        reading.write(0, 10, 50);
+        QCOMPARE(textOf(reading), u"Silent since 01:40. | Before that, it got about 50 per 10 min."_s);
+        reading.write(16, 18, 200);
+        reading.write(18, 30, 50);
+        QCOMPARE(textOf(reading), u"Silent from 01:40 to 02:40, then a burst. Back to normal since 03:00. | "
+                                  "The burst roughly made up for the gap: about 300 messages short, then 300 extra."_s);
+        QCOMPARE(activityOf(reading).silentToMs, TopicReading::at(16));
+    }
+
+    void aUsualPauseIsNoSilence() {
+        TopicReading nightly(30), sparse(30);
+        nightly.write(-kWeekSteps, 10 - kWeekSteps, 50);
+        nightly.write(0, 10, 50);
+        sparse.write(0, 10, 1);
+        sparse.write(20, 30, 1);
+        QCOMPARE(activityOf(nightly).silentFromMs, 0);
+        QCOMPARE(textOf(sparse), u"20 messages in this period. |"_s);
+    }
+
+    void itComparesWithTheWeekBefore() {
+        TopicReading reading(6);
+        reading.write(-kWeekSteps, 6 - kWeekSteps, 100);
+        QCOMPARE(textOf(reading), u"No messages in this period. The last came on 27 Sep. | "
+                                  "The same period a week earlier had 600."_s);
+        reading.write(0, 6);
+        QCOMPARE(textOf(reading), u"60 messages in this period. That is far fewer than a week earlier. | "
+                                  "The same period a week earlier had 600."_s);
+        reading.logs.clear();
+        reading.partition().begin = 599;
+        QCOMPARE(textOf(reading), u"60 messages in this period. They came steadily, at about 10 per 10 min. |"_s);
+        QCOMPARE(activityOf(reading).sum(0, 6).weekBefore, -1);
+    }
+
+    void whatIsUnknownIsNeverCalledEmpty() {
+        TopicReading reading(6);
+        QCOMPARE(textOf(reading),
+                 u"Nothing is known about this period. | This is unknown because the topic does not exist."_s);
+        reading.write(0, 6);
+        reading.partition().begin = 25;
+        QCOMPARE(textOf(reading), u"At least 30 messages in this period. | "
+                                  "A part of the period is unknown because older messages have been deleted."_s);
+        const auto made = activityOf(reading);
+        QVERIFY(made.steps[0].knowledge == activity::Knowledge::Unknown && !made.isEmpty);
+        QCOMPARE(made.partitions[0].ends, (QList<qint64>{-1, -1, -1, 30, 40, 50, 60}));
+    }
+
+    void whatWasWatchedFillsAndCorrectsTheSteps() {
+        TopicReading reading(5);
+        reading.write(0, 5, 600);
+        reading.partition().begin = 1;
+        metrics::Pieces watched;
+        for (qint64 timeMs = TopicReading::at(0); timeMs < TopicReading::at(3) + 5000; timeMs += 1000)
+            watched.append({timeMs, timeMs + 1000, 1});
+        watched[1199].amount = 2;  // A poll came late.
+        watched[1500].amount = 51; // These messages have other timestamps.
+        QStringList words;
+        for (const auto made = activityOf(reading, watched); const auto& step : made.steps)
+            words.append(u"%1 %2%3"_s.arg(nameOf(step.knowledge), step.isExact ? u""_s : u"~"_s).arg(step.messages));
+        QCOMPARE(words.join(u", "), u"watched ~600, watched 600, watched ~650, reconstructed 600, reconstructed 600"_s);
+    }
+
+    void optionsChooseThePeriod() {
+        const qint64 nowMs = TopicReading::at(1) + 1234;
+        const auto periodOf = [nowMs](const QStringList& words) {
+            operations::Arguments arguments;
+            for (const auto& word : words)
+                arguments.add(word.section(u'=', 0, 0), word.section(u'=', 1));
+            return activity::periodOf(arguments, metrics::kDayMs, nowMs);
+        };
+        QVERIFY(periodOf({}) == (past::Period{TopicReading::at(1 - 144), nowMs, TopicReading::kStepMs}));
+        QVERIFY(periodOf({u"from=1 h ago"_s, u"step=7m"_s, u"until=2100-01-01"_s}) ==
+                (past::Period{nowMs - metrics::kHourMs, nowMs, 420'000}));
+        for (const auto& wrong : {u"step=1s"_s, u"step=0"_s, u"from=now"_s, u"until=soon"_s})
+            QCOMPARE(periodOf({wrong}).error().what, u"--"_s + wrong.section(u'=', 0, 0));
+    }
+};
+
+SAMSA_TEST(TopicActivityTest)
+#include "topic_activity_test.moc"
