@@ -9,6 +9,7 @@
 #include "models/timeline/timeline.h"
 
 #include <QDateTime>
+#include <functional>
 
 namespace models::alerts {
 
@@ -53,6 +54,38 @@ std::optional<Problem::Kind> problemKindFor(Kind kind) {
     return std::nullopt;
 }
 
+/// Whether the group has a problem, but still reads.
+bool isSlowdown(const Problem& problem) {
+    return problem.kind == Problem::Kind::Behind || problem.kind == Problem::Kind::Rebalancing;
+}
+
+/// Messages that expired while Samsa did not watch cannot be counted, if the group has passed them.
+bool isCountPartial(const Problem& problem, const timeline::Timeline& timeline) {
+    constexpr qint64 kSameProblemMs = 15 * 60'000LL;
+    const timeline::GroupRecord* record = timeline.groupOf(problem.subject);
+    if (record == nullptr)
+        return true;
+    const qint64 resumedMs = std::max(record->resumedMs, timeline.resumedMs);
+    return resumedMs > record->fromMs && resumedMs > problem.startMs - kSameProblemMs;
+}
+
+/// Whether the alert fired for a record that has ended since.
+bool hasOutlivedItsProblem(const Alert& alert, const Problem* ended) {
+    return alert.isFiring() && ended != nullptr && ended->startMs <= alert.sinceMs() &&
+           alert.sinceMs() <= std::max(ended->seenMs, ended->endMs);
+}
+
+/// Says what has changed, where the reading without a problem would deny that there was one.
+Reading resolvedReading(const Rule& rule, Reading plain, const session::ClusterSession& session) {
+    if (plain.value != 0)
+        return plain;
+    if (rule.kind == Kind::Silent && session.topics() && session.topics()->find(rule.topic) != nullptr)
+        plain.text = Text::tr("The topic gets messages again");
+    else if (rule.kind == Kind::Expired && session.groups() && session.groups()->find(rule.group) != nullptr)
+        plain.text = Text::tr("Messages no longer expire unread");
+    return plain;
+}
+
 /// Names the partition in which messages wait, or counts them if there are several.
 QString standstillText(const Problem& problem, const session::ClusterSession& session) {
     const bool isStalled = problem.kind == Problem::Kind::Stalled;
@@ -88,14 +121,16 @@ QString problemText(const Problem& problem, const session::ClusterSession& sessi
     constexpr qint64 kMinuteMs = 60'000;
     const bool isRecovering = problem.recoveringSinceMs > 0;
     if (problem.kind == Problem::Kind::Expired)
-        return Text::tr("%1 expired before the group read them")
+        return (isCountPartial(problem, *session.timeline())
+                    ? Text::tr("Samsa did not watch all the time, but saw %1 expire unread")
+                    : Text::tr("%1 expired before the group read them"))
             .arg(lagText(Rule::Measure::Messages, static_cast<qint64>(problem.amount)));
     if (problem.kind == Problem::Kind::Silent && isRecovering)
         return Text::tr("The topic gets messages again, but has not recovered yet");
     if (problem.kind == Problem::Kind::Silent)
         return Text::tr("The topic has had no message for %1")
             .arg(format::duration((nowMs - problem.startMs) / kMinuteMs * kMinuteMs));
-    if (isRecovering || (problem.kind != Problem::Kind::Stalled && problem.kind != Problem::Kind::Stopped))
+    if (isRecovering || isSlowdown(problem))
         return Text::tr("The group reads again, but has not recovered yet");
     return standstillText(problem, session);
 }
@@ -116,8 +151,9 @@ std::optional<Problem> problemOf(const Event& event, const timeline::ProblemLog&
     QList<Problem> candidates = log.open();
     std::ranges::reverse(candidates);
     if (event.status == Status::Resolved) {
-        const auto ended = log.ended(event.timeMs - kEndedLatelyMs, std::numeric_limits<qint64>::max());
-        candidates = followsProblems(event.rule.kind) ? ended : candidates + ended;
+        if (followsProblems(event.rule.kind))
+            candidates.removeIf(std::not_fn(isSlowdown));
+        candidates += log.ended(event.timeMs - kEndedLatelyMs, std::numeric_limits<qint64>::max());
     }
     const auto found = std::ranges::find_if(candidates, concerns);
     return found == candidates.end() ? std::nullopt : std::optional(*found);
@@ -135,9 +171,13 @@ Reading problemReading(const Alert& alert, const Reading& plain, const session::
     const Problem::Kind kind = *problemKindFor(rule.kind);
     const Problem* problem = session.problems()->find(kind, rule.subject());
     if (problem == nullptr)
-        return plain;
+        return alert.isFiring() ? resolvedReading(rule, plain, session) : plain;
+    if (hasOutlivedItsProblem(alert, session.problems()->findEnded(kind, rule.subject())))
+        return {.value = 0, .text = Text::tr("This problem has ended, and another one has begun")};
+    constexpr qint64 kRecoveryMs = 2 * 60'000LL;
+    const qint64 lastedMs = problem->seenMs - session.problems()->kindSinceMs(*problem);
     const bool hasFiredForIt = alert.isFiring() && problem->startMs <= alert.sinceMs();
-    if (problem->kind != kind && !hasFiredForIt)
+    if ((problem->kind != kind && !hasFiredForIt) || (isSlowdown(*problem) && lastedMs >= kRecoveryMs))
         return plain;
     if (problem->isMuted(nowMs) && !alert.isFiring())
         return {.value = 0, .text = Text::tr("The problem is muted"), .isMuted = true};
@@ -146,12 +186,10 @@ Reading problemReading(const Alert& alert, const Reading& plain, const session::
     // A loss is over as soon as it is seen, and is still worth an alert.
     const bool isPresent = problem->recoveringSinceMs == 0 || kind == Problem::Kind::Expired;
     const bool isConfirmed = isPresent && problem->seenMs >= session.timeline()->resumedMs;
-    return {.value = 1,
-            .text = problemText(*problem, session, nowMs),
-            .lastedMs = isConfirmed ? problem->seenMs - problem->startMs : -1};
+    return {.value = 1, .text = problemText(*problem, session, nowMs), .lastedMs = isConfirmed ? lastedMs : -1};
 }
 
-QJsonObject problemJson(const Problem& problem) {
+QJsonObject problemJson(const Problem& problem, const session::ClusterSession& session) {
     const auto timeJson = [](qint64 timeMs) {
         return QJsonValue(QDateTime::fromMSecsSinceEpoch(timeMs).toUTC().toString(Qt::ISODateWithMs));
     };
@@ -164,14 +202,16 @@ QJsonObject problemJson(const Problem& problem) {
                      {u"recovering"_s, problem.recoveringSinceMs > 0},
                      {u"end"_s, problem.isOpen() ? QJsonValue() : timeJson(problem.endMs)},
                      {u"endedEarlier"_s, problem.endedEarlier}};
-    if (problem.kind == Problem::Kind::Expired)
+    if (problem.kind == Problem::Kind::Expired) {
         json.insert(u"messages"_s, static_cast<qint64>(problem.amount));
+        json.insert(u"messagesArePartial"_s, isCountPartial(problem, *session.timeline()));
+    }
     return json;
 }
 
 Event withFindings(Event event, session::ClusterSession& session) {
     if (const auto problem = problemOf(event, *session.problems()))
-        event.problem = problemJson(*problem);
+        event.problem = problemJson(*problem, session);
     if (!event.rule.group.isEmpty() && (event.status == Status::Firing || event.status == Status::Pending))
         event.diagnosis = summaryJson(*diagnosis::Diagnoser::of(&session)->summary(event.rule.group));
     return event;

@@ -9,11 +9,11 @@
 namespace models::alerts {
 
 /// The reading of an alert whose subject has an open problem that the rule follows. Without one, it returns `plain`.
-/// An alert that fires stays with its problem until the record ends, even if the kind changes.
+/// An alert that fires stays with its problem until the record ends, or the group has been reading for minutes.
 Reading problemReading(const Alert& alert, const Reading& plain, const session::ClusterSession& session, qint64 nowMs);
 
 /// README.md describes the fields.
-QJsonObject problemJson(const timeline::Problem& problem);
+QJsonObject problemJson(const timeline::Problem& problem, const session::ClusterSession& session);
 
 /// Adds the problem's record to an event, and the diagnosis if it is of a group's alert that fires or is about to.
 Event withFindings(Event event, session::ClusterSession& session);

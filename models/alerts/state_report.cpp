@@ -77,7 +77,7 @@ QJsonArray alertsJson(const Monitor& monitor) {
 QJsonArray problemsJson(const session::ClusterSession& session) {
     QJsonArray problems;
     for (const auto& problem : session.problems()->open())
-        problems.append(problemJson(problem));
+        problems.append(problemJson(problem, session));
     return problems;
 }
 

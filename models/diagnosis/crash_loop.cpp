@@ -27,14 +27,6 @@ struct Failures {
     const Member* last = nullptr;
 };
 
-/// A skip or a reset may have removed the cause of all earlier failures, in whichever partition it was made.
-qint64 lastMoveByHandMs(const History& history) {
-    for (const auto& jump : history.jumps | std::views::reverse)
-        if (jump.kind != timeline::Jump::Kind::Expired)
-            return jump.timeMs;
-    return 0;
-}
-
 Failures failuresAt(const History& history, const PartitionHistory& partition) {
     const qint64 sinceMs = history.nowMs - uncommittedMs(history, partition);
     const qint64 resumedMs = watchedFromMs(history);

@@ -2,6 +2,7 @@
 
 #include "models/client/admin_types.h"
 #include "models/diagnosis/examination.h"
+#include "models/diagnosis/left_over.h"
 #include "models/diagnosis/pacing.h"
 #include "models/diagnosis/text.h"
 
@@ -373,6 +374,8 @@ Diagnosis diagnose(const History& history, const QString& topic) {
         findRebalancing(examination);
     if (examination.unexplained().size() == unexplained)
         examineReaders(examination, readers);
+    std::ranges::stable_partition(examination.findings,
+                                  [&](const Finding& each) { return !isLeftOver(history, each); });
     conclude(examination, readers);
     nameRecentJumps(examination);
     findExpired(examination);

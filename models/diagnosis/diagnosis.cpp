@@ -111,7 +111,10 @@ QJsonObject summaryJson(const Diagnosis& diagnosis) {
     QJsonArray causes{nameOf(diagnosis.cause())};
     QStringList evidence{diagnosis.first().evidence};
     for (const auto& finding : diagnosis.otherCauses()) {
-        causes.append(nameOf(finding.cause));
+        // A harmless explanation beside an alarm is a doubt, which the evidence states.
+        const bool isDoubt = isAlarming(diagnosis.progress().cause) && !isAlarming(finding.cause);
+        if (!isDoubt && !causes.contains(nameOf(finding.cause)))
+            causes.append(nameOf(finding.cause));
         evidence << finding.sentence << finding.evidence;
     }
     return {{u"cause"_s, nameOf(diagnosis.cause())},

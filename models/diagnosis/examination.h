@@ -75,7 +75,10 @@ bool hadCrashLoop(const Examination& examination);
 bool findRhythm(Examination& examination);
 /// For how long the group pauses between its runs, or 0 if it has shown no rhythm.
 qint64 usualPauseMs(const Examination& examination);
-// jumps.cpp. Both come last: one adds to the first finding, and the other puts its own before it.
+// jumps.cpp
+/// A skip or a reset may have removed the cause of all earlier failures, in whichever partition it was made.
+qint64 lastMoveByHandMs(const History& history);
+// These two come last: one adds to the first finding, and the other puts its own before it.
 void nameRecentJumps(Examination& examination);
 void findExpired(Examination& examination);
 // standstill.cpp

@@ -52,6 +52,15 @@ QList<FetchQuota> quotasFor(const QList<client::Quota>& all, const QList<Member>
     return found;
 }
 
+/// The recorder names a coordinator only where Kafka's hash has proved right. For a group that it has never seen, the
+/// others tell.
+bool isPlacedAsInKafka(const timeline::Timeline& timeline, const QString& id) {
+    const auto isProved = [](const timeline::GroupRecord& record) { return record.coordinator.broker >= 0; };
+    if (const auto* record = timeline.groupOf(id))
+        return isProved(*record);
+    return 2 * std::count_if(timeline.groups.cbegin(), timeline.groups.cend(), isProved) >= timeline.groups.size();
+}
+
 } // namespace
 
 QString whyLagIsUnknown(const session::Group& group) {
@@ -75,7 +84,8 @@ History Inquirer::historyOf(const timeline::Timeline& timeline, const QString& i
     if (record == nullptr) {
         history.group = id;
         history.nowMs = timeline.nowMs;
-        if (const auto* offsets = timeline.offsetsLogOf(id)) // A group whose coordinator is down is in no list.
+        // A group whose coordinator is down is in no list.
+        if (const auto* offsets = timeline.offsetsLogOf(id); offsets != nullptr && isPlacedAsInKafka(timeline, id))
             history.coordinator = offsets->leader;
         return history;
     }

@@ -39,6 +39,7 @@ private:
         std::optional<timeline::Problem> problem = {};
         bool isFine = false;       ///< With neither, nothing is known.
         qint64 differsSinceMs = 0; ///< Since when the diagnosis has named another cause than the record.
+        bool isOfLeftOver = false; ///< The record is of a topic that the members were seen not to read.
     };
     static void conclude(Look& look, const Hearing& hearing, const timeline::GroupRecord& record,
                          const Diagnosis& diagnosis);

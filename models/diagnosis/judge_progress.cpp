@@ -1,6 +1,8 @@
 // Turns the diagnoses of groups into their problems.
 #include "models/diagnosis/judge.h"
 
+#include "models/diagnosis/left_over.h"
+
 #include <algorithm>
 
 namespace models::diagnosis {
@@ -73,12 +75,13 @@ qint64 diagnosisIntervalMs(const GroupRecord& record, bool hasProblem, qsizetype
 }
 
 /// A stuck partition or a missing consumer outweighs the other findings. Returns null if none is alarming.
-const Finding* decisiveFinding(const Diagnosis& diagnosis) {
+const Finding* decisiveFinding(const Diagnosis& diagnosis, const GroupRecord& record) {
     if (!isAlarming(diagnosis.progress().cause))
         return nullptr;
     for (const Cause cause : {Cause::Stuck, Cause::NoMembers}) {
-        if (const auto found = std::ranges::find(diagnosis.findings, cause, &Finding::cause);
-            found != diagnosis.findings.end())
+        const auto found = std::ranges::find_if(
+            diagnosis.findings, [&](const Finding& each) { return each.cause == cause && !isLeftOver(record, each); });
+        if (found != diagnosis.findings.end())
             return &*found;
     }
     // A stream processor keeps each transaction open until its next checkpoint, which is often a minute away. A short
@@ -179,14 +182,26 @@ bool isInSight(const Hearing& hearing, const GroupRecord& record) {
                                                     });
 }
 
+/// The diagnosis's cause for the topics that the group still reads.
+Cause causeBesideLeftOver(const Diagnosis& diagnosis, const GroupRecord& record) {
+    if (!isLeftOver(record, diagnosis.progress()))
+        return diagnosis.progress().cause;
+    for (const Cause cause : {Cause::Unknown, Cause::Harmless}) {
+        if (std::ranges::count(diagnosis.partitions, cause, &PartitionVerdict::cause) > 0)
+            return cause;
+    }
+    return Cause::None;
+}
+
 /// For a diagnosis that is not alarming. Commits and a small lag are evidence even when the diagnosis has no word yet.
 bool looksRecovered(const Problem& problem, const Diagnosis& diagnosis, const GroupRecord& record) {
     const Finding& finding = diagnosis.progress();
-    if (finding.cause == Cause::None)
+    const Cause cause = causeBesideLeftOver(diagnosis, record);
+    if (cause == Cause::None)
         return true;
     if (diagnosis.lag.value < 0 || diagnosis.lag.certainty.kind >= Certainty::Kind::Stale)
         return false;
-    const bool isHarmless = finding.cause == Cause::Harmless;
+    const bool isHarmless = cause == Cause::Harmless;
     if (isStandstill(problem.kind))
         return hasLeftStandstill(problem, record, isHarmless ? problem.startMs : record.nowMs - kStandstillMs);
     if (problem.kind == Problem::Kind::Rebalancing)
@@ -211,15 +226,39 @@ bool keepsItsWords(const Problem& open, const Problem& seen, const GroupRecord& 
     return differsForMs < kCauseSettlesMs;
 }
 
+/// If the offsets advanced while Samsa did not watch, a standstill that it finds afterwards is another one.
+void endStandstillOfBreak(const Hearing& hearing, const GroupRecord& record, qint64 resumedMs) {
+    const Problem* open = hearing.problems.find(Problem::Kind::Stalled, record.group);
+    if (open == nullptr || !isStandstill(open->kind) || open->seenMs >= resumedMs)
+        return;
+    const auto concerned = progressIn(record, open->partitions);
+    const qint64 unwatchedMs = std::max(open->seenMs, hearing.timeline.breakMs);
+    const auto advanced = std::ranges::count_if(concerned, [&](const Progress* progress) {
+        return progress->commits.stillSinceMs() > unwatchedMs && progress->resetMs <= open->seenMs;
+    });
+    // One commit shows that a stopped group has run. A stalled one may get further in some partitions.
+    if (advanced > 0 && (open->kind == Problem::Kind::Stopped || advanced == concerned.size()))
+        hearing.problems.reportGone(Problem::Kind::Stalled, record.group, resumedMs - 1);
+}
+
 } // namespace
 
 void ProgressJudge::conclude(Look& look, const Hearing& hearing, const GroupRecord& record,
                              const Diagnosis& diagnosis) {
     const Problem* open = hearing.problems.find(Problem::Kind::Stalled, record.group);
     const qint64 differsSinceMs = look.differsSinceMs > 0 ? look.differsSinceMs : hearing.nowMs;
-    look = {.atMs = hearing.nowMs};
-    if (const Finding* finding = decisiveFinding(diagnosis)) {
+    const bool isStopped = open != nullptr && open->kind == Problem::Kind::Stopped;
+    look = {.atMs = hearing.nowMs,
+            .isOfLeftOver = isStopped && (look.isOfLeftOver || countLeftOver(record, open->partitions) > 0)};
+    const Finding* finding = decisiveFinding(diagnosis, record);
+    const bool findsLeftOver = finding != nullptr && isLeftOver(record, *finding);
+    // A left-over topic never recovers, so it shares no record with another trouble, and waits until that has ended.
+    if (finding != nullptr && (!findsLeftOver || open == nullptr || isStopped)) {
         look.problem = problemOfFinding(*finding, diagnosis, record);
+        if (std::exchange(look.isOfLeftOver, findsLeftOver) && !findsLeftOver) {
+            hearing.problems.reportGone(Problem::Kind::Stopped, record.group, look.problem->startMs - 1);
+            return;
+        }
         const bool differs =
             open != nullptr && (open->kind != look.problem->kind || open->cause != look.problem->cause);
         if (differs && keepsItsWords(*open, *look.problem, record, hearing.nowMs - differsSinceMs)) {
@@ -245,13 +284,16 @@ void ProgressJudge::judge(const Hearing& hearing, const session::GroupsSnapshot&
         // A record from before a break says nothing about the present.
         if (record == nullptr || record->nowMs < hearing.timeline.resumedMs || awaitsOffsets)
             continue;
+        const qint64 resumedMs = std::max(record->resumedMs, hearing.timeline.resumedMs);
+        const bool isAfterBreak = m_looks.value(group.id).atMs < resumedMs;
+        if (isAfterBreak)
+            endStandstillOfBreak(hearing, *record, resumedMs);
         const bool hasProblem = hearing.problems.find(Problem::Kind::Stalled, group.id) != nullptr;
         if (!hasProblem && (group.isReplay || !needsDiagnosis(hearing, *record)))
             continue;
         Look& look = looks[group.id] = m_looks.value(group.id);
         const qint64 ageMs = hearing.nowMs - look.atMs;
-        if (look.atMs < record->resumedMs || ageMs < 0 ||
-            ageMs >= diagnosisIntervalMs(*record, hasProblem, m_looks.size()))
+        if (isAfterBreak || ageMs < 0 || ageMs >= diagnosisIntervalMs(*record, hasProblem, m_looks.size()))
             conclude(look, hearing, *record, *diagnose(group.id));
         if (look.problem)
             hearing.problems.report(*look.problem, hearing.nowMs);

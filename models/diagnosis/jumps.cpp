@@ -5,6 +5,8 @@
 #include "models/client/admin_types.h"
 #include "models/diagnosis/text.h"
 
+#include <ranges>
+
 namespace models::diagnosis {
 
 using namespace Qt::StringLiterals;
@@ -44,6 +46,13 @@ bool isBeingRead(const History& history, const PartitionHistory& partition) {
 }
 
 } // namespace
+
+qint64 lastMoveByHandMs(const History& history) {
+    for (const auto& jump : history.jumps | std::views::reverse)
+        if (jump.kind != Jump::Kind::Expired)
+            return jump.timeMs;
+    return 0;
+}
 
 void findExpired(Examination& examination) {
     const History& history = examination.history;

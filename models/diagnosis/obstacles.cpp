@@ -72,9 +72,10 @@ QList<const Member*> shortLivedReplacements(const History& history) {
     constexpr qint64 kLookBackMs = 20 * 60'000;
     if (hasRecoveredFromFailures(history))
         return {};
+    const qint64 fromMs = std::max(history.nowMs - kLookBackMs, lastMoveByHandMs(history));
     QList<const Member*> found;
     for (const auto& member : history.departed) {
-        if (member.leftMs - member.joinedMs >= kLifeMaxMs || history.nowMs - member.leftMs >= kLookBackMs)
+        if (member.leftMs - member.joinedMs >= kLifeMaxMs || member.leftMs <= fromMs)
             continue;
         const bool isReplacement = std::ranges::any_of(history.departed, [&](const Member& earlier) {
             return earlier.leftMs <= member.joinedMs && member.joinedMs - earlier.leftMs < kLifeMaxMs;

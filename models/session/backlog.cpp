@@ -111,7 +111,7 @@ Figure Backlog::messages(const client::TopicPartition& partition, qint64 end) co
         return {0, {}};
     const bool counted = isCurrent() && m_counted.to <= end;
     const qint64 value = counted ? m_counted.messages + end - m_counted.to : end - m_position;
-    if ((counted && m_counted.to == end) || (m_sampled && !m_hasGaps))
+    if ((counted && m_counted.to == end) || isGapless())
         return {value, {}};
     if (m_hasGaps)
         return {value, Certainty::atMost(LagText::tr("%1 has offsets that are not messages, left by transactions or "

@@ -33,9 +33,9 @@ public:
     /// Whether the first fetches, which may lower the figure, are still to come.
     [[nodiscard]] bool isBeingCounted(qint64 end) const;
     /// Whether a fetch has shown that the backlog holds a message, and not only markers or gaps.
-    [[nodiscard]] bool holdsMessages() const {
-        return (m_sampled && !m_hasGaps) || (isCurrent() && m_counted.messages > 0);
-    }
+    [[nodiscard]] bool holdsMessages() const { return isGapless() || (isCurrent() && m_counted.messages > 0); }
+    /// Whether the partition was sampled, and every offset was a message.
+    [[nodiscard]] bool isGapless() const { return m_sampled && !m_hasGaps; }
     [[nodiscard]] qint64 position() const { return m_position; }
     [[nodiscard]] qint64 askedMs() const { return m_askedMs; }
 

@@ -395,7 +395,7 @@ void ClusterSession::takeRecording(const Recording& recording) {
         m_timeline = recording.timeline;
     if (recording.clockWentBackMs > 0) {
         m_metrics->rewind(recording.rewoundToMs);
-        m_problems->shift(-recording.clockWentBackMs);
+        m_problems->shift(-recording.clockWentBackMs, recording.rewoundToMs);
     }
     if (!recording.measurements.isEmpty())
         m_metrics->add(recording.measurements);

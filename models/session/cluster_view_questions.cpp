@@ -53,7 +53,7 @@ QHash<int, ClusterView::OffsetQueries> ClusterView::takeOffsetQueries(bool withB
     // When rests get shorter, what was read during the longer ones must not turn stale at once.
     m_restMs = std::max(m_restMs, m_schedule.restMs());
     m_readings.setRest(m_restMs * kNsPerMs);
-    m_groups.setRest(m_restMs);
+    m_groups.setRest(std::max(m_restMs, m_schedule.groupTurnMs()));
 
     buildTopics(monotonicNs);
     QHash<int, OffsetQueries> byLeader;

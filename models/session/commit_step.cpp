@@ -1,6 +1,7 @@
 #include "models/session/commit_step.h"
 
 #include <algorithm>
+#include <cstdlib>
 
 namespace models::session {
 namespace {
@@ -11,6 +12,46 @@ constexpr qint64 kStepsPlausible = 2;
 bool isReadingSteadily(const timeline::Trail& commits, const RecentSteps& steps, qint64 nowMs) {
     constexpr qint64 kPauseMs = 30'000;
     return steps.largest > 0 && nowMs - commits.stillSinceMs() <= std::max(kPauseMs, 2 * steps.apartMs);
+}
+
+/// For how long the partition's messages had been waiting for a commit at the previous reading.
+qint64 waitedMs(const timeline::Progress& before, const Presence& presence) {
+    return presence.beforeMs - std::max(before.commits.stillSinceMs(), before.clearMs);
+}
+
+/// Whether a job's next run is expected now, because its last two began this far apart.
+bool isRunDue(const timeline::GroupRecord& record) {
+    const auto& runs = record.runs;
+    if (runs.size() < 2)
+        return false;
+    const qint64 intervalMs = runs.last().fromMs - runs.at(runs.size() - 2).fromMs;
+    return std::abs(record.nowMs - runs.last().fromMs - intervalMs) <= intervalMs / 4;
+}
+
+/// For how long a running consumer that commits at these times leaves messages uncommitted.
+qint64 memberlessPatienceMs(const QList<qint64>& commitsMs) {
+    constexpr qint64 kLeastMs = 15'000, kWithoutIntervalMs = 150'000, kIntervalMaxMs = 10 * 60'000;
+    QList<qint64> intervalsMs;
+    for (qsizetype i = 1; i < commitsMs.size(); ++i)
+        intervalsMs.append(commitsMs[i] - commitsMs[i - 1]);
+    if (intervalsMs.isEmpty())
+        return kWithoutIntervalMs;
+    std::ranges::sort(intervalsMs);
+    const qint64 usualMs = intervalsMs.at((intervalsMs.size() - 1) / 2); // An outage must not stretch it.
+    return usualMs > kIntervalMaxMs ? kWithoutIntervalMs : std::max(kLeastMs, 3 * usualMs);
+}
+
+/// Whether the step does what tools are used for: it undoes a reset, or passes all of an old backlog.
+bool looksLikeMoveByHand(const timeline::Progress& before, const GroupPartition& seen, const Presence& presence) {
+    constexpr qint64 kOldBacklogMs = 2 * 60'000;
+    if (before.commits.stillSinceMs() == before.resetMs && seen.committed >= before.position + before.resetBy)
+        return true;
+    return waitedMs(before, presence) > kOldBacklogMs && seen.committed >= before.position + before.lag;
+}
+
+/// The first offset of the step that is not known to be a marker or a gap.
+qint64 firstUnreadOf(const timeline::Progress& before, const GroupPartition& seen) {
+    return std::clamp(before.position - before.deletedUnread, before.commits.last(), seen.committed);
 }
 
 /// The step passes the start of the log. The messages before that are gone, but they may have been read first.
@@ -31,7 +72,8 @@ std::optional<Step> explainPassedStart(const timeline::Progress& before, const G
         return std::nullopt;
 
     // A consumer continues at the start of the log, or at its end if auto.offset.reset says so.
-    Step step{.expired = seen.begin - from};
+    const qint64 firstUnread = firstUnreadOf(before, seen);
+    Step step{.markers = firstUnread - from, .expired = seen.begin - firstUnread};
     const qint64 rest = seen.committed - seen.begin;
     if (wasReading)
         (rest <= plausible ? step.read : step.skipped) = rest;
@@ -64,15 +106,40 @@ RecentSteps recentStepsOf(const timeline::Trail& commits, qint64 resumedMs) {
     return steps;
 }
 
+Committer committerOf(const timeline::GroupRecord& record, const timeline::Progress& before, const GroupPartition& seen,
+                      const Presence& presence) {
+    // Consumers name the leader's epoch in their commits. Most tools do not, but some do.
+    const bool hasEpoch = seen.leaderEpoch >= 0;
+    if (presence.hasJustStarted) { // A script may have moved the offsets and then started the consumers.
+        const bool mayBeScript = !hasEpoch || (looksLikeMoveByHand(before, seen, presence) && !isRunDue(record));
+        return mayBeScript ? Committer::Unknown : Committer::Consumer;
+    }
+    if (presence.hasHadMembers)
+        return Committer::Consumer;
+    const qsizetype earlier = record.memberlessMs.size();
+    if (earlier >= (record.hasProtocol ? 2 : 1) &&
+        waitedMs(before, presence) <= memberlessPatienceMs(record.memberlessMs))
+        return Committer::Consumer;
+    if (record.hasProtocol && !hasEpoch && !record.commitsWithoutMembers(record.nowMs))
+        return Committer::Tool;
+    // A short job may join and leave between two readings.
+    return isRunDue(record) ? Committer::Consumer : Committer::Unknown;
+}
+
 Step explainStep(const timeline::Progress& before, const GroupPartition& seen, Committer committer, qint64 resumedMs,
                  qint64 nowMs) {
     const qint64 from = before.commits.last();
     const qint64 length = seen.committed - from;
-    if (resumedMs == nowMs) // Anything may have happened, but what was gone before the break was not read in it.
-        return {.expired = before.memberId.isEmpty() ? std::min(length, before.deletedUnread) : 0};
-    if (from < seen.begin && seen.committed >= seen.begin) {
+    const qint64 firstUnread = firstUnreadOf(before, seen);
+    const qint64 markers = firstUnread - from;
+    if (resumedMs == nowMs) { // Anything may have happened, but what was gone before the break was not read in it.
+        const qint64 expired = before.memberId.isEmpty() ? std::min(length - markers, before.deletedUnread) : 0;
+        return expired > 0 ? Step{.markers = markers, .expired = expired} : Step();
+    }
+    const qint64 deleted = seen.begin - firstUnread;
+    if (deleted > (before.deletedUnread > 0 ? 0 : kMarkersMax) && seen.committed >= seen.begin) {
         if (committer == Committer::Tool)
-            return {.expired = seen.begin - from, .skipped = seen.committed - seen.begin};
+            return {.markers = markers, .expired = deleted, .skipped = seen.committed - seen.begin};
         if (const auto step = explainPassedStart(before, seen, resumedMs, nowMs))
             return *step;
     }

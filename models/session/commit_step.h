@@ -7,6 +7,9 @@
 
 namespace models::session {
 
+/// Offsets that were not counted may be transaction markers, which many consumers never commit past.
+inline constexpr qint64 kMarkersMax = 2;
+
 /// The last steps of a trail of commits, as far as they were observed.
 struct RecentSteps {
     qint64 largest = 0; ///< In offsets. It is 0 without a step.
@@ -19,12 +22,22 @@ RecentSteps recentStepsOf(const timeline::Trail& commits, qint64 resumedMs = 0);
 /// Who may have committed.
 enum class Committer {
     Consumer,
-    Tool,    ///< The group has had no members, and its consumers always join.
-    Unknown, ///< Its consumers never join, and have not been seen to commit lately.
+    Tool,
+    Unknown,
 };
+/// What the previous reading of a group and the present one say about its members.
+struct Presence {
+    qint64 beforeMs = 0;         ///< The time of the previous reading.
+    bool hasHadMembers = false;  ///< At either reading.
+    bool hasJustStarted = false; ///< It has members, and had none at the previous reading.
+};
+/// `before` is the group's progress up to the previous reading.
+Committer committerOf(const timeline::GroupRecord& record, const timeline::Progress& before, const GroupPartition& seen,
+                      const Presence& presence);
 
 /// The parts of a step, in the order of their offsets. What they leave over cannot be attributed.
 struct Step {
+    qint64 markers = 0; ///< Deleted offsets that held no messages. They are set only before expired ones.
     qint64 expired = 0;
     qint64 skipped = 0;
     qint64 read = 0;

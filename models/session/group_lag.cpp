@@ -1,6 +1,7 @@
 // The half of GroupTracker that turns commits, assignments and log ends into lag.
 #include "models/session/group_tracker.h"
 
+#include "models/session/commit_step.h"
 #include "models/session/lag_text.h"
 
 #include <algorithm>
@@ -165,6 +166,9 @@ bool GroupTracker::measure(GroupPartition& partition, Progress& progress, const 
         partition.lag = unread.value;
         partition.lagCertainty = unread.certainty;
     }
+    const bool isIntact = partition.begin <= std::max(partition.committed, progress.emptyUpTo);
+    if (isIntact && partition.lag == 0 && partition.lagCertainty.isExact())
+        progress.emptyUpTo = partition.end;
     // Without a commit, a consumer starts where its auto.offset.reset says, which the cluster does not know.
     if (partition.committed < 0 && partition.lag > 0)
         partition.lagCertainty = Certainty::atMost(
@@ -186,6 +190,7 @@ void GroupTracker::advance(Note& note, qint64 nowMs, const Readings& readings) c
         progress.hasMoved = progress.committed >= 0;
         progress.committed = partition.committed;
         progress.committedSinceMs = nowMs;
+        progress.emptyUpTo = -1;
     }
 }
 
@@ -236,7 +241,9 @@ Assessment GroupTracker::assess(const GroupPartition& partition, const Progress&
     } else if (partition.committed < 0 && partition.lag > 0) {
         assessment.uncommitted = true;
     } else if (partition.committed >= 0 && partition.committed < partition.begin) {
-        assessment.deletedUnread = partition.begin - partition.committed;
+        const qint64 deleted = partition.begin - std::max(partition.committed, progress.emptyUpTo);
+        if (deleted > (progress.backlog.isGapless() ? 0 : kMarkersMax))
+            assessment.deletedUnread = deleted;
     }
     assessment.partition = partition.partition;
     return assessment;

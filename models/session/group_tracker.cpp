@@ -131,7 +131,10 @@ void GroupTracker::setDescriptions(const QList<client::GroupDescription>& descri
         const auto it = m_groups.find(description.id);
         if (it == m_groups.end())
             continue;
-        it->isBuiltCurrent = false;
+        // librdkafka describes all groups in every round, also those whose offsets wait for their turn.
+        if (it->error || description.error || it->description.state != description.state ||
+            it->description.members != description.members)
+            it->isBuiltCurrent = false;
         it->error = description.error;
         if (!description.error)
             it->description = description;

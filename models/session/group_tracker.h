@@ -67,6 +67,7 @@ private:
         Backlog backlog = {};
         qint64 committed = -1;
         qint64 committedSinceMs = 0;
+        qint64 emptyUpTo = -1; ///< No message lay between the commit and this offset.
         bool hasMoved = false;
         bool isCountPostponed = false; ///< The budget for fetches did not allow the last one that was due.
     };

@@ -14,8 +14,6 @@ using client::OffsetAt;
 
 namespace {
 
-constexpr int kGroupsPerRound = 50;
-
 constexpr auto kStableOffsetsInterval = 8s;
 
 /// Whether the broker no longer has one of the groups that it was asked about.
@@ -104,11 +102,8 @@ void PollThread::pollGroupsOf(int broker) {
 }
 
 void PollThread::pollCommitted() {
-    // librdkafka asks for one group at a time, so a round takes some of them and the next goes on from there.
-    const auto ids = m_view.groupIds();
-    const int count = std::min<int>(kGroupsPerRound, static_cast<int>(ids.size()));
-    for (int i = 0; i < count; ++i) {
-        const QString& id = ids[(m_nextGroup + i) % ids.size()];
+    const QStringList turn = m_view.schedule().takeGroupTurn(m_view.groupIds(), groupsMs());
+    for (const QString& id : turn) {
         if (m_committedInFlight.contains(id))
             continue;
         m_committedInFlight.insert(id);
@@ -123,7 +118,6 @@ void PollThread::pollCommitted() {
                     self->publishGroups();
             });
     }
-    m_nextGroup = ids.isEmpty() ? 0 : (m_nextGroup + count) % static_cast<int>(ids.size());
 }
 
 void PollThread::publishGroups() {

@@ -15,6 +15,8 @@ constexpr qint64 kRestMaxMs = 60'000;
 constexpr qint64 kBusyMs = 60'000;
 /// Consumers that pick their own partitions are no members, and may commit only every few minutes.
 constexpr qint64 kAbandonedAfterMs = 5 * 60'000;
+/// Kubernetes restarts a failing consumer every five minutes, and it may live for only seconds, so some are missed.
+constexpr qint64 kReturnAwaitedMs = 15 * 60'000;
 constexpr qint64 kForgottenAfterMs = 10 * 60'000;
 /// The first reading of a group may come before the ends of its partitions.
 constexpr int kFirstReadings = 2;
@@ -70,7 +72,9 @@ void PollSchedule::noteGroup(const QString& id, const GroupActivity& activity, q
     group.readings = std::min(group.readings + 1, kFirstReadings);
     group.readMs = nowMs;
     const bool hasChanged = activity.hasNewMembers || !activity.committedIn.isEmpty();
-    if (hasChanged || (activity.isRunning && activity.hasLag))
+    if (activity.hasNewMembers)
+        group.unsettledUntilMs = nowMs + kReturnAwaitedMs;
+    if (hasChanged || (activity.hasLag && (activity.isRunning || nowMs < group.unsettledUntilMs)))
         group.busyUntilMs = nowMs + kBusyMs;
     if (hasChanged || activity.isRunning || !activity.hasLag)
         group.activeUntilMs = nowMs + kAbandonedAfterMs;
@@ -118,6 +122,20 @@ bool PollSchedule::isGroupDue(const QString& id, qint64 nowMs) const {
     if (!isAbandoned && std::ranges::any_of(group->topics, isWritten))
         return true;
     return hasHadTurn(id, restMs(), group->readMs, nowMs);
+}
+
+QStringList PollSchedule::takeGroupTurn(const QStringList& groups, qint64 roundMs) {
+    constexpr qint64 kGroupsUsual = 50, kTurnMaxMs = 30'000;
+    const qint64 roundsMax = std::max<qint64>(1, kTurnMaxMs / std::max<qint64>(1, roundMs));
+    const qint64 rounds = std::clamp<qint64>((groups.size() + kGroupsUsual - 1) / kGroupsUsual, 1, roundsMax);
+    if (rounds > 1)
+        m_groupTurnMs = std::max(m_groupTurnMs, rounds * roundMs);
+    QStringList turn;
+    while (turn.size() * rounds < groups.size()) {
+        m_nextGroup %= groups.size();
+        turn.append(groups.at(m_nextGroup++));
+    }
+    return turn;
 }
 
 bool PollSchedule::areTopicsDue(qint64 nowMs) const {

@@ -59,6 +59,11 @@ public:
     /// A group stays due until noteGroup() is called for it.
     [[nodiscard]] bool isGroupDue(const QString& group, qint64 nowMs) const;
 
+    /// librdkafka asks for one group at a time, so the groups take turns. Returns those of this round.
+    [[nodiscard]] QStringList takeGroupTurn(const QStringList& groups, qint64 roundMs);
+    /// The longest time that a group has had to wait for such a turn. It is 0 if every round asks about all.
+    [[nodiscard]] qint64 groupTurnMs() const { return m_groupTurnMs; }
+
     /// Whether a request for metadata has to include the topics.
     [[nodiscard]] bool areTopicsDue(qint64 nowMs) const;
     void noteTopics(qint64 nowMs);
@@ -91,6 +96,7 @@ private:
         qint64 readMs = 0;
         qint64 busyUntilMs = 0;
         qint64 activeUntilMs = 0; ///< After this time it counts as abandoned.
+        qint64 unsettledUntilMs = 0; ///< Until then, a member that has left may return.
     };
     struct List {
         QList<client::GroupListing> listings;
@@ -105,6 +111,8 @@ private:
     QHash<QString, qint64> m_shownUntilMs; ///< By group.
     QHash<int, List> m_lists;              ///< By broker.
     std::optional<qint64> m_topicsMs;
+    qsizetype m_nextGroup = 0;
+    qint64 m_groupTurnMs = 0;
     qint64 m_fetchDebt = 0; ///< Bytes that were fetched and not yet paid off, as of `m_fetchedMs`.
     qint64 m_fetchedMs = 0;
 };

@@ -220,7 +220,6 @@ private:
     QSet<int> m_offsetsInFlight; ///< brokers that have not answered yet
     bool m_samplePending = false;
     Clock::time_point m_sampleDeadline{};
-    int m_nextGroup = 0;
     QSet<int> m_stableInFlight;
     Clock::time_point m_stableOffsetsAt{};
     QSet<std::pair<client::TopicPartition, qint64>> m_waitingAt; ///< The positions of groups with lag, at that time.

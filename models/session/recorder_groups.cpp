@@ -14,13 +14,10 @@ using timeline::GroupRecord;
 using timeline::Jump;
 
 /// One reading of a group, and what has been found out about it so far.
-struct Recorder::Visit {
-    qint64 beforeMs = 0; ///< The previous one.
+struct Recorder::Visit : Presence {
     qint64 nowMs = 0;
     bool isAfterBreak = false;
     bool isUnread = false;
-    bool hasHadMembers = false;  ///< At this reading or the previous one.
-    bool hasJustStarted = false; ///< It has members, and had none at the previous reading.
     qint64 stillSinceMs = 0;     ///< When an offset had last moved before.
     qint64 lagBefore = 0;
     bool hasAdvanced = false;
@@ -85,18 +82,6 @@ void alignPartitions(GroupRecord& record, const Group& group) {
         record.partitions.append(before.value(seen.partition, {.partition = seen.partition}));
 }
 
-Committer committerOf(const GroupRecord& record, const GroupPartition& seen, bool hasHadMembers) {
-    constexpr qint64 kCommitsApartMaxMs = 30 * 60'000;
-    // A short job may join and leave between two readings, but its commit names the leader's epoch.
-    if (hasHadMembers || seen.leaderEpoch >= 0)
-        return Committer::Consumer;
-    const auto earlier = std::ranges::count_if(
-        record.memberlessMs, [&record](qint64 timeMs) { return record.nowMs - timeMs <= kCommitsApartMaxMs; });
-    if (record.hasProtocol)
-        return earlier >= 2 ? Committer::Consumer : Committer::Tool;
-    return earlier >= 1 ? Committer::Consumer : Committer::Unknown;
-}
-
 /// Raises the earlier commits by messages that were never read, so that the trail keeps showing the speed of reading.
 void leaveOut(timeline::Trail& commits, qint64 unread) {
     for (auto& point : commits.points)
@@ -115,6 +100,47 @@ qint64 commitPatienceMs(const GroupRecord& record) {
     return apartMs == 0 ? kWithoutCommitsMs : std::clamp(2 * apartMs, kLeastMs, kMostMs);
 }
 
+/// Redpanda places groups by another hash than Kafka. So a partition of __consumer_offsets stands for the group's
+/// coordinator only if its leader described the group, or had done so in the `earlier` record, which may be null.
+bool isCoordinatedBy(const timeline::Log* log, const Group& group, const GroupRecord* earlier) {
+    if (log == nullptr || log->leader.broker < 0)
+        return false;
+    return log->leader.broker == group.coordinator || (earlier != nullptr && earlier->coordinator.broker >= 0);
+}
+
+/// What the charts show of a group. A lag of -1 is not drawn.
+struct Levels {
+    qint64 lag = -1;
+    Figure behind = {};
+};
+
+/// A consumer that started at the end of a partition commits nothing there until a message arrives. The older messages
+/// are only an upper bound of its lag, so they are left out until it has missed a commit.
+Levels levelsOf(const GroupRecord& record, const Group& group) {
+    QList<const GroupPartition*> counted;
+    bool isWhole = true;
+    for (qsizetype i = 0; i < group.partitions.size(); ++i) {
+        const timeline::Progress& progress = record.partitions.at(i);
+        const qint64 waitedMs = record.nowMs - progress.clearMs;
+        if (!progress.hasCommit && progress.lag > 0 && (waitedMs == 0 || waitedMs <= commitPatienceMs(record)))
+            isWhole = false;
+        else if (progress.lag >= 0)
+            counted.append(&group.partitions.at(i));
+    }
+    if (isWhole)
+        return {group.lag, group.timeLagFigure(record.nowMs)};
+    if (counted.isEmpty())
+        return {};
+    Levels levels{0, {0, {}}};
+    for (const GroupPartition* each : std::as_const(counted)) {
+        const Figure behind = each->timeLagFigure(record.nowMs);
+        levels.lag += each->lag;
+        levels.behind = {std::max(levels.behind.value, behind.value),
+                         weakest(levels.behind.certainty, behind.certainty)};
+    }
+    return levels;
+}
+
 } // namespace
 
 void Recorder::noteCoordinator(GroupRecord& record) const {
@@ -126,8 +152,9 @@ void Recorder::noteCoordinator(GroupRecord& record) const {
 
 void Recorder::noteUnreadGroup(const Group& group, qint64 nowMs) {
     const auto* log = m_timeline.offsetsLogOf(group.id);
+    const bool hasKnownCoordinator = isCoordinatedBy(log, group, m_timeline.groupOf(group.id));
     const bool isPrevented = group.error || group.lagCertainty.kind == Certainty::Kind::Stale ||
-                             (log != nullptr && log->leader.downSinceMs > 0);
+                             (hasKnownCoordinator && log->leader.downSinceMs > 0);
     if (m_awaitsPast || !isPrevented)
         return;
     // Its trails end where they were last true. The next reading then finds a break if this one has been long.
@@ -136,7 +163,8 @@ void Recorder::noteUnreadGroup(const Group& group, qint64 nowMs) {
     record.nowMs = record.disturbedMs = std::max(record.nowMs, nowMs);
     record.slackMs = 0;
     record.readUntilMs = 0;
-    noteCoordinator(record);
+    if (hasKnownCoordinator)
+        noteCoordinator(record);
     for (auto& progress : record.partitions) {
         progress.lag = -1;
         progress.ownerSinceMs = record.nowMs;
@@ -148,9 +176,11 @@ void Recorder::noteGroup(const Group& group, const timeline::Moment& moment) {
         return;
     noteAnswer(moment.timeMs);
     GroupRecord& record = m_timeline.groups[group.id];
-    if (!moment.isClearlyAfter({record.nowMs, record.slackMs}))
+    // No rate is measured from a time at which the group could not be read, so any later answer will do.
+    const bool wasUnread = record.readUntilMs == 0 && record.disturbedMs == record.nowMs;
+    if (wasUnread ? moment.timeMs < record.nowMs : !moment.isClearlyAfter({record.nowMs, record.slackMs}))
         return;
-    Visit visit{.beforeMs = record.nowMs, .nowMs = moment.timeMs};
+    Visit visit{{.beforeMs = record.nowMs}, moment.timeMs};
     qint64 lastSeenMs = record.partitions.isEmpty() ? record.nowMs : 0;
     for (const auto& progress : std::as_const(record.partitions)) {
         lastSeenMs = std::max(lastSeenMs, progress.commits.lastMs());
@@ -168,7 +198,12 @@ void Recorder::noteGroup(const Group& group, const timeline::Moment& moment) {
     record.slackMs = moment.slackMs;
     record.isShare = group.type.compare(u"share", Qt::CaseInsensitive) == 0;
     record.hasProtocol = group.hasProtocol;
-    noteCoordinator(record);
+    if (isCoordinatedBy(m_timeline.offsetsLogOf(group.id), group, visit.isUnread ? &record : nullptr)) {
+        noteCoordinator(record);
+    } else {
+        record.coordinator = {};
+        record.commitsRefusedSinceMs = 0;
+    }
     if (visit.isAfterBreak)
         record.resumedMs = visit.nowMs;
     if (!visit.isUnread) {
@@ -222,7 +257,6 @@ void Recorder::notePartitions(GroupRecord& record, const Group& group, Visit& vi
 
 void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen,
                           Visit& visit) const {
-    constexpr qint64 kMarkersMax = 2;
     constexpr qint64 kResetsApartMs = 2 * 60'000;
     const qint64 nowMs = visit.nowMs;
     const bool hasCommit = seen.committed >= 0;
@@ -255,18 +289,17 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         read = visit.hasHadMembers ? step : 0;
         visit.hasAdvanced = visit.hasAdvanced || step > 0;
     } else if (hasCommit && seen.committed > from) {
-        // A script may have moved the offsets and started the consumers between two readings.
-        const bool mayBeScript = visit.hasJustStarted && seen.leaderEpoch < 0;
-        const Committer committer = mayBeScript ? Committer::Unknown : committerOf(record, seen, visit.hasHadMembers);
-        const Step step = explainStep(progress, seen, committer, record.resumedMs, nowMs);
-        jump(Jump::Kind::Expired, from, step.expired);
-        jump(Jump::Kind::Skip, from + step.expired, step.skipped);
-        if (step.skipped > 0 || (step.expired > 0 && step.read == 0))
+        const Step step =
+            explainStep(progress, seen, committerOf(record, progress, seen, visit), record.resumedMs, nowMs);
+        const qint64 deleted = step.markers + step.expired;
+        jump(Jump::Kind::Expired, from + step.markers, step.expired);
+        jump(Jump::Kind::Skip, from + deleted, step.skipped);
+        if (step.skipped > 0 || (deleted > 0 && step.read == 0))
             commits = {};
-        else if (step.expired > 0)
-            leaveOut(commits, step.expired);
+        else if (deleted > 0)
+            leaveOut(commits, deleted);
         read = step.read;
-        visit.isReadingKnown = visit.isReadingKnown && from + step.expired + step.skipped + read == seen.committed;
+        visit.isReadingKnown = visit.isReadingKnown && from + deleted + step.skipped + read == seen.committed;
         visit.hasAdvanced = true;
     }
     if (!hasCommit)
@@ -279,7 +312,6 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
     if (read > 0)
         progress.reading.note(nowMs, progress.reading.last() + read);
 
-    // Offsets that nobody could count may be transaction markers, which a consumer never commits past.
     const qint64 waiting = std::min(seen.lag, seen.end - (hasCommit ? seen.committed : commits.last()));
     if (waiting <= (seen.lagCertainty.isExact() ? 0 : kMarkersMax) && seen.judgement.openTransactionAt < 0)
         progress.clearMs = nowMs;
@@ -324,11 +356,11 @@ void Recorder::countGroup(GroupRecord& record, const Group& group, const Visit& 
     // The sum of only some partitions would look like a lag that leaps.
     if (visit.isAfterBreak || visit.isUnread || !group.lagCertainty.isUpperBound())
         return;
-    addLevel({Quantity::Lag, Scope::Group, record.group}, visit.beforeMs, visit.nowMs, static_cast<double>(group.lag));
+    const auto [lag, behind] = levelsOf(record, group);
+    addLevel({Quantity::Lag, Scope::Group, record.group}, visit.beforeMs, visit.nowMs, static_cast<double>(lag));
     // Messages that were there before Samsa looked are dated by their timestamps, which may be of much older events. A
     // group that keeps up is past them after two commits.
     constexpr qint64 kFirstCommitsMs = 12'000, kSurprisingMs = 60'000;
-    const Figure behind = group.timeLagFigure(visit.nowMs);
     qint64 firstLookMs = record.fromMs;
     for (const timeline::Trail* each : std::as_const(ends))
         firstLookMs = std::max(firstLookMs, each->firstMs()); // Its topic may have been created again.

@@ -75,6 +75,13 @@ void shiftProblem(Problem& problem, qint64 byMs) {
     }
 }
 
+/// When a problem became what is `seen` now. The diagnosis dates a standstill by its offsets, which stand still both
+/// in a stop and in the stall that follows it. Other findings may reach back across the last kind.
+qint64 kindChangeMs(const Problem& before, const Problem& seen) {
+    const bool isStandstill = seen.kind == Problem::Kind::Stalled || seen.kind == Problem::Kind::Stopped;
+    return isStandstill && before.kind != Problem::Kind::Stopped && seen.startMs > 0 ? seen.startMs : before.seenMs;
+}
+
 /// Whether both were there at the same time. One that lasted until Samsa began to watch took a while to be seen again.
 bool isSameProblem(const Problem& record, const Problem& past) {
     constexpr qint64 kSeenAgainWithinMs = 5 * 60'000LL;
@@ -101,10 +108,12 @@ struct ProblemLog::Private {
     void write(const QList<Problem>& problems) const {
         if (!history || isReading || problems.isEmpty())
             return;
-        history->database()->run<void*>([cluster = cluster, problems](store::Connection& connection) -> Result<void*> {
-            TRY(writeProblems(connection, cluster, problems));
+        const auto job = [cluster = cluster, problems,
+                          changes = kindChanges](store::Connection& connection) -> Result<void*> {
+            TRY(writeProblems(connection, cluster, problems, changes));
             return nullptr;
-        });
+        };
+        history->database()->run<void*>(job);
     }
 
     void saveOpen() {
@@ -156,8 +165,11 @@ struct ProblemLog::Private {
         const bool hasChanged =
             seen.kind != problem.kind || seen.cause != problem.cause || seen.isSevere != problem.isSevere;
         const bool hasLostMore = seen.kind == Problem::Kind::Expired && seen.amount > problem.amount;
-        if (seen.kind != problem.kind && problem.mutedUntilMs == Problem::kUntilItChanges)
-            problem.mutedUntilMs = 0;
+        if (seen.kind != problem.kind) {
+            kindChanges.insert(problem.id, kindChangeMs(problem, seen));
+            if (problem.mutedUntilMs == Problem::kUntilItChanges)
+                problem.mutedUntilMs = 0;
+        }
         // Rebalances and lag are not comparable.
         const bool hasOtherUnit =
             (seen.kind == Problem::Kind::Rebalancing) != (problem.kind == Problem::Kind::Rebalancing);
@@ -185,6 +197,7 @@ struct ProblemLog::Private {
 
     void finish(const ProblemKey& key, qint64 endMs) {
         Problem problem = open.extract(key).mapped().problem;
+        kindChanges.remove(problem.id);
         problem.endMs = std::max(endMs, problem.startMs);
         problem.endedEarlier = endMs - problem.seenMs > kReportGapMs;
         problem.recoveringSinceMs = 0;
@@ -228,8 +241,9 @@ struct ProblemLog::Private {
     }
 
     /// Joins the saved problems with those that were reported while they were being read.
-    void merge(const QList<Problem>& saved) {
+    void merge(const QList<Problem>& saved, const KindChanges& savedChanges) {
         isReading = false;
+        kindChanges.insert(savedChanges);
         const QList<Problem> endedMeanwhile = std::exchange(ended, {});
         QSet<qint64> savedIds;
         for (const Problem& old : saved) {
@@ -242,6 +256,8 @@ struct ProblemLog::Private {
             const auto [place, isOnlySaved] = open.try_emplace(problemKeyOf(old), OpenProblem{.problem = old});
             place->second.isSaved = isOnlySaved;
             Problem& problem = place->second.problem;
+            if (problem.kind != old.kind)
+                kindChanges.insert(old.id, kindChangeMs(old, problem));
             problem.id = old.id;
             problem.startMs = old.startMs;
             problem.beganEarlier = old.beganEarlier;
@@ -269,6 +285,7 @@ struct ProblemLog::Private {
     ProblemLog* owner = nullptr;
     std::map<ProblemKey, OpenProblem> open = {};
     QList<Problem> ended = {}; ///< In the order in which they ended.
+    KindChanges kindChanges = {};
     std::shared_ptr<metrics::History> history = {};
     QString cluster = {};
     qint64 lastId = 0;
@@ -293,12 +310,18 @@ void ProblemLog::attach(const std::shared_ptr<metrics::History>& history, const 
     m_private->cluster = cluster;
     m_private->announcedId = m_private->lastId;
     m_private->isReading = true;
-    const auto read = [cluster](store::Connection& connection) { return readProblems(connection, cluster); };
-    const auto take = [this, attachment = ++m_private->attachment](const Result<QList<Problem>>& saved) {
-        if (attachment == m_private->attachment)
-            m_private->merge(saved.value_or(QList<Problem>()));
+    using Saved = std::pair<QList<Problem>, KindChanges>;
+    const auto read = [cluster](store::Connection& connection) -> Result<Saved> {
+        const auto problems = TRY(readProblems(connection, cluster));
+        const auto changes = TRY(readKindChanges(connection, cluster));
+        return Saved(problems, changes);
     };
-    task::then(history->database()->run<QList<Problem>>(read), this, take);
+    const auto take = [this, attachment = ++m_private->attachment](const Result<Saved>& saved) {
+        const auto [problems, changes] = saved.value_or(Saved());
+        if (attachment == m_private->attachment)
+            m_private->merge(problems, changes);
+    };
+    task::then(history->database()->run<Saved>(read), this, take);
 }
 
 bool ProblemLog::isReading() const {
@@ -362,16 +385,24 @@ void ProblemLog::takePast(const Problem& past) {
     m_private->takePast(past);
 }
 
-void ProblemLog::shift(qint64 byMs) {
+void ProblemLog::shift(qint64 byMs, qint64 nowMs) {
     for (auto& [key, entry] : m_private->open) {
         shiftProblem(entry.problem, byMs);
         entry.fineAtMs += byMs;
         entry.isSaved = false;
     }
-    for (Problem& problem : m_private->ended)
-        shiftProblem(problem, byMs);
+    for (qint64& changedMs : m_private->kindChanges)
+        changedMs += byMs;
+    QList<Problem> cut;
+    for (Problem& problem : m_private->ended) {
+        if (std::max(problem.seenMs, problem.endMs) <= nowMs)
+            continue;
+        for (qint64* time : {&problem.startMs, &problem.seenMs, &problem.endMs})
+            *time = std::min(*time, nowMs);
+        cut.append(problem);
+    }
     m_private->saveOpen();
-    m_private->write(m_private->ended);
+    m_private->write(cut);
     emit changed();
 }
 
@@ -407,6 +438,10 @@ QList<Problem> ProblemLog::ended(qint64 fromMs, qint64 toMs) const {
 const Problem* ProblemLog::find(Problem::Kind kind, const QString& subject) const {
     const auto known = m_private->open.find(problemKeyOf(kind, subject));
     return known == m_private->open.end() ? nullptr : &known->second.problem;
+}
+
+qint64 ProblemLog::kindSinceMs(const Problem& problem) const {
+    return std::max(problem.startMs, m_private->kindChanges.value(problem.id));
 }
 
 const Problem* ProblemLog::findEnded(Problem::Kind kind, const QString& subject) const {

@@ -41,8 +41,8 @@ public:
     /// same kind and subject, it moves that record's start or end to where they really were. Otherwise it becomes an
     /// ended record, which is not announced.
     void takePast(const Problem& past);
-    /// Moves every time, after the wall clock went back.
-    void shift(qint64 byMs);
+    /// The wall clock went back to `nowMs`. Open problems move with it, and ended ones are cut off at that time.
+    void shift(qint64 byMs, qint64 nowMs);
     /// A muted problem leaves the counts and raises no alert. A time of 0 unmutes it.
     void mute(const QList<qint64>& ids, qint64 untilMs);
 
@@ -55,6 +55,8 @@ public:
     [[nodiscard]] const Problem* find(Problem::Kind kind, const QString& subject) const;
     /// The same for the problem that ended last.
     [[nodiscard]] const Problem* findEnded(Problem::Kind kind, const QString& subject) const;
+    /// Since when an open problem has been of its present kind.
+    [[nodiscard]] qint64 kindSinceMs(const Problem& problem) const;
 
 signals:
     void began(const models::timeline::Problem& problem);

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString storedProblem(const Problem& problem) {
+QString storedProblem(const Problem& problem, qint64 kindChangedMs) {
     QJsonArray partitions;
     for (const auto& partition : problem.partitions)
         partitions.append(QJsonArray{partition.topic, partition.partition});
@@ -22,6 +22,7 @@ QString storedProblem(const Problem& problem) {
                            {u"cause"_s, problem.cause},
                            {u"severe"_s, problem.isSevere},
                            {u"startMs"_s, problem.startMs},
+                           {u"kindChangedMs"_s, kindChangedMs},
                            {u"beganEarlier"_s, problem.beganEarlier},
                            {u"seenMs"_s, problem.seenMs},
                            {u"recoveringSinceMs"_s, problem.recoveringSinceMs},
@@ -62,13 +63,25 @@ std::optional<Problem> restoredProblem(qint64 id, qint64 endMs, const QString& s
 
 } // namespace
 
-Result<void> writeProblems(store::Connection& connection, const QString& cluster, const QList<Problem>& problems) {
+Result<void> writeProblems(store::Connection& connection, const QString& cluster, const QList<Problem>& problems,
+                           const KindChanges& changes) {
     QList<QList<QVariant>> rows;
     for (const Problem& problem : problems)
-        rows.append({cluster, problem.id, problem.endMs, storedProblem(problem)});
+        rows.append({cluster, problem.id, problem.endMs, storedProblem(problem, changes.value(problem.id))});
     return connection.transaction([&](store::Connection& inside) {
         return inside.executeEach("INSERT OR REPLACE INTO problem(cluster, id, end_ms, data) VALUES(?,?,?,?)", rows);
     });
+}
+
+Result<KindChanges> readKindChanges(store::Connection& connection, const QString& cluster) {
+    const auto rows = TRY(connection.query("SELECT id, data FROM problem WHERE cluster=? AND end_ms=0", {cluster}));
+    KindChanges changes;
+    for (const auto& row : rows) {
+        const QJsonObject data = QJsonDocument::fromJson(row[1].toString().toUtf8()).object();
+        if (const qint64 changedMs = data[u"kindChangedMs"].toInteger(); changedMs > 0)
+            changes.insert(row[0].toLongLong(), changedMs);
+    }
+    return changes;
 }
 
 Result<QList<Problem>> readProblems(store::Connection& connection, const QString& cluster) {

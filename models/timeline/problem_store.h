@@ -4,13 +4,20 @@
 #include "models/store/database.h"
 #include "models/timeline/problem.h"
 
+#include <QHash>
+
 namespace models::timeline {
 
 /// Of the problems that have ended, a cluster keeps this many.
 inline constexpr qsizetype kEndedProblemsMax = 5000;
 
+/// When each open problem that has changed its kind last did so, by its ID.
+using KindChanges = QHash<qint64, qint64>;
+
 /// Adds the problems, or replaces those with the same IDs.
-Result<void> writeProblems(store::Connection& connection, const QString& cluster, const QList<Problem>& problems);
+Result<void> writeProblems(store::Connection& connection, const QString& cluster, const QList<Problem>& problems,
+                           const KindChanges& changes = {});
+Result<KindChanges> readKindChanges(store::Connection& connection, const QString& cluster);
 /// Deletes the oldest problems beyond the limit, and returns the others, by their ends. It leaves out the kinds that
 /// only a newer Samsa knows.
 Result<QList<Problem>> readProblems(store::Connection& connection, const QString& cluster);

@@ -85,6 +85,55 @@ private slots:
         QCOMPARE(after(5), u"firing stalled a");
     }
 
+    void theRulesTimeCountsFromAChangeOfKind() {
+        Rule rule = defaultRule(Kind::Stopped).withTypedSubject(u"*"_s);
+        rule.forMs = 600'000;
+        m_monitor->set(rule);
+        reader().speed = 5;
+        QCOMPARE(after(1800), u"");
+        QCOMPARE(m_cluster->records(), u"behind a");
+        reader().member = 0;
+        QCOMPARE(after(570), u"");
+        QCOMPARE(m_cluster->records(), u"stopped a");
+        QCOMPARE(after(60), u"firing stopped a");
+        reader().member = 2;
+        QCOMPARE(after(60), u"");
+        QCOMPARE(after(600), u"resolved stopped a");
+        QCOMPARE(m_cluster->records(), u"behind a");
+        QCOMPARE(lastEvent()[u"problem"][u"kind"].toString(), u"behind");
+    }
+
+    void aStandstillThatEndedDuringABreakAlertsAgain() {
+        reader().member = 0;
+        QCOMPARE(after(300), u"firing stopped a");
+        m_cluster->sleep(600);
+        QCOMPARE(after(300), u"");
+        reader().member = 2;
+        m_cluster->sleep(600);
+        reader().member = 0;
+        m_cluster->sleep(600);
+        QCOMPARE(after(300), u"resolved stopped a, firing stopped a");
+        QCOMPARE(m_cluster->records(), u"stopped a ended, stopped a");
+        QVERIFY(m_cluster->session.problems()->ended(0, m_cluster->nowMs).first().endedEarlier);
+        QVERIFY(m_cluster->openProblem().beganEarlier);
+    }
+
+    void aTopicThatTheGroupHasLeftHidesNothing() {
+        reader().formerTopic = u"healthy"_s;
+        QCOMPARE(after(300), u"firing stopped a");
+        reader().speed = 0;
+        QCOMPARE(after(300).split(u", "_s).size(), 2);
+        QCOMPARE(m_cluster->records(), u"stopped a ended, stalled a");
+        reader().speed = 1000;
+        QVERIFY(after(300).contains(u"resolved stalled a"));
+        reader().speed = 5;
+        after(300);
+        QCOMPARE(m_cluster->openProblem().cause, u"too-slow");
+        reader().speed = 1000;
+        after(900);
+        QCOMPARE(m_cluster->openProblem().cause, u"no-members");
+    }
+
     void aMutedProblemStaysQuiet() {
         Rule rule = defaultRule(Kind::Stopped).withTypedSubject(u"*"_s);
         rule.forMs = 180'000;
@@ -108,6 +157,18 @@ private slots:
         reader().speed = 1000;
         QCOMPARE(after(3600), u"resolved expired a");
         QCOMPARE(lastEvent()[u"problem"][u"messages"].toInt(), 1720);
+        QVERIFY(!lastEvent()[u"problem"][u"messagesArePartial"].toBool());
+        QCOMPARE(lastEvent()[u"detail"].toString(), u"Messages no longer expire unread");
+    }
+
+    void aCountOfExpiredMessagesIsPartialAfterABreak() {
+        reader().speed = 1;
+        m_cluster->sleep(600);
+        QCOMPARE(after(120), u"");
+        reader().begin = reader().committed + 520;
+        QCOMPARE(after(300), u"firing expired a");
+        QVERIFY(lastEvent()[u"problem"][u"messagesArePartial"].toBool());
+        QVERIFY(lastEvent()[u"detail"].toString().contains(u"did not watch"));
     }
 
     void aSilentTopicAlertsOnceAcrossARestart() {
@@ -119,6 +180,7 @@ private slots:
         QCOMPARE(after(400), u"");
         reader().written = 10;
         QCOMPARE(after(400), u"resolved silent a");
+        QCOMPARE(lastEvent()[u"detail"].toString(), u"The topic gets messages again");
     }
 };
 

@@ -46,6 +46,12 @@ const Plot kTroubles[] = {
          s.addPartitions({1}, u"returns"_s);
          s.watch(40);
      }},
+    {"a slow group has left a topic", "too-slow no-members",
+     [](Scene& s) {
+         startUsual(s, {30});
+         s.addPartitions({1}, u"returns"_s);
+         s.watch(70);
+     }},
     {"one partition is paused", "stuck",
      [](Scene& s) {
          startUsual(s, {100, 100, 100});
@@ -202,6 +208,14 @@ const Plot kTroubles[] = {
          s.watch(30);
          s.isCoordinatorDown = true;
          s.consumers[0].speed = 0;
+         s.watch(90);
+     }},
+    {"the cluster does not place groups as Kafka does", "none",
+     [](Scene& s) {
+         startUsual(s, {100});
+         s.coordinator = 1;
+         s.watch(30);
+         s.isCoordinatorDown = true;
          s.watch(90);
      }},
     {"it reads at its quota", "throttled",

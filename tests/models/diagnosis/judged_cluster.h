@@ -24,6 +24,7 @@ struct JudgedCluster {
         qint64 committed = 100;
         bool isHeldByTransaction = false;
         bool isLeaderDown = false;
+        QString formerTopic = {}; ///< Its group has an old offset there. The name must sort after the group's.
     };
 
     JudgedCluster() {
@@ -70,7 +71,7 @@ private:
         }
     }
 
-    static models::session::Group groupOf(const QString& name, const Reader& reader) {
+    [[nodiscard]] models::session::Group groupOf(const QString& name, const Reader& reader) const {
         models::session::Group group;
         group.id = name;
         group.state = reader.member > 0 ? QStringLiteral("Stable") : QStringLiteral("Empty");
@@ -88,6 +89,13 @@ private:
         if (reader.member > 0) {
             partition.memberId = QStringLiteral("member-%1").arg(reader.member);
             group.members.append({partition.memberId, {}, name, QStringLiteral("/10.0.0.7"), {partition.partition}});
+        }
+        if (!reader.formerTopic.isEmpty()) {
+            auto& former = group.partitions.emplaceBack();
+            former.partition = {reader.formerTopic, 0};
+            former.begin = former.committed = 0;
+            former.lag = former.end = readers[reader.formerTopic].end;
+            group.lag += former.lag;
         }
         return group;
     }

@@ -115,7 +115,6 @@ const Plot kLoops[] = {
              restartAfter(s, 10, 8);
              QVERIFY(!s.last.first().crashesAtMessage);
          }
-         s.forgetVerdicts(); // Until the new standstill had lasted, only the restarts could be named.
      }},
     {"it exceeds max.poll.interval.ms again and again", "stuck",
      [](Scene& s) {

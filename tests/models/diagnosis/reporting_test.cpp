@@ -15,6 +15,15 @@ class ReportingTest : public QObject {
     Q_OBJECT
 
 private slots:
+    void aDoubtIsNotListedAsACause() {
+        Scene scene;
+        scene.addPartitions({10});
+        scene.addMembers({0});
+        const QJsonObject summary = summaryJson(scene.watch(170));
+        QCOMPARE(summary[u"causes"].toVariant().toStringList(), QStringList{u"stuck"_s});
+        QVERIFY(summary[u"evidence"].toString().contains(u"may also commit less often"));
+    }
+
     void aTopicHearsOnlyOfItsOwnPartitions() {
         Scene scene;
         scene.addPartitions({10, 10});

@@ -114,6 +114,7 @@ struct Scene {
     QList<Consumer> consumers;
     QString state = u"Stable"_s, type = u"consumer"_s;
     bool hasProtocol = true, isCoordinatorDown = false, isStatic = false;
+    int coordinator = 2; ///< Broker 2 leads __consumer_offsets.
     Replies replies = {.quotas = QList<client::Quota>()};
     qint64 nowMs = kStartMs, nextPollMs = 0;
     session::Recorder recorder;
@@ -168,6 +169,7 @@ private:
         group.id = u"billing"_s;
         group.state = state;
         group.type = type;
+        group.coordinator = coordinator;
         group.lag = 0;
         group.hasProtocol = hasProtocol;
         auto topics = std::make_shared<session::TopicsSnapshot>();

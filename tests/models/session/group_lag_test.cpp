@@ -9,6 +9,7 @@
 #include "tests/support/test_registry.h"
 
 #include <QTest>
+#include <map>
 
 using namespace models;
 using namespace models::session;
@@ -149,6 +150,78 @@ private slots:
         const auto group = scene.poll();
         QCOMPARE(group.lag, 0);
         QVERIFY(diagnosisText(group, scene.nowMs).contains(u"deleted before"));
+    }
+
+    void deletedMarkersAreNoLoss() {
+        const auto lost = [](LagScene& scene) { return scene.poll(10).partitions.first().judgement.deletedUnread; };
+        LagScene unseen; // The partition was empty before Samsa looked.
+        unseen.commits = {1000, -1};
+        unseen.begins = unseen.ends = {1001, 0};
+        QCOMPARE(lost(unseen), 0);
+
+        LagScene aborted;
+        aborted.fetch = [](const wire::BacklogQuery& query) {
+            return wire::BacklogPart{query.partition, query.from, query.to, 0, -1, 100};
+        };
+        aborted.commits = {1000, -1};
+        aborted.ends = {1050, 0};
+        QCOMPARE(aborted.poll(10).lag, 0);
+        aborted.begins = aborted.ends;
+        QCOMPARE(lost(aborted), 0);
+        aborted.begins = aborted.ends = {1060, 0};
+        QCOMPARE(lost(aborted), 10);
+
+        LagScene plain;
+        plain.commits = {1000, -1};
+        plain.ends = {1001, 0};
+        QCOMPARE(plain.poll(10).lag, 1);
+        plain.begins = plain.ends;
+        QCOMPARE(lost(plain), 1);
+    }
+
+    void aPartitionThatWasNeverReadIsNotChartedAsLag() {
+        LagScene scene;
+        scene.ends = {100, 5000};
+        scene.commits = {100, -1};
+        scene.poll(30);
+        scene.ends[1] += 10; // The consumer started at the end, and commits these soon.
+        scene.poll(5);
+        const auto peaks = [&scene] {
+            std::map<metrics::Quantity, double> highest;
+            for (const auto& [key, piece] : scene.view.recorder().take().measurements)
+                highest[key.quantity] = std::max(highest[key.quantity], piece.value());
+            return highest;
+        };
+        const auto idle = peaks();
+        QVERIFY(idle.contains(metrics::Quantity::Lag) && idle.contains(metrics::Quantity::TimeBehind));
+        QCOMPARE(idle.at(metrics::Quantity::Lag), 0);
+        QCOMPARE(idle.at(metrics::Quantity::TimeBehind), 0);
+        scene.poll(200);
+        QCOMPARE(peaks()[metrics::Quantity::Lag], 5010);
+    }
+
+    void groupsThatWaitForTheirTurnWithLibrdkafkaAreNotStale() {
+        LagScene scene;
+        scene.ends = {10, 10};
+        scene.poll();
+        QList<client::GroupListing> listings;
+        for (int i = 0; i < 1000; ++i)
+            listings.append({QString::number(i), u"Empty"_s, u"Classic"_s, false});
+        ClusterView& view = scene.view;
+        view.schedule().askAboutEverything();
+        for (int round = 1; round <= 40; ++round) {
+            const qint64 nowMs = scene.nowMs + round * 2000LL, nowNs = (nowMs - LagScene::kStartMs) * 1'000'000;
+            QVERIFY(!view.takeOffsetQueries(false, nowNs).isEmpty());
+            view.setOffsets({{{u"orders"_s, 0}, 10, -1, {}}, {{u"orders"_s, 1}, 10, -1, {}}}, client::OffsetAt::Latest,
+                            nowNs, {nowMs});
+            view.setGroups(listings, true);
+            for (const QString& id : view.schedule().takeGroupTurn(view.groupIds(), 2000))
+                view.setCommitted(id, QList<client::CommittedOffset>{{{u"orders"_s, 0}, 4, -1, {}, {}}}, {nowMs});
+            for (const Group& group : view.groups(nowMs, nowNs).groups)
+                QVERIFY2(round < 15 || group.lagCertainty.isUpperBound(), qPrintable(group.lagCertainty.reason));
+        }
+        for (const auto& record : view.recorder().timeline().groups)
+            QCOMPARE(record.resumedMs, record.fromMs);
     }
 
     void aMissingPartitionMakesALowerBoundWithoutAForecast() {

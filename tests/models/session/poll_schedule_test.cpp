@@ -118,6 +118,13 @@ private slots:
         cluster.run(kRoundsPerMinute, true);
         QCOMPARE(cluster.run(kRoundsPerMinute, true).group, 1);
     }
+    void aGroupWithLagStaysBusyWhileItsMemberMayReturn() {
+        ScheduledCluster cluster({.hasLag = true});
+        cluster.schedule.noteGroup(u"billing"_s, {.hasNewMembers = true, .hasLag = true}, cluster.nowMs);
+        QCOMPARE(cluster.run(15 * kRoundsPerMinute).group, 15 * kRoundsPerMinute);
+        cluster.run(kRoundsPerMinute);
+        QCOMPARE(cluster.run(kRoundsPerMinute).group, 1);
+    }
     void aRunningGroupThatIsBehindNeverRests() {
         const auto asked = ScheduledCluster({.behindIn = {u"orders"_s}, .isRunning = true, .hasLag = true}).run(100);
         QCOMPARE(asked.group, 100);

@@ -86,10 +86,42 @@ private slots:
         ProblemLog log;
         log.report(m_stalled, m_nowMs);
         QCOMPARE(recover(log, m_stalled, 60), -1);
-        log.shift(-3'600'000);
         m_nowMs -= 3'600'000;
+        log.shift(-3'600'000, m_nowMs);
         QCOMPARE(recover(log, m_stalled, 3600), 55);
         QCOMPARE(log.findEnded(m_stalled.kind, m_stalled.subject)->startMs, kStartMs - 3'600'000);
+    }
+
+    void aStepOfTheClockLeavesEndedProblemsWhereTheyWere() {
+        ProblemLog log;
+        for (const qint64 startMs : {kStartMs, kStartMs + 600'000}) {
+            log.report(m_stalled, startMs);
+            log.reportGone(m_stalled.kind, m_stalled.subject, startMs + 60'000);
+        }
+        QList<Problem> expected = log.ended(0, 2 * kStartMs);
+        expected.first().endMs = kStartMs + 630'000;
+        log.shift(-40'000, kStartMs + 630'000);
+        QCOMPARE(log.ended(0, 2 * kStartMs), expected);
+    }
+
+    void aChangeOfKindOutlivesARestart() {
+        const QTemporaryDir folder;
+        const auto history = models::metrics::History::open(folder.filePath(u"history.db"_s)).value();
+        const qint64 stoppedMs = kStartMs + 3'600'000;
+        {
+            ProblemLog log;
+            log.attach(history, u"dev"_s);
+            QTRY_VERIFY(!log.isReading());
+            log.report({.kind = Problem::Kind::Behind, .subject = u"billing"_s}, kStartMs);
+            QCOMPARE(log.kindSinceMs(log.open().first()), kStartMs);
+            log.report({.kind = Problem::Kind::Stopped, .subject = u"billing"_s, .startMs = stoppedMs},
+                       stoppedMs + 90'000);
+        }
+        ProblemLog log;
+        log.attach(history, u"dev"_s);
+        QTRY_VERIFY(!log.isReading());
+        QCOMPARE(log.open().first().startMs, kStartMs);
+        QCOMPARE(log.kindSinceMs(log.open().first()), stoppedMs);
     }
 
     void aRecoveryOutlivesARestart() {

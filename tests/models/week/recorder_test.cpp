@@ -37,7 +37,7 @@ struct Rig {
         seen.committed = committed;
         seen.leaderEpoch = epoch;
         seen.lag = group.lag = end - seen.position();
-        seen.judgement.deletedUnread = std::max<qint64>(0, begin - committed);
+        seen.judgement.deletedUnread = std::max<qint64>(0, begin - committed - markers);
         if (hasMember) {
             seen.memberId = u"one"_s;
             group.members = {{seen.memberId, {}, {}, {}, {partition}}};
@@ -85,6 +85,7 @@ struct Rig {
     client::TopicPartition partition{u"orders"_s, 0};
     QString topicId = u"first"_s;
     qint64 nowMs = 1'800'000'000'000, begin = 0, end = 0, committed = 0;
+    qint64 markers = 0; ///< Offsets after the commit that are known to be no messages.
     int epoch = -1;
     bool hasMember = true, hasProtocol = true;
 };
@@ -204,7 +205,18 @@ private slots:
         QCOMPARE(rig.total(Quantity::ReadPerSecond), rig.committed);
     }
 
-    void aSkipIsNotReadingButAShortJobIs() {
+    void passingADeletedMarkerIsNoLoss() {
+        Rig rig;
+        rig.poll();
+        rig.run(100, 1000);
+        rig.markers = 1;
+        rig.begin = ++rig.end;
+        rig.end += 5000;
+        rig.run(10, 1000);
+        QCOMPARE(rig.jumps(), Jumps());
+    }
+
+    void aSkipIsNotReading() {
         for (const int epoch : {-1, 3}) {
             Rig rig;
             rig.hasMember = false;
@@ -213,21 +225,74 @@ private slots:
             rig.epoch = epoch;
             rig.committed = 5000;
             rig.run(60, 0);
-            QCOMPARE(rig.total(Quantity::ReadPerSecond), epoch < 0 ? 0 : 5000);
+            QCOMPARE(rig.total(Quantity::ReadPerSecond), 0);
             QCOMPARE(rig.jumps(), epoch < 0 ? (Jumps{{Jump::Kind::Skip, 5000}}) : Jumps());
         }
     }
 
-    void aSkipJustBeforeAConsumerStartsIsNotReading() {
+    void aShortJobIsReadingOnceItHasARhythm() {
         Rig rig;
         rig.hasMember = false;
+        rig.epoch = 3;
         rig.poll();
-        rig.run(60, 0);
+        rig.run(4 * 3600, 1000, 3600);
+        QCOMPARE(rig.total(Quantity::ReadPerSecond), rig.committed / 2);
+        rig.run(1500, 1000, 1500); // A tool skips to the end between two runs.
+        QCOMPARE(rig.total(Quantity::ReadPerSecond), 2 * 360'000);
+    }
+
+    void aSkipIsNotReadingWhereConsumersNeverJoin() {
+        Rig rig;
+        rig.hasMember = rig.hasProtocol = false;
+        rig.poll();
+        rig.run(300, 1000);
+        rig.run(1200, 0);
         rig.committed = rig.end;
+        rig.run(300, 1000);
+        QCOMPARE_GT(rig.total(Quantity::ReadPerSecond), 57'000);
+        QCOMPARE_LE(rig.total(Quantity::ReadPerSecond), 60'000);
+        QCOMPARE(rig.jumps(), Jumps());
+    }
+
+    void aSkipJustBeforeAConsumerStartsIsNotReading() {
+        for (const auto& [epoch, seconds] : {std::pair(-1, 60), std::pair(3, 300)}) {
+            Rig rig;
+            rig.hasMember = false;
+            rig.epoch = epoch;
+            rig.poll();
+            rig.run(seconds, 0);
+            rig.committed = rig.end;
+            rig.hasMember = true;
+            rig.run(60, 100, 1);
+            QVERIFY(rig.total(Quantity::ReadPerSecond) > 5000);
+            QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 101);
+        }
+    }
+
+    void anUndoneResetIsNotReading() {
+        Rig rig;
+        rig.poll();
+        rig.run(300, 100);
+        rig.hasMember = false;
+        const qint64 committed = std::exchange(rig.committed, 0);
+        rig.run(10, 0);
+        rig.committed = committed;
+        rig.epoch = 3;
         rig.hasMember = true;
         rig.run(60, 100, 1);
-        QVERIFY(rig.total(Quantity::ReadPerSecond) > 5000);
         QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 101);
+    }
+
+    void theFirstAnswerAfterAGroupWasStaleCounts() {
+        Rig rig;
+        rig.poll();
+        rig.nowMs += 20'000;
+        session::Group stale;
+        stale.id = u"billing"_s;
+        stale.lagCertainty = Certainty::stale(rig.nowMs - 20'000, {});
+        rig.recorder.noteUnreadGroup(stale, rig.nowMs);
+        rig.poll(10);
+        QCOMPARE(rig.recorder.timeline().groupOf(stale.id)->partitions.first().lag, 0);
     }
 
     void expiredMessagesAreNotReadAfterASleep() {
