@@ -75,7 +75,7 @@ Levels levelsAt(const QList<PartitionPast>& partitions, qint64 timeMs, const Rec
 }
 
 /// Joins the values at the boundaries by short pieces, so that a chart draws a slope.
-Reconstruction levelSeries(const QList<qint64>& timesMs, const QList<Levels>& levels, qint64 Levels::*value) {
+Reconstruction levelSeries(const QList<qint64>& timesMs, const QList<Levels>& levels, qint64 Levels::* value) {
     constexpr qint64 kPartsOfStep = 3;
     Reconstruction series;
     for (qsizetype i = 0; i + 1 < timesMs.size(); ++i) {

@@ -177,8 +177,7 @@ struct PastRequest::Private {
             }
             emit owner->changed();
         };
-        task::run(
-            owner, [job, work] { return work(*job); }, finish, task::Lane::Blocking);
+        task::run(owner, [job, work] { return work(*job); }, finish, task::Lane::Blocking);
     }
 
     void startActivity() {

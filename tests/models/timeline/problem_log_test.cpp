@@ -44,6 +44,46 @@ private slots:
         QCOMPARE(recover(log, broker, 3600), 10);
     }
 
+    void thePastMovesAStartBackAndIsNotAnnounced() {
+        ProblemLog log;
+        Problem seen = m_stalled;
+        seen.beganEarlier = true;
+        log.report(seen, m_nowMs);
+        const QSignalSpy began(&log, &ProblemLog::began);
+        Problem lasting = m_stalled, over = m_stalled;
+        lasting.startMs = kStartMs - 3'600'000;
+        lasting.seenMs = kStartMs - 20'000;
+        over.startMs = kStartMs - 7'200'000;
+        over.seenMs = over.endMs = over.startMs + 600'000;
+        for (int reading = 0; reading < 2; ++reading) {
+            log.takePast(over);
+            log.takePast(lasting);
+        }
+        QCOMPARE(log.open().size(), 1);
+        QCOMPARE(log.open().first().startMs, lasting.startMs);
+        QVERIFY(!log.open().first().beganEarlier && log.open().first().isReconstructed);
+        QCOMPARE(log.ended(0, kStartMs).size(), 1);
+        QCOMPARE(log.ended(0, kStartMs).first().endMs, over.endMs);
+        QCOMPARE(began.size(), 0);
+    }
+
+    void thePastTellsWhenAProblemEndedInABreak() {
+        ProblemLog log;
+        log.report(m_stalled, m_nowMs);
+        m_nowMs += 36'000'000;
+        QVERIFY(recover(log, m_stalled, 3600) > 0);
+        QVERIFY(log.ended(0, m_nowMs).first().endedEarlier);
+        Problem past = m_stalled;
+        past.startMs = kStartMs - 1000;
+        past.seenMs = past.endMs = kStartMs + 900'000;
+        log.takePast(past);
+        const auto ended = log.ended(0, m_nowMs);
+        QCOMPARE(ended.size(), 1);
+        QCOMPARE(ended.first().startMs, kStartMs);
+        QCOMPARE(ended.first().endMs, past.endMs);
+        QVERIFY(!ended.first().endedEarlier);
+    }
+
     void aProblemThatLastedOrCameBackRecoversMoreSlowly() {
         ProblemLog log;
         const QSignalSpy began(&log, &ProblemLog::began);

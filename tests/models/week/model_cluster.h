@@ -18,13 +18,18 @@ constexpr qint64 kStartMs = 1'800'000'000'000 / kDayMs * kDayMs;
 constexpr qint64 kTickMs = 5000;
 constexpr int kPartitions = 2;
 
+/// The number of the last tick at or before that time.
+inline qsizetype tickOf(qint64 timeMs) {
+    return std::max<qint64>(0, timeMs - kStartMs) / kTickMs;
+}
+
 /// A total after each tick.
 struct Counter {
     QList<qint64> totals{0};
 
     void add(qint64 amount) { totals.append(totals.last() + amount); }
     [[nodiscard]] double between(qint64 fromMs, qint64 toMs) const {
-        return static_cast<double>(totals[(toMs - kStartMs) / kTickMs] - totals[(fromMs - kStartMs) / kTickMs]);
+        return static_cast<double>(totals[tickOf(toMs)] - totals[tickOf(fromMs)]);
     }
 };
 
@@ -35,7 +40,7 @@ struct Topic {
     bool isSilent = false;
     int generation = 1; ///< It grows when the topic is recreated.
     std::array<qint64, kPartitions> begins = {}, ends = {};
-    QList<std::array<qint64, kPartitions>> earlierEnds = {};
+    QList<std::array<qint64, kPartitions>> endsAfterTicks{{}}; ///< They are 0 before the topic was recreated.
     Counter written = {};
 
     [[nodiscard]] double fastest() const { return rate * (1 + waves); }
@@ -56,6 +61,14 @@ struct Group {
     qint64 uncommitted = 0;
     qint64 expired = 0;
     Counter read = {}; ///< A message counts when it is committed.
+
+    /// What the coordinator knows.
+    struct State {
+        std::array<qint64, kPartitions> commits = {};
+        int epoch = 0;
+        int member = 1; ///< Its number among the starts, or 0 without one.
+    };
+    QList<State> statesAfterTicks{{}};
 };
 
 struct ModelCluster {
@@ -74,6 +87,14 @@ struct ModelCluster {
         Topic& topic = topics[name];
         ++topic.generation;
         topic.begins = topic.ends = {};
+        topic.endsAfterTicks.fill({});
+    }
+
+    [[nodiscard]] qint64 lagAt(const QString& id, qint64 timeMs) const {
+        const Group& group = *groups.constFind(id);
+        const auto& ends = topics.constFind(group.topic)->endsAfterTicks[tickOf(timeMs)];
+        const auto& commits = group.statesAfterTicks[tickOf(timeMs)].commits;
+        return ends[0] - commits[0] + ends[1] - commits[1];
     }
 
     QRandomGenerator random;
@@ -101,14 +122,9 @@ private:
             written += count;
         }
         topic.written.add(written);
-        if (topic.retentionMs < 0)
-            return;
-        topic.earlierEnds.append(topic.ends);
-        if (topic.earlierEnds.size() > topic.retentionMs / kTickMs) {
-            const auto old = topic.earlierEnds.takeFirst();
-            if (nowMs % kCleanupMs == 0)
-                topic.begins = old;
-        }
+        topic.endsAfterTicks.append(topic.ends);
+        if (topic.retentionMs >= 0 && nowMs % kCleanupMs == 0 && nowMs - topic.retentionMs > kStartMs)
+            topic.begins = topic.endsAfterTicks[tickOf(nowMs - topic.retentionMs)];
     }
 
     [[nodiscard]] bool shouldHaveMember(const Group& group) const {
@@ -139,6 +155,7 @@ private:
             group.epoch = 0;
         }
         group.read.add(commits ? std::exchange(group.uncommitted, 0) : 0);
+        group.statesAfterTicks.append({group.commits, group.epoch, group.hasMember ? group.starts : 0});
     }
 };
 

@@ -2,13 +2,14 @@
 // One run of Samsa on the model: the real view, recorder, session, judge, alerts and files. Only the poll thread's
 // requests are played, in virtual time.
 
+#include "models/activity/past_jobs.h"
 #include "models/alerts/monitor.h"
 #include "models/diagnosis/diagnoser.h"
 #include "models/metrics/history.h"
 #include "models/session/clock_watch.h"
 #include "models/session/cluster_view.h"
 #include "models/timeline/problem_log.h"
-#include "tests/models/week/model_cluster.h"
+#include "tests/models/week/model_readers.h"
 #include "tests/support/session_filler.h"
 
 #include <QTest>
@@ -96,6 +97,32 @@ public:
                                     m_view.recorder().take(), now.wallMs);
     }
     void poll() { take(ask()); }
+
+    /// Fills the gaps since `fromMs` as the pages do. Returns the last part of each gap of each group.
+    Result<QList<activity::GroupPast>> reconstruct(qint64 fromMs) {
+        metrics::MetricsStore& store = *m_session.metrics();
+        activity::PastJob job{.reconstructor = reconstructorOf(m_model, m_history),
+                              .cluster = m_session.key(),
+                              .period = past::Period::rounded(fromMs, m_model.nowMs),
+                              .watchedSinceMs = m_session.timeline()->resumedMs,
+                              .budget = past::Budget::ofGroup()};
+        for (const auto& [key, series] : store.allSeries())
+            job.recent.insert(key, series.pieces());
+        for (const activity::Filling& each : TRY(activity::readTopicGaps(job, m_model.topics.keys())))
+            store.fill(each.key, each.fromMs, each.toMs, each.series);
+        QList<activity::GroupPast> pasts;
+        const auto take = [&](const activity::GroupPast& part, bool isLast) {
+            for (const auto& [key, series] : part.series.asKeyValueRange())
+                store.fill(key, part.period.fromMs, part.period.toMs, series);
+            m_view.recorder().takePast(part.record);
+            if (isLast)
+                pasts.append(part);
+        };
+        for (const QString& id : m_model.groups.keys())
+            TRY(activity::readGroupGaps(job, {id, true, 6 * kHourMs, take}));
+        return pasts;
+    }
+
     /// The steady clock stands still while a computer sleeps.
     void hasSlept(qint64 ms) { m_sleptMs += ms; }
 
@@ -111,16 +138,13 @@ private:
 
     static void describe(const QString& id, const Group& group, wire::CoordinatedGroups& groups) {
         const QString state = group.hasMember ? u"Stable"_s : u"Empty"_s;
-        client::GroupMember member{u"%1-%2"_s.arg(id).arg(group.starts), {}, id, u"/10.0.0.7"_s, {}};
         QList<client::CommittedOffset> committed;
-        for (int p = 0; p < kPartitions; ++p) {
-            member.assignment.append({group.topic, p});
+        for (int p = 0; p < kPartitions; ++p)
             committed.append({{group.topic, p}, group.commits.at(p), group.epoch, {}, {}});
-        }
         groups.listings.append({id, state, u"Classic"_s, false});
         groups.descriptions.append({id, state, {}, {}, {}, {}});
         if (group.hasMember)
-            groups.descriptions.last().members = {member};
+            groups.descriptions.last().members = {memberOf(id, group, group.starts)};
         groups.committed.insert(id, committed);
     }
 

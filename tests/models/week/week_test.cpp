@@ -16,7 +16,8 @@ using metrics::Scope;
 using metrics::SeriesKey;
 using timeline::Problem;
 
-/// Each slot has one incident in its first half, and one break in Samsa's watching in its second.
+/// Each slot has one incident in its first half, and one break in Samsa's watching in its second. In every fourth,
+/// Samsa is closed for hours instead, and has to reconstruct the incident.
 constexpr qint64 kSlotMs = 6 * kHourMs;
 constexpr int kSlots = 28;
 constexpr qint64 kPollMaxMs = 5 * kTickMs;
@@ -33,6 +34,13 @@ struct Planted {
     Problem::Kind kind;
     QString subject;
     Span span;
+    int alerts = 1; ///< A problem that ended while Samsa was closed has none.
+};
+
+struct PlantedChange {
+    activity::GroupEvent::Kind kind;
+    QString group;
+    qint64 timeMs = 0;
 };
 
 QString timeText(qint64 timeMs) {
@@ -57,7 +65,8 @@ public:
             m_watcher->monitor().set(alerts::defaultRule(kind).withTypedSubject(u"*"_s));
         const int firstIncident = m_random.bounded(kIncidents);
         for (int slot = 0; slot < kSlots && m_faults.isEmpty(); ++slot)
-            playSlot(slot == 0 ? std::nullopt : std::optional(Incident((firstIncident + slot) % kIncidents)));
+            playSlot(slot == 0 ? std::nullopt : std::optional(Incident((firstIncident + slot) % kIncidents)),
+                     slot % 4 == 3);
         if (!m_faults.isEmpty())
             return m_faults;
         restart(kTickMs);
@@ -106,6 +115,25 @@ private:
         open();
     }
 
+    /// Opens Samsa after it was closed since `m_closedMs`, and lets it read what it has missed.
+    void comeBack() {
+        m_disturbed.append({m_closedMs - kPollMaxMs, m_model.nowMs + kPollMaxMs});
+        const Span away{m_closedMs, m_model.nowMs};
+        open();
+        watch(kPollMaxMs);
+        const auto pasts = m_watcher->reconstruct(m_closedMs - kHourMs);
+        expect(pasts.has_value(), u"Samsa could not read the past."_s);
+        watch(kMinuteMs);
+        for (const auto& past : pasts.value_or(QList<activity::GroupPast>())) {
+            for (const Problem& problem : past.problems)
+                m_watcher->clusterSession().problems()->takePast(problem);
+            checkLags(past);
+            if (past.period.toMs >= away.toMs)
+                checkChanges(past, away);
+        }
+        checkReconstructed(away);
+    }
+
     /// The computer sleeps, or the program is suspended, with a request on its way.
     void suspend(qint64 ms) {
         watch(kTickMs);
@@ -126,7 +154,7 @@ private:
     void watch(qint64 ms) {
         for (const qint64 untilMs = m_model.nowMs + ms; m_model.nowMs < untilMs;) {
             m_model.tick();
-            if (m_model.nowMs < m_nextPollMs)
+            if (!m_watcher || m_model.nowMs < m_nextPollMs)
                 continue;
             m_nextPollMs = m_model.nowMs + kTickMs * m_random.bounded(3, 6);
             const qint64 slowMs = m_random.bounded(50) == 0 ? m_random.bounded(3000) : 10;
@@ -137,19 +165,26 @@ private:
         }
     }
 
-    /// Watches for a while, sometimes with a short break in the middle. Returns the whole time.
+    /// Watches for a while. In the middle, Samsa sometimes takes a short break or comes back. Returns the whole time.
     Span watchIncident(qint64 ms) {
         const qint64 fromMs = m_model.nowMs;
         watch(ms / 2);
-        if (m_random.bounded(2) == 0)
+        const bool isDisturbed = m_random.bounded(2) == 0;
+        if (isDisturbed && m_watcher)
             interrupt(minutes(1, 6));
+        else if (isDisturbed && m_mayComeBack)
+            comeBack();
         watch(ms / 2);
         return {fromMs, m_model.nowMs};
     }
 
     void breakGroup(const QString& id, Group::Mode mode, Problem::Kind kind, qint64 ms) {
         m_model.groups[id].mode = mode;
-        m_planted.append({kind, id, watchIncident(ms)});
+        m_mayComeBack = id == u"shipping";
+        const Span span = watchIncident(ms);
+        m_mayComeBack = false;
+        if (m_watcher || id == u"shipping") // Afterwards, the messages that waited for the others are gone.
+            m_planted.append({kind, id, span, m_watcher ? 1 : 0});
         m_model.groups[id].mode = Group::Mode::Running;
     }
 
@@ -167,6 +202,8 @@ private:
         }
         group.positions = group.commits;
         group.epoch = -1;
+        using Kind = activity::GroupEvent::Kind;
+        m_changes.append({isBack ? Kind::OffsetsReset : Kind::Skipped, u"shipping"_s, m_model.nowMs});
         watch(kPollMaxMs);
         group.mode = Group::Mode::Running;
     }
@@ -182,12 +219,14 @@ private:
             return breakGroup(u"shipping"_s, Mode::Stopped, Problem::Kind::Stopped, minutes(20, 50));
         case Incident::Expiry:
             breakGroup(u"analytics"_s, Mode::Stopped, Problem::Kind::Stopped, minutes(40, 60));
-            m_planted.append({Problem::Kind::Expired, u"analytics"_s, m_planted.last().span});
+            if (m_watcher)
+                m_planted.append({Problem::Kind::Expired, u"analytics"_s, m_planted.last().span});
             m_disturbed.append({m_model.nowMs, m_model.nowMs + kMinuteMs});
             return;
         case Incident::Silence:
             m_model.topics[u"sensors"_s].isSilent = true;
-            m_planted.append({Problem::Kind::Silent, u"sensors"_s, watchIncident(minutes(30, 60))});
+            if (const Span span = watchIncident(minutes(30, 60)); m_watcher)
+                m_planted.append({Problem::Kind::Silent, u"sensors"_s, span});
             m_model.topics[u"sensors"_s].isSilent = false;
             return;
         case Incident::Reset:
@@ -204,21 +243,31 @@ private:
 
     void deploy() {
         Group& group = m_model.groups[u"billing"_s];
+        m_changes.append({activity::GroupEvent::Kind::MembersChanged, u"billing"_s, m_model.nowMs});
         group.mode = Group::Mode::Stopped;
         watch(kTickMs * m_random.bounded(1, 4));
         group.mode = Group::Mode::Running;
     }
 
-    void playSlot(std::optional<Incident> incident) {
+    void playSlot(std::optional<Incident> incident, bool isAway) {
         const qint64 startMs = m_model.nowMs;
+        const qint64 expiredBefore = m_model.groups[u"analytics"_s].expired;
+        if (isAway) {
+            m_watcher.reset();
+            m_closedMs = startMs;
+        }
         watch(minutes(30, 60));
         deploy();
         watch(minutes(5, 30));
         if (incident)
             play(*incident);
         watch(startMs + 3 * kHourMs + minutes(20, 50) - m_model.nowMs);
-        if (incident)
+        if (!m_watcher) {
+            m_expiredUnseen += m_model.groups[u"analytics"_s].expired - expiredBefore;
+            comeBack();
+        } else if (incident) {
             interrupt(minutes(2, 90));
+        }
         watch(startMs + kSlotMs - m_model.nowMs);
 
         const qint64 fromMs = std::max(kStartMs + kHourMs, startMs - kHourMs);
@@ -247,6 +296,10 @@ private:
     void checkTotals(const Span& span) {
         metrics::PastView view(m_watcher->clusterSession().metrics());
         load(view, span, 60);
+        checkTotals(view, span);
+    }
+
+    void checkTotals(const metrics::PastView& view, const Span& span) {
         for (const auto& line : std::as_const(m_lines)) {
             const bool isRead = line.key.quantity == Quantity::ReadPerSecond;
             const metrics::Total total = view.total(line.key, span.fromMs, span.toMs);
@@ -273,6 +326,51 @@ private:
         }
     }
 
+    /// Whatever retention has left must be known again, in steps of ten minutes.
+    void checkReconstructed(const Span& away) {
+        constexpr qint64 kStepMs = 10 * kMinuteMs;
+        metrics::PastView view(m_watcher->clusterSession().metrics());
+        load(view, away, 60);
+        for (qint64 timeMs = away.fromMs + kStepMs; timeMs + 2 * kStepMs < away.toMs; timeMs += kStepMs) {
+            const Span step{timeMs, timeMs + kStepMs};
+            checkTotals(view, step);
+            for (const auto& line : std::as_const(m_lines)) {
+                const bool mayBeGone = line.key.entity == u"clicks" || line.key.entity == u"analytics";
+                expect(mayBeGone || view.total(line.key, step.fromMs, step.toMs).isExact,
+                       u"%1 from %2 was not reconstructed."_s.arg(line.key.entity, timeText(timeMs)));
+            }
+        }
+    }
+
+    void checkLags(const activity::GroupPast& past) {
+        const QList<qint64> timesMs = past.period.boundaries();
+        for (qsizetype i = 0; i + 1 < timesMs.size(); ++i) {
+            const qint64 lag = past.lags[i], truth = m_model.lagAt(past.group, timesMs[i]);
+            expect(lag == truth || (lag < 0 && past.group == u"analytics"),
+                   u"The lag of %1 at %2 is %3, and %4 in the model."_s.arg(past.group, timeText(timesMs[i]))
+                       .arg(lag)
+                       .arg(truth));
+        }
+    }
+
+    void checkChanges(const activity::GroupPast& past, const Span& away) {
+        const auto isAway = [&](qint64 timeMs) { return timeMs > away.fromMs && timeMs < away.toMs; };
+        auto found = past.changes;
+        found.removeIf([&](const auto& each) { return !isAway(each.timeMs); });
+        for (const auto& planted : std::as_const(m_changes)) {
+            if (planted.group != past.group || !isAway(planted.timeMs))
+                continue;
+            const auto count = found.removeIf([&](const auto& each) {
+                return each.kind == planted.kind && std::abs(each.timeMs - planted.timeMs) <= kTickMs;
+            });
+            expect(count == 1,
+                   u"%1 at %2 has %3 events."_s.arg(nameOf(planted.kind), timeText(planted.timeMs)).arg(count));
+        }
+        for (const auto& each : std::as_const(found))
+            expect(each.kind == activity::GroupEvent::Kind::MembersChanged && past.group != u"billing",
+                   u"Nobody planted %1 of %2 at %3."_s.arg(nameOf(each.kind), past.group, timeText(each.timeMs)));
+    }
+
     /// Draws every line from `fromMs` until a quarter of an hour ago, and compares it with what was drawn before.
     void checkDrawn(qint64 fromMs, qint64 stepMs) {
         constexpr qint64 kQuarterMs = 15 * kMinuteMs;
@@ -282,7 +380,7 @@ private:
         for (const auto& line : std::as_const(m_lines))
             for (const qint64 widthMs : std::set{stepMs, kQuarterMs}) {
                 const auto columns = static_cast<int>((span.toMs - span.fromMs) / widthMs);
-                for (const auto& bucket : view.cut(line.key, span.fromMs, span.toMs, columns))
+                for (const auto& bucket : view.ownCut(line.key, span.fromMs, span.toMs, columns))
                     checkColumn(line, bucket);
             }
     }
@@ -330,7 +428,7 @@ private:
                 return each.rule.subject() == planted.subject && isDuring(each.timeMs) &&
                        (each.rule.kind == alerts::Kind::Expired) == isExpiry;
             });
-            expect(records == 1 && alerts == 1,
+            expect(records == 1 && alerts == planted.alerts,
                    u"%1 has %2 records and %3 alerts."_s.arg(name).arg(records).arg(alerts));
         }
         for (const auto& each : std::as_const(problems))
@@ -338,7 +436,7 @@ private:
                                                                        timeText(each.startMs)));
         for (const auto& each : std::as_const(m_alerts))
             expect(false, u"Nobody planted the alert %1 at %2."_s.arg(each.title(), timeText(each.timeMs)));
-        const auto lost = static_cast<double>(m_model.groups[u"analytics"_s].expired);
+        const auto lost = static_cast<double>(m_model.groups[u"analytics"_s].expired - m_expiredUnseen);
         // A consumer that returns just before a deletion may read some of it first, between two polls.
         const double doubt =
             static_cast<double>(std::ranges::count(m_planted, Problem::Kind::Expired, &Planted::kind)) *
@@ -354,6 +452,10 @@ private:
     qint64 m_nextPollMs = 0;
     QList<Line> m_lines;
     QList<Planted> m_planted;
+    QList<PlantedChange> m_changes;
+    qint64 m_closedMs = 0;
+    bool m_mayComeBack = false; ///< The incident is one that the past can tell.
+    qint64 m_expiredUnseen = 0;
     QList<Span> m_disturbed; ///< Samsa could not know what was read then.
     QList<Span> m_recreations;
     QList<alerts::Event> m_alerts;

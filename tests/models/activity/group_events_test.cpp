@@ -1,0 +1,82 @@
+// How changes of members and offsets are told.
+#include "models/activity/group_events.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using models::activity::GroupEvent;
+using models::timeline::GroupState;
+using models::timeline::Jump;
+
+class GroupEventsTest : public QObject {
+    Q_OBJECT
+    static constexpr qint64 kStartMs = 1'800'000'000'000;
+
+    /// The times are in seconds. A member that was there from the start joins at 0, and one that stays leaves at 0.
+    static void addMember(GroupState& group, const QString& client, int joined, int left) {
+        const auto timeOf = [](int seconds) { return seconds == 0 ? 0 : kStartMs + seconds * 1000LL; };
+        (left == 0 ? group.members : group.departed).append({client, client, {}, {}, timeOf(joined), timeOf(left)});
+    }
+
+    static QStringList titlesOf(const GroupState& group) {
+        QStringList titles;
+        for (const GroupEvent& event : models::activity::changesOf(group))
+            titles.append(event.title);
+        return titles;
+    }
+
+private slots:
+    void aRollingDeploymentIsOneEvent() {
+        GroupState group;
+        for (int pod = 1; pod <= 3; ++pod) {
+            addMember(group, u"v41-%1"_s.arg(pod), 0, pod * 90);
+            addMember(group, u"v42-%1"_s.arg(pod), pod * 90 + 5, 0);
+        }
+        QCOMPARE(titlesOf(group), QStringList{u"All 3 members were replaced"_s});
+        const GroupEvent event = models::activity::changesOf(group).first();
+        QCOMPARE(event.timeMs, kStartMs + 90'000);
+        QCOMPARE(event.detail, u"v41-1 and 2 more left, and v42-1 and 2 more joined."_s);
+    }
+
+    void twoDeploymentsStayApart() {
+        GroupState group;
+        addMember(group, u"v41"_s, 0, 100);
+        addMember(group, u"v42"_s, 101, 220);
+        addMember(group, u"v43"_s, 221, 0);
+        QCOMPARE(titlesOf(group), QStringList(2, u"Its only member was replaced"_s));
+    }
+
+    void aCrashLoopDoesNotHideTheDeploymentBeforeIt() {
+        GroupState group;
+        addMember(group, u"v41"_s, 0, 100);
+        addMember(group, u"v42"_s, 101, 220);
+        for (int start = 300; start < 3000; start += 300)
+            addMember(group, u"v42-%1"_s.arg(start), start, start + 4);
+        QCOMPARE(titlesOf(group), QStringList({u"Its only member was replaced"_s, u"Members kept restarting"_s}));
+    }
+
+    void membersThatAreNotKnownAreNotSaidToBeReplaced() {
+        GroupState group;
+        addMember(group, models::activity::kUnknownMemberId.toString(), 0, 100);
+        QCOMPARE(titlesOf(group), QStringList());
+        addMember(group, u"v42"_s, 100, 0);
+        QCOMPARE(titlesOf(group), QStringList{u"The members changed"_s});
+    }
+
+    void whatWasNoticedAfterABreakHasNoTime() {
+        GroupState group{.resumedMs = kStartMs};
+        group.jumps = {{Jump::Kind::Reset, kStartMs, {u"orders"_s, 0}, 90, 10},
+                       {Jump::Kind::Reset, kStartMs, {u"orders"_s, 1}, 50, 30}};
+        const auto events = models::activity::changesOf(group);
+        QCOMPARE(events.size(), 1);
+        QVERIFY(events.first().beganEarlier);
+
+        models::diagnosis::Diagnosis diagnosis{.takenMs = kStartMs + 600'000};
+        diagnosis.findings = {{.cause = models::diagnosis::Cause::NoMembers, .sinceMs = kStartMs + 60'000}};
+        QVERIFY(!models::activity::headlineOf(diagnosis, events).before);
+    }
+};
+
+SAMSA_TEST(GroupEventsTest)
+#include "group_events_test.moc"
