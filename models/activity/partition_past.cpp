@@ -8,17 +8,39 @@ using timeline::Trail;
 
 namespace {
 
+Trail risingTrail(QList<Trail::Point> points) {
+    std::ranges::stable_sort(points, {}, &Trail::Point::timeMs);
+    Trail trail;
+    for (const auto& point : std::as_const(points))
+        trail.note(point.timeMs, std::max(trail.last(), point.offset));
+    return trail;
+}
+
 /// Compaction removes the messages that a lookup should have found, so only those that it did find prove an end.
-Trail leastEndsOf(const past::TopicLog& log, int partition, const Trail& known) {
-    QList<Trail::Point> points = log.facts.isCompacted.value_or(false) ? QList<Trail::Point>() : known.points;
+Trail provenEndsOf(const past::TopicLog& log, int partition, const Trail& known) {
+    QList<Trail::Point> points =
+        log.facts.isCompacted.value_or(false) || log.hasGaps ? QList<Trail::Point>() : known.points;
     for (const auto& lookup : log.partitions.value(partition).lookups)
         if (lookup.timestampMs >= 0)
             points.append({lookup.timestampMs + 1, lookup.offset + 1});
-    std::ranges::stable_sort(points, {}, &Trail::Point::timeMs);
-    Trail least;
-    for (const auto& point : std::as_const(points))
-        least.note(point.timeMs, std::max(least.last(), point.offset));
-    return least;
+    return risingTrail(points);
+}
+
+/// A standstill may have begun before the oldest end that is known, because retention has deleted its first messages.
+/// It then counts from its last commit, and not from that end.
+Trail leastEndsOf(const past::TopicLog& log, int partition, const Trail& known, const QList<past::Commit>& commits) {
+    constexpr qint64 kStandstillMs = 60'000, kMarkersMax = 2;
+    const Trail proven = provenEndsOf(log, partition, known);
+    QList<Trail::Point> points = proven.points;
+    for (qsizetype i = 0; i < commits.size(); ++i) {
+        const past::Commit& commit = commits[i];
+        const qint64 untilMs = i + 1 < commits.size() ? commits[i + 1].timeMs : log.facts.readMs;
+        const auto next = std::ranges::upper_bound(proven.points, commit.timeMs, {}, &Trail::Point::timeMs);
+        if (commit.offset >= 0 && next != proven.points.end() && untilMs - next->timeMs >= kStandstillMs &&
+            next->offset > commit.offset + kMarkersMax + 1 && !past::endAt(log, partition, commit.timeMs))
+            points.append({commit.timeMs, commit.offset + kMarkersMax + 1});
+    }
+    return risingTrail(points);
 }
 
 } // namespace
@@ -29,7 +51,7 @@ PartitionPast::PartitionPast(const past::TopicLog& log, int partition, QList<pas
     , m_commits(std::move(commits))
     , m_isExact(isExact)
     , m_ends(past::knownEnds(log, partition))
-    , m_leastEnds(leastEndsOf(log, partition, m_ends)) {}
+    , m_leastEnds(leastEndsOf(log, partition, m_ends, m_commits)) {}
 
 const past::Commit* PartitionPast::commitAt(qint64 timeMs) const {
     const auto next = std::ranges::upper_bound(m_commits, timeMs, {}, &past::Commit::timeMs);

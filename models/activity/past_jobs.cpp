@@ -87,9 +87,11 @@ Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics) {
         return {};
     std::ranges::sort(timesMs);
     timesMs.erase(std::unique(timesMs.begin(), timesMs.end()), timesMs.end());
-    const past::TopicLogs logs = TRY(job.reconstructor->readTopics(gaps.keys(), timesMs, job.budget));
+    past::TopicLogs logs = TRY(job.reconstructor->readTopics(gaps.keys(), timesMs, job.budget));
+    for (past::TopicLog& log : logs)
+        past::noteEarlierTopic(log, watched.value(topicKey(log.topic)));
     QList<Filling> fillings;
-    for (const past::TopicLog& log : logs)
+    for (const past::TopicLog& log : std::as_const(logs))
         for (const past::Period& gap : gaps.value(log.topic))
             fillings.append(
                 {topicKey(log.topic), gap.fromMs, gap.toMs, past::writtenIn(logs, past::partitionsOf(log), gap)});

@@ -118,7 +118,8 @@ QList<qint64> activityTimes(const past::Period& period) {
 TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, const metrics::Pieces& watched) {
     TopicActivity activity{
         .topic = log.topic, .period = period, .readMs = log.facts.readMs, .retentionMs = log.facts.retentionMs};
-    const past::TopicLogs logs{{log.topic, log}};
+    past::TopicLogs logs{{log.topic, log}};
+    past::noteEarlierTopic(logs[log.topic], watched);
     // Without partitions, the first one says why there are none.
     const auto partitions =
         log.partitions.isEmpty() ? QList<client::TopicPartition>{{log.topic, 0}} : partitionsOf(log);

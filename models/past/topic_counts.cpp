@@ -29,6 +29,8 @@ public:
         , m_retainedFromMs(retainedFromMs(log, partition)) {}
 
     [[nodiscard]] StepCount count(qint64 fromMs, qint64 toMs) const {
+        if (fromMs < m_log.recreatedBeforeMs)
+            return {-1, Text::tr("the topic has been recreated since")};
         const auto from = endAt(m_log, m_partition, fromMs), to = endAt(m_log, m_partition, toMs);
         if (!from || !to || fromMs >= m_log.facts.readMs)
             return {-1, whyUnknown(from && !to ? toMs : fromMs)};
@@ -210,6 +212,22 @@ QString reasonOf(const Error& error) {
     return reasonOfError(error, error.code == ErrorCode::NotFound
                                     ? Text::tr("the topic does not exist")
                                     : Text::tr("the topic could not be described (%1)").arg(error.why));
+}
+
+void noteEarlierTopic(TopicLog& log, const metrics::Pieces& watched) {
+    qint64 firstMs = log.facts.readMs;
+    for (qsizetype number = 0; number < log.partitions.size(); ++number) {
+        const PartitionFacts& facts = log.facts.partitions[number];
+        if (facts.begin != 0 || (facts.end > 0 && log.partitions[number].firstMessageMs < 0))
+            return;
+        if (facts.end > 0)
+            firstMs = std::min(firstMs, log.partitions[number].firstMessageMs);
+    }
+    const auto isOfEarlierTopic = [firstMs](const metrics::Piece& piece) {
+        return piece.amount > 0 && piece.endMs < firstMs - metrics::kMinuteMs;
+    };
+    if (!mayBeCompacted(log) && std::ranges::any_of(watched, isOfEarlierTopic))
+        log.recreatedBeforeMs = firstMs;
 }
 
 std::optional<qint64> endAt(const TopicLog& log, int partition, qint64 timeMs) {

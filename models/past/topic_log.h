@@ -50,6 +50,8 @@ struct TopicLog {
     bool hasGaps = false;
     std::optional<Error> sampleError = {}; ///< Why the last samples failed.
     qint64 samplesRefusedMs = std::numeric_limits<qint64>::min();
+    qint64 recreatedBeforeMs =
+        0; ///< Until this time, the name may have belonged to an earlier topic. It is not stored.
     bool operator==(const TopicLog&) const = default;
 };
 using TopicLogs = QHash<QString, TopicLog>;
@@ -64,6 +66,10 @@ Result<void> lookUpEnds(OffsetReader& reader, TopicLogs& logs, const QStringList
 /// The same with times of its own for each partition.
 Result<void> lookUpEnds(OffsetReader& reader, TopicLogs& logs,
                         const QHash<client::TopicPartition, QList<qint64>>& timesMs, Budget& budget);
+
+/// `watched` is the topic's series. If it has messages from before the topic's first one, the topic was recreated, and
+/// the time before that message is not known to have been empty.
+void noteEarlierTopic(TopicLog& log, const metrics::Pieces& watched);
 
 /// Where the partition ended at that time, if a lookup says so or implies it.
 std::optional<qint64> endAt(const TopicLog& log, int partition, qint64 timeMs);

@@ -95,6 +95,14 @@ private slots:
         QVERIFY2(headline.beganEarlier && headline.text.contains(u"since at least"), qPrintable(headline.text));
     }
 
+    void aStallThatIsOlderThanRetentionBeginsAtItsLastCommit() {
+        const qint64 stuckMs = m_model->nowMs;
+        setMode(u"analytics"_s, Group::Mode::Stuck, 2 * kHourMs);
+        const GroupPast past = pastOf(u"analytics"_s, 6 * kHourMs);
+        QCOMPARE(past.problems.size(), 1);
+        QVERIFY(std::abs(past.problems.first().startMs - stuckMs) <= kTickMs);
+    }
+
     void aJobInItsPauseIsNoProblem() {
         const GroupPast past = pastOf(u"report"_s, 15 * kMinuteMs, kDayMs);
         QCOMPARE(past.problems.size(), 0);

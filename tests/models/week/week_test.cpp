@@ -234,7 +234,7 @@ private:
             return moveOffsets(incident == Incident::Reset);
         case Incident::Recreation:
             m_model.recreate(u"scratch"_s);
-            m_recreations.append({m_model.nowMs - kMinuteMs, m_model.nowMs + kMinuteMs});
+            m_recreations.append({m_watcher ? m_model.nowMs - kMinuteMs : m_closedMs, m_model.nowMs + kMinuteMs});
             return;
         case Incident::None:
             return;
@@ -335,7 +335,8 @@ private:
             const Span step{timeMs, timeMs + kStepMs};
             checkTotals(view, step);
             for (const auto& line : std::as_const(m_lines)) {
-                const bool mayBeGone = line.key.entity == u"clicks" || line.key.entity == u"analytics";
+                const bool mayBeGone = line.key.entity == u"clicks" || line.key.entity == u"analytics" ||
+                                       (line.key.entity == u"scratch" && overlaps(m_recreations, {timeMs, away.toMs}));
                 expect(mayBeGone || view.total(line.key, step.fromMs, step.toMs).isExact,
                        u"%1 from %2 was not reconstructed."_s.arg(line.key.entity, timeText(timeMs)));
             }
