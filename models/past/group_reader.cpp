@@ -121,6 +121,7 @@ public:
 private:
     static constexpr int kCoordinatorRequests = 6;
     static constexpr qint64 kClockErrorMs = 60'000;
+    static constexpr qint64 kFreshMs = 10'000;
     static constexpr qint64 kLookBackBytesMin = 4 << 20;
     static constexpr qint64 kLookBackBytesMax = 16 << 20;
 
@@ -210,7 +211,7 @@ private:
         const bool continuesKnown = hole.before && hole.before->hasAllPartitions && hole.before->members;
         const bool needsPresent = !hole.after && !continuesKnown && m_present;
         // The coordinator's answer must date from within the records that are read, so it is asked before the end.
-        if (needsPresent && m_presentMs < bounds.fromMs + kClockErrorMs)
+        if (needsPresent && m_presentMs < std::max(bounds.fromMs + kClockErrorMs, m_topic->nowMs() - kFreshMs))
             TRY(askCoordinator(budget));
         QList<qint64> timesMs{bounds.fromMs, bounds.toMs};
         if (!log.spans.isEmpty())
