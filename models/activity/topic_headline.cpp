@@ -22,13 +22,13 @@ public:
 
     void write() {
         if (m_total.messages < 0)
-            say(Text::tr("Nothing is known about this period."), doubt());
+            say(Text::tr("Nothing is known about this period."), {});
         else if (m_total.messages == 0)
             sayEmpty();
         else if (const auto silence = unusualSilence())
             saySilence(*silence);
         else
-            saySummary();
+            say(totalSentence() + u' ' + shapeSentence(), weekSentence());
     }
 
 private:
@@ -39,9 +39,10 @@ private:
         [[nodiscard]] qsizetype size() const { return last - first; }
     };
 
+    /// Every detail ends with the doubt, if there is one.
     void say(const QString& headline, const QString& detail) {
-        m_activity.headline = headline;
-        m_activity.detail = detail;
+        m_activity.headline = headline.trimmed();
+        m_activity.detail = (detail + u' ' + doubt()).trimmed();
     }
 
     [[nodiscard]] bool isToday(qint64 timeMs) const {
@@ -73,6 +74,10 @@ private:
 
     [[nodiscard]] QString totalSentence() const {
         const QString count = format::count(m_total.messages);
+        const bool hasEstimates =
+            std::ranges::any_of(m_steps, [](const ActivityStep& step) { return step.messages > 0 && !step.isExact; });
+        if (m_total.hasUnknownSteps && hasEstimates && m_total.messages > 1)
+            return Text::tr("About %1 messages in the known part of this period.").arg(count);
         if (m_total.hasUnknownSteps)
             return m_total.messages == 1 ? Text::tr("At least one message in this period.")
                                          : Text::tr("At least %1 messages in this period.").arg(count);
@@ -142,7 +147,7 @@ private:
             headline += isToday(lastMs) ? Text::tr("The last came at %1.").arg(timeText(lastMs))
                                         : Text::tr("The last came on %1.").arg(format::day(day, withYear));
         }
-        say(headline, m_total.hasUnknownSteps || m_total.weekBefore <= 0 ? doubt() : weekSentence());
+        say(headline, weekSentence());
     }
 
     void saySilence(Run silence) {
@@ -202,6 +207,8 @@ private:
     }
 
     [[nodiscard]] QString weekSentence() const {
+        if (m_total.weekBefore <= 0)
+            return {};
         return Text::tr("The same period a week earlier had %1.").arg(format::count(m_total.weekBefore));
     }
 
@@ -225,14 +232,6 @@ private:
             return Text::tr("They came steadily, at about %1 per %2.")
                 .arg(format::count(median), format::duration(m_activity.period.stepMs));
         return {};
-    }
-
-    void saySummary() {
-        QStringList headline{totalSentence(), shapeSentence()};
-        QStringList detail{m_total.weekBefore > 0 ? weekSentence() : QString(), doubt()};
-        headline.removeAll(QString());
-        detail.removeAll(QString());
-        say(headline.join(u' '), detail.join(u' '));
     }
 
     TopicActivity& m_activity;

@@ -74,6 +74,9 @@ private slots:
         const auto made = activityOf(reading);
         QVERIFY(made.steps[0].knowledge == activity::Knowledge::Unknown && !made.isEmpty);
         QCOMPARE(made.partitions[0].ends, (QList<qint64>{-1, -1, -1, 30, 40, 50, 60}));
+        reading.logs.clear();
+        reading.topic().isTransactional = true;
+        QVERIFY(textOf(reading).startsWith(u"About 30 messages in the known part of this period."));
     }
 
     void whatWasWatchedFillsAndCorrectsTheSteps() {
