@@ -85,7 +85,7 @@ QString detailOf(const Problem& problem) {
         return {};
     switch (problem.kind) {
     case Problem::Kind::Stalled:
-        return (problem.isOpen() ? Text::tr("Nothing has been committed in %1 since.")
+        return (problem.isOpen() ? Text::tr("Nothing is being committed in %1, while messages wait.")
                                  : Text::tr("Nothing was committed in %1 while messages waited."))
             .arg(names);
     case Problem::Kind::Stopped:

@@ -82,7 +82,7 @@ QList<Burst> burstsOf(const timeline::GroupState& group) {
     return bursts;
 }
 
-/// Two short lives may be two deployments, so a loop takes more.
+/// Two short lives may be two deployments, so a loop takes more. Members that restart together count once.
 QList<Burst> mergedBursts(const QList<Burst>& bursts) {
     constexpr qsizetype kLoopRestartsMin = 3;
     QList<Burst> merged;
@@ -93,7 +93,10 @@ QList<Burst> mergedBursts(const QList<Burst>& bursts) {
                bursts[next].fromMs - loop.toMs <= kRestartApartMaxMs;
              ++next)
             loop.add(bursts[next]);
-        if (next - first >= kLoopRestartsMin && loop.restarts() >= kLoopRestartsMin) {
+        const auto endsLifeInLoop = [&loop](const Burst& burst) {
+            return std::ranges::any_of(burst.left, [&](const Member* each) { return each->joinedMs >= loop.fromMs; });
+        };
+        if (std::count_if(bursts.begin() + first, bursts.begin() + next, endsLifeInLoop) >= kLoopRestartsMin) {
             merged.append(loop);
             first = next;
         } else if (!merged.isEmpty() && merged.last().isContinuedBy(bursts[first])) {

@@ -47,6 +47,16 @@ private slots:
         QCOMPARE(titlesOf(group), QStringList(2, u"Its only member was replaced"_s));
     }
 
+    void twoDeploymentsOfSeveralMembersAreNoCrashLoop() {
+        GroupState group;
+        for (int pod = 1; pod <= 2; ++pod) {
+            addMember(group, u"v41-%1"_s.arg(pod), 10, 100);
+            addMember(group, u"v42-%1"_s.arg(pod), 101, 220);
+            addMember(group, u"v43-%1"_s.arg(pod), 221, 0);
+        }
+        QCOMPARE(titlesOf(group).mid(1), QStringList(2, u"All 2 members were replaced"_s));
+    }
+
     void aCrashLoopDoesNotHideTheDeploymentBeforeIt() {
         GroupState group;
         addMember(group, u"v41"_s, 0, 100);
