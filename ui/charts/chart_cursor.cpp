@@ -12,7 +12,7 @@ namespace ui::charts {
 namespace {
 
 constexpr int kReachPx = 4; ///< The cursor names the marks that are this close.
-constexpr int kCursorSentenceWidth = 300;
+constexpr int kCursorSentenceWidth = 240;
 
 struct CursorRow {
     QString text;
@@ -136,7 +136,7 @@ void paintCursorBox(QPainter* painter, const ChartPlot& plot, const QList<Cursor
 } // namespace
 
 void paintCursor(QPainter* painter, const ChartPlot& plot, const ChartScene& scene, qint64 timeMs, qint64 nowMs,
-                 bool listsValues) {
+                 bool listsValues, bool saysHowKnown) {
     if ((scene.known.isEmpty() && scene.unknown.isEmpty()) || !scene.time.contains(timeMs))
         return;
     const theme::Theme& t = theme::of(&plot);
@@ -165,7 +165,7 @@ void paintCursor(QPainter* painter, const ChartPlot& plot, const ChartScene& sce
     }
     paintCursorBox(painter, plot,
                    rows + ownMarkRowsAt(plot, scene, x, nowMs) + markRowsAt(plot, scene, x, nowMs) +
-                       rowsOfSentences(plot, sentencesAt(scene, timeMs)),
+                       rowsOfSentences(plot, saysHowKnown ? sentencesAt(scene, timeMs) : QStringList()),
                    QPoint(static_cast<int>(x), all.top() + scene.headroom() + 4));
 }
 

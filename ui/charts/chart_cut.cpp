@@ -31,6 +31,8 @@ LineCoverage TimeChart::coverageOf(const ChartLine& line, const QVector<ChartPoi
                           .isOthers = models::metrics::isOthersKey(line.key)};
     if (m_showsTraces)
         return coverage;
+    if (const auto* series = m_store->series(line.key))
+        coverage.inMemorySinceMs = std::max(series->firstMs(), m_store->liveSinceMs());
     const auto pieces = m_store->reconstruction(line.key).pieces;
     const auto& outside = traces().traces();
     if (pieces.isEmpty() && outside.lines.isEmpty()) {

@@ -65,11 +65,15 @@ void paintStretches(QPainter* painter, const ChartPlot& plot, const ChartScene& 
         }
     }
     for (const auto& stretch : scene.unknown) {
-        const QRectF area = areaOf(plot, stretch.time);
-        paintHatching(painter, t, area.toRect(), stretch.isPartial);
+        QRectF area = areaOf(plot, stretch.time);
         QRectF plate = plateOf(t, stretch.label);
+        // One line of many gets only a band, because hatching all of the plot would bury the others.
+        const bool isBand = stretch.isPartial && scene.lines.size() > 2;
+        if (isBand)
+            area.setHeight(plate.height() + 4);
+        paintHatching(painter, t, area.toRect());
         plate.moveCenter(area.center());
-        if (stretch.isPartial)
+        if (stretch.isPartial && !isBand)
             plate.moveTop(freeTopFor(plot, scene, plate, area));
         if (plate.width() + theme::kGap <= area.width())
             paintPlate(painter, t, plate, stretch.label, t.ink2);
@@ -230,7 +234,9 @@ QList<MarkLabel> labelsOfMarks(const ChartPlot& plot, const ChartScene& scene) {
 }
 
 void paintHatching(QPainter* painter, const theme::Theme& t, const QRect& area, bool isFaint) {
-    painter->fillRect(area, QBrush(theme::mix(t.ink3, t.panel, isFaint ? 0.25 : 0.35), Qt::BDiagPattern));
+    QColor ink = t.ink3;
+    ink.setAlphaF(isFaint ? 0.25F : 0.35F); // Lines stay whole beneath it.
+    painter->fillRect(area, QBrush(ink, Qt::BDiagPattern));
 }
 
 void paintAxisPart(QPainter* painter, const theme::Theme& t, int left, int right, int y, bool isWatched) {

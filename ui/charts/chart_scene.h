@@ -44,6 +44,6 @@ void paintAxisPart(QPainter* painter, const theme::Theme& t, int left, int right
 void paintScene(QPainter* painter, const ChartPlot& plot, const ChartScene& scene);
 /// A line at `timeMs`, and a box with the time, the marks near it, and how the values there are known.
 void paintCursor(QPainter* painter, const ChartPlot& plot, const ChartScene& scene, qint64 timeMs, qint64 nowMs,
-                 bool listsValues);
+                 bool listsValues, bool saysHowKnown);
 
 } // namespace ui::charts

@@ -28,6 +28,17 @@ QString unknownTitle(const QList<Stretch>& stretches, const Stretch& time, qint6
                                   : Text::tr("Unknown:");
 }
 
+/// When the watching began. `watched` begins with the column that has that moment.
+qint64 startOf(const QList<LineCoverage>& lines, const Stretch& watched, const Stretch& time) {
+    constexpr qint64 kColumnsMin = 50;
+    qint64 sinceMs = std::numeric_limits<qint64>::max();
+    for (const auto& line : lines)
+        if (line.inMemorySinceMs > 0)
+            sinceMs = std::min(sinceMs, line.inMemorySinceMs);
+    const Stretch firstColumn{watched.fromMs, watched.fromMs + (time.toMs - time.fromMs) / kColumnsMin};
+    return firstColumn.contains(sinceMs) ? sinceMs : watched.fromMs;
+}
+
 /// One entry for each of the reasons that cover the most time. The cursor names the others.
 QList<KeyEntry> entriesOfDoubts(const QList<LineCoverage>& lines, bool isUnknown, const Stretch& time, qint64 nowMs) {
     constexpr qint64 kInvisiblePart = 300;
@@ -58,9 +69,10 @@ QList<KeyEntry> keyOf(const QList<LineCoverage>& lines, const Stretch& time, qin
     if (const auto watched = stretchesOf(lines, &LineCoverage::watched); !watched.isEmpty()) {
         const bool hasOneStart = watched.size() == 1 && watched[0].fromMs > time.fromMs &&
                                  nowMs - watched[0].toMs < models::metrics::MetricsStore::kCurrentMs;
-        entries.append({Origin::Watched, hasOneStart
-                                             ? Text::tr("Watched since %1").arg(minuteLabel(watched[0].fromMs, nowMs))
-                                             : Text::tr("Watched")});
+        entries.append({Origin::Watched,
+                        hasOneStart
+                            ? Text::tr("Watched since %1").arg(minuteLabel(startOf(lines, watched[0], time), nowMs))
+                            : Text::tr("Watched")});
     }
     if (!stretchesOf(lines, &LineCoverage::reconstructed).isEmpty())
         entries.append({Origin::Reconstructed, Text::tr("Reconstructed"), Text::tr("from timestamps and commits")});

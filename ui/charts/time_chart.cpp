@@ -354,7 +354,8 @@ void TimeChart::paintOver(QPainter* painter) {
     paintScene(painter, *m_plot, *m_scene);
     if (m_forPicture || !m_axis)
         return;
-    paintCursor(painter, *m_plot, *m_scene, m_axis->cursorMs(), m_axis->nowMs(), !m_hasLegend);
+    paintCursor(painter, *m_plot, *m_scene, m_axis->cursorMs(), m_axis->nowMs(), !m_hasLegend,
+                underMouse() || hasFocus());
     if (hasFocus()) {
         painter->setPen(QPen(theme::of(this).accent, theme::kFocusRing));
         painter->setBrush(Qt::NoBrush);

@@ -18,7 +18,6 @@
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
-#include <QGridLayout>
 #include <QHeaderView>
 #include <QMenu>
 #include <QScrollArea>
@@ -122,14 +121,15 @@ GroupView::GroupView(shell::PageContext& context, models::session::ClusterSessio
     m_sideLayout->setSpacing(theme::kCardGap);
     m_sideLayout->addWidget(m_evidenceCard, 1);
     m_sideLayout->addWidget(m_happened);
-    m_grid = new QGridLayout;
-    m_grid->setSpacing(theme::kCardGap);
-    m_grid->addWidget(m_timelineCard, 0, 0);
-    m_grid->setColumnStretch(0, 1);
-    m_grid->setRowStretch(2, 1);
+    m_column = new QVBoxLayout;
+    m_column->setSpacing(theme::kCardGap);
+    m_column->addWidget(m_timelineCard);
+    m_column->addWidget(m_partitionCard, 1);
+    m_row = widgets::cardRow();
+    m_row->addLayout(m_column, 1);
     auto* page = widgets::pageLayout(content);
     page->addWidget(m_diagnosisCard);
-    page->addLayout(m_grid, 1);
+    page->addLayout(m_row, 1);
     page->addWidget(m_memberCard);
     arrange();
 
@@ -230,15 +230,13 @@ void GroupView::arrange() {
         std::clamp(width() * 3 / 10, theme::scaled(this, kEvidenceWidthMin), theme::scaled(this, kEvidenceWidthMax));
     m_side->setMinimumWidth(isWide ? sideWidth : 0);
     m_side->setMaximumWidth(isWide ? sideWidth : QWIDGETSIZE_MAX);
-    const auto direction = isWide ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight;
-    if (m_grid->indexOf(m_side) >= 0 && m_sideLayout->direction() == direction)
+    QBoxLayout* holder = isWide ? m_row : m_column;
+    if (holder->indexOf(m_side) >= 0)
         return;
-    m_sideLayout->setDirection(direction);
+    (isWide ? m_column : m_row)->removeWidget(m_side);
+    holder->insertWidget(1, m_side);
+    m_sideLayout->setDirection(isWide ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_sideLayout->setStretchFactor(m_happened, isWide ? 0 : 1);
-    m_grid->removeWidget(m_side);
-    m_grid->removeWidget(m_partitionCard);
-    m_grid->addWidget(m_partitionCard, isWide ? 1 : 2, 0, isWide ? 2 : 1, 1);
-    m_grid->addWidget(m_side, isWide ? 0 : 1, isWide ? 1 : 0, isWide ? 3 : 1, 1);
 }
 
 void GroupView::open(const shell::Location& place) {

@@ -6,7 +6,6 @@
 #include "ui/shell/page.h"
 
 class QBoxLayout;
-class QGridLayout;
 class QScrollArea;
 
 namespace models::activity {
@@ -117,7 +116,8 @@ private:
     charts::PeriodChoice* m_period;
     models::activity::PastRequest* m_past;
     QScrollArea* m_scroll = nullptr;
-    QGridLayout* m_grid = nullptr;
+    QBoxLayout* m_row = nullptr;
+    QBoxLayout* m_column = nullptr; ///< The charts and the partitions, at the start of the row.
     QWidget* m_side = nullptr; ///< The evidence and what happened.
     QBoxLayout* m_sideLayout = nullptr;
     DiagnosisCard* m_diagnosisCard = nullptr;

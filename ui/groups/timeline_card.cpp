@@ -55,6 +55,7 @@ void TimelineCard::addChart(TimeChart* chart, const QString& title, const QStrin
     heading->addWidget(chart->inlineLegend());
     heading->addWidget(chart->menuButton());
     body()->addLayout(heading);
+    chart->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     body()->addWidget(chart);
 }
 
