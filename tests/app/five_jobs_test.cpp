@@ -107,10 +107,10 @@ private slots:
 
     void sendAFailedMessageAgain() {
         doJob([this](tests::CountingUser& user) {
-            const QString order = u"O-100001"_s;
+            const QString order = QRegularExpression(uR"(O-\d+)"_s).match(read(u"-c 1 -t orders.DLT"_s)).captured();
+            QVERIFY(!order.isEmpty());
             QVERIFY(!keysOf(u"payments"_s).contains(order));
             user.press(u"Open dead letters"_s);
-            QVERIFY(read(u"-c 1 -t orders.DLT"_s).contains(order));
             user.select("Failed messages", uR"(^0\|0\|)"_s);
             user.press(u"Send 1 again…"_s);
             user.read(u"warehouse will get it a second time"_s);

@@ -1,7 +1,9 @@
 // The first screen and the sample, on real brokers. What the sample leaves behind is checked with kcat.
+#include "app/demo/group_records.h"
 #include "app/demo/stories.h"
 #include "embedded-broker/storage/log_manager.h"
 #include "models/localcluster/logins.h"
+#include "models/timeline/timeline.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/test_registry.h"
@@ -9,6 +11,8 @@
 #include "ui/widgets/fields.h"
 #include "ui/widgets/plan_dialog.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
 #include <QMenu>
 
 using namespace models;
@@ -43,6 +47,50 @@ QStringList keysOf(Desk& desk, const QString& topic) {
     const QString servers = desk.services->local.cluster(u"demo"_s)->bootstrapServers;
     return QString::fromStdString(runLine(u"kcat"_s, u"-C -e -q -f %k, -b "_s + servers + u" -t "_s + topic).out)
         .split(u',', Qt::SkipEmptyParts);
+}
+
+/// The first message from this offset on, of a topic with one partition.
+QString messageAt(Desk& desk, const QString& topic, qint64 offset) {
+    const QString servers = desk.services->local.cluster(u"demo"_s)->bootstrapServers;
+    return QString::fromStdString(
+        runLine(u"kcat"_s, u"-C -e -q -c 1 -p 0 -t %1 -o %2 -b %3"_s.arg(topic).arg(offset).arg(servers)).out);
+}
+
+/// What a command says about the last six hours.
+QJsonObject pastOf(const QString& command) {
+    const QString from = QDateTime::currentDateTimeUtc().addSecs(-6 * 3600).toString(Qt::ISODate);
+    const auto output = runLine(QStringLiteral(SAMSA_TEST_PROGRAM), command + u" -c demo --json --from "_s + from);
+    return QJsonDocument::fromJson(QByteArray::fromStdString(output.out)).object();
+}
+
+/// The times of a group's events, by kind.
+QMap<QString, QList<QDateTime>> eventsOf(const QString& group) {
+    QMap<QString, QList<QDateTime>> times;
+    for (const auto& event : pastOf(u"group timeline "_s + group).value(u"events").toArray())
+        times[event[u"kind"].toString()].append(QDateTime::fromString(event[u"time"].toString(), Qt::ISODate));
+    return times;
+}
+
+void checkThePast() {
+    const QJsonArray points = pastOf(u"topic activity orders --step 10m"_s).value(u"points").toArray();
+    QVERIFY(points.size() >= 36);
+    constexpr double kUsualOrders = app::desktop::Sample::kRate / 3 * 600;
+    for (qsizetype i = 1; i + 1 < points.size(); ++i) { // The first and the last step may be partial.
+        const double orders = points[i][u"messages"].toDouble();
+        QVERIFY2(orders > kUsualOrders / 2 && orders < 2.5 * kUsualOrders, qPrintable(QString::number(orders)));
+    }
+
+    // The live members are the recorded ones, so the deployment is the only change.
+    const auto accounting = eventsOf(u"accounting"_s);
+    QCOMPARE(accounting.keys(), (QStringList{u"members-changed"_s, u"stalled"_s}));
+    QCOMPARE(accounting[u"members-changed"_s].size(), 1);
+    QCOMPARE(accounting[u"stalled"_s].size(), 1);
+    const QDateTime stalled = accounting[u"stalled"_s].first();
+    QCOMPARE(qRound(static_cast<double>(accounting[u"members-changed"_s].first().secsTo(stalled)) / 60), 2);
+    QVERIFY(stalled.secsTo(QDateTime::currentDateTime()) > 89 * 60);
+
+    QCOMPARE(eventsOf(u"warehouse"_s).value(u"stopped"_s).size(), 1);
+    QVERIFY(eventsOf(u"billing"_s).isEmpty());
 }
 
 QAbstractButton* shownButton(QWidget& in, const QString& name) {
@@ -86,6 +134,15 @@ private slots:
         }
         // Four groups and three share partitions each fill one partition, with an active and a closed segment.
         logs += (4 + 3) * 2.0 * kSmallSegmentBytes;
+        const auto* offsets = std::ranges::find(kSizeLimits, std::string_view(kOffsetsTopic), &SizeLimit::topic);
+        for (const ShopGroup* group : kSampleGroups) { // Compaction spares the commits of the last hours.
+            const auto record = commitRecord(*group, {{kShipments, 0}, broker::reservedUuid(1)}, 0);
+            double bytes = 61.0 * group->members;
+            for (const auto& topic : kShopTopics)
+                if (std::ranges::count(group->topics, std::string_view(topic.name)) > 0)
+                    bytes += topic.partitions * static_cast<double>(7 + record.key.size() + record.value.size());
+            logs += bytes * static_cast<double>(offsets->uncompactedMs) / group->sampleCommitIntervalMs;
+        }
         logs +=
             kRefundsMax * stored(refund(shop, kRefundsMax, 1)) + 12 * stored(deadLetter(shop.unpaidOrder(0), {}, 0));
         for (const auto& update : customerHistory(shop, 0))
@@ -105,6 +162,8 @@ private slots:
         Desk::button(desk.main().page(), u"Start the sample"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(!load.progress().order.isEmpty(), kWaitMs);
         const auto cluster = *desk.services->local.cluster(u"demo"_s);
+        QCOMPARE(desk.main().place().view.value(u"period"_s), u"6h"_s);
+        checkThePast();
 
         QVERIFY(shownButton(desk.main(), u"Sample stories"_s));
         const auto* menu = QMenu::menuInAction(desk.window->sample().footActions(u"local:demo"_s).first());
@@ -129,9 +188,13 @@ private slots:
         };
         // The next message for accounting is the one that is not JSON.
         const auto committed = [&] { return groupOf(u"accounting"_s).partitions.value(0).committed; };
-        QTRY_COMPARE_WITH_TIMEOUT(committed(), 24, kWaitMs);
-        QVERIFY(runLine(u"kcat"_s, u"-C -e -q -c 1 -o 24 -p 0 -t refunds -b "_s + cluster.bootstrapServers)
-                    .out.ends_with(";damaged\n"));
+        QTRY_VERIFY_WITH_TIMEOUT(committed() > 0, kWaitMs);
+        const qint64 stuckAt = committed();
+        QVERIFY(messageAt(desk, u"refunds"_s, stuckAt).endsWith(u";damaged\n"));
+
+        // The window has not watched the past being written.
+        const auto& ends = desk.services->session(u"local:demo"_s)->timeline()->logOf({u"refunds"_s, 0})->ends;
+        QVERIFY(ends.points.first().offset > stuckAt);
 
         // During a pause, nothing is written. Only accounting leaves, so that its message can be skipped.
         shownButton(desk.main(), u"Pause sample data"_s)->click();
@@ -145,9 +208,10 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(groupOf(u"accounting"_s).members.size(), 0, kWaitMs);
 
         // A dead letter is paid only after it has been sent again.
-        QVERIFY(!keysOf(desk, u"payments"_s).contains(u"O-100001"));
+        const QString failed = QRegularExpression(uR"(O-\d+)"_s).match(messageAt(desk, u"orders.DLT"_s, 0)).captured();
+        QVERIFY(!keysOf(desk, u"payments"_s).contains(failed));
         QVERIFY(!samsa(u"replay -c demo -t orders.DLT --to-original --yes"_s).isEmpty());
-        QTRY_COMPARE_WITH_TIMEOUT(keysOf(desk, u"payments"_s).count(u"O-100001"_s), 1, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(keysOf(desk, u"payments"_s).count(failed), 1, kWaitMs);
 
         QCOMPARE(keysOf(desk, u"customers"_s).size(), 3'000);
         QVERIFY(!samsa(u"topic set customers cleanup.policy=compact -c demo --yes"_s).isEmpty());
@@ -172,7 +236,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(load.progress().produced > beforeResuming + 20, kWaitMs);
         QTRY_COMPARE_WITH_TIMEOUT(groupOf(u"accounting"_s).members.size(), 1, kWaitMs);
 
-        // A second run doubles neither the stories nor the orders' IDs.
+        // A second run doubles neither the past, the stories nor the orders' IDs.
         load.stop();
         QTRY_VERIFY_WITH_TIMEOUT(shownButton(desk.main(), u"Start sample data"_s), kWaitMs);
         const QStringList shipped = keysOf(desk, u"shipments"_s);
@@ -182,7 +246,7 @@ private slots:
         QCOMPARE(keysOf(desk, u"orders.DLT"_s).size(), 12);
         QCOMPARE(keysOf(desk, u"customers"_s).size(), 300);
         QTRY_VERIFY_WITH_TIMEOUT(groupOf(u"accounting"_s).judgement.verdict == session::Verdict::Stall, kWaitMs);
-        QCOMPARE(committed(), 24);
+        QCOMPARE(committed(), stuckAt);
     }
 
     void aSampleOfAnEarlierVersionKeepsItsDataAndGetsTheRest() {
