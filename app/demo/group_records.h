@@ -11,6 +11,9 @@ namespace app::demo {
 inline constexpr const char* kOffsetsTopic = "__consumer_offsets";
 inline constexpr const char* kProtocolType = "consumer";
 inline constexpr const char* kAssignor = "range";
+/// The generation in which the live members meet, in the past and in the coordinator's first record. That record is
+/// thus no rebalance. The two generations before it are those of former members and of an empty group.
+inline constexpr std::int32_t kLiveGeneration = 3;
 
 struct RecordedMember {
     std::string id;

@@ -70,11 +70,15 @@ Result<void> HeldGroup::hold() {
     request.sessionTimeoutMs = kPlaceholderSessionMs;
     request.rebalanceTimeoutMs = kHoldMaxMs;
     request.protocolType = kProtocolType;
-    request.protocols.push_back({kAssignor, subscriptionOf(m_group), {}});
-    const auto joined = TRY(
-        ask<protocol::JoinGroupResponse>(request, kJoinsWithoutId, [](const auto& each) { return each.errorCode; }));
-    m_memberId = joined.memberId;
-    m_generation = joined.generationId;
+    // Joining again with other protocols starts a new generation, without a record.
+    for (std::int32_t generation = 1; generation < kLiveGeneration; ++generation) {
+        request.protocols.push_back(
+            {generation == 1 ? kAssignor : std::to_string(generation), subscriptionOf(m_group), {}});
+        const auto joined = TRY(ask<protocol::JoinGroupResponse>(request, kJoinsWithoutId,
+                                                                 [](const auto& each) { return each.errorCode; }));
+        request.memberId = m_memberId = joined.memberId;
+        m_generation = joined.generationId;
+    }
     return {};
 }
 

@@ -31,6 +31,7 @@ Past::Past(Shop& shop, double rate, std::optional<int> schemaId, Present present
     , m_schemaId(schemaId)
     , m_present(std::move(present))
     , m_timeMs(m_present.nowMs - kLength.count()) {
+    m_groups[&kBilling].generation = kLiveGeneration - 1;
     setMembers(kBilling, m_present.members.at(&kBilling));
     setMembers(kWarehouse, formerMembers(kWarehouse, kWarehouse.clientIdPrefix));
     setMembers(kAccounting, formerMembers(kAccounting, "accounting-v41-"));
