@@ -89,7 +89,7 @@ void ActivityCard::setActivity(const std::shared_ptr<const TopicActivity>& activ
                                const std::shared_ptr<const models::session::GroupsSnapshot>& groups) {
     m_activity = activity;
     m_groups = groups;
-    const QStringList doubts = activity ? doubtsOf(*activity, allSteps(*activity)) : QStringList();
+    const QStringList doubts = activity ? doubtsOf(*activity, allSteps(*activity), activity->detail) : QStringList();
     m_doubts->setText(doubts.join(u' '));
     m_doubts->setVisible(!doubts.isEmpty());
     showSelection();

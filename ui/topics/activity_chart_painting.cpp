@@ -13,6 +13,7 @@ namespace ui::topics {
 namespace format = models::format;
 using models::activity::ActivityStep;
 using models::activity::Knowledge;
+using models::metrics::kMinuteMs;
 using theme::Face;
 
 namespace {
@@ -21,6 +22,7 @@ constexpr int kHeadHeight = 38;
 constexpr int kAxisDrop = 4; ///< The time axis lies below zero, so that low bars do not hide it.
 constexpr int kTimeLabelDistance = 96;
 constexpr int kSampleWidth = 16; ///< Of a line in the legend.
+constexpr qsizetype kSmoothingReach = 5; ///< In steps, to each side.
 constexpr QSize kHandle(7, 16);
 
 Knowledge knowledgeOf(const ActivityStep& step) {
@@ -39,6 +41,36 @@ QList<Steps> runsOf(const QList<ActivityStep>& steps) {
             runs.append({i, i + 1});
     }
     return runs;
+}
+
+bool hasWeekBefore(const QList<ActivityStep>& steps) {
+    return std::ranges::any_of(steps, [](const ActivityStep& step) { return step.weekBefore > 0; });
+}
+
+/// With so few messages in a step, chance decides the line's shape unless it is smoothed.
+bool isWeekBeforeSparse(const QList<ActivityStep>& steps) {
+    constexpr qint64 kSparseBelow = 25;
+    return std::ranges::all_of(steps, [](const ActivityStep& step) { return step.weekBefore < kSparseBelow; });
+}
+
+/// The mean of the known steps around one that is known.
+double meanWeekBefore(const QList<ActivityStep>& steps, qsizetype middle, qsizetype reach) {
+    double sum = 0;
+    int count = 0;
+    for (qsizetype i = std::max<qsizetype>(0, middle - reach); i < std::min(steps.size(), middle + reach + 1); ++i) {
+        if (steps[i].weekBefore < 0)
+            continue;
+        sum += static_cast<double>(steps[i].weekBefore);
+        ++count;
+    }
+    return sum / std::max(count, 1);
+}
+
+/// A silence that lasts began with the last message, which is more exact than the steps.
+qint64 silenceMs(const TopicActivity& activity) {
+    const bool lasts = activity.lastMessageMs >= 0 && activity.lastMessageMs < activity.silentFromMs;
+    const qint64 lengthMs = activity.silentToMs - (lasts ? activity.lastMessageMs : activity.silentFromMs);
+    return lengthMs < kMinuteMs ? lengthMs : models::metrics::roundedDown(lengthMs, kMinuteMs);
 }
 
 QColor weekColor(const theme::Theme& t) {
@@ -85,7 +117,8 @@ void ActivityChart::paintEvent(QPaintEvent*) {
             painter.fillRect(areaOf(selection()), theme::mix(t.accent, t.panel, 0.13));
         paintScale(painter);
         paintBars(painter);
-        paintWeekBefore(painter);
+        if (hasWeekBefore(activity()->steps))
+            paintWeekBefore(painter);
         paintKnowledge(painter);
         paintTimes(painter);
         if (amountOf(*activity(), allSteps(*activity())).isNone())
@@ -125,8 +158,9 @@ void ActivityChart::paintHead(QPainter& painter) const {
     };
     const auto& steps = activity()->steps;
     const int y = room.center().y();
-    if (std::ranges::any_of(steps, [](const ActivityStep& step) { return step.weekBefore >= 0; })) {
-        if (const auto x = paintEntry(tr("a week earlier"))) {
+    if (hasWeekBefore(steps)) {
+        const QString text = isWeekBeforeSparse(steps) ? tr("a week earlier, smoothed") : tr("a week earlier");
+        if (const auto x = paintEntry(text)) {
             const QPolygonF zigzag({QPointF(0, 3), QPointF(5, -1), QPointF(10, 2), QPointF(kSampleWidth, -2)});
             painter.save();
             painter.setRenderHint(QPainter::Antialiasing);
@@ -175,13 +209,14 @@ void ActivityChart::paintBars(QPainter& painter) const {
 }
 
 void ActivityChart::paintWeekBefore(QPainter& painter) const {
+    const qsizetype reach = isWeekBeforeSparse(activity()->steps) ? kSmoothingReach : 0;
     QPainterPath path;
     bool continues = false;
     for (qsizetype i = 0; i < activity()->steps.size(); ++i) {
         const ActivityStep& step = activity()->steps[i];
         // The newest step is not over, so the line would drop there.
         const bool isDrawn = step.weekBefore >= 0 && step.toMs - step.fromMs == activity()->period.stepMs;
-        const QPointF point((xOf(i) + xOf(i + 1)) / 2.0, yOf(static_cast<double>(step.weekBefore)));
+        const QPointF point((xOf(i) + xOf(i + 1)) / 2.0, yOf(meanWeekBefore(activity()->steps, i, reach)));
         if (isDrawn && continues)
             path.lineTo(point);
         else if (isDrawn)
@@ -252,8 +287,7 @@ void ActivityChart::paintSilence(QPainter& painter) const {
         return;
     const theme::Theme& t = theme::of(this);
     const QFont font = t.font(Face::SmallMedium);
-    const qint64 lengthMs = shown.silentToMs - shown.silentFromMs;
-    const QString text = tr("No messages for %1").arg(format::duration(lengthMs));
+    const QString text = tr("No messages for %1").arg(format::duration(silenceMs(shown)));
     const QRect gap = areaOf(silent).adjusted(1, 0, -3, 0);
     const QSize size(theme::textWidth(font, text) + 2, QFontMetrics(font).height());
 

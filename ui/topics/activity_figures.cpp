@@ -166,23 +166,31 @@ Amount amountOf(const TopicActivity& activity, const Steps& steps) {
 }
 
 QString weekBeforeText(const TopicActivity& activity, const Steps& steps) {
-    const qint64 messages = activity.sum(steps.first, steps.last).weekBefore;
-    if (messages < 0)
-        return {};
-    return ActivityText::tr("%1 a week earlier").arg(Amount{messages, amountOf(activity, steps).isApproximate}.text());
+    const Amount amount{activity.sum(steps.first, steps.last).weekBefore, amountOf(activity, steps).isApproximate};
+    if (amount.isNone())
+        return ActivityText::tr("none a week earlier");
+    return amount.messages > 0 ? ActivityText::tr("%1 a week earlier").arg(amount.text()) : QString();
 }
 
-QStringList doubtsOf(const TopicActivity& activity, const Steps& steps) {
-    QStringList doubts;
+QStringList doubtsOf(const TopicActivity& activity, const Steps& steps, const QString& shownText) {
+    QStringList approximate;
+    QStringList unknown;
     for (qsizetype i = steps.first; i < steps.last; ++i) {
         const ActivityStep& step = activity.steps[i];
-        if (step.isExact || step.reason.isEmpty())
-            continue;
-        const QString doubt = step.messages < 0 ? ActivityText::tr("The hatched time is unknown, because %1.")
-                                                : ActivityText::tr("Counts are approximate, because %1.");
-        doubts.append(doubt.arg(step.reason));
+        QStringList& reasons = step.messages < 0 ? unknown : approximate;
+        if (!step.isExact && !step.reason.isEmpty() && !reasons.contains(step.reason))
+            reasons.append(step.reason);
     }
-    doubts.removeDuplicates();
+    QStringList doubts;
+    for (const QString& reason : std::as_const(unknown)) {
+        if (approximate.removeOne(reason))
+            doubts
+                << ActivityText::tr("Counts are approximate and the hatched time is unknown, because %1.").arg(reason);
+        else if (!shownText.contains(reason))
+            doubts << ActivityText::tr("The hatched time is unknown, because %1.").arg(reason);
+    }
+    for (const QString& reason : std::as_const(approximate))
+        doubts << ActivityText::tr("Counts are approximate, because %1.").arg(reason);
     return doubts;
 }
 

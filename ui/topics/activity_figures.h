@@ -56,8 +56,9 @@ struct Amount {
 Amount amountOf(const TopicActivity& activity, const Steps& steps);
 /// The amount of the same time a week earlier in a few words, or nothing unless all of it is known.
 QString weekBeforeText(const TopicActivity& activity, const Steps& steps);
-/// One sentence for each reason why some of the steps are approximate or unknown.
-QStringList doubtsOf(const TopicActivity& activity, const Steps& steps);
+/// One sentence for each reason why some of the steps are approximate or unknown. It leaves out why steps are
+/// unknown if `shownText` says so already.
+QStringList doubtsOf(const TopicActivity& activity, const Steps& steps, const QString& shownText = {});
 /// "12 s ago" while the activity is current. After that it is the message's time, because later ones may have come.
 QString lastMessageText(const TopicActivity& activity, qint64 messageMs, qint64 nowMs);
 

@@ -6,6 +6,7 @@
 #include "ui/charts/period_choice.h"
 #include "ui/charts/time_axis.h"
 #include "ui/shell/error_text.h"
+#include "ui/theme/text_line.h"
 #include "ui/topics/activity_card.h"
 #include "ui/topics/activity_chart.h"
 #include "ui/topics/headline_card.h"
@@ -28,9 +29,10 @@ namespace {
 constexpr QStringView kFirstPeriod = u"1d";
 /// The page is at least this wide while the period is a row of choices, the panel stands beside the chart, and the
 /// figures stand beside the headline.
-constexpr int kWidthForPeriodRow = 1180;
+constexpr int kWidthForPeriodRow = 1010; ///< Besides the title.
 constexpr int kWidthForSidePanel = 900;
 constexpr int kWidthForSideFigures = 760;
+constexpr int kTitleWidthMax = 280; ///< The header cuts a longer one.
 
 } // namespace
 
@@ -89,11 +91,11 @@ void ActivityPage::makeCards() {
     m_card = new ActivityCard({m_openMessages, m_sendAgain, m_clear}, m_showKeys, content);
     m_readers = new ReadersCard(cluster(), content);
     auto* cards = widgets::pageLayout(content);
-    cards->addWidget(m_missing, 1);
+    cards->addWidget(m_missing, 100);
     cards->addWidget(m_headline);
     cards->addWidget(m_card);
     cards->addWidget(m_readers);
-    cards->addStretch();
+    cards->addStretch(1);
     auto* status = new QHBoxLayout;
     status->setContentsMargins(theme::kPad, 0, theme::kPageGap, 0);
     status->addWidget(new charts::PastStatus(m_past, this));
@@ -124,13 +126,19 @@ void ActivityPage::hideEvent(QHideEvent* event) {
 
 void ActivityPage::resizeEvent(QResizeEvent* event) {
     TopicPage::resizeEvent(event);
-    m_period->setCompact(width() < theme::scaled(this, kWidthForPeriodRow));
+    fitPeriodChoice();
     m_card->setNarrow(width() < theme::scaled(this, kWidthForSidePanel));
     m_headline->setNarrow(width() < theme::scaled(this, kWidthForSideFigures));
     emit headerChanged();
 }
 
+void ActivityPage::fitPeriodChoice() {
+    const int titleWidth = theme::textWidth(theme::of(this).font(theme::Face::Title), place().name);
+    m_period->setCompact(width() - std::min(titleWidth, kTitleWidthMax) < theme::scaled(this, kWidthForPeriodRow));
+}
+
 void ActivityPage::switchTopic() {
+    fitPeriodChoice();
     m_readers->table()->selectionModel()->clear();
     m_card->select({});
 }

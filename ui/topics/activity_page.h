@@ -39,6 +39,7 @@ protected:
 private:
     void makeActions();
     void makeCards();
+    void fitPeriodChoice();
     void switchTopic() override;
     void showTopic() override;
     /// Moves the axis to the present, and tells the request what the page shows.

@@ -4,6 +4,7 @@
 #include "models/base/time_zone.h"
 #include "ui/widgets/label.h"
 
+#include <QEvent>
 #include <QPainter>
 
 namespace ui::topics {
@@ -114,14 +115,29 @@ void HeadlineCard::showWithout(const QString& headline, const QString& detail, c
         figure.set(format::count(-1), {});
 }
 
-void HeadlineCard::paintEvent(QPaintEvent* event) {
-    Card::paintEvent(event);
-    QPainter painter(this);
+QList<QRect> HeadlineCard::dividers() const {
+    QList<QRect> lines;
     for (const Figure& figure : {m_last, m_total, m_kept}) {
         const QRect area = figure.title->geometry() | figure.note->geometry();
         const int x = isRightToLeft() ? area.right() + kFigureGap / 2 : area.left() - kFigureGap / 2;
-        painter.fillRect(x, area.top(), 1, area.height(), theme::of(this).line);
+        if (x > 0 && x < width())
+            lines.append({x, area.top(), 1, area.height()});
     }
+    return lines;
+}
+
+bool HeadlineCard::event(QEvent* event) {
+    if (event->type() == QEvent::LayoutRequest && dividers() != m_paintedDividers)
+        update();
+    return Card::event(event);
+}
+
+void HeadlineCard::paintEvent(QPaintEvent* event) {
+    Card::paintEvent(event);
+    QPainter painter(this);
+    m_paintedDividers = dividers();
+    for (const QRect& line : std::as_const(m_paintedDividers))
+        painter.fillRect(line, theme::of(this).line);
 }
 
 } // namespace ui::topics

@@ -19,6 +19,7 @@ public:
     void setNarrow(bool isNarrow);
 
 protected:
+    bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
@@ -30,6 +31,8 @@ private:
     };
     Figure addFigure(QBoxLayout* row, const QString& title);
     void setHeadline(const QString& headline, const QString& detail);
+    /// The lines between the figures.
+    [[nodiscard]] QList<QRect> dividers() const;
 
     QBoxLayout* m_layout;
     widgets::PlainLabel* m_headline;
@@ -37,6 +40,7 @@ private:
     Figure m_last;
     Figure m_total;
     Figure m_kept;
+    QList<QRect> m_paintedDividers;
 };
 
 } // namespace ui::topics

@@ -8,8 +8,10 @@
 #include "models/metrics/past_view.h"
 #include "models/session/cluster_session.h"
 #include "models/timeline/problem.h"
+#include "ui/charts/chart_scene.h"
 #include "ui/topics/activity_figures.h"
 #include "ui/widgets/name_column.h"
+#include "ui/widgets/table_delegate.h"
 #include "ui/widgets/table_view.h"
 
 #include <QGuiApplication>
@@ -110,7 +112,8 @@ QList<models::Column> readerColumns() {
             {u"verdict"_s, ReadersCard::tr("State"), false, ReadersCard::tr("For this topic only")},
             {.id = u"line"_s,
              .title = ReadersCard::tr("Time behind in this period"),
-             .toolTip = ReadersCard::tr("Over all topics of the group. Each line has its own scale."),
+             .toolTip = ReadersCard::tr(
+                 "Over all topics of the group. Each line has its own scale, and is hatched where it is unknown."),
              .picture = true},
             {u"members"_s, ReadersCard::tr("Members"), true, ReadersCard::tr("Members with partitions of this topic")},
             {u"lag"_s, ReadersCard::tr("Lag"), true, ReadersCard::tr("Unread messages in this topic")},
@@ -124,28 +127,53 @@ QVariant cellOf(const ReaderRow& row, int column, int role) {
     const auto& cell = row.cells.at(column);
     if (role == Qt::ToolTipRole && column == VerdictColumn)
         return row.cells.at(ReasonColumn).text;
+    if (role == Qt::ToolTipRole && column == LineColumn && row.line.contains(-1))
+        return ReadersCard::tr("The hatched time is unknown. The group's page says why.");
     if ((role == models::SortRole || role == models::NumberRole) && cell.number)
         return *cell.number;
     return role == Qt::DisplayRole || role == models::SortRole ? cell.text : QVariant();
 }
 
-widgets::CellStyle styleOf(const ReaderRow& row, int column) {
-    widgets::CellStyle look;
-    if (column == VerdictColumn || column == LineColumn || column == ReasonColumn)
-        look.ink = theme::Ink::Secondary;
-    if (row.state() != CellState::Quiet) {
-        const bool isError = row.state() == CellState::Error;
-        if (column == VerdictColumn)
-            look.pill = isError ? theme::Tone::Bad : theme::Tone::Warn;
-        if (column == LineColumn)
-            look.ink = isError ? theme::Ink::Bad : theme::Ink::Warn;
-    }
-    if (column == LineColumn) {
-        for (const int percent : row.line)
-            look.spark.append(percent < 0 ? models::metrics::kGap : percent / 100.0);
-    }
-    return look;
+theme::Tone toneOf(const ReaderRow& row) {
+    if (row.state() == CellState::Quiet)
+        return theme::Tone::Neutral;
+    return row.state() == CellState::Error ? theme::Tone::Bad : theme::Tone::Warn;
 }
+
+widgets::CellStyle styleOf(const ReaderRow& row, int column) {
+    if (column == VerdictColumn && toneOf(row) != theme::Tone::Neutral)
+        return {.pill = toneOf(row)};
+    if (column == VerdictColumn || column == ReasonColumn)
+        return {.ink = theme::Ink::Secondary};
+    return {};
+}
+
+/// Paints the line of time behind, and hatches its gaps.
+class TimeBehindDelegate : public widgets::TableDelegate {
+public:
+    using RowAt = std::function<ReaderRow(const QModelIndex&)>;
+    TimeBehindDelegate(widgets::TableView* view, RowAt rowAt)
+        : TableDelegate(view)
+        , m_rowAt(std::move(rowAt)) {}
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        TableDelegate::paint(painter, option, index);
+        const theme::Theme& t = theme::of(option.widget);
+        const ReaderRow row = m_rowAt(index);
+        const QRect box = option.rect.adjusted(kCellPad, 5, -kCellPad, -6);
+        const auto xOf = [&](qsizetype i) { return box.left() + static_cast<int>(box.width() * i / row.line.size()); };
+        QList<double> values;
+        for (qsizetype i = 0; i < row.line.size(); ++i) {
+            values.append(row.line[i] < 0 ? models::metrics::kGap : row.line[i] / 100.0);
+            if (row.line[i] < 0)
+                charts::paintHatching(painter, t, {xOf(i), box.top(), xOf(i + 1) - xOf(i), box.height()}, true);
+        }
+        widgets::drawSpark(painter, box, values, toneOf(row) == theme::Tone::Neutral ? t.ink3 : t.toneInk(toneOf(row)));
+    }
+
+private:
+    RowAt m_rowAt;
+};
 
 } // namespace
 
@@ -181,6 +209,8 @@ ReadersCard::ReadersCard(models::session::ClusterSession* session, QWidget* pare
                        {u"members"_s, u"line"_s, u"behind"_s});
     m_table->setCellStyle(
         [this](const QModelIndex& index) { return styleOf(m_model->rowAt(index.row()), index.column()); });
+    const auto rowAt = [this](const QModelIndex& index) { return m_model->rowAt(m_table->sourceIndex(index).row()); };
+    m_table->setItemDelegateForColumn(LineColumn, new TimeBehindDelegate(m_table, rowAt));
     widgets::NameColumn::add(m_table, IdColumn);
     fill(m_table);
     connect(m_table, &widgets::TableView::rowActivated, this, &ReadersCard::groupChosen);
@@ -233,14 +263,14 @@ QList<int> ReadersCard::timeBehindOf(const QString& group) const {
     buckets.removeIf([](const auto& bucket) { return bucket.isGap(); });
     double highest = kLineScaleMinMs;
     for (const auto& bucket : std::as_const(buckets))
-        highest = std::max(highest, bucket.mean);
+        highest = std::max(highest, bucket.max);
     // Each column has two points, so that a single one between gaps is drawn too.
     QList<int> line(2 * ((m_time.toMs - 1 - fromMs) / stepMs + 1), -1);
     for (const auto& bucket : std::as_const(buckets)) {
         const qsizetype at = 2 * ((bucket.startMs - fromMs) / stepMs);
         if (at < 0 || at >= line.size())
             continue;
-        line[at] = line[at + 1] = qRound(100 * bucket.mean / highest);
+        line[at] = line[at + 1] = qRound(100 * bucket.max / highest);
         if (at > 0 && line[at - 1] >= 0)
             line[at - 1] = (line[at - 2] + line[at]) / 2;
     }

@@ -34,6 +34,15 @@ QVBoxLayout* addColumn(QBoxLayout* layout, int spacing) {
     return column;
 }
 
+Face largestFaceFor(const QWidget* panel, const QString& text) {
+    const int room = theme::scaled(panel, kPanelWidth) - 2 * kPanelMargin;
+    for (const Face face : {Face::Figure, Face::Title}) {
+        if (theme::textWidth(theme::of(panel).font(face), text) + 2 <= room)
+            return face;
+    }
+    return Face::Strong;
+}
+
 QString readByExplanation(const ReadBy& read) {
     if (read.waiting.isEmpty())
         return SelectionPanel::tr("These groups have committed offsets past the messages.");
@@ -74,8 +83,11 @@ SelectionPanel::SelectionPanel(const Actions& actions, QWidget* parent)
     m_lines = {addLine(lines), addLine(lines), addLine(lines)};
 
     auto* buttons = addColumn(m_layout, 6);
-    buttons->addWidget(new widgets::Button(actions.open, theme::ButtonKind::Primary, this));
-    buttons->addWidget(new widgets::Button(actions.sendAgain, theme::ButtonKind::Normal, this));
+    for (auto* button : {new widgets::Button(actions.open, theme::ButtonKind::Primary, this),
+                         new widgets::Button(actions.sendAgain, theme::ButtonKind::Normal, this)}) {
+        button->setSizePolicy(QSizePolicy::MinimumExpanding, QSizePolicy::Fixed);
+        buttons->addWidget(button);
+    }
     for (auto* column : {amount, lines, buttons})
         column->setAlignment(Qt::AlignVCenter);
     setNarrow(false);
@@ -118,10 +130,8 @@ void SelectionPanel::describe(const TopicActivity* activity, const Steps& select
     const Steps steps = selection.isEmpty() ? allSteps(*activity) : selection;
     const Amount amount = amountOf(*activity, steps);
     m_time->setText(timeText(*activity, steps));
-    const int room = theme::scaled(this, kPanelWidth) - 2 * kPanelMargin;
-    const bool fitsLarge = theme::textWidth(theme::of(this).font(Face::Figure), amount.title()) < room;
     m_amount->setMinimumHeight(QFontMetrics(theme::of(this).font(Face::Figure)).height());
-    m_amount->setFace(fitsLarge ? Face::Figure : Face::Strong);
+    m_amount->setFace(largestFaceFor(this, amount.title()));
     m_amount->setText(amount.title());
     m_weekBefore->setText(weekBeforeText(*activity, steps));
 

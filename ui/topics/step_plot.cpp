@@ -37,6 +37,7 @@ void StepPlot::setActivity(const std::shared_ptr<const TopicActivity>& activity,
     };
     const auto messagesOf = &models::activity::PartitionActivity::messages;
     if (hasSameSelection && before && m_activity && before->silentFromMs == m_activity->silentFromMs &&
+        before->silentToMs == m_activity->silentToMs &&
         std::ranges::equal(before->steps, m_activity->steps, {}, drawnOf, drawnOf) &&
         std::ranges::equal(before->partitions, m_activity->partitions, {}, messagesOf, messagesOf))
         return;

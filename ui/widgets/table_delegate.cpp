@@ -47,7 +47,7 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
         return;
     }
     if (!look.spark.isEmpty()) {
-        drawSpark(painter, QRectF(box).adjusted(0, 4, 0, -4), look.spark, look.ink ? t.colour(*look.ink) : t.series[0]);
+        drawSpark(painter, QRectF(box).adjusted(0, 4, 0, -4), look.spark, t.series[0]);
         painter->restore();
         return;
     }
