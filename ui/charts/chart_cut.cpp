@@ -9,6 +9,7 @@ namespace ui::charts {
 namespace {
 
 constexpr int kTableRowsMax = 2000;
+constexpr int kPartsOfFirstColumn = 60;
 
 /// The columns in which something was reconstructed.
 QList<Stretch> columnsOfPieces(const models::metrics::Pieces& pieces, const Stretch& time, int columns) {
@@ -31,15 +32,20 @@ LineCoverage TimeChart::coverageOf(const ChartLine& line, const QVector<ChartPoi
                           .isOthers = models::metrics::isOthersKey(line.key)};
     if (m_showsTraces)
         return coverage;
-    if (const auto* series = m_store->series(line.key))
-        coverage.inMemorySinceMs = std::max(series->firstMs(), m_store->liveSinceMs());
     const auto pieces = m_store->reconstruction(line.key).pieces;
     const auto& outside = traces().traces();
-    if (pieces.isEmpty() && outside.lines.isEmpty()) {
-        coverage.watched = coverage.drawn;
-        return coverage;
+    const bool isAllWatched = pieces.isEmpty() && outside.lines.isEmpty();
+    coverage.watched =
+        isAllWatched ? coverage.drawn
+                     : drawnStretches({pointsOf(m_past->ownCut(line.key, time.fromMs, time.toMs, columns), untilMs)});
+    if (!coverage.watched.isEmpty() && !coverage.isOthers) {
+        const qint64 startMs = coverage.watched.first().fromMs;
+        const qint64 stepMs = models::metrics::columnStepMs(time.toMs - time.fromMs, columns);
+        const auto fine = m_past->ownCut(line.key, startMs, startMs + stepMs, kPartsOfFirstColumn);
+        coverage.watchedSinceMs = fine.isEmpty() ? startMs : fine.first().startMs;
     }
-    coverage.watched = drawnStretches({pointsOf(m_past->ownCut(line.key, time.fromMs, time.toMs, columns), untilMs)});
+    if (isAllWatched)
+        return coverage;
     QList<Stretch> taken = coverage.watched;
     if (line.key.quantity == m_lines.first().key.quantity) // Traces stand for only one kind of key.
         taken += drawnStretches({pointsOf(outside.cut(line.key.entity, time.fromMs, time.toMs, columns), untilMs)});

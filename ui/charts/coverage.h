@@ -21,7 +21,7 @@ struct LineCoverage {
     QList<models::metrics::Doubt> doubts = {};
     QString unknownLabel = {}; ///< "Reads unknown"
     bool isOthers = false;
-    qint64 inMemorySinceMs = 0; ///< Unlike the stretches, it is not rounded to a column.
+    qint64 watchedSinceMs = 0; ///< Where `watched` begins, more exactly than its first column.
 
     [[nodiscard]] Origin originAt(qint64 timeMs) const;
     /// Why the line is approximate or unknown at that moment, as a clause. It is empty if there is no doubt.

@@ -28,15 +28,12 @@ QString unknownTitle(const QList<Stretch>& stretches, const Stretch& time, qint6
                                   : Text::tr("Unknown:");
 }
 
-/// When the watching began. `watched` begins with the column that has that moment.
-qint64 startOf(const QList<LineCoverage>& lines, const Stretch& watched, const Stretch& time) {
-    constexpr qint64 kColumnsMin = 50;
-    qint64 sinceMs = std::numeric_limits<qint64>::max();
+qint64 watchedSinceMs(const QList<LineCoverage>& lines, const Stretch& watched) {
+    qint64 sinceMs = watched.toMs;
     for (const auto& line : lines)
-        if (line.inMemorySinceMs > 0)
-            sinceMs = std::min(sinceMs, line.inMemorySinceMs);
-    const Stretch firstColumn{watched.fromMs, watched.fromMs + (time.toMs - time.fromMs) / kColumnsMin};
-    return firstColumn.contains(sinceMs) ? sinceMs : watched.fromMs;
+        if (line.watchedSinceMs > 0)
+            sinceMs = std::min(sinceMs, line.watchedSinceMs);
+    return sinceMs;
 }
 
 /// One entry for each of the reasons that cover the most time. The cursor names the others.
@@ -71,7 +68,7 @@ QList<KeyEntry> keyOf(const QList<LineCoverage>& lines, const Stretch& time, qin
                                  nowMs - watched[0].toMs < models::metrics::MetricsStore::kCurrentMs;
         entries.append({Origin::Watched,
                         hasOneStart
-                            ? Text::tr("Watched since %1").arg(minuteLabel(startOf(lines, watched[0], time), nowMs))
+                            ? Text::tr("Watched since %1").arg(minuteLabel(watchedSinceMs(lines, watched[0]), nowMs))
                             : Text::tr("Watched")});
     }
     if (!stretchesOf(lines, &LineCoverage::reconstructed).isEmpty())

@@ -29,6 +29,15 @@ theme::Tone toneOfEvent(const GroupEvent& event) {
     return event.kind == GroupEvent::Kind::Stalled ? theme::Tone::Bad : theme::Tone::Warn;
 }
 
+/// The number of the other events is never cut off.
+QString cutText(const EventLanes::Mark& mark, const QFont& font) {
+    const QString& name = mark.events.first().label;
+    const QString others = mark.text.mid(name.size());
+    if (theme::textWidth(font, mark.text) <= mark.label.width())
+        return mark.text;
+    return theme::elided(font, name, Qt::ElideRight, mark.label.width() - theme::textWidth(font, others)) + others;
+}
+
 /// A label stands to the right of its sign, or else to the left, and is cut if neither side has room.
 void placeLaneLabels(QList<EventLanes::Mark>& marks, const QFont& font, const QRect& lane) {
     int takenUntil = lane.left();
@@ -200,7 +209,7 @@ void EventLanes::paintEvent(QPaintEvent*) {
         painter.setPen(hasBar(named) ? t.toneInk(tone) : t.ink);
         if (!mark.label.isEmpty())
             theme::drawLine(&painter, labelFont, mark.label, Qt::AlignLeft | Qt::AlignVCenter,
-                            theme::elided(labelFont, mark.text, Qt::ElideMiddle, mark.label.width()));
+                            cutText(mark, labelFont));
         if (hasFocus() && m_chosen && named.kind == m_chosen->kind && named.timeMs == m_chosen->timeMs)
             theme::drawFocusRing(&painter, QRect(mark.x - 9, mark.top, 19, laneHeight()), t);
     }

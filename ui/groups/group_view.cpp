@@ -205,6 +205,8 @@ void GroupView::makePartitions() {
     });
     const auto choose = [this](bool byUser) {
         m_hasChosenPartition = m_hasChosenPartition || byUser;
+        if (byUser && m_partitionTable->hasFocus() && !m_partitionTable->underMouse())
+            m_scroll->ensureWidgetVisible(m_partitionCard, 0, theme::kPageGap);
         chooseEvidence();
         refreshActions();
     };

@@ -102,7 +102,6 @@ bool GroupsPage::isCompact() const {
 void GroupsPage::resizeEvent(QResizeEvent* event) {
     Page::resizeEvent(event);
     m_group->periodChoice()->setCompact(isCompact());
-    m_more->setVisible(!isCompact());
     m_groupTools->layout()->activate();
     emit headerChanged();
 }
@@ -266,9 +265,8 @@ shell::PageHeader GroupsPage::header() const {
         header.crumb = tr("Consumers");
         header.crumbLocation = {m_place.cluster, QStringLiteral("groups"), {}, {}};
         header.tools = m_groupTools;
-        // A narrow header has a More of its own, into which it folds the quiet actions.
-        header.quiet = (isCompact() ? lesserGroupActions() : QList<shell::Action*>()) + QList{m_alert};
-        header.actions = header.quiet + QList{m_reset};
+        header.actions = {m_alert, m_reset};
+        header.quiet = {m_alert};
         if (const auto* group = m_group->group()) {
             const auto& diagnosis = m_group->diagnosis();
             const auto* problem = models::groups::problemOf(*m_session, group->id, diagnosis.topic);
@@ -279,6 +277,12 @@ shell::PageHeader GroupsPage::header() const {
             header.pills.append({models::groups::stateText(*group)});
             if (const QString protocol = group->type.toLower(); !protocol.isEmpty() && protocol != u"classic")
                 header.pills.append({tr("%1 group").arg(protocol)});
+            // The header would put pills that do not fit into a second More.
+            while (isCompact() && header.pills.size() > 1) {
+                const QString text = header.pills.takeAt(1).text;
+                QString& toolTip = header.pills.first().toolTip;
+                toolTip = toolTip.isEmpty() ? text : tr("%1, %2").arg(toolTip, text);
+            }
         }
         if (const auto pill = alertPill(); !pill.text.isEmpty())
             header.pills.append(pill);
