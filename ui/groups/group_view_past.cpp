@@ -58,12 +58,11 @@ void GroupView::showPast(const models::session::Group& group) {
     // The headline is about the present, whichever period the charts show.
     const auto events = m_past->events(group.id, 0, std::numeric_limits<qint64>::max());
     m_diagnosisCard->showDiagnosis(m_diagnosis, models::activity::headlineOf(m_diagnosis, events).text);
-    m_timelineCard->showGroup(m_diagnosis, *m_session->timeline());
     const auto hasCommit = [](const auto& partition) { return partition.committed >= 0; };
-    const bool hasNoOffsets = !group.error && !group.pending && group.lagCertainty.isExact() &&
+    const bool hasNoOffsets = group.type.compare(u"share", Qt::CaseInsensitive) != 0 && !group.error &&
+                              !group.pending && group.lagCertainty.isExact() &&
                               std::ranges::none_of(group.partitions, hasCommit);
-    m_timelineCard->setEmptyText(hasNoOffsets ? tr("This group has never committed, or its offsets are gone.")
-                                              : tr("No data for this period."));
+    m_timelineCard->showGroup(m_diagnosis, *m_session->timeline(), !hasNoOffsets);
     showEvents();
 }
 

@@ -59,12 +59,16 @@ void TimelineCard::addChart(TimeChart* chart, const QString& title, const QStrin
     body()->addWidget(chart);
 }
 
-void TimelineCard::showGroup(const models::diagnosis::Diagnosis& diagnosis,
-                             const models::timeline::Timeline& timeline) {
+void TimelineCard::showGroup(const models::diagnosis::Diagnosis& diagnosis, const models::timeline::Timeline& timeline,
+                             bool hasOffsets) {
     using namespace models::metrics;
     const QString& group = diagnosis.group;
     const QString lag = diagnosis.topic.isEmpty() ? tr("lag") : tr("lag in all topics");
-    m_lag->setLines({{lag, {Quantity::Lag, Scope::Group, group}, tr("Lag unknown"), kLagColor, true}});
+    const QString noOffsets = tr("This group has never committed, or its offsets are gone.");
+    for (auto* chart : {m_lag, m_rates})
+        chart->setEmptyText(hasOffsets ? tr("No data for this period.") : noOffsets);
+    m_lag->setLines(
+        {{lag, {Quantity::Lag, Scope::Group, group}, hasOffsets ? tr("Lag unknown") : noOffsets, kLagColor, true}});
     m_rates->setLines({{tr("written"), models::timeline::Timeline::writtenKey(group, diagnosis.topic),
                         tr("Writes unknown"), kWrittenColor},
                        {tr("read"), timeline.readKey(group, diagnosis.topic), tr("Reads unknown"), kReadColor}});
@@ -82,11 +86,6 @@ void TimelineCard::showEvents(const GroupEvents& events) {
     }
     m_lag->setMarks(named);
     m_rates->setMarks(unnamed);
-}
-
-void TimelineCard::setEmptyText(const QString& text) {
-    m_lag->setEmptyText(text);
-    m_rates->setEmptyText(text);
 }
 
 bool TimelineCard::knowsWholePeriod() const {

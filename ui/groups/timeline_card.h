@@ -20,11 +20,10 @@ public:
     TimelineCard(const models::metrics::MetricsStore* measured, charts::TimeAxis* axis,
                  models::activity::PastRequest* past, QWidget* parent = nullptr);
     /// Charts the diagnosis's group. If the diagnosis is about one topic, so are the messages written and read.
-    void showGroup(const models::diagnosis::Diagnosis& diagnosis, const models::timeline::Timeline& timeline);
+    void showGroup(const models::diagnosis::Diagnosis& diagnosis, const models::timeline::Timeline& timeline,
+                   bool hasOffsets = true);
     /// Oldest first.
     void showEvents(const GroupEvents& events);
-    /// What the charts say while they have no values.
-    void setEmptyText(const QString& text);
     /// Whether commits are known for all of the period, apart from the newest ones.
     [[nodiscard]] bool knowsWholePeriod() const;
 
