@@ -190,7 +190,7 @@ private:
     }
 
     template <class Value>
-    requires requires(Value value) { value.clientHost; }
+        requires requires(Value value) { value.clientHost; }
     void fill(GroupRecord& record, const Value& value) {
         record.kind = Kind::Member;
         auto& member = record.members.first();
@@ -201,7 +201,7 @@ private:
     }
 
     template <class Value>
-    requires requires(Value value) { value.assignedPartitions; }
+        requires requires(Value value) { value.assignedPartitions; }
     void fill(GroupRecord& record, const Value& value) {
         record.kind = Kind::Assignment;
         record.epoch = value.previousMemberEpoch;

@@ -50,9 +50,8 @@ public:
     }
 
     Result<OffsetsTopicPositions> positions(int partition, const QList<qint64>& timesMs) override {
-        return atLeader<OffsetsTopicPositions>(partition, [&](const Address& leader) {
-            return positionsAt(leader, {m_topic, partition}, timesMs);
-        });
+        return atLeader<OffsetsTopicPositions>(
+            partition, [&](const Address& leader) { return positionsAt(leader, {m_topic, partition}, timesMs); });
     }
 
     Result<void> fetch(int partition, qint64 offset, qint64 bytesMax,
