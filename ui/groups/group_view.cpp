@@ -119,7 +119,7 @@ GroupView::GroupView(shell::PageContext& context, models::session::ClusterSessio
     m_sideLayout = new QBoxLayout(QBoxLayout::TopToBottom, m_side);
     m_sideLayout->setContentsMargins({});
     m_sideLayout->setSpacing(theme::kCardGap);
-    m_sideLayout->addWidget(m_evidenceCard, 1);
+    m_sideLayout->addWidget(m_evidenceCard, 3);
     m_sideLayout->addWidget(m_happened);
     m_column = new QVBoxLayout;
     m_column->setSpacing(theme::kCardGap);
@@ -238,7 +238,7 @@ void GroupView::arrange() {
     (isWide ? m_column : m_row)->removeWidget(m_side);
     holder->insertWidget(1, m_side);
     m_sideLayout->setDirection(isWide ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    m_sideLayout->setStretchFactor(m_happened, isWide ? 0 : 1);
+    m_sideLayout->setStretchFactor(m_happened, isWide ? 2 : 3);
 }
 
 void GroupView::open(const shell::Location& place) {

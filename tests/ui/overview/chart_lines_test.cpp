@@ -37,8 +37,8 @@ private slots:
 
     void aLineWithAPastStaysUntilMoreWasWatchedOfAnother() {
         const QStringList shown{u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s};
-        LineCandidates candidates{{}, QStringList{u"new"_s} + shown, shown};
-        candidates.weightOf = [](const QString& name) { return name == u"new" ? 100.0 : 1.0; };
+        const auto weightOf = [](const QString& name) { return name == u"new" ? 100.0 : 1.0; };
+        LineCandidates candidates{{}, QStringList{u"new"_s} + shown, shown, weightOf};
         candidates.pastWeightOf = [](const QString&) { return 5000.0; };
         QCOMPARE(chooseLines(candidates), shown);
         candidates.pastWeightOf = [](const QString&) { return 50.0; };
