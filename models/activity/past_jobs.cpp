@@ -1,5 +1,7 @@
 #include "models/activity/past_jobs.h"
 
+#include "models/timeline/problem_log.h"
+
 #include <algorithm>
 
 namespace models::activity {
@@ -115,6 +117,19 @@ Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
         gaps.take(TRY(job.reconstructor->readGroup(question, job.budget)), true);
     }
     return {};
+}
+
+void recordProblems(QList<timeline::Problem>& found, timeline::ProblemLog& log, qint64 nowMs) {
+    constexpr qint64 kSeenAgainMs = 5 * kMinuteMs;
+    for (const timeline::Problem& problem : std::exchange(found, {})) {
+        const timeline::Problem* open = log.find(problem.kind, problem.subject);
+        const bool isConfirmed = !problem.isOpen() || (open != nullptr && open->seenMs >= problem.seenMs);
+        // A short one that is never seen again may only come from a cluster whose clock is behind.
+        if (!isConfirmed && nowMs - problem.seenMs < kSeenAgainMs)
+            found.append(problem);
+        else if (isConfirmed || problem.seenMs - problem.startMs >= kSeenAgainMs)
+            log.takePast(problem);
+    }
 }
 
 } // namespace models::activity

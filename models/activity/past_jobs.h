@@ -1,8 +1,12 @@
 #pragma once
-// Inside models/activity: the work that a PastRequest hands to a worker. It finds the gaps in what a session has
+// The work that a PastRequest hands to a worker. It finds the gaps in what a session has
 // watched, and reads only those. The calls block.
 
 #include "models/activity/reconstructor.h"
+
+namespace models::timeline {
+class ProblemLog;
+}
 
 namespace models::activity {
 
@@ -41,5 +45,9 @@ struct GroupGaps {
     std::function<void(const GroupPast& part, bool isLast)> take = {};
 };
 Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps);
+
+/// Moves reconstructed problems of one group into the log. One that lasted until the watching began stays in `found`
+/// until the log has it too, or for some minutes. The group was last seen at `nowMs`. It does not block.
+void recordProblems(QList<timeline::Problem>& found, timeline::ProblemLog& log, qint64 nowMs);
 
 } // namespace models::activity

@@ -23,8 +23,6 @@ namespace {
 /// By then the first readings have shown open transactions, and a group that commits at the usual rate has moved. Both
 /// could otherwise look like a stall, the latter if the cluster's clock differs from this one.
 constexpr qint64 kSettledMs = 9000;
-/// A problem that lasted until the watching began is seen again within this time, if it is still there.
-constexpr qint64 kSeenAgainMs = 5 * kMinuteMs;
 
 enum class View { None, Topic, Group, Lines };
 
@@ -215,7 +213,7 @@ struct PastRequest::Private {
         started.budget.limit.bytes = budget.spent.bytes + budget.left().bytes / due;
         started.budget.hasRunOut = false;
         const Problem* open = session->problems()->find(Problem::Kind::Stalled, group);
-        const bool isYoung = session->timeline()->nowMs - started.watchedSinceMs < 2 * kSeenAgainMs;
+        const bool isYoung = session->timeline()->nowMs - started.watchedSinceMs < 10 * kMinuteMs;
         const GroupGaps gaps{.group = group,
                              .needsLeadUp = isYoung || (open != nullptr && open->beganEarlier),
                              .onsetWithinMs = view == View::Group ? 7 * metrics::kDayMs : 6 * metrics::kHourMs,
@@ -273,14 +271,7 @@ struct PastRequest::Private {
                 continue;
             if (group.unjoined && record->nowMs - watchedSinceMs(id) >= kSettledMs)
                 session->takePast(std::exchange(group.unjoined, nullptr));
-            for (const Problem& problem : std::exchange(group.unconfirmed, {})) {
-                const Problem* open = session->problems()->find(problem.kind, id);
-                const bool isConfirmed = !problem.isOpen() || (open != nullptr && open->seenMs >= problem.seenMs);
-                if (!isConfirmed && record->nowMs - problem.seenMs < kSeenAgainMs)
-                    group.unconfirmed.append(problem);
-                else if (isConfirmed || problem.seenMs - problem.startMs >= kSeenAgainMs)
-                    session->problems()->takePast(problem);
-            }
+            recordProblems(group.unconfirmed, *session->problems(), record->nowMs);
         }
     }
 

@@ -234,7 +234,9 @@ Trend trendOf(const History& history, Reader& reader) {
             growth = troughs;
     if (growth.empty() && otherwise == Trend::KeepingUp && !isBehind(reader, own.back()))
         return otherwise;
-    if (const auto trend = longTrendOf(reader, growth))
+    // A lag that grew in a pause is still higher than before it, while the reader works it off.
+    if (const auto trend = longTrendOf(reader, growth);
+        trend && (trend != Trend::Growing || reader.read <= reader.written))
         return *trend;
     return otherwise == Trend::KeepingUp ? otherwise : shortTrendOf(reader, behind, oldestMs);
 }

@@ -123,10 +123,8 @@ private:
         watch(kPollMaxMs);
         const auto pasts = m_watcher->reconstruct(m_closedMs - kHourMs);
         expect(pasts.has_value(), u"Samsa could not read the past."_s);
-        watch(kMinuteMs);
         for (const auto& past : pasts.value_or(QList<activity::GroupPast>())) {
-            for (const Problem& problem : past.problems)
-                m_watcher->clusterSession().problems()->takePast(problem);
+            m_reconstructed += past.problems;
             checkLags(past);
             if (past.period.toMs >= away.toMs)
                 checkChanges(past, away);
@@ -160,6 +158,7 @@ private:
             const qint64 slowMs = m_random.bounded(50) == 0 ? m_random.bounded(3000) : 10;
             const qint64 beforeMs = m_random.bounded(2) * slowMs;
             m_watcher->take(m_watcher->ask(beforeMs), slowMs - beforeMs);
+            activity::recordProblems(m_reconstructed, *m_watcher->clusterSession().problems(), m_model.nowMs);
             if (m_random.bounded(100) == 0)
                 QCoreApplication::processEvents();
         }
@@ -454,6 +453,7 @@ private:
     QList<Line> m_lines;
     QList<Planted> m_planted;
     QList<PlantedChange> m_changes;
+    QList<Problem> m_reconstructed; ///< Those that are not in the log yet.
     qint64 m_closedMs = 0;
     bool m_mayComeBack = false; ///< The incident is one that the past can tell.
     qint64 m_expiredUnseen = 0;
