@@ -158,7 +158,10 @@ private:
         const QString before = Text::tr("Before that, it got about %1 per %2.")
                                    .arg(format::count(std::llround(usual)), format::duration(m_activity.period.stepMs));
         if (silence.last == m_steps.size() && reachesPresent()) {
-            say(Text::tr("Silent since %1.").arg(from), before);
+            const qint64 lastMs = m_activity.lastMessageMs;
+            say(Text::tr("Silent since %1.")
+                    .arg(lastMs >= 0 && lastMs < m_activity.silentFromMs ? timeText(lastMs) : from),
+                before);
             return;
         }
         // The first step after the silence may be mostly silent itself.

@@ -279,13 +279,19 @@ QList<StepCount> countsIn(const TopicLogs& logs, const QList<client::TopicPartit
     };
     QList<Sum> sums(period.steps());
     const auto shares = lifetimeShares(logs, partitions);
+    const auto timesMs = period.boundaries();
     for (qsizetype i = 0; i < partitions.size(); ++i) {
-        const auto counts = countsIn(logs.value(partitions[i].topic), partitions[i].partition, period);
+        const TopicLog log = logs.value(partitions[i].topic);
+        const int partition = partitions[i].partition;
+        const auto counts = countsIn(log, partition, period);
         for (qsizetype step = 0; step < counts.size(); ++step) {
             const auto& [messages, reason] = counts[step];
             Sum& sum = sums[step];
             sum.known.messages += std::max<qint64>(0, messages);
-            sum.unknownShare += messages < 0 ? shares[i] : 0;
+            // Compaction makes every count approximate, so a partition that it may have emptied adds no more doubt.
+            const bool mayBeEmptied = messages < 0 && mayBeCompacted(log) && endAt(log, partition, timesMs[step]) &&
+                                      endAt(log, partition, timesMs[step + 1]);
+            sum.unknownShare += messages < 0 && !mayBeEmptied ? shares[i] : 0;
             if (QString& why = messages < 0 ? sum.whyUnknown : sum.known.reason; why.isEmpty())
                 why = reason;
         }

@@ -31,7 +31,7 @@ private slots:
     void itTellsOfASilenceAndTheBurstAfterIt() {
         TopicReading reading(30);
         reading.write(0, 10, 50);
-        QCOMPARE(textOf(reading), u"Silent since 01:40. | Before that, it got about 50 per 10 min."_s);
+        QCOMPARE(textOf(reading), u"Silent since 01:39. | Before that, it got about 50 per 10 min."_s);
         reading.write(16, 18, 200);
         reading.write(18, 30, 50);
         QCOMPARE(textOf(reading), u"Silent from 01:40 to 02:40, then a burst. Back to normal since 03:00. | "
