@@ -49,7 +49,7 @@ struct Levels {
     QString reason = {}; ///< Why the lag is unknown, or only approximate.
 };
 
-Levels levelsAt(const QList<PartitionPast>& partitions, qint64 timeMs, const Reconstruction& written) {
+Levels levelsAt(const QList<PartitionPast>& partitions, qint64 timeMs, qint64 stepMs, const Reconstruction& written) {
     const Doubt* doubt = doubtAt(written.doubts, timeMs);
     Levels levels{0, 0, doubt != nullptr ? doubt->reason : QString()};
     bool hasCommit = false;
@@ -66,7 +66,7 @@ Levels levelsAt(const QList<PartitionPast>& partitions, qint64 timeMs, const Rec
         if (!lag)
             return {.reason =
                         doubt != nullptr ? doubt->reason : Text::tr("the messages' timestamps do not fit the commits")};
-        const auto behindMs = partition.behindMsAt(timeMs);
+        const auto behindMs = partition.behindMsAt(timeMs, stepMs);
         hasCommit = true;
         levels.lag += *lag;
         levels.behindMs = behindMs && levels.behindMs >= 0 ? std::max(levels.behindMs, *behindMs) : -1;
@@ -130,9 +130,13 @@ public:
         if (toMs <= fromMs)
             return;
         const QList<PartitionPast> partitions = partitionsIn(span, m_topics, m_inexactTopics);
-        for (qsizetype i = 0; i < m_timesMs.size() && !m_log.isShare; ++i)
-            if (m_timesMs[i] >= fromMs && m_timesMs[i] <= toMs)
-                m_levels[i] = levelsAt(partitions, m_timesMs[i], m_written);
+        for (qsizetype i = 0; i < m_timesMs.size() && !m_log.isShare; ++i) {
+            if (m_timesMs[i] < fromMs || m_timesMs[i] > toMs)
+                continue;
+            Levels& levels = m_levels[i] = levelsAt(partitions, m_timesMs[i], m_past.period.stepMs, m_written);
+            if (levels.reason.isEmpty() && m_timesMs[i] < m_log.thinnedToMs)
+                levels.reason = Text::tr("Samsa has kept only some of the commits of that time");
+        }
 
         const Replayed replayed = replaySpan(m_log, span, partitions, fromMs, toMs);
         endOpenProblem(fromMs);
@@ -228,12 +232,17 @@ private:
 QHash<client::TopicPartition, QList<qint64>> standstillsIn(const past::GroupLog& group, const past::TopicLogs& topics,
                                                            const past::Period& period) {
     constexpr qsizetype kStandstillsMax = 12; // Each costs a request to each leader, for all partitions together.
+    constexpr int kDoublingsMax = 12;         // They date the messages that were already waiting when the period began.
     QHash<client::TopicPartition, QList<qint64>> timesMs;
     for (const past::GroupSpan& span : group.spans)
         for (const PartitionPast& partition : partitionsIn(span, topics, {})) {
-            const auto found = partition.standstillsMs(period.fromMs, std::min(period.toMs, span.toMs));
+            auto found =
+                partition.standstillsMs(period.fromMs, std::min(period.toMs, span.toMs)).mid(0, kStandstillsMax);
+            const bool beginsBehind = partition.lagAt(period.fromMs).value_or(0) > 0;
+            for (int doubling = 0; beginsBehind && doubling < kDoublingsMax; ++doubling)
+                found.append(period.fromMs - (period.stepMs << doubling));
             if (!found.isEmpty())
-                timesMs[partition.name()] += found.mid(0, kStandstillsMax);
+                timesMs[partition.name()] += found;
         }
     return timesMs;
 }

@@ -32,17 +32,17 @@ struct PointSource {
         return doubt != past.doubts.end() && doubt->fromMs < toMs ? doubt->reason : QString();
     }
 
-    /// The last step ends before the commits that will tell what was read in its last seconds.
-    [[nodiscard]] PointValue amountIn(qint64 fromMs, qint64 toMs, bool isLastStep) const {
+    [[nodiscard]] PointValue amountIn(qint64 fromMs, qint64 toMs) const {
         const metrics::Total total = metrics::totalOf(past.pieces, fromMs, toMs);
         QString reason = reasonIn(fromMs, toMs);
         if (total.isExact && reason.isEmpty())
             return {std::llround(total.amount), Knowledge::Reconstructed};
         if (const metrics::Total seen = metrics::totalOf(watched, fromMs, toMs); seen.isExact)
             return {std::llround(seen.amount), Knowledge::Watched};
+        const bool isAfterLastCommit = !past.pieces.isEmpty() && toMs > past.pieces.last().endMs;
         if (reason.isEmpty())
-            reason = isLastStep ? Text::tr("the next commit has not come yet")
-                                : Text::tr("only a part of the step is known");
+            reason = isAfterLastCommit ? Text::tr("the next commit has not come yet")
+                                       : Text::tr("only a part of the step is known");
         const bool isKnown = total.isExact || total.amount >= 1;
         return isKnown ? PointValue{std::llround(total.amount), Knowledge::Reconstructed, reason}
                        : PointValue{.reason = reason};
@@ -86,8 +86,8 @@ operations::Section pointsSection(const GroupPast& past, const std::array<PointS
     const QList<qint64> timesMs = past.period.boundaries();
     for (qsizetype i = 0; i + 1 < timesMs.size(); ++i) {
         const qint64 fromMs = timesMs[i], toMs = timesMs[i + 1];
-        table.rows.append(pointRow(fromMs, {lag.levelAt(fromMs, past.lags[i]), written.amountIn(fromMs, toMs, false),
-                                            read.amountIn(fromMs, toMs, toMs == past.period.toMs)}));
+        table.rows.append(pointRow(
+            fromMs, {lag.levelAt(fromMs, past.lags[i]), written.amountIn(fromMs, toMs), read.amountIn(fromMs, toMs)}));
     }
     return {.id = u"points"_s,
             .title = Text::tr("Lag, written and read"),

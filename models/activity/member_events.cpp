@@ -133,6 +133,13 @@ void describeReplacement(const Burst& burst, GroupEvent& event) {
         event.clause = Text::tr("its members began to restart");
         return;
     }
+    if (left == 0 && joined == 0) {
+        event.label = Text::tr("Joined and left");
+        event.title = Text::tr("A member joined and left again");
+        event.detail = Text::tr("It was %1.").arg(namesText(burst.left));
+        event.clause = Text::tr("a member joined and left again");
+        return;
+    }
     event.detail = clientIdsOf(burst.left) == clientIdsOf(burst.joined)
                        ? Text::tr("The client IDs stayed the same.")
                        : Text::tr("%1 left, and %2 joined.").arg(namesText(burst.left), namesText(burst.joined));

@@ -73,7 +73,7 @@ std::optional<qint64> PartitionPast::lagAt(qint64 timeMs) const {
     return std::max<qint64>(0, *end - commit->offset);
 }
 
-std::optional<qint64> PartitionPast::behindMsAt(qint64 timeMs) const {
+std::optional<qint64> PartitionPast::behindMsAt(qint64 timeMs, qint64 stepMs) const {
     const auto lag = lagAt(timeMs);
     if (!lag || *lag == 0)
         return lag;
@@ -84,6 +84,9 @@ std::optional<qint64> PartitionPast::behindMsAt(qint64 timeMs) const {
         return std::nullopt;
     const Trail::Point& before = *std::prev(next);
     const bool isFound = before.offset == unread && next - m_ends.points.begin() > 1 && (next - 2)->offset == unread;
+    const qint64 apartMs = next == m_ends.points.end() ? 0 : next->timeMs - before.timeMs;
+    if (!isFound && apartMs > 2 * stepMs && apartMs > (timeMs - before.timeMs) * 3 / 5)
+        return std::nullopt;
     return std::max<qint64>(0, timeMs - (isFound ? before.timeMs : m_ends.timeOf(unread + 1)));
 }
 
@@ -124,7 +127,7 @@ QList<qint64> PartitionPast::standstillsMs(qint64 fromMs, qint64 toMs) const {
     for (qsizetype i = 0; i < m_commits.size(); ++i) {
         const past::Commit& commit = m_commits[i];
         const qint64 untilMs = i + 1 < m_commits.size() ? std::min(toMs, m_commits[i + 1].timeMs) : toMs;
-        if (commit.offset < 0 || commit.timeMs < fromMs || untilMs - commit.timeMs < kPauseMinMs)
+        if (commit.offset < 0 || untilMs <= fromMs || untilMs - commit.timeMs < kPauseMinMs)
             continue;
         if (const double waiting = m_ends.at(untilMs - kPauseMinMs / 2) - static_cast<double>(commit.offset);
             waiting >= 1)

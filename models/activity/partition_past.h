@@ -22,8 +22,9 @@ public:
     [[nodiscard]] const past::Commit* commitAt(qint64 timeMs) const;
     /// It is empty unless the commit and the end are known and fit each other.
     [[nodiscard]] std::optional<qint64> lagAt(qint64 timeMs) const;
-    /// The age of the oldest unread message. It is empty if that is older than what is known.
-    [[nodiscard]] std::optional<qint64> behindMsAt(qint64 timeMs) const;
+    /// The age of the oldest unread message. It is empty unless ends are known around that message's time, a step or
+    /// a part of its age apart.
+    [[nodiscard]] std::optional<qint64> behindMsAt(qint64 timeMs, qint64 stepMs) const;
     /// An end for the judges. It never lets a message wait that may not have been there, so they find no false problem.
     [[nodiscard]] qint64 cautiousEndAt(qint64 timeMs) const;
     /// The times between two commits that lie so far apart, over messages which are gone by now, that those may have

@@ -112,14 +112,18 @@ void addMembers(GroupSpan& span, const SpanEvidence& evidence) {
     MembersById members = shown;
     appendDifferences(span.members, records.isEmpty() ? span.fromMs : std::min(span.fromMs, records.first().timeMs), {},
                       shown);
+    std::optional<qint64> generation;
     // Records of the same time are one change. A group that changes its protocol thus keeps its members.
     for (qsizetype index = 0; index < records.size() && records[index].timeMs <= span.toMs; ++index) {
         const auto& record = records.at(index);
         applyRecord(members, record);
+        // A rebalance always starts a new generation.
+        const bool endsRebalance =
+            record.kind == RecordKind::ClassicMembers && std::exchange(generation, record.epoch) != record.epoch;
         if (index + 1 < records.size() && records[index + 1].timeMs == record.timeMs)
             continue;
         const bool hasChanged = appendDifferences(span.members, record.timeMs, shown, members);
-        if (!hasChanged && record.kind == RecordKind::ClassicMembers && !members.isEmpty())
+        if (!hasChanged && endsRebalance && !members.isEmpty())
             span.rebalancesMs.append(record.timeMs);
         shown = members;
     }

@@ -103,6 +103,16 @@ private slots:
         QVERIFY(std::abs(past.problems.first().startMs - stuckMs) <= kTickMs);
     }
 
+    void messagesThatWaitedBeforeThePeriodHaveTheirAge() {
+        m_model->topics[u"orders"_s].rate = 4; // A straight line from the first message would not fit.
+        pass(kHourMs);
+        setMode(u"shipping"_s, Group::Mode::Stuck, 90 * kMinuteMs);
+        const GroupPast past = pastOf(u"shipping"_s, 15 * kMinuteMs);
+        const auto behind = past.series.value({metrics::Quantity::TimeBehind, metrics::Scope::Group, past.group});
+        QVERIFY(!behind.pieces.isEmpty() && behind.doubts.isEmpty());
+        QVERIFY(std::abs(behind.pieces.last().value() - 90 * kMinuteMs) < 5 * kMinuteMs);
+    }
+
     void aJobInItsPauseIsNoProblem() {
         const GroupPast past = pastOf(u"report"_s, 15 * kMinuteMs, kDayMs);
         QCOMPARE(past.problems.size(), 0);
