@@ -103,7 +103,7 @@ GroupSpan readStoredSpan(QDataStream& in) {
 
 } // namespace
 
-QByteArray toBytes(const GroupLog& log) {
+QByteArray toBytes(const GroupLog& log, qsizetype /*bytesMax*/) {
     auto spans = log.spans;
     qint64 thinnedToMs = log.thinnedToMs;
     if (!spans.isEmpty()) {

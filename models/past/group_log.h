@@ -3,6 +3,7 @@
 // times are the coordinator's.
 
 #include "models/client/kafka_types.h"
+#include "models/past/saved_past.h"
 
 #include <QByteArray>
 #include <QMap>
@@ -56,14 +57,16 @@ struct GroupLog {
     /// Why the time outside the spans could not be read the last time, as a clause that can follow "because". It is
     /// not stored.
     QString whyUnknown = {};
+    bool mayKnowMoreLater = false; ///< The group's coordinator did not answer the last time. It is not stored.
     QString source = {}; ///< The cluster, topic and partition from which the spans were read.
     /// Before this time, storing may have dropped commits between two that are at most kThinnedStepMs apart.
     qint64 thinnedToMs = 0;
     bool operator==(const GroupLog&) const = default;
 };
 
-/// The stored form, which history.db holds. It thins old commits. Bytes that cannot be read give an empty log.
-QByteArray toBytes(const GroupLog& log);
+/// The stored form, which history.db holds. It thins old commits, and drops the oldest part of a log that is too large.
+QByteArray toBytes(const GroupLog& log, qsizetype bytesMax = kStoredLogBytesMax);
+/// Bytes that cannot be read give an empty log.
 GroupLog groupLogFromBytes(const QByteArray& bytes);
 
 } // namespace models::past

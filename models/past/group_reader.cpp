@@ -2,6 +2,7 @@
 
 #include "models/past/group_span.h"
 #include "models/past/offsets_walk.h"
+#include "models/past/passing_error.h"
 #include "models/past/text.h"
 
 #include <atomic>
@@ -70,25 +71,32 @@ public:
 
     Result<void> read(GroupLog& log, qint64 fromMs, qint64 toMs, Budget& budget) override {
         log.whyUnknown.clear();
+        log.mayKnowMoreLater = false;
         if (m_isCancelled)
             return fail(ErrorCode::Cancelled, {}, Text::tr("cancelled"));
         toMs = std::min(toMs, m_topic->nowMs());
         turnTo(log.group);
-        if (m_presentMs < 0)
-            TRY(askCoordinator(budget));
+        if (m_topic->nowMs() - m_silentMs > kFreshMs)
+            m_whySilent.clear();
+        if (m_presentMs < 0 && m_whySilent.isEmpty())
+            if (const auto asked = askCoordinator(budget); !asked)
+                TRY(noteSilence(asked.error(), budget));
         if (m_present && exists()) {
             log.isShare = m_present->description.type == u"share";
             log.hasProtocol = m_present->hasProtocol;
         }
         if (m_whyClosed.isEmpty())
             if (const auto done = readHoles(log, fromMs, toMs, budget); !done)
-                TRY(explain(done.error(), log));
+                TRY(explain(done.error(), log, budget));
         if (log.isShare)
             for (auto& span : log.spans)
                 span.commits.clear();
+        log.mayKnowMoreLater = !m_whySilent.isEmpty();
+        if (log.mayKnowMoreLater)
+            log.whyUnknown = m_whySilent;
         if (!m_whyClosed.isEmpty())
             log.whyUnknown = m_whyClosed;
-        if (m_present && !exists() && !hasTrace(log)) {
+        if (m_present && !exists() && !hasTrace(log) && !log.mayKnowMoreLater) {
             m_presentMs = -1;
             return fail(ErrorCode::NotFound, log.group, Text::tr("there is no such group"));
         }
@@ -100,9 +108,15 @@ public:
     Result<QList<client::TopicPartition>> partitionsOf(const QString& group, Budget& budget) override {
         turnTo(group);
         budget.spent.requests += kCoordinatorRequests;
-        m_present = TRY(m_topic->group(group));
-        m_presentMs = m_topic->nowMs();
+        m_whySilent.clear();
         QList<client::TopicPartition> partitions;
+        const auto present = m_topic->group(group);
+        if (!present) {
+            TRY(noteSilence(present.error(), budget));
+            return partitions;
+        }
+        m_present = *present;
+        m_presentMs = m_topic->nowMs();
         for (const auto& each : std::as_const(m_present->offsets))
             if (each.offset >= 0)
                 partitions.append(each.partition);
@@ -131,6 +145,7 @@ private:
         m_present.reset();
         m_walk.reset();
         m_presentMs = -1;
+        m_whySilent.clear();
     }
 
     [[nodiscard]] bool exists() const {
@@ -148,8 +163,21 @@ private:
         return {};
     }
 
+    /// Fails with the error, unless it may pass and another broker answers.
+    Result<void> noteSilence(const Error& error, Budget& budget) {
+        if (!isPassing(error))
+            return std::unexpected(error);
+        ++budget.spent.requests;
+        if (const auto layout = m_topic->layout();
+            !layout && (isPassing(layout.error()) || layout.error().code == ErrorCode::Cancelled))
+            return std::unexpected(layout.error());
+        m_whySilent = Text::tr("the group's coordinator does not answer (%1)").arg(error.why);
+        m_silentMs = m_topic->nowMs();
+        return {};
+    }
+
     /// Turns a refusal into a reason. One that will not change is remembered, so that it is not provoked again.
-    Result<void> explain(const Error& error, GroupLog& log) {
+    Result<void> explain(const Error& error, GroupLog& log, Budget& budget) {
         switch (error.code) {
         case ErrorCode::NotAuthorized:
             m_whyClosed = Text::tr("Samsa may not read __consumer_offsets");
@@ -166,7 +194,7 @@ private:
             log.whyUnknown = Text::tr("the broker did not return __consumer_offsets (%1)").arg(error.why);
             return {};
         default:
-            return std::unexpected(error);
+            return noteSilence(error, budget);
         }
     }
 
@@ -191,6 +219,8 @@ private:
         log.source = source;
         if (std::exchange(m_source, source) != source)
             m_walk.reset();
+        if (!m_whySilent.isEmpty()) // The coordinator is also the partition's leader.
+            return {};
         for (qint64 untilMs = toMs; untilMs > fromMs && log.whyUnknown.isEmpty();) {
             auto hole = newestHole(log.spans, fromMs, untilMs);
             if (!hole)
@@ -391,6 +421,8 @@ private:
     QString m_group;
     QString m_source;
     int m_partition = 0;
+    QString m_whySilent; ///< It is kept for a moment, so that the parts of one view do not each wait for a timeout.
+    qint64 m_silentMs = 0;
     std::optional<wire::PresentGroup> m_present;
     qint64 m_presentMs = -1;           ///< When the coordinator was last asked.
     bool m_reachesEnd = false;         ///< The walk began at the partition's end.

@@ -21,11 +21,12 @@ public:
     virtual ~GroupReader() = default;
 
     /// Extends the log to cover [fromMs, toMs), from the newest end backwards, and reads no record that it has. Where
-    /// compaction, a missing right, the provider or the budget stops it, `whyUnknown` says so. It fails with NotFound
-    /// if there is no such group and no trace of one, and otherwise only if the cluster does not answer or the reader
-    /// was cancelled. The log then keeps what was read.
+    /// compaction, a missing right, the provider, a silent coordinator or the budget stops it, `whyUnknown` says so. It
+    /// fails with NotFound if there is no such group and the log has no trace of one, though an earlier time may. It
+    /// also fails if no broker answers or the reader was cancelled. The log then keeps what was read.
     virtual Result<void> read(GroupLog& log, qint64 fromMs, qint64 toMs, Budget& budget) = 0;
     /// The partitions in which the group has a commit or an assignment now. That needs no right on __consumer_offsets.
+    /// The list is empty if the coordinator does not answer, and the next read() then says so.
     virtual Result<QList<client::TopicPartition>> partitionsOf(const QString& group, Budget& budget) = 0;
     /// Ends what waits now, and lets every later call fail. Any thread.
     virtual void cancel() = 0;

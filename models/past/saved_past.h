@@ -11,6 +11,9 @@ class Database;
 
 namespace models::past {
 
+/// One log may take a quarter of the room that all of them share.
+inline constexpr qsizetype kStoredLogBytesMax = 6'000'000;
+
 class SavedPast {
 public:
     enum class Kind { Topic, Group };

@@ -1,4 +1,5 @@
 // What the logs say: ends, and the messages of each step with the doubts about them. Pure.
+#include "models/past/passing_error.h"
 #include "models/past/text.h"
 #include "models/past/topic_log_private.h"
 
@@ -52,7 +53,7 @@ private:
                        ? Text::tr("the messages have no timestamps")
                        : Text::tr("older messages have been deleted");
         if (const auto& error = m_facts.error ? m_facts.error : m_kept.error)
-            return reasonOfError(*error, error->code == ErrorCode::Unreachable || error->code == ErrorCode::TimedOut
+            return reasonOfError(*error, isPassing(*error)
                                              ? Text::tr("partition %1 has no leader that answers").arg(m_partition)
                                              : Text::tr("the broker refuses to look up times in partition %1 (%2)")
                                                    .arg(QString::number(m_partition), error->why));
@@ -228,6 +229,12 @@ void noteEarlierTopic(TopicLog& log, const metrics::Pieces& watched) {
     };
     if (!mayBeCompacted(log) && std::ranges::any_of(watched, isOfEarlierTopic))
         log.recreatedBeforeMs = firstMs;
+}
+
+bool mayKnowMoreLater(const TopicLog& log) {
+    const auto hasPassingError = [](const auto& each) { return each.error && isPassing(*each.error); };
+    return hasPassingError(log) || std::ranges::any_of(log.facts.partitions, hasPassingError) ||
+           std::ranges::any_of(log.partitions, hasPassingError);
 }
 
 std::optional<qint64> endAt(const TopicLog& log, int partition, qint64 timeMs) {

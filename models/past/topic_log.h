@@ -4,6 +4,7 @@
 
 #include "models/metrics/pieces.h"
 #include "models/past/offset_reader.h"
+#include "models/past/saved_past.h"
 #include "models/timeline/trail.h"
 
 #include <QMap>
@@ -37,6 +38,7 @@ struct PartitionLog {
     /// mislead.
     QMap<qint64, qint64> misleadingFromMs = {};
     std::optional<Error> error = {}; ///< Why a lookup has failed since the last refresh.
+    bool mayBeRewound = false;       ///< The next refresh checks that the lookups still hold. It is true after loading.
     bool operator==(const PartitionLog&) const = default;
 };
 
@@ -50,8 +52,7 @@ struct TopicLog {
     bool hasGaps = false;
     std::optional<Error> sampleError = {}; ///< Why the last samples failed.
     qint64 samplesRefusedMs = std::numeric_limits<qint64>::min();
-    qint64 recreatedBeforeMs =
-        0; ///< Until this time, the name may have belonged to an earlier topic. It is not stored.
+    qint64 recreatedBeforeMs = 0; ///< Until this time, the name may have belonged to an earlier topic.
     bool operator==(const TopicLog&) const = default;
 };
 using TopicLogs = QHash<QString, TopicLog>;
@@ -70,6 +71,9 @@ Result<void> lookUpEnds(OffsetReader& reader, TopicLogs& logs,
 /// `watched` is the topic's series. If it has messages from before the topic's first one, the topic was recreated, and
 /// the time before that message is not known to have been empty.
 void noteEarlierTopic(TopicLog& log, const metrics::Pieces& watched);
+
+/// Whether a partition's leader did not answer, so that another try may find more.
+bool mayKnowMoreLater(const TopicLog& log);
 
 /// Where the partition ended at that time, if a lookup says so or implies it.
 std::optional<qint64> endAt(const TopicLog& log, int partition, qint64 timeMs);
@@ -94,8 +98,9 @@ metrics::Reconstruction writtenIn(const TopicLogs& logs, const QList<client::Top
                                   const Period& period);
 QList<client::TopicPartition> partitionsOf(const TopicLog& log);
 
-/// The stored form, which history.db holds. It thins old lookups. Bytes that cannot be read give an empty log.
-QByteArray toBytes(const TopicLog& log);
+/// The stored form, which history.db holds. It thins old lookups, and keeps fewer if the log is too large.
+QByteArray toBytes(const TopicLog& log, qsizetype bytesMax = kStoredLogBytesMax);
+/// Bytes that cannot be read give an empty log.
 TopicLog topicLogFromBytes(const QByteArray& bytes);
 
 } // namespace models::past

@@ -82,7 +82,7 @@ void thinLookups(PartitionLog& log, qint64 nowMs, qsizetype lookupsMax) {
         log.findings.erase(log.findings.begin());
 }
 
-QByteArray toBytes(const TopicLog& log) {
+QByteArray toBytes(const TopicLog& log, qsizetype /*bytesMax*/) {
     QByteArray plain;
     QDataStream out(&plain, QIODevice::WriteOnly);
     out.setVersion(QDataStream::Qt_6_0);

@@ -201,10 +201,11 @@ private slots:
         reopen();
         topic->fetchError = Error{ErrorCode::Unreachable, {}, {}};
         topic->fetchesBeforeError = topic->fetchCount + 1;
-        QVERIFY(!read(5, 405));
+        QVERIFY(read(5, 405) && log.mayKnowMoreLater);
         QVERIFY(log.spans.size() == 1 && log.spans.first().fromMs < reachedMs);
         topic->fetchError.reset();
-        QVERIFY(read(5, 405));
+        topic->clockMs += 15'000;
+        QVERIFY(read(5, 405) && !log.mayKnowMoreLater);
         QCOMPARE(spans(), u"5-405"_s);
         QCOMPARE(log.spans.first().commits.first().size(), 41);
     }
