@@ -30,13 +30,13 @@ void appendDoubt(QList<Doubt>& doubts, const Doubt& doubt) {
         doubts.append(doubt);
 }
 
-/// Sorted by name. A topic that has been deleted, or is hidden from the login, is left out.
+/// Sorted by name. A topic that has been deleted, or is hidden from the login, may have a log without ends.
 QList<PartitionPast> partitionsIn(const past::GroupSpan& span, const past::TopicLogs& topics,
                                   const QSet<QString>& inexactTopics) {
     QList<PartitionPast> partitions;
     for (const auto& [name, commits] : span.commits.asKeyValueRange()) {
         const auto log = topics.constFind(name.topic);
-        if (log != topics.cend() && name.partition >= 0 && name.partition < log->partitions.size())
+        if (log != topics.cend() && name.partition >= 0)
             partitions.append({*log, name.partition, commits, !inexactTopics.contains(name.topic)});
     }
     return partitions;
@@ -107,6 +107,9 @@ public:
         , m_past{.group = log.group, .period = period, .whyUnknown = log.whyUnknown} {
         if (m_past.whyUnknown.isEmpty())
             m_past.whyUnknown = Text::tr("the group's commits of that time have not been read");
+        m_past.mayKnowMoreLater = log.mayKnowMoreLater || std::ranges::any_of(topics, [](const past::TopicLog& topic) {
+                                      return past::mayKnowMoreLater(topic);
+                                  });
         m_levels.fill({.reason = m_past.whyUnknown}, m_timesMs.size());
     }
 

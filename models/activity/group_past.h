@@ -18,6 +18,7 @@ struct GroupPast {
     QList<timeline::Problem> problems = {}; ///< Those that lasted to the end of such a time are open.
     timeline::GroupRecord record = {};      ///< As it was at the end of the last such time.
     QString whyUnknown = {};                ///< As in GroupLog.
+    bool mayKnowMoreLater = false;          ///< A broker did not answer.
 };
 
 /// A replay begins this long before its period, because the first commit only starts the line of reading.

@@ -125,12 +125,15 @@ operations::Section eventsSection(const GroupPast& past, QList<timeline::Problem
               {event.detail},
               operations::timeCell(event.untilMs),
               operations::flagCell(event.beganEarlier)}});
-    const bool isWhole = past.replayed.size() == 1 && past.replayed.first().first <= period.fromMs &&
-                         past.replayed.first().second >= period.toMs;
+    const bool isReplayed = past.replayed.size() == 1 && past.replayed.first().first <= period.fromMs &&
+                            past.replayed.first().second >= period.toMs;
+    const auto doubts = past.series.value(timeline::Timeline::writtenKey(past.group)).doubts;
+    const auto unknown = std::ranges::find(doubts, true, &metrics::Doubt::isUnknown);
+    const bool isWhole = isReplayed && unknown == doubts.end();
     return {.id = u"events"_s,
             .title = Text::tr("Events"),
             .table = table,
-            .certainty = isWhole ? Certainty() : Certainty::atLeast(past.whyUnknown),
+            .certainty = isWhole ? Certainty() : Certainty::atLeast(isReplayed ? unknown->reason : past.whyUnknown),
             .emptyText = isWhole ? Text::tr("No change of members, reset or problem was found in this period.")
                                  : Text::tr("No event was found in the part of this period that is known.")};
 }

@@ -156,6 +156,8 @@ void describeReplacement(const Burst& burst, GroupEvent& event) {
         event.label = Text::tr("Members replaced");
         event.title =
             (isWhole ? Text::tr("All %1 members were replaced") : Text::tr("%1 members were replaced")).arg(left);
+        if (isWhole && left == 2)
+            event.title = Text::tr("Both members were replaced");
         event.clause = isWhole ? Text::tr("its members were replaced") : Text::tr("some members were replaced");
     }
 }

@@ -90,8 +90,10 @@ Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics) {
     std::ranges::sort(timesMs);
     timesMs.erase(std::unique(timesMs.begin(), timesMs.end()), timesMs.end());
     past::TopicLogs logs = TRY(job.reconstructor->readTopics(gaps.keys(), timesMs, job.budget));
-    for (past::TopicLog& log : logs)
+    for (past::TopicLog& log : logs) {
         past::noteEarlierTopic(log, watched.value(topicKey(log.topic)));
+        job.mayKnowMoreLater = job.mayKnowMoreLater || past::mayKnowMoreLater(log);
+    }
     QList<Filling> fillings;
     for (const past::TopicLog& log : std::as_const(logs))
         for (const past::Period& gap : gaps.value(log.topic))
@@ -114,7 +116,9 @@ Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
             .period = period,
             .onsetWithinMs = period.toMs == job.watchedSinceMs ? gaps.onsetWithinMs : 0,
             .takePart = [&gaps](const GroupPast& part) { gaps.take(part, false); }};
-        gaps.take(TRY(job.reconstructor->readGroup(question, job.budget)), true);
+        const GroupPast past = TRY(job.reconstructor->readGroup(question, job.budget));
+        job.mayKnowMoreLater = job.mayKnowMoreLater || past.mayKnowMoreLater;
+        gaps.take(past, true);
     }
     return {};
 }

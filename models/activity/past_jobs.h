@@ -17,7 +17,9 @@ struct PastJob {
     metrics::PiecesByKey recent = {}; ///< What the session has in memory of the series in question.
     /// Since when the session has watched without a break. No gap lies after that.
     qint64 watchedSinceMs = 0;
+    qint64 resumedMs = 0; ///< As in the session's timeline when the job began.
     past::Budget budget = {};
+    bool mayKnowMoreLater = false; ///< The job sets it if a broker did not answer.
 };
 
 /// A reconstructed stretch of one series.

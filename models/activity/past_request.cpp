@@ -9,6 +9,7 @@
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QDeadlineTimer>
+#include <QElapsedTimer>
 #include <QPointer>
 #include <QTimer>
 
@@ -23,6 +24,7 @@ namespace {
 /// By then the first readings have shown open transactions, and a group that commits at the usual rate has moved. Both
 /// could otherwise look like a stall, the latter if the cluster's clock differs from this one.
 constexpr qint64 kSettledMs = 9000;
+constexpr std::chrono::seconds kRetryAfter(15);
 
 enum class View { None, Topic, Group, Lines };
 
@@ -30,6 +32,10 @@ enum class View { None, Topic, Group, Lines };
 struct Done {
     past::Period period = {};
     qint64 resumedMs = 0; ///< A later break leaves a new gap.
+    /// A reading that failed or was incomplete is repeated then, and each time after a longer pause.
+    QDeadlineTimer again = QDeadlineTimer::Forever;
+    int repetitions = 0;
+    std::optional<Error> error = {};
 };
 
 /// What was found about a group, beside its series.
@@ -44,6 +50,13 @@ struct Found {
                                    [=](const auto& time) { return time.first < timeMs && timeMs <= time.second; });
     }
 };
+
+/// It is no use to try again for a group that has been deleted, or with a budget that has run out.
+template <class T>
+std::optional<Error> failureOf(const PastJob& job, const Result<T>& result) {
+    const bool hasFailed = !result && result.error().code != ErrorCode::NotFound && !job.budget.hasRunOut;
+    return hasFailed ? std::optional(result.error()) : std::nullopt;
+}
 
 } // namespace
 
@@ -93,14 +106,45 @@ struct PastRequest::Private {
 
     [[nodiscard]] bool isDone(const metrics::SeriesKey& key, qint64 watchedSinceMs) const {
         const auto known = done.constFind(key);
-        return known != done.cend() && known->resumedMs == session->timeline()->resumedMs &&
-               known->period.fromMs <= period.fromMs && known->period.toMs >= std::min(period.toMs, watchedSinceMs);
+        return known != done.cend() && !known->again.hasExpired() &&
+               known->resumedMs == session->timeline()->resumedMs && known->period.fromMs <= period.fromMs &&
+               known->period.toMs >= std::min(period.toMs, watchedSinceMs);
     }
 
+    void noteDone(const metrics::SeriesKey& key, const PastJob& job, const std::optional<Error>& failure) {
+        constexpr int kDoublingsMax = 4;
+        Done& known = done[key];
+        const bool isIncomplete = failure || job.mayKnowMoreLater;
+        known.period = job.period;
+        known.resumedMs = job.resumedMs;
+        known.error = failure;
+        known.again = isIncomplete ? QDeadlineTimer(kRetryAfter * (1 << known.repetitions)) : QDeadlineTimer::Forever;
+        known.repetitions = isIncomplete ? std::min(known.repetitions + 1, kDoublingsMax) : 0;
+    }
+
+    /// A tab that follows the present spreads what is left of its budget over the time until the next one.
     [[nodiscard]] bool isActivityDue() const {
-        const qint64 refreshMs = std::clamp<qint64>(period.stepMs / 4, 5000, 30'000);
-        return view == View::Topic &&
-               (activityPeriod.fromMs != period.fromMs || std::abs(period.toMs - activityPeriod.toMs) >= refreshMs);
+        if (view != View::Topic || !retry.hasExpired())
+            return false;
+        const qint64 movedMs = std::abs(period.toMs - activityPeriod.toMs);
+        const qint64 usualMs = std::clamp<qint64>(period.stepMs / 4, 5000, 30'000);
+        const bool isLive = activityPeriod.stepMs > 0 && period.toMs >= session->timeline()->nowMs - usualMs &&
+                            movedMs <= activityAge.elapsed() + usualMs;
+        if (!isLive)
+            return activityPeriod.fromMs != period.fromMs || movedMs >= usualMs;
+        const qint64 refreshesLeft = budget.left().requests / std::max<qint64>(1, 2 * refreshRequests);
+        return refreshesLeft > 0 && movedMs >= std::max(usualMs, renewal.remainingTime() / refreshesLeft);
+    }
+
+    /// The rest of a view is still shown if one of its lines has failed. The readers of a topic are only an extra.
+    void conclude() {
+        const auto failed = std::ranges::find_if(done, [](const Done& each) { return each.error.has_value(); });
+        if (failed != done.end() && view != View::Topic)
+            error = *failed->error;
+        if ((failed != done.end() && view != View::Topic) || !retry.hasExpired())
+            setState(State::Failed);
+        else if (view != View::Group || !done.isEmpty())
+            setState(State::Done);
     }
 
     /// It is 0 until the group has been seen in this run.
@@ -113,7 +157,7 @@ struct PastRequest::Private {
 
     void startNextJob() {
         constexpr qint64 kTimelineFreshMs = 30'000;
-        if (!session || isBusy || isPaused || view == View::None || state == State::Cancelled || !retry.hasExpired())
+        if (!session || isBusy || isPaused || view == View::None || state == State::Cancelled)
             return;
         const timeline::Timeline& timeline = *session->timeline();
         if (session->state() != session::SessionState::Connected || session->problems()->isReading() ||
@@ -123,6 +167,9 @@ struct PastRequest::Private {
             renewal.setRemainingTime(10min);
             budget.spent = {};
         }
+        done.removeIf([this](const auto& it) {
+            return it->error && !topics.contains(it.key().entity) && !groups.contains(it.key().entity);
+        });
         if (isActivityDue())
             return startActivity();
         QStringList dueTopics = view == View::Lines ? topics : QStringList();
@@ -136,8 +183,7 @@ struct PastRequest::Private {
         });
         if (!dueGroups.isEmpty())
             return startGroup(dueGroups.first(), dueGroups.size());
-        if (view != View::Group || !done.isEmpty())
-            setState(State::Done);
+        conclude();
     }
 
     PastJob jobFor(const QList<metrics::SeriesKey>& keys, qint64 sinceMs) {
@@ -147,6 +193,7 @@ struct PastRequest::Private {
                     .cluster = session->key(),
                     .period = period,
                     .watchedSinceMs = sinceMs,
+                    .resumedMs = session->timeline()->resumedMs,
                     .budget = budget};
         for (const auto& key : keys)
             if (const auto* series = session->metrics()->series(key))
@@ -154,7 +201,7 @@ struct PastRequest::Private {
         return job;
     }
 
-    /// Runs `work(job)` on a worker, and `take(job, value)` here unless the job has failed or was abandoned.
+    /// Runs `work(job)` on a worker, and `take(job, result)` here unless the job was abandoned.
     template <class Work, class Take>
     void run(const PastJob& started, Work work, Take take) {
         isBusy = true;
@@ -165,14 +212,8 @@ struct PastRequest::Private {
             isBusy = false;
             job->budget.limit = budget.limit;
             budget = job->budget;
-            if (result) {
-                take(*job, *result);
-                startNextJob();
-            } else {
-                error = result.error();
-                retry.setRemainingTime(15s);
-                state = State::Failed;
-            }
+            take(*job, result);
+            startNextJob();
             emit owner->changed();
         };
         task::run(owner, [job, work] { return work(*job); }, finish, task::Lane::Blocking);
@@ -185,9 +226,17 @@ struct PastRequest::Private {
         started.period.toMs = std::min(period.toMs, QDateTime::currentMSecsSinceEpoch());
         run(
             started, [topic = topics.first()](PastJob& job) { return readActivity(job, topic); },
-            [this, wanted = period](const PastJob&, const TopicActivity& read) {
+            [this, wanted = period, before = budget.spent](const PastJob&, const Result<TopicActivity>& read) {
+                if (!read && !budget.hasRunOut) {
+                    error = read.error();
+                    retry.setRemainingTime(kRetryAfter);
+                    return;
+                }
+                refreshRequests = activityPeriod.stepMs > 0 ? budget.spent.requests - before.requests : 0;
                 activityPeriod = wanted;
-                activity = std::make_shared<const TopicActivity>(read);
+                activityAge.start();
+                if (read)
+                    activity = std::make_shared<const TopicActivity>(*read);
             });
     }
 
@@ -198,11 +247,11 @@ struct PastRequest::Private {
         setState(State::Reading);
         run(
             jobFor(keys, session->timeline()->resumedMs), [names](PastJob& job) { return readTopicGaps(job, names); },
-            [this, keys](const PastJob& job, const QList<Filling>& fillings) {
-                for (const Filling& each : fillings)
+            [this, keys](const PastJob& job, const Result<QList<Filling>>& fillings) {
+                for (const Filling& each : fillings.value_or(QList<Filling>()))
                     session->metrics()->fill(each.key, each.fromMs, each.toMs, each.series);
                 for (const auto& key : keys)
-                    done.insert(key, {job.period, job.watchedSinceMs});
+                    noteDone(key, job, failureOf(job, fillings));
             });
     }
 
@@ -219,17 +268,11 @@ struct PastRequest::Private {
                              .onsetWithinMs = view == View::Group ? 7 * metrics::kDayMs : 6 * metrics::kHourMs,
                              .take = partTaker()};
         setState(State::Reading);
-        const auto work = [gaps](PastJob& job) -> Result<void*> {
-            // A group that has just been deleted has no past, which is no reason to try again.
-            if (const auto read = readGroupGaps(job, gaps); !read && read.error().code != ErrorCode::NotFound)
-                return std::unexpected(read.error());
-            return nullptr;
-        };
-        run(started, work,
-            [this, key, hadRunOut = budget.hasRunOut, resumedMs = session->timeline()->resumedMs](const PastJob& job,
-                                                                                                  void*) {
+        run(
+            started, [gaps](PastJob& job) { return readGroupGaps(job, gaps); },
+            [this, key, hadRunOut = budget.hasRunOut](const PastJob& job, const Result<void>& read) {
                 budget.hasRunOut = budget.hasRunOut || hadRunOut;
-                done.insert(key, {job.period, resumedMs});
+                noteDone(key, job, failureOf(job, read));
             });
     }
 
@@ -289,7 +332,7 @@ struct PastRequest::Private {
     Error error;
     past::Budget budget;
     QDeadlineTimer renewal; ///< A view that stays open gets its budget again then.
-    QDeadlineTimer retry;
+    QDeadlineTimer retry;   ///< For the activity, after a failure.
     std::shared_ptr<Reconstructor> reconstructor;
     bool isBusy = false;
     quint64 jobNumber = 0;
@@ -298,6 +341,8 @@ struct PastRequest::Private {
     QHash<QString, Found> found;
     std::shared_ptr<const TopicActivity> activity;
     past::Period activityPeriod; ///< What was wanted when `activity` was read.
+    QElapsedTimer activityAge;
+    qint64 refreshRequests = 0; ///< What it cost to bring it up to date the last time.
 };
 
 PastRequest::PastRequest(session::ClusterSession* session, QObject* parent)

@@ -30,6 +30,12 @@ QList<qint64> lookupTimesOf(const past::Period& period) {
     return timesMs;
 }
 
+bool hasOffsetSince(const QList<past::Commit>& commits, qint64 timeMs) {
+    const auto next = std::ranges::upper_bound(commits, timeMs, {}, &past::Commit::timeMs);
+    return std::any_of(next == commits.begin() ? next : std::prev(next), commits.end(),
+                       [](const past::Commit& commit) { return commit.offset >= 0; });
+}
+
 /// Whether reading further back may change what is said about the group's problems.
 bool needsEarlierPart(const GroupPast& past, qint64 fromMs) {
     constexpr qint64 kRhythmShowsMs = 6 * kHourMs;
@@ -108,8 +114,9 @@ struct Reconstructor::Private {
         budget.limit.bytes += reserve;
         TRY(read);
         for (const past::GroupSpan& span : std::as_const(reading.log.spans))
-            if (span.toMs > period.fromMs && span.fromMs < period.toMs)
-                reading.partitions += span.commits.keys();
+            for (const auto& [partition, commits] : span.commits.asKeyValueRange())
+                if (span.toMs > period.fromMs && span.fromMs < period.toMs && hasOffsetSince(commits, period.fromMs))
+                    reading.partitions.append(partition);
         std::sort(reading.partitions.begin(), reading.partitions.end());
         reading.partitions.erase(std::unique(reading.partitions.begin(), reading.partitions.end()),
                                  reading.partitions.end());
@@ -118,14 +125,9 @@ struct Reconstructor::Private {
         reading.topics.removeDuplicates();
 
         TRY(describe(reading.topics, period.toMs, budget));
-        QStringList present = reading.topics;
-        present.removeIf([this](const QString& name) {
-            const auto& error = topics[name].error;
-            return error && error->code == ErrorCode::NotFound;
-        });
-        TRY(past::lookUpEnds(*offsets, topics, present, lookupTimesOf(period), budget));
-        TRY(past::lookUpEnds(*offsets, topics, standstillsIn(reading.log, logsOf(present), period), budget));
-        return replayGroup(reading.log, logsOf(present), reading.partitions, period);
+        TRY(past::lookUpEnds(*offsets, topics, reading.topics, lookupTimesOf(period), budget));
+        TRY(past::lookUpEnds(*offsets, topics, standstillsIn(reading.log, logsOf(reading.topics), period), budget));
+        return replayGroup(reading.log, logsOf(reading.topics), reading.partitions, period);
     }
 
     Result<GroupPast> readParts(Reading& reading, const GroupQuestion& question, past::Budget& budget) {

@@ -94,7 +94,8 @@ void joinProgress(Progress& watched, const Progress& past, const Seam& seam) {
     if (watched.hasCommit != past.hasCommit || watched.commits.isEmpty() || watched.commits.firstMs() > seam.seamMs)
         return;
     watched.commits = joinedTrail(past.commits, watched.commits, seam.seamMs);
-    watched.clearMs = std::max(watched.clearMs, past.clearMs);
+    const bool isOfShorterPast = watched.clearMs > seam.startMs && watched.clearMs < seam.seamMs;
+    watched.clearMs = isOfShorterPast ? past.clearMs : std::max(watched.clearMs, past.clearMs);
 }
 
 } // namespace

@@ -209,7 +209,26 @@ struct ProblemLog::Private {
         emit owner->changed();
     }
 
-    void takePast(const Problem& past) {
+    /// A record that ends only because its period did gives way to one that was read further.
+    void absorbFragment(Problem& past) {
+        const auto fragment = std::ranges::find_if(ended, [&past](const Problem& record) {
+            return record.isReconstructed && record.endedEarlier && record.endMs == record.seenMs &&
+                   record.seenMs < past.seenMs && isSameProblem(record, past);
+        });
+        if (fragment == ended.end())
+            return;
+        backdate(past, *fragment);
+        if (history)
+            history->database()->run<void*>(
+                [cluster = cluster, id = fragment->id](store::Connection& connection) -> Result<void*> {
+                    TRY(deleteProblem(connection, cluster, id));
+                    return nullptr;
+                });
+        ended.erase(fragment);
+    }
+
+    void takePast(Problem past) {
+        absorbFragment(past);
         const auto isSame = [&past](const Problem& record) { return isSameProblem(record, past); };
         const bool hasKnownEnd = !past.isOpen() && !past.endedEarlier;
         const auto running = open.find(problemKeyOf(past));
@@ -232,6 +251,7 @@ struct ProblemLog::Private {
             Problem problem = past;
             problem.id = takeId(past.startMs);
             problem.endMs = past.isOpen() ? past.seenMs : past.endMs;
+            problem.endedEarlier = past.isOpen() || past.endedEarlier;
             problem.isReconstructed = true;
             ended.append(problem);
             write({problem});

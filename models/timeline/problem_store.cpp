@@ -73,6 +73,10 @@ Result<void> writeProblems(store::Connection& connection, const QString& cluster
     });
 }
 
+Result<void> deleteProblem(store::Connection& connection, const QString& cluster, qint64 id) {
+    return connection.execute("DELETE FROM problem WHERE cluster=? AND id=?", {cluster, id});
+}
+
 Result<KindChanges> readKindChanges(store::Connection& connection, const QString& cluster) {
     const auto rows = TRY(connection.query("SELECT id, data FROM problem WHERE cluster=? AND end_ms=0", {cluster}));
     KindChanges changes;

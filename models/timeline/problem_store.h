@@ -17,6 +17,7 @@ using KindChanges = QHash<qint64, qint64>;
 /// Adds the problems, or replaces those with the same IDs.
 Result<void> writeProblems(store::Connection& connection, const QString& cluster, const QList<Problem>& problems,
                            const KindChanges& changes = {});
+Result<void> deleteProblem(store::Connection& connection, const QString& cluster, qint64 id);
 Result<KindChanges> readKindChanges(store::Connection& connection, const QString& cluster);
 /// Deletes the oldest problems beyond the limit, and returns the others, by their ends. It leaves out the kinds that
 /// only a newer Samsa knows.

@@ -54,7 +54,7 @@ private slots:
             addMember(group, u"v42-%1"_s.arg(pod), 101, 220);
             addMember(group, u"v43-%1"_s.arg(pod), 221, 0);
         }
-        QCOMPARE(titlesOf(group).mid(1), QStringList(2, u"All 2 members were replaced"_s));
+        QCOMPARE(titlesOf(group).mid(1), QStringList(2, u"Both members were replaced"_s));
     }
 
     void aCrashLoopDoesNotHideTheDeploymentBeforeIt() {

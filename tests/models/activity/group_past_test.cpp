@@ -113,6 +113,16 @@ private slots:
         QVERIFY(std::abs(behind.pieces.last().value() - 90 * kMinuteMs) < 5 * kMinuteMs);
     }
 
+    void aDeletedTopicDoesNotMakeThePastLookHealthy() {
+        setMode(u"shipping"_s, Group::Mode::Stuck, kHourMs);
+        m_model->topics.remove(u"orders"_s);
+        const GroupPast past = pastOf(u"shipping"_s, 6 * kHourMs);
+        QCOMPARE(past.lags, QList<qint64>(past.period.steps() + 1, -1));
+        QVERIFY(past.series.value(timeline::Timeline::writtenKey(past.group)).pieces.isEmpty());
+        const auto read = past.series.value({metrics::Quantity::ReadPerSecond, metrics::Scope::Group, past.group});
+        QVERIFY(metrics::totalOf(read.pieces, past.period.fromMs, past.period.toMs).amount > 0);
+    }
+
     void aJobInItsPauseIsNoProblem() {
         const GroupPast past = pastOf(u"report"_s, 15 * kMinuteMs, kDayMs);
         QCOMPARE(past.problems.size(), 0);

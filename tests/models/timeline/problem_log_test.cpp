@@ -67,6 +67,24 @@ private slots:
         QCOMPARE(began.size(), 0);
     }
 
+    void aLongerPastReplacesTheFragmentThatAShorterOneSaw() {
+        ProblemLog log;
+        Problem past = m_stalled;
+        past.startMs = kStartMs;
+        past.seenMs = kStartMs + 3'600'000;
+        log.takePast(past);
+        QVERIFY(log.ended(0, past.seenMs).first().endedEarlier);
+        past.startMs += 1'800'000;
+        past.beganEarlier = true;
+        past.seenMs = past.endMs = kStartMs + 10'800'000;
+        log.takePast(past);
+        const auto ended = log.ended(0, past.endMs);
+        QCOMPARE(ended.size(), 1);
+        QCOMPARE(ended.first().startMs, kStartMs);
+        QCOMPARE(ended.first().endMs, past.endMs);
+        QVERIFY(!ended.first().beganEarlier && !ended.first().endedEarlier);
+    }
+
     void thePastTellsWhenAProblemEndedInABreak() {
         ProblemLog log;
         log.report(m_stalled, m_nowMs);

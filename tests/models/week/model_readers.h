@@ -24,6 +24,10 @@ public:
                                                                                       Budget&) override {
         QHash<QString, models::Result<models::past::TopicFacts>> all;
         for (const QString& name : names) {
+            if (!m_model.topics.contains(name)) {
+                all.insert(name, models::fail(models::ErrorCode::NotFound, name, u"there is no such topic"_s));
+                continue;
+            }
             const Topic& topic = *m_model.topics.constFind(name);
             all.insert(name, models::past::TopicFacts{
                                  .id = name + QString::number(topic.generation),
