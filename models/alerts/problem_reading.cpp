@@ -64,7 +64,7 @@ bool isCountPartial(const Problem& problem, const timeline::Timeline& timeline) 
     constexpr qint64 kSameProblemMs = 15 * 60'000LL;
     const timeline::GroupRecord* record = timeline.groupOf(problem.subject);
     if (record == nullptr)
-        return true;
+        return timeline.breakMs > 0 && timeline.resumedMs > problem.startMs - kSameProblemMs;
     const qint64 resumedMs = std::max(record->resumedMs, timeline.resumedMs);
     return resumedMs > record->fromMs && resumedMs > problem.startMs - kSameProblemMs;
 }

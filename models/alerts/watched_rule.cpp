@@ -28,10 +28,22 @@ void readGroups(WatchedRule& watched, const session::ClusterSession& session, qi
         if (!matches.contains(group.id))
             matches.insert(group.id, {Alert(rule.withSubject(group.id))});
     }
+    // A loss is worth an alert even if the group has expired with its messages.
+    if (rule.kind == Kind::Expired) {
+        for (const auto& problem : session.problems()->open()) {
+            const QString& id = problem.subject;
+            if (problem.kind != timeline::Problem::Kind::Expired || listed.contains(id) ||
+                !matchesGlob(rule.pattern, id, true))
+                continue;
+            listed.insert(id, nullptr);
+            if (!matches.contains(id))
+                matches.insert(id, {Alert(rule.withSubject(id))});
+        }
+    }
     QList<std::pair<QString, Reading>> readings;
     for (auto match = matches.begin(); match != matches.end();) {
         const auto* group = listed.value(match.key());
-        if (group == nullptr && !isUnresolved(*match)) {
+        if (!listed.contains(match.key()) && !isUnresolved(*match)) {
             match = matches.erase(match);
             continue;
         }

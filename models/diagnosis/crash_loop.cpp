@@ -88,10 +88,45 @@ bool isOnlySuspect(const History& history, const PartitionHistory& suspect, cons
     });
 }
 
+/// A consumer that fails at once is a member for milliseconds, so polls see few of its attempts. Returns when an empty
+/// group last had a member or a rebalance for only a moment, with no commit anywhere near it, or 0.
+qint64 lastGlimpseMs(const History& history) {
+    constexpr qint64 kGlimpseMaxMs = 5000;
+    if (!history.members.isEmpty())
+        return 0;
+    const Member last = history.departed.value(history.departed.size() - 1);
+    qint64 glimpseMs = history.rebalancesMs.value(history.rebalancesMs.size() - 1);
+    if (glimpseMs <= last.leftMs + kDepartureSlackMs)
+        glimpseMs = last.leftMs - last.joinedMs <= kGlimpseMaxMs ? last.joinedMs : 0;
+    qint64 movedMs = std::max(watchedFromMs(history), lastMoveByHandMs(history));
+    for (const auto& each : history.partitions)
+        movedMs = std::max(movedMs, each.commits.stillSinceMs());
+    const qint64 agoMs = history.nowMs - glimpseMs;
+    return glimpseMs > movedMs + kGlimpseMaxMs && agoMs >= kGlimpseMaxMs && agoMs <= kBackOffMaxMs ? glimpseMs : 0;
+}
+
+/// One such attempt is enough, because it stands for many that were not seen.
+bool findFleetingConsumer(Examination& examination, Partitions still) {
+    const History& history = examination.history;
+    const qint64 glimpseMs = lastGlimpseMs(history);
+    still.removeIf([&](const auto* each) { return history.nowMs - uncommittedMs(history, *each) >= glimpseMs; });
+    // A short job may be seen in a run that has nothing to do with the partitions which wait.
+    if (still.isEmpty() || usualPauseMs(examination) > 0)
+        return false;
+    if (Finding* finding = addStuck(examination, still, Text::tr("A consumer joins but gets no further in %1."),
+                                    Text::tr("The committed offset has not moved for %1."))) {
+        finding->evidence += u' ' + Text::tr("At %1, a consumer joined and left at once without committing. Samsa sees "
+                                             "only a few of such short attempts.")
+                                        .arg(momentText(glimpseMs, history.nowMs));
+        finding->next.text = Text::tr("Look in the consumer's log for why it exits.");
+    }
+    return true;
+}
+
 /// The partitions in which a loop would show.
 Partitions candidatesOf(const Examination& examination, qint64 stillMinMs) {
     const History& history = examination.history;
-    if (history.isShare || history.departed.isEmpty() ||
+    if (history.isShare || (history.departed.isEmpty() && history.rebalancesMs.isEmpty()) ||
         std::ranges::none_of(history.partitions, &PartitionHistory::hasCommit))
         return {};
     Partitions still = examination.unexplained();
@@ -105,8 +140,8 @@ Partitions candidatesOf(const Examination& examination, qint64 stillMinMs) {
 
 bool findCrashLoop(Examination& examination) {
     const History& history = examination.history;
-    Partitions stuck = candidatesOf(examination, kSilenceMinMs);
-    if (stuck.isEmpty())
+    const Partitions candidates = candidatesOf(examination, kSilenceMinMs);
+    if (candidates.isEmpty())
         return false;
     const Reader group = measureReader(history, nullptr, examination.all());
     const qint64 patienceMs = std::max(stuckAfterMs(group, {}), usualPauseMs(examination) * 5 / 4);
@@ -117,12 +152,13 @@ bool findCrashLoop(Examination& examination) {
                    return other.commits.stillSinceMs() > history.nowMs - uncommittedMs(history, each) + kSilenceMinMs;
                });
     };
+    Partitions stuck = candidates;
     stuck.removeIf([&](const auto* each) {
         return !isCrashLoop(examination, *each, failuresAt(history, *each), patienceMs) || isLeftOver(*each) ||
                (!history.members.isEmpty() && group.isEarly(history, *each));
     });
     if (stuck.isEmpty())
-        return false;
+        return findFleetingConsumer(examination, candidates);
     Finding* finding = addStuck(examination, stuck, Text::tr("The group's consumers keep failing in %1."),
                                 Text::tr("The committed offset has not moved for %1."));
     if (finding == nullptr)

@@ -357,7 +357,10 @@ void examineReaders(Examination& examination, QList<Reader>& readers) {
         return std::ranges::any_of(
             reader.partitions, [&](const auto* each) { return examination.verdictOf(each).cause == Cause::Throttled; });
     });
-    findStuckMembers(examination, unthrottled);
+    if (examination.history.isShare)
+        findStuckShareGroup(examination, unthrottled);
+    else
+        findStuckMembers(examination, unthrottled);
     findBottlenecks(examination, unthrottled);
     findThrottling(examination, readers, QuotaFit::Loose);
 }

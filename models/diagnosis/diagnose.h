@@ -4,10 +4,18 @@
 #include "models/diagnosis/diagnosis.h"
 #include "models/diagnosis/history.h"
 
+namespace models::timeline {
+struct Problem;
+}
+
 namespace models::diagnosis {
 
 /// With a topic, only what concerns that topic is reported.
 Diagnosis diagnose(const History& history, const QString& topic = {});
+
+/// Puts an open problem of expired messages first, if the group's history does not show that loss: the offsets that
+/// were passed may be gone, like the group itself.
+void addRecordedLoss(Diagnosis& diagnosis, const timeline::Problem& loss);
 
 /// The words of the command that moves the group past its next message in this partition.
 QStringList skipCommand(const QString& group, const PartitionHistory& partition);

@@ -29,9 +29,11 @@ struct Diagnoser::Private {
     /// When something last happened to the group that should not wait for its next diagnosis.
     [[nodiscard]] qint64 changedMs(const QString& group) const {
         const auto* record = seen().groupOf(group);
+        const auto* loss = session->problems()->find(timeline::Problem::Kind::Expired, group);
+        const qint64 lostMs = loss != nullptr ? loss->seenMs : 0;
         if (record == nullptr)
-            return 0;
-        return std::max({record->membersChangedMs, record->disturbedMs, record->resumedMs,
+            return lostMs;
+        return std::max({lostMs, record->membersChangedMs, record->disturbedMs, record->resumedMs,
                          record->jumps.value(record->jumps.size() - 1).timeMs});
     }
 
@@ -62,11 +64,13 @@ struct Diagnoser::Private {
         if (isLost || std::abs(nowMs - timeline->nowMs) > kAnswerFreshMs || hearing.problems.isReading())
             return;
         endOrphanedProblems(hearing, *session);
+        const auto topics = session->topics().data;
         if (const auto groups = session->groups().data) {
             progressJudge.judge(hearing, *groups, [this](const QString& group) { return diagnoseNow(group, {}); });
-            lossJudge.judge(hearing, *groups);
+            if (topics)
+                lossJudge.judge(hearing, *groups, *topics);
         }
-        if (const auto topics = session->topics().data)
+        if (topics)
             silenceJudge.judge(hearing, *topics);
     }
 
@@ -97,8 +101,12 @@ struct Diagnoser::Private {
 
     std::shared_ptr<const Diagnosis> diagnoseNow(const QString& group, const QString& topic) {
         const auto* listed = session->groups() ? session->groups()->find(group) : nullptr;
-        auto made =
-            std::make_shared<const Diagnosis>(diagnosis::diagnose(inquirer.historyOf(seen(), group, listed), topic));
+        History history = inquirer.historyOf(seen(), group, listed);
+        if (listed == nullptr && session->groups() && !session->groups()->pending && session->hasLimitedAccess())
+            history.problem = whyGroupMayBeHidden();
+        auto made = std::make_shared<Diagnosis>(diagnosis::diagnose(history, topic));
+        if (const auto* loss = session->problems()->find(timeline::Problem::Kind::Expired, group))
+            addRecordedLoss(*made, *loss);
         summaries.insert({group, topic}, {made, changedMs(group), seen().nowMs, hasLag(group)});
         return made;
     }

@@ -84,6 +84,7 @@ void findExpired(Examination& examination);
 // standstill.cpp
 void findStuckPartitions(Examination& examination, const QList<Reader>& readers);
 void findStuckMembers(Examination& examination, const QList<Reader>& readers);
+void findStuckShareGroup(Examination& examination, const QList<Reader>& readers);
 /// `sentence` takes the names of the partitions, and `evidence` the time for which the first has not moved. Returns the
 /// new finding, or null if none of the partitions is reported.
 Finding* addStuck(Examination& examination, const Partitions& partitions, const QString& sentence,

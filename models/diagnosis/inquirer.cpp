@@ -78,6 +78,11 @@ QString whyLagIsUnknown(const session::Group& group) {
         .arg(group.lagCertainty.reason);
 }
 
+QString whyGroupMayBeHidden() {
+    return Text::tr("The cluster does not list the group. Either it does not exist, or this login lacks the Describe "
+                    "permission on it.");
+}
+
 History Inquirer::historyOf(const timeline::Timeline& timeline, const QString& id, const session::Group* group) const {
     History history;
     const auto* record = group != nullptr ? timeline.groupOf(id) : nullptr;

@@ -9,6 +9,8 @@ namespace models::diagnosis {
 
 /// A sentence, or nothing if the lag is known in full.
 QString whyLagIsUnknown(const session::Group& group);
+/// The same for a group that the cluster does not list to a login from which it may hide groups.
+QString whyGroupMayBeHidden();
 
 class Inquirer {
 public:

@@ -50,13 +50,30 @@ private:
 /// Counts the messages that were deleted before a group read them, each of them once.
 class LossJudge {
 public:
-    void judge(const Hearing& hearing, const session::GroupsSnapshot& groups);
+    void judge(const Hearing& hearing, const session::GroupsSnapshot& groups, const session::TopicsSnapshot& topics);
 
 private:
-    using Offsets = QMap<client::TopicPartition, qint64>;
-    Offsets& lostUpToOf(const QString& group, const timeline::ProblemLog& problems);
+    /// What has been counted of one group's losses.
+    struct Counted {
+        QMap<client::TopicPartition, qint64> upTo = {}; ///< As in its last record.
+        qint64 undoneMs = 0;                            ///< When deleted messages last came back.
+    };
+    /// A commit that disappeared while messages were waiting. The start of the log may be read a little later.
+    struct VanishedCommit {
+        client::TopicPartition partition = {};
+        qint64 offset = 0;
+        qint64 vanishedMs = 0;
+        qint64 untilMs = 0; ///< Later deletions have nothing to do with it.
+    };
+    Counted& countedOf(const QString& group, const timeline::ProblemLog& problems);
+    void noteVanishedCommits(const Hearing& hearing);
+    void undoRestoredLosses(const Hearing& hearing, const session::TopicsSnapshot& topics);
+    /// Returns whether the group has lost more.
+    bool count(const Hearing& hearing, const QString& group, const session::TopicsSnapshot& topics);
 
-    QHash<QString, Offsets> m_lostUpTo; ///< By group, as in its last record.
+    QHash<QString, Counted> m_counted; ///< By group, like the next two.
+    QHash<QString, QList<VanishedCommit>> m_vanished;
+    QHash<QString, timeline::GroupRecord> m_previous;
 };
 
 /// Finds the topics that were steadily busy, and have had no message for much longer than they ever paused.

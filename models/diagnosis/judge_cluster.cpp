@@ -83,10 +83,14 @@ void judgeCluster(const Hearing& hearing, const session::ClusterSession& session
 void endOrphanedProblems(const Hearing& hearing, const session::ClusterSession& session) {
     // A limited login never learns that something was deleted.
     constexpr qint64 kUnlistedMaxMs = 7 * 86'400'000LL;
+    constexpr qint64 kLossShownMs = 15 * 60'000LL;
     const auto& groups = session.groups();
     const auto& topics = session.topics();
     for (const Problem& problem : hearing.problems.open()) {
         const bool isLongUnseen = hearing.nowMs - problem.seenMs > kUnlistedMaxMs;
+        // A group's offsets often expire together with its messages, and that loss must not end unnoticed.
+        if (problem.kind == Problem::Kind::Expired && hearing.nowMs - problem.startMs < kLossShownMs)
+            continue;
         bool isGone = false;
         if (problem.isOfGroup() && groups && !groups->pending)
             isGone = hearing.timeline.groupOf(problem.subject) == nullptr && groups->find(problem.subject) == nullptr &&

@@ -39,55 +39,156 @@ bool isOfPresentTopic(const timeline::Timeline& timeline, const client::TopicPar
     return log != nullptr && !log->ends.isEmpty() && offset <= log->ends.last();
 }
 
+/// The partition's first offset, or -1.
+qint64 logStartOf(const session::TopicsSnapshot& topics, const client::TopicPartition& partition) {
+    const session::Topic* topic = topics.find(partition.topic);
+    if (topic == nullptr)
+        return -1;
+    const auto found = std::ranges::lower_bound(topic->partitions, partition.partition, {}, &session::Partition::id);
+    return found != topic->partitions.end() && found->id == partition.partition ? found->begin : -1;
+}
+
+/// Whether the logs went back after the loss, as in a rewind. A new leader may also have deleted a little less than the
+/// old one, so their starts count only if all messages are there again.
+bool wasUndone(const Problem& loss, const timeline::Timeline& timeline, const session::TopicsSnapshot& topics) {
+    qint64 restored = 0;
+    bool haveEndsGoneBack = !loss.partitions.isEmpty();
+    for (const auto& partition : loss.partitions) {
+        const timeline::Log* log = timeline.logOf(partition);
+        const qint64 start = logStartOf(topics, partition);
+        const qint64 back = start < 0 ? 0 : std::max<qint64>(0, loss.lostUpTo.value(partition) - start);
+        restored += back;
+        // A trail also starts again when a topic was hidden for a while, or the timeline was not saved.
+        haveEndsGoneBack = haveEndsGoneBack && back > 0 && log != nullptr && log->ends.firstMs() > loss.seenMs;
+    }
+    return haveEndsGoneBack || (restored > 0 && static_cast<double>(restored) >= loss.amount);
+}
+
 } // namespace
 
-LossJudge::Offsets& LossJudge::lostUpToOf(const QString& group, const timeline::ProblemLog& problems) {
-    if (const auto known = m_lostUpTo.find(group); known != m_lostUpTo.end())
+LossJudge::Counted& LossJudge::countedOf(const QString& group, const timeline::ProblemLog& problems) {
+    if (const auto known = m_counted.find(group); known != m_counted.end())
         return *known;
     const Problem* last = problems.find(Problem::Kind::Expired, group);
     if (last == nullptr)
         last = problems.findEnded(Problem::Kind::Expired, group);
-    return *m_lostUpTo.insert(group, last != nullptr ? last->lostUpTo : Offsets());
+    return *m_counted.insert(group, last != nullptr ? Counted{last->lostUpTo} : Counted());
 }
 
-void LossJudge::judge(const Hearing& hearing, const session::GroupsSnapshot& groups) {
+void LossJudge::noteVanishedCommits(const Hearing& hearing) {
+    constexpr qint64 kQuietStartsApartMs = 90'000, kBusyStartsApartMs = 20'000;
+    const auto hasCommitIn = [](const timeline::GroupRecord* record, const client::TopicPartition& partition) {
+        const timeline::Progress* progress = record != nullptr ? record->find(partition) : nullptr;
+        return progress != nullptr && progress->hasCommit;
+    };
+    const auto previous = std::exchange(m_previous, hearing.timeline.groups);
+    for (const timeline::GroupRecord& before : previous) {
+        const timeline::GroupRecord* record = hearing.timeline.groupOf(before.group);
+        // The group may have read on during a break.
+        if (before.nowMs < hearing.timeline.resumedMs || (record != nullptr && record->nowMs == before.nowMs))
+            continue;
+        for (const timeline::Progress& progress : before.partitions) {
+            if (!progress.hasCommit || progress.clearMs >= progress.commits.lastMs() ||
+                hasCommitIn(record, progress.partition))
+                continue;
+            // Deleting its offsets is how a user ends the losses of an abandoned group.
+            if (progress.deletedUnread > 0 && hearing.problems.find(Problem::Kind::Expired, before.group) != nullptr)
+                continue;
+            const qint64 offset = std::max(progress.commits.last(), progress.position - progress.deletedUnread);
+            m_vanished[before.group].append(
+                {progress.partition, offset, hearing.nowMs, hearing.nowMs + kQuietStartsApartMs});
+        }
+    }
+    for (const auto& [group, commits] : m_vanished.asKeyValueRange()) {
+        for (VanishedCommit& each : commits)
+            if (hasCommitIn(hearing.timeline.groupOf(group), each.partition))
+                each.untilMs = std::min(each.untilMs, hearing.nowMs + kBusyStartsApartMs);
+        commits.removeIf([&hearing](const VanishedCommit& each) {
+            return hearing.nowMs > each.untilMs || hearing.nowMs < each.vanishedMs;
+        });
+    }
+    m_vanished.removeIf([](const auto& it) { return it->isEmpty(); });
+}
+
+void LossJudge::undoRestoredLosses(const Hearing& hearing, const session::TopicsSnapshot& topics) {
+    for (const Problem& problem : hearing.problems.open()) {
+        if (problem.kind == Problem::Kind::Expired && wasUndone(problem, hearing.timeline, topics)) {
+            countedOf(problem.subject, hearing.problems);
+            hearing.problems.reportGone(problem.kind, problem.subject, hearing.nowMs);
+        }
+    }
+    // Messages that are back can be lost again.
+    for (const auto& [group, counted] : m_counted.asKeyValueRange()) {
+        if (hearing.problems.find(Problem::Kind::Expired, group) != nullptr)
+            continue;
+        for (auto upTo = counted.upTo.begin(); upTo != counted.upTo.end(); ++upTo) {
+            if (const qint64 start = logStartOf(topics, upTo.key()); start >= 0 && start < *upTo) {
+                *upTo = 0;
+                counted.undoneMs = hearing.nowMs;
+            }
+        }
+    }
+}
+
+bool LossJudge::count(const Hearing& hearing, const QString& group, const session::TopicsSnapshot& topics) {
     constexpr qint64 kFirstLookMs = 180'000;
-    m_lostUpTo.removeIf([&hearing](const auto& it) { return hearing.timeline.groupOf(it.key()) == nullptr; });
+    constexpr qint64 kMarkersMax = 2;
+    const timeline::GroupRecord* record = hearing.timeline.groupOf(group);
+    QList<Jump> losses = record != nullptr ? lossesOf(*record) : QList<Jump>();
+    const QList<VanishedCommit> vanished = m_vanished.value(group);
+    for (const VanishedCommit& each : vanished) {
+        if (const qint64 start = logStartOf(topics, each.partition); start - each.offset > kMarkersMax)
+            losses.append({Jump::Kind::Expired, each.vanishedMs, each.partition, each.offset, start});
+    }
+    const Problem* open = hearing.problems.find(Problem::Kind::Expired, group);
+    Problem seen = open != nullptr ? *open : Problem{.kind = Problem::Kind::Expired, .subject = group};
+    const double amountBefore = seen.amount;
+    for (const Jump& loss : std::as_const(losses)) {
+        const qint64 start = logStartOf(topics, loss.partition);
+        if (!isOfPresentTopic(hearing.timeline, loss.partition, loss.to) || (start >= 0 && start < loss.to) ||
+            loss.timeMs < hearing.timeline.logOf(loss.partition)->ends.firstMs())
+            continue;
+        Counted& counted = countedOf(group, hearing.problems);
+        const qint64 upTo = counted.upTo.value(loss.partition);
+        const qint64 from =
+            isOfPresentTopic(hearing.timeline, loss.partition, upTo) ? std::max(upTo, loss.from) : loss.from;
+        if (loss.to <= from || loss.timeMs < counted.undoneMs)
+            continue;
+        counted.upTo.insert(loss.partition, loss.to);
+        seen.lostUpTo = counted.upTo;
+        seen.amount += static_cast<double>(loss.to - from);
+        seen.startMs = seen.startMs > 0 ? std::min(seen.startMs, loss.timeMs) : loss.timeMs;
+        if (!seen.partitions.contains(loss.partition))
+            seen.partitions.append(loss.partition);
+    }
+    if (seen.amount <= amountBefore)
+        return false;
+    seen.cause = nameOf(Cause::Expired);
+    seen.isSevere = true;
+    seen.beganEarlier = record != nullptr && vanished.isEmpty() && seen.startMs - record->resumedMs < kFirstLookMs &&
+                        record->jumps.isEmpty();
+    // Whoever muted an abandoned group does not want to hear of each segment that it misses.
+    if (const Problem* progress = hearing.problems.find(Problem::Kind::Stopped, group))
+        seen.mutedUntilMs = progress->kind == Problem::Kind::Stopped ? progress->mutedUntilMs : 0;
+    hearing.problems.report(seen, hearing.nowMs);
+    return true;
+}
+
+void LossJudge::judge(const Hearing& hearing, const session::GroupsSnapshot& groups,
+                      const session::TopicsSnapshot& topics) {
+    m_counted.removeIf([&hearing](const auto& it) { return hearing.timeline.groupOf(it.key()) == nullptr; });
+    noteVanishedCommits(hearing);
+    undoRestoredLosses(hearing, topics);
     for (const session::Group& group : groups.groups) {
         const timeline::GroupRecord* record = hearing.timeline.groupOf(group.id);
         if (record == nullptr || record->nowMs < hearing.timeline.resumedMs || group.isReplay)
             continue;
-        const Problem* open = hearing.problems.find(Problem::Kind::Expired, group.id);
-        Problem seen = open != nullptr ? *open : Problem{.kind = Problem::Kind::Expired, .subject = group.id};
-        const double amountBefore = seen.amount;
-        for (const Jump& loss : lossesOf(*record)) {
-            if (!isOfPresentTopic(hearing.timeline, loss.partition, loss.to) ||
-                loss.timeMs < hearing.timeline.logOf(loss.partition)->ends.firstMs())
-                continue;
-            Offsets& lostUpTo = lostUpToOf(group.id, hearing.problems);
-            const qint64 counted = lostUpTo.value(loss.partition);
-            const qint64 from =
-                isOfPresentTopic(hearing.timeline, loss.partition, counted) ? std::max(counted, loss.from) : loss.from;
-            if (loss.to <= from)
-                continue;
-            lostUpTo.insert(loss.partition, loss.to);
-            seen.lostUpTo = lostUpTo;
-            seen.amount += static_cast<double>(loss.to - from);
-            seen.startMs = seen.startMs > 0 ? std::min(seen.startMs, loss.timeMs) : loss.timeMs;
-            if (!seen.partitions.contains(loss.partition))
-                seen.partitions.append(loss.partition);
-        }
-        if (seen.amount > amountBefore) {
-            seen.cause = nameOf(Cause::Expired);
-            seen.isSevere = true;
-            seen.beganEarlier = seen.startMs - record->resumedMs < kFirstLookMs && record->jumps.isEmpty();
-            // Whoever muted an abandoned group does not want to hear of each segment that it misses.
-            if (const Problem* progress = hearing.problems.find(Problem::Kind::Stopped, group.id))
-                seen.mutedUntilMs = progress->kind == Problem::Kind::Stopped ? progress->mutedUntilMs : 0;
-            hearing.problems.report(seen, hearing.nowMs);
-        } else if (open != nullptr && !group.error && group.lagCertainty.kind < Certainty::Kind::Stale) {
+        if (!count(hearing, group.id, topics) && !group.error && group.lagCertainty.kind < Certainty::Kind::Stale)
             hearing.problems.reportFine(Problem::Kind::Expired, group.id, hearing.nowMs);
-        }
+    }
+    for (auto group = m_vanished.keyBegin(); group != m_vanished.keyEnd(); ++group) {
+        if (hearing.timeline.groupOf(*group) == nullptr)
+            count(hearing, *group, topics);
     }
 }
 

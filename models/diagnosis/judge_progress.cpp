@@ -38,6 +38,13 @@ QList<const Progress*> progressIn(const GroupRecord& record, const QList<client:
     return found;
 }
 
+/// A group is also pending while its backlogs are being counted, which is no reason to wait.
+bool awaitsOffsets(const session::Group& group) {
+    const auto isUnknown = [](const session::GroupPartition& each) { return !each.lagCertainty.isUpperBound(); };
+    return group.pending && !group.lagCertainty.isUpperBound() &&
+           (group.lagCertainty.kind >= Certainty::Kind::Stale || std::ranges::any_of(group.partitions, isUnknown));
+}
+
 /// Whether a diagnosis could find anything. A steady group that commits every few seconds needs none.
 bool needsDiagnosis(const Hearing& hearing, const GroupRecord& record) {
     constexpr qint64 kInFlightMs = 12'000;
@@ -280,9 +287,8 @@ void ProgressJudge::judge(const Hearing& hearing, const session::GroupsSnapshot&
     QHash<QString, Look> looks;
     for (const session::Group& group : groups.groups) {
         const GroupRecord* record = hearing.timeline.groupOf(group.id);
-        const bool awaitsOffsets = group.pending && !group.lagCertainty.isUpperBound();
         // A record from before a break says nothing about the present.
-        if (record == nullptr || record->nowMs < hearing.timeline.resumedMs || awaitsOffsets)
+        if (record == nullptr || record->nowMs < hearing.timeline.resumedMs || awaitsOffsets(group))
             continue;
         const qint64 resumedMs = std::max(record->resumedMs, hearing.timeline.resumedMs);
         const bool isAfterBreak = m_looks.value(group.id).atMs < resumedMs;

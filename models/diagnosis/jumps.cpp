@@ -3,7 +3,9 @@
 #include "models/diagnosis/examination.h"
 
 #include "models/client/admin_types.h"
+#include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/text.h"
+#include "models/timeline/problem.h"
 
 #include <ranges>
 
@@ -40,9 +42,17 @@ qint64 distanceOf(const QList<Jump>& jumps) {
 
 /// A consumer that still commits may hold the deleted messages in its buffer.
 bool isBeingRead(const History& history, const PartitionHistory& partition) {
+    if (history.members.isEmpty() && history.hasProtocol && history.memberlessMs.isEmpty())
+        return false;
     const Reader reader = readerOf({&partition});
     return !reader.commits.isEmpty() &&
            history.nowMs - reader.commits.last().timeMs < std::max(kSilenceMinMs / 2, 2 * reader.usualWaitMs);
+}
+
+NextStep retentionStep(const QString& topic) {
+    return {NextStep::Kind::Topic,
+            Text::tr("Raise the topic's retention, so that no more are lost."),
+            {u"topic"_s, u"describe"_s, topic}};
 }
 
 } // namespace
@@ -57,7 +67,11 @@ qint64 lastMoveByHandMs(const History& history) {
 void findExpired(Examination& examination) {
     const History& history = examination.history;
     const Partitions reported = examination.reported(examination.all());
-    const QList<Jump> jumps = recentJumps(history, reported, Jump::Kind::Expired);
+    QList<Jump> jumps = recentJumps(history, reported, Jump::Kind::Expired);
+    jumps.removeIf([&](const Jump& jump) { // The log may have been rewound or recreated since.
+        const auto* partition = *std::ranges::find(reported, jump.partition, &PartitionHistory::partition);
+        return jump.timeMs < partition->log.ends.firstMs();
+    });
     qint64 lost = distanceOf(jumps);
     Partitions affected;
     for (const auto* each : reported) {
@@ -84,12 +98,30 @@ void findExpired(Examination& examination) {
                  : Text::tr("The group has jumped over deleted messages in %1, most recently at %2.")
                        .arg(names, momentText(jumps.first().timeMs, history.nowMs)),
          .figures = {{u"lost"_s, lost}},
-         .next = {NextStep::Kind::Topic,
-                  Text::tr("Raise the topic's retention, so that no more are lost."),
-                  {u"topic"_s, u"describe"_s, affected.first()->partition.topic}},
+         .next = retentionStep(affected.first()->partition.topic),
          .sinceMs = jumps.isEmpty() ? 0 : jumps.last().timeMs},
         affected);
     std::ranges::rotate(examination.findings, std::prev(examination.findings.end()));
+}
+
+void addRecordedLoss(Diagnosis& diagnosis, const timeline::Problem& loss) {
+    const auto isOfOtherTopic = [&](const auto& each) { return each.topic != diagnosis.topic; };
+    if (diagnosis.cause() == Cause::Expired || loss.partitions.isEmpty() ||
+        (!diagnosis.topic.isEmpty() && std::ranges::any_of(loss.partitions, isOfOtherTopic)))
+        return;
+    const auto lost = static_cast<qint64>(loss.amount);
+    QStringList names;
+    for (const auto& each : loss.partitions)
+        names.append(client::partitionName(each));
+    diagnosis.findings.prepend(
+        {.cause = Cause::Expired,
+         .sentence = Text::tr("Samsa saw %Ln message(s) expire before the group read them.", nullptr, plural(lost)),
+         .evidence = Text::tr("The start of the log passed the group's offset in %1, most recently at %2.")
+                         .arg(someNames(names), momentText(loss.seenMs, diagnosis.takenMs)),
+         .figures = {{u"lost"_s, lost}},
+         .next = retentionStep(loss.partitions.first().topic),
+         .sinceMs = loss.beganEarlier ? 0 : loss.startMs,
+         .partitions = loss.partitions});
 }
 
 void nameRecentJumps(Examination& examination) {

@@ -179,12 +179,12 @@ bool runsAsJob(const History& history) {
 QString departureText(const Examination& examination) {
     const History& history = examination.history;
     if (history.departed.isEmpty())
-        return Text::tr("It has had no member in the %1 that Samsa has watched.")
+        return Text::tr("Samsa has seen no member in the %1 that it has watched.")
             .arg(spanText(history.nowMs - watchedFromMs(history)));
     const Member& last = history.departed.last();
     const bool wasSeen = last.leftMs != history.resumedMs;
-    return (wasSeen ? Text::tr("The last member, %1 on %2, left at %3.")
-                    : Text::tr("The last member, %1 on %2, left before %3."))
+    return (wasSeen ? Text::tr("The last member that Samsa saw, %1 on %2, left at %3.")
+                    : Text::tr("The last member that Samsa saw, %1 on %2, left before %3."))
         .arg(examination.nameOf(last), last.host, momentText(last.leftMs, history.nowMs));
 }
 
@@ -295,6 +295,9 @@ void findRebalancing(Examination& examination) {
     for (const auto* each : open) {
         const qint64 lastedMs = uncommittedMs(history, *each);
         const bool isLeftOver = each->memberId.isEmpty() && each->ownerSinceMs <= watchedFromMs(history);
+        // Members that leave at once are seen without partitions, and commit nothing.
+        if (history.members.isEmpty() && group.commits.isEmpty() && lastedMs > 0)
+            mayBecomeStuck = true;
         if (isOneRebalance || isLeftOver || mayBeOffByOne(history, *each) || group.isEarly(history, *each))
             continue;
         if (lastedMs >= stuckMs)
@@ -361,9 +364,11 @@ void findMissingMembers(Examination& examination) {
     const qint64 lag = lagOf(unowned);
     Finding finding{.cause = Cause::NoMembers,
                     .sentence = Text::tr("No consumer of this group is running."),
-                    .evidence = departureText(examination),
+                    .evidence = departureText(examination) + u' ' +
+                                Text::tr("A consumer that fails as soon as it joins can look the same."),
                     .figures = {{u"lag"_s, lag}},
-                    .next = {.text = Text::tr("Start its consumers. If nobody needs the group any more, delete it."),
+                    .next = {.text = Text::tr("Start its consumers, or look in their logs if they have been started. "
+                                              "If nobody needs the group any more, delete it."),
                              .command = {u"group"_s, u"describe"_s, history.group}},
                     .sinceMs = sinceMs};
     if (!isEmpty) {
@@ -385,7 +390,7 @@ void findMissingMembers(Examination& examination) {
         finding.evidence += u' ' + Text::tr("It usually pauses for about %1.").arg(roundSpanText(pauseMs));
         finding.next.text = Text::tr("Check the job's schedule and its log.");
     } else if (isEmpty && !history.departed.isEmpty()) {
-        finding.next.text = Text::tr("Start its consumers.");
+        finding.next.text = Text::tr("Start its consumers, or look in their logs if they have been started.");
     }
     examination.add(finding, unowned);
 }

@@ -226,10 +226,40 @@ qint64 stuckAfterMs(const Reader& reader, const QList<Reader>& readers) {
     return std::max(kUnexplainedSilenceMs, intervalMs * 5 / 2);
 }
 
+void findStuckShareGroup(Examination& examination, const QList<Reader>& readers) {
+    constexpr qint64 kMarkersMax = 2;
+    const History& history = examination.history;
+    // The partitions that are assigned to any member have one reader together.
+    const auto reader =
+        std::ranges::find_if(readers, [](const Reader& each) { return !each.partitions.first()->memberId.isEmpty(); });
+    if (reader == readers.end() || history.members.isEmpty())
+        return;
+    const qint64 lastedMs = silenceMs(history, *reader);
+    Partitions stuck = examination.waiting(reader->partitions);
+    stuck.removeIf([](const PartitionHistory* each) { return !each->hasCommit || each->lag <= kMarkersMax; });
+    if (stuck.isEmpty() || lastedMs < stuckAfterMs(*reader, {}))
+        return;
+    stuck = examination.explain(stuck, Cause::Stuck, Text::tr("stalled"), history.nowMs - lastedMs);
+    if (stuck.isEmpty())
+        return;
+    examination.add(
+        {.cause = Cause::Stuck,
+         .sentence = Text::tr("The group is stuck in %1.").arg(Examination::namesOf(stuck)),
+         .evidence = Text::tr("Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts "
+                              "%Ln member(s) as alive.",
+                              nullptr, plural(history.members.size()))
+                         .arg(spanText(lastedMs)),
+         .figures = {{u"stillMs"_s, lastedMs}, {u"lag"_s, lagOf(stuck)}, {u"share"_s, examination.shareOf(stuck)}},
+         .next = {.text = Text::tr("Look in the members' logs for what they wait for."),
+                  .command = {u"group"_s, u"describe"_s, history.group}},
+         .sinceMs = history.nowMs - lastedMs},
+        stuck);
+}
+
 void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
     const History& history = examination.history;
     // A group that has never committed may keep its positions elsewhere, as Spark does.
-    if (history.isShare || std::ranges::none_of(history.partitions, &PartitionHistory::hasCommit))
+    if (std::ranges::none_of(history.partitions, &PartitionHistory::hasCommit))
         return;
     Partitions stuck;
     QList<const Reader*> silent;

@@ -23,7 +23,11 @@ Result<History> watchGroup(session::Observer& observer, const client::ClientConf
         timeline::Timeline extended = *last.timeline;
         if (const auto record = extended.groups.find(group); record != extended.groups.end())
             extend(*record);
-        return inquirer.historyOf(extended, group, last.groups->find(group));
+        const auto* listed = last.groups->find(group);
+        History made = inquirer.historyOf(extended, group, listed);
+        if (listed == nullptr && !last.groups->pending && last.brokers->visibility.isLimited())
+            made.problem = whyGroupMayBeHidden();
+        return made;
     };
     inquirer.setSeesTransactions(wire::WireClient::supportsConfig(config));
     const InquiryClients clients(config);

@@ -154,4 +154,15 @@ Step explainStep(const timeline::Progress& before, const GroupPartition& seen, C
     return {};
 }
 
+qint64 finishedUpTo(const GroupPartition& seen) {
+    return std::max(seen.committed, seen.end - seen.lag - seen.judgement.deletedUnread);
+}
+
+qint64 shareDoubt(const timeline::Log* log, qint64 nowMs) {
+    constexpr qint64 kApartMs = 2000;
+    if (log == nullptr)
+        return 0;
+    return log->ends.last() - static_cast<qint64>(log->ends.at(std::min(nowMs, log->ends.lastMs()) - kApartMs));
+}
+
 } // namespace models::session

@@ -47,4 +47,9 @@ struct Step {
 Step explainStep(const timeline::Progress& before, const GroupPartition& seen, Committer committer, qint64 resumedMs,
                  qint64 nowMs);
 
+/// How far a share group has got: the end less its lag and what it has lost.
+qint64 finishedUpTo(const GroupPartition& seen);
+/// The end and a share group's lag are read at different times, so that figure may be off by this many offsets.
+qint64 shareDoubt(const timeline::Log* log, qint64 nowMs);
+
 } // namespace models::session

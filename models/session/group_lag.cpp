@@ -50,7 +50,7 @@ void dateBacklog(GroupPartition& partition, const Backlog& backlog, const timeli
         partition.unreadSinceMs = 0;
         return;
     }
-    const Arrival arrival = arrivalOf(timeline.logOf(partition.partition), partition.position(), nowMs);
+    const Arrival arrival = arrivalOf(timeline.logOf(partition.partition), backlog.position(), nowMs);
     partition.unreadSinceMs = arrival.timeMs;
     partition.unreadAtLeast = arrival.wasEarlier;
     // A timestamp from after Samsa first saw the message comes from a wrong clock, and would hide the backlog's age.
@@ -71,6 +71,17 @@ void takeOldestBacklog(Group& group, const GroupPartition& partition) {
 }
 
 } // namespace
+
+qint64 GroupTracker::ShareProgress::take(const GroupPartition& reported, qint64 takenNs) {
+    if (std::exchange(hasNewLag, false) || lag < 0) {
+        if (lag >= 0 && takenNs != endTakenNs) // This end is newer than the last lag. A reset shows here.
+            finishedUpTo = std::min(finishedUpTo, reported.end - lag);
+        finishedUpTo = std::max({finishedUpTo, reported.committed, reported.end - reported.lag});
+        lag = reported.lag;
+        endTakenNs = takenNs;
+    }
+    return std::clamp<qint64>(reported.end - std::max(finishedUpTo, reported.begin), 0, reported.lag);
+}
 
 const client::TopicState* GroupTracker::topicNamed(const QString& name) const {
     const auto topic = std::ranges::lower_bound(m_topics, name, {}, &client::TopicState::name);
@@ -112,7 +123,7 @@ QMap<TopicPartition, GroupPartition> GroupTracker::partitionsOf(const Note& note
             topics.insert(assigned.topic);
         }
     // Subscribers read whole topics, including the partitions in which they have not committed yet.
-    if (note.isSubscribed() && note.listing.type.compare(u"share", Qt::CaseInsensitive) != 0)
+    if (note.isSubscribed() && !note.isShare())
         for (const auto& name : std::as_const(topics))
             if (const auto* topic = topicNamed(name))
                 for (const auto& partition : topic->partitions)
@@ -124,7 +135,8 @@ QMap<TopicPartition, GroupPartition> GroupTracker::partitionsOf(const Note& note
 
 bool GroupTracker::measure(GroupPartition& partition, Progress& progress, const Readings& readings, qint64 nowMs,
                            qint64 monotonicNs) const {
-    const auto unknown = [&partition](const QString& reason) {
+    const auto unknown = [&](const QString& reason) {
+        progress.backlog.moveTo(-1, nowMs); // A fetch from the last known position would date a backlog that is gone.
         partition.lag = -1;
         partition.lagCertainty = Certainty::unknown(reason);
         return true;
@@ -160,14 +172,18 @@ bool GroupTracker::measure(GroupPartition& partition, Progress& progress, const 
             return unknown(
                 LagText::tr("the committed offset of %1 lies beyond its end").arg(partitionName(partition.partition)));
     }
-    if (partition.lag < 0) { // Only share groups report their own lag.
+    if (partition.lag >= 0) { // Only share groups report their own lag.
+        partition.lag = progress.share.take(partition, reading->takenNs);
+        progress.backlog.moveTo(std::max(progress.share.finishedUpTo, partition.position()), nowMs);
+    } else {
+        progress.share = {};
         progress.backlog.moveTo(partition.position(), nowMs);
         const Figure unread = progress.backlog.messages(partition.partition, partition.end);
         partition.lag = unread.value;
         partition.lagCertainty = unread.certainty;
     }
     const bool isIntact = partition.begin <= std::max(partition.committed, progress.emptyUpTo);
-    if (isIntact && partition.lag == 0 && partition.lagCertainty.isExact())
+    if (isIntact && progress.share.lag < 0 && partition.lag == 0 && partition.lagCertainty.isExact())
         progress.emptyUpTo = partition.end;
     // Without a commit, a consumer starts where its auto.offset.reset says, which the cluster does not know.
     if (partition.committed < 0 && partition.lag > 0)
@@ -185,6 +201,7 @@ void GroupTracker::advance(Note& note, qint64 nowMs, const Readings& readings) c
     note.progress.removeIf([&partitions](const auto& it) { return !partitions.contains(it.key()); });
     for (auto& partition : partitions) {
         auto& progress = note.progress[partition.partition];
+        progress.share.hasNewLag = true;
         if (!measure(partition, progress, readings, nowMs, -1) || partition.committed == progress.committed)
             continue;
         progress.hasMoved = progress.committed >= 0;
@@ -241,7 +258,8 @@ Assessment GroupTracker::assess(const GroupPartition& partition, const Progress&
     } else if (partition.committed < 0 && partition.lag > 0) {
         assessment.uncommitted = true;
     } else if (partition.committed >= 0 && partition.committed < partition.begin) {
-        const qint64 deleted = partition.begin - std::max(partition.committed, progress.emptyUpTo);
+        const qint64 deleted =
+            partition.begin - std::max({partition.committed, progress.emptyUpTo, progress.share.finishedUpTo});
         if (deleted > (progress.backlog.isGapless() ? 0 : kMarkersMax))
             assessment.deletedUnread = deleted;
     }
@@ -274,15 +292,17 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
         if (note.committedMs < 0)
             partition.lagCertainty = Certainty::unknown(LagText::tr("the group's offsets have not been read"));
         if (measure(partition, progress, readings, nowMs, monotonicNs)) {
+            const bool isFromStartOffset = note.isShare() && progress.share.lag < 0 && partition.lag > 0;
+            if (isFromStartOffset && partition.lagCertainty.isExact())
+                partition.lagCertainty = Certainty::atMost(
+                    LagText::tr("the cluster reports only the share group's start offset, and not its lag"));
             lag.add({partition.lag, partition.lagCertainty});
             if (partition.lag >= 0)
                 dateBacklog(partition, progress.backlog, timeline, nowMs);
             takeOldestBacklog(group, partition);
             partition.judgement = assess(partition, progress, endsCurrentMs);
-            // A share group's start offset trails its acknowledgements. Only a lag beyond the log shows a loss.
-            if (auto& lost = partition.judgement.deletedUnread;
-                lost > 0 && group.type.compare(u"share", Qt::CaseInsensitive) == 0)
-                lost = std::clamp<qint64>(partition.lag - (partition.end - partition.begin), 0, lost);
+            if (note.isShare() && progress.share.lag < 0) // Its start offset alone does not show a loss.
+                partition.judgement.deletedUnread = 0;
             readsSomething = true;
             const bool awaitsOffsets = partition.lag < 0 && leaderOf(partition.partition) >= 0 &&
                                        (partition.committed <= partition.end || partition.end < 0 ||
@@ -328,6 +348,8 @@ QHash<int, QList<wire::BacklogQuery>> GroupTracker::takeBacklogQueries(const QSe
     std::vector<DueFetch> due;
     for (auto& note : m_groups) {
         if (restsWithoutLag(note, nowMs) || (!m_onlyCounted.isEmpty() && note.listing.id != m_onlyCounted))
+            continue;
+        if (nowMs - dueMs(note) > kSilentMs) // The group may have read on since its offsets were last seen.
             continue;
         const bool isExempt = !budget.bytes || budget.exemptGroups.contains(note.listing.id);
         const bool isRunning = !note.description.members.isEmpty() || (note.built && note.built->commitsWithoutMembers);

@@ -61,10 +61,22 @@ public:
                                           qint64 monotonicNs, const Complete& complete);
 
 private:
+    /// Kafka stores a share group's start offset long after its acknowledgements. Its lag is current, so the end less
+    /// the lag says how far the group has got. The two are read at different times, and each pair gives only a bound.
+    struct ShareProgress {
+        qint64 finishedUpTo = -1;
+        qint64 lag = -1;       ///< Of the last pair,
+        qint64 endTakenNs = 0; ///< and when its end was read.
+        bool hasNewLag = false;
+
+        /// Returns the lag without the messages that have been deleted.
+        qint64 take(const GroupPartition& reported, qint64 takenNs);
+    };
     /// One group's position in one partition.
     struct Progress {
         QString topicId = {};
         Backlog backlog = {};
+        ShareProgress share = {};
         qint64 committed = -1;
         qint64 committedSinceMs = 0;
         qint64 emptyUpTo = -1; ///< No message lay between the commit and this offset.
@@ -88,6 +100,7 @@ private:
         std::optional<Error> error;
         QMap<client::TopicPartition, Progress> progress; ///< A QHash would allocate 48 entries for the smallest group.
 
+        [[nodiscard]] bool isShare() const { return listing.type.compare(u"share", Qt::CaseInsensitive) == 0; }
         /// False for consumers that pick their own partitions and use the group only to store offsets.
         [[nodiscard]] bool isSubscribed() const { return !listing.simple || !description.members.isEmpty(); }
     };

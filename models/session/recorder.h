@@ -3,6 +3,7 @@
 // same story. It has no clock and sends nothing.
 
 #include "models/session/snapshots.h"
+#include "models/session/sparse_backlogs.h"
 #include "models/timeline/timeline.h"
 
 #include <memory>
@@ -65,14 +66,15 @@ private:
     // recorder_groups.cpp
     struct Visit;
     void noteCoordinator(timeline::GroupRecord& record) const;
-    void notePartitions(timeline::GroupRecord& record, const Group& group, Visit& visit) const;
+    void notePartitions(timeline::GroupRecord& record, const Group& group, Visit& visit);
     void noteCommit(timeline::GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen,
-                    Visit& visit) const;
+                    Visit& visit);
     void noteRun(timeline::GroupRecord& record, const Visit& visit) const;
     void countGroup(timeline::GroupRecord& record, const Group& group, const Visit& visit);
     void countReading(timeline::GroupRecord& record, const Visit& visit);
 
     timeline::Timeline m_timeline;
+    SparseBacklogs m_sparseBacklogs;
     Recording m_recording;
     bool m_awaitsPast = false;
     int m_partitions = 0;

@@ -84,6 +84,8 @@ void alignPartitions(GroupRecord& record, const Group& group) {
 
 /// Raises the earlier commits by messages that were never read, so that the trail keeps showing the speed of reading.
 void leaveOut(timeline::Trail& commits, qint64 unread) {
+    if (unread == 0)
+        return;
     for (auto& point : commits.points)
         point.offset += unread;
 }
@@ -114,11 +116,27 @@ struct Levels {
     Figure behind = {};
 };
 
+/// The sum of only some partitions would look like a lag that leaps. Partitions that the group merely may have, such as
+/// those of hidden topics, are missing all the time. They only keep a lag of 0 from being known.
+bool hasLagToDraw(const Group& group) {
+    const auto isKnown = [](const GroupPartition& each) { return each.lagCertainty.isUpperBound(); };
+    return group.lagCertainty.isUpperBound() || (group.lagCertainty.kind == Certainty::Kind::AtLeast && group.lag > 0 &&
+                                                 std::ranges::all_of(group.partitions, isKnown));
+}
+
+/// All members of a share group hold a partition together, so it has one owner as long as any of them is assigned to
+/// it. Without a lag from Kafka, nothing shows whether they get on.
+QString ownerOf(const GroupRecord& record, const GroupPartition& seen) {
+    if (!record.isShare)
+        return seen.memberId;
+    return !seen.memberId.isEmpty() && seen.lagCertainty.isExact() ? QStringLiteral("*") : QString();
+}
+
 /// A consumer that started at the end of a partition commits nothing there until a message arrives. The older messages
 /// are only an upper bound of its lag, so they are left out until it has missed a commit.
 Levels levelsOf(const GroupRecord& record, const Group& group) {
     QList<const GroupPartition*> counted;
-    bool isWhole = true;
+    bool isWhole = group.lagCertainty.isUpperBound();
     for (qsizetype i = 0; i < group.partitions.size(); ++i) {
         const timeline::Progress& progress = record.partitions.at(i);
         const qint64 waitedMs = record.nowMs - progress.clearMs;
@@ -217,7 +235,7 @@ void Recorder::noteGroup(const Group& group, const timeline::Moment& moment) {
     countGroup(record, group, visit);
 }
 
-void Recorder::notePartitions(GroupRecord& record, const Group& group, Visit& visit) const {
+void Recorder::notePartitions(GroupRecord& record, const Group& group, Visit& visit) {
     const bool isCutOff = visit.isUnread || visit.isAfterBreak || record.coordinator.downSinceMs > 0;
     if (isCutOff || record.rebalancingSinceMs > 0 || record.commitsRefusedSinceMs > 0)
         record.disturbedMs = visit.nowMs;
@@ -239,10 +257,11 @@ void Recorder::notePartitions(GroupRecord& record, const Group& group, Visit& vi
             visit.isReadingKnown = visit.isReadingKnown && log == nullptr; // Nobody reads a deleted topic.
         }
         // While a group rebalances, Kafka may describe its members without their partitions.
-        const bool keepsOwner = record.isShare || (seen.memberId.isEmpty() && record.rebalancingSinceMs > 0);
-        const bool changesOwner = !keepsOwner && progress.memberId != seen.memberId;
+        const bool keepsOwner = seen.memberId.isEmpty() && record.rebalancingSinceMs > 0;
+        const QString owner = ownerOf(record, seen);
+        const bool changesOwner = !keepsOwner && progress.memberId != owner;
         if (changesOwner)
-            progress.memberId = seen.memberId;
+            progress.memberId = owner;
         const bool isDown = log != nullptr && log->leader.downSinceMs > 0;
         if (changesOwner || isCutOff || !isSeen || isDown || progress.ownerSinceMs == 0 ||
             (record.isShare && record.membersChangedMs == visit.nowMs))
@@ -255,8 +274,7 @@ void Recorder::notePartitions(GroupRecord& record, const Group& group, Visit& vi
         appendBounded(record.memberlessMs, visit.nowMs, kMemberlessMax);
 }
 
-void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen,
-                          Visit& visit) const {
+void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen, Visit& visit) {
     constexpr qint64 kResetsApartMs = 2 * 60'000;
     const qint64 nowMs = visit.nowMs;
     const bool hasCommit = seen.committed >= 0;
@@ -268,6 +286,11 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
     };
     const auto* log = m_timeline.logOf(seen.partition);
     const bool isOfOldTopic = log != nullptr && !commits.isEmpty() && log->ends.firstMs() > commits.lastMs();
+    // Kafka resets only an empty share group, and its start offset may already have been where it is reset to.
+    const qint64 doubt = record.isShare ? shareDoubt(log, nowMs) : 0;
+    const bool wasShareReset = record.isShare && (record.members.isEmpty() || visit.hasJustStarted) &&
+                               seen.end - seen.lag < from - std::max(doubt, kMarkersMax);
+    qint64 reached = record.isShare ? finishedUpTo(seen) : seen.committed;
     qint64 read = 0;
     if (commits.isEmpty() || isOfOldTopic || hasCommit != progress.hasCommit) {
         // A first commit tells how much was read only if there was nothing older to start at.
@@ -276,18 +299,23 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         else if (hasCommit && seen.committed > seen.begin)
             visit.isReadingKnown = false;
         commits = {};
-    } else if (hasCommit && seen.position() < progress.position) {
+    } else if (hasCommit && (seen.position() < progress.position || wasShareReset)) {
+        const qint64 before = std::max(from, progress.position);
         progress.resets = nowMs - progress.resetMs < kResetsApartMs ? progress.resets + 1 : 1;
         progress.resetMs = nowMs;
-        progress.resetBy = progress.position - seen.position();
-        jump(Jump::Kind::Reset, progress.position, -progress.resetBy);
+        progress.resetBy = before - std::max(reached, seen.position());
+        jump(Jump::Kind::Reset, before, -progress.resetBy);
         commits = {};
         visit.hasGoneBack = true;
     } else if (hasCommit && record.isShare) {
-        // The end and the lag are read at different times, so their difference may jitter.
-        const qint64 step = std::max({from, seen.committed, seen.end - seen.lag}) - from;
-        read = visit.hasHadMembers ? step : 0;
-        visit.hasAdvanced = visit.hasAdvanced || step > 0;
+        // While the lag grows, a step within the doubt may be none. It counts once the steps add up to more.
+        const bool isDoubtful = seen.lag > std::max(progress.lag, doubt) && reached - from <= doubt;
+        reached = std::max(from, isDoubtful ? seen.committed : reached);
+        const qint64 expired = reached >= seen.begin ? std::min(reached - from, progress.deletedUnread) : 0;
+        jump(Jump::Kind::Expired, seen.begin - expired, expired);
+        read = visit.hasHadMembers ? reached - from - expired : 0;
+        visit.hasAdvanced = visit.hasAdvanced || reached > from;
+        leaveOut(commits, expired);
     } else if (hasCommit && seen.committed > from) {
         const Step step =
             explainStep(progress, seen, committerOf(record, progress, seen, visit), record.resumedMs, nowMs);
@@ -296,7 +324,7 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         jump(Jump::Kind::Skip, from + deleted, step.skipped);
         if (step.skipped > 0 || (deleted > 0 && step.read == 0))
             commits = {};
-        else if (deleted > 0)
+        else
             leaveOut(commits, deleted);
         read = step.read;
         visit.isReadingKnown = visit.isReadingKnown && from + deleted + step.skipped + read == seen.committed;
@@ -304,11 +332,11 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
     }
     if (!hasCommit)
         commits.note(nowMs, commits.isEmpty() ? seen.end : std::min(commits.last(), seen.end));
-    else if (record.isShare)
-        commits.note(nowMs, std::max({commits.last(), seen.committed, seen.end - seen.lag}));
     else
-        commits.note(nowMs, seen.committed);
+        commits.note(nowMs, reached);
     commits.thin(observedMax());
+    if (!record.isShare)
+        read = m_sparseBacklogs.messagesRead(record.group, seen, read);
     if (read > 0)
         progress.reading.note(nowMs, progress.reading.last() + read);
 
@@ -353,8 +381,7 @@ void Recorder::countGroup(GroupRecord& record, const Group& group, const Visit& 
         return;
     countWritten(timeline::Timeline::writtenKey(record.group), ends, record.writtenUntilMs);
     countReading(record, visit);
-    // The sum of only some partitions would look like a lag that leaps.
-    if (visit.isAfterBreak || visit.isUnread || !group.lagCertainty.isUpperBound())
+    if (visit.isAfterBreak || visit.isUnread || !hasLagToDraw(group))
         return;
     const auto [lag, behind] = levelsOf(record, group);
     addLevel({Quantity::Lag, Scope::Group, record.group}, visit.beforeMs, visit.nowMs, static_cast<double>(lag));
@@ -422,7 +449,10 @@ void Recorder::forgetGoneGroups(const GroupsSnapshot& groups) {
         listed.insert(group.id);
     m_timeline.groups.removeIf([&](const auto& it) {
         const bool isOld = m_timeline.nowMs - it->nowMs > kUnlistedMaxMs;
-        return !listed.contains(it.key()) && (groups.completeness.isExact() || isOld);
+        const bool isGone = !listed.contains(it.key()) && (groups.completeness.isExact() || isOld);
+        if (isGone)
+            m_sparseBacklogs.forget(it.key());
+        return isGone;
     });
 }
 

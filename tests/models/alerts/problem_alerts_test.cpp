@@ -161,6 +161,27 @@ private slots:
         QCOMPARE(lastEvent()[u"detail"].toString(), u"Messages no longer expire unread");
     }
 
+    void aGroupThatExpiresWithItsMessagesAlertsWithAdvice() {
+        reader().member = 0;
+        QCOMPARE(after(300), u"firing stopped a");
+        reader().hasGroup = false;
+        QCOMPARE(after(10), u"resolved stopped a");
+        reader().begin = reader().committed + 520;
+        QCOMPARE(after(300), u"firing expired a");
+        QCOMPARE(lastEvent()[u"problem"][u"messages"].toInt(), 520);
+        QVERIFY(!lastEvent()[u"problem"][u"messagesArePartial"].toBool());
+        QVERIFY(lastEvent()[u"diagnosis"][u"nextStep"].toString().contains(u"retention"));
+        QCOMPARE(after(900), u"resolved expired a");
+    }
+
+    void aLossJustAfterTheLastMemberLeftAlertsWithAdvice() {
+        reader().member = 0;
+        QCOMPARE(after(5), u"");
+        reader().begin = reader().committed + 20;
+        QCOMPARE(after(5), u"firing expired a");
+        QCOMPARE(lastEvent()[u"diagnosis"][u"cause"].toString(), u"expired");
+    }
+
     void aCountOfExpiredMessagesIsPartialAfterABreak() {
         reader().speed = 1;
         m_cluster->sleep(600);

@@ -277,6 +277,14 @@ const Plot kTroubles[] = {
          startUsual(s, {5, 20}, 1000);
          s.watch(60);
      }},
+    {"a share group stops acknowledging", "stuck",
+     [](Scene& s) {
+         s.type = u"share"_s;
+         startUsual(s, {100, 100}, 1000);
+         s.watch(30);
+         s.consumers[0].runs = s.consumers[1].runs = false;
+         QVERIFY(s.watch(70).first().next.kind == NextStep::Kind::None);
+     }},
     {"a job without members is too slow", "too-slow",
      [](Scene& s) {
          startUsual(s, {20});

@@ -131,6 +131,62 @@ private slots:
         QCOMPARE(cluster.records(), u"expired a ended, stopped a ended");
     }
 
+    void aLossOutlivesTheCommitThatItPassed() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name];
+        reader.speed = 0;
+        cluster.run(120);
+        reader.committed = -1;
+        cluster.run(10); // The start of the log is read later.
+        reader.begin = 1200;
+        reader.speed = 1000;
+        cluster.run(60);
+        QCOMPARE(cluster.records(), u"expired a");
+        QCOMPARE(cluster.session.problems()->open().last().amount, 1100);
+    }
+
+    void aRewindEndsALossAndLetsItHappenAgain() {
+        for (const qint64 written : {0, 10}) {
+            JudgedCluster cluster;
+            auto& reader = cluster.readers[m_name] = {.written = written, .member = 0, .end = 500};
+            cluster.run(60);
+            const auto snapshot = reader;
+            for (int i = 0; i < 2; ++i) {
+                cluster.run(60);
+                reader.begin = 233;
+                cluster.run(60);
+                QCOMPARE(cluster.session.problems()->open().last().amount, 133);
+                reader = snapshot;
+                cluster.run(5);
+                QVERIFY(cluster.session.problems()->find(Problem::Kind::Expired, m_name) == nullptr);
+            }
+        }
+    }
+
+    void aLimitedLoginSeesAStoppedGroupAsSoon() {
+        JudgedCluster cluster;
+        cluster.readers[m_name] = {.member = 0, .mayHaveHiddenTopics = true};
+        cluster.run(40);
+        QCOMPARE(cluster.records(), u"stopped a");
+        cluster.brokers.visibility.clusterDenied = true;
+        cluster.run(5);
+        const auto hidden = models::diagnosis::Diagnoser::of(&cluster.session)->summary(u"hidden"_s);
+        QVERIFY(hidden->first().evidence.contains(u"Describe permission"));
+    }
+
+    void aConsumerThatIsSeenOnceForAMomentIsAStall() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name];
+        cluster.run(300);
+        reader.speed = 0;
+        cluster.run(400, [&](int seconds) {
+            reader.member = seconds == 30 ? 2 : 0;
+            QVERIFY(cluster.records() == u"stalled a" || (seconds <= 70 && cluster.records().isEmpty()));
+        });
+        cluster.run(600);
+        QCOMPARE(cluster.records(), u"stopped a");
+    }
+
     void aBusyTopicThatGetsNothingIsSilent() {
         JudgedCluster cluster;
         auto& topic = cluster.readers[m_name];

@@ -24,6 +24,7 @@ struct JudgedCluster {
         qint64 committed = 100;
         bool isHeldByTransaction = false;
         bool isLeaderDown = false;
+        bool mayHaveHiddenTopics = false; ///< Its backlog is also being counted all the time.
         QString formerTopic = {}; ///< Its group has an old offset there. The name must sort after the group's.
     };
 
@@ -82,8 +83,12 @@ private:
         partition.committed = reader.committed;
         partition.lag = group.lag = reader.end - partition.position();
         partition.judgement.verdict = models::session::Verdict::Ok;
-        partition.judgement.deletedUnread = partition.position() - reader.committed;
+        partition.judgement.deletedUnread = reader.committed < 0 ? 0 : partition.position() - reader.committed;
         partition.judgement.openTransactionAt = reader.isHeldByTransaction ? reader.committed : -1;
+        if (reader.mayHaveHiddenTopics) {
+            group.lagCertainty = models::Certainty::atLeast({});
+            group.pending = true;
+        }
         if (reader.isLeaderDown)
             partition.end = partition.lag = group.lag = -1;
         if (reader.member > 0) {

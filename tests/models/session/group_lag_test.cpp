@@ -51,14 +51,14 @@ struct LagScene {
                 view.setOffsets({{{topic.name, p}, ends[p], -1, {}}}, client::OffsetAt::Latest, nowNs, {nowMs});
             }
             wire::CoordinatedGroups groups;
-            groups.listings = {{id, u"Stable"_s, u"Classic"_s, simple}};
+            groups.listings = {{id, u"Stable"_s, lags[0] >= 0 ? u"share"_s : u"Classic"_s, simple}};
             groups.descriptions = {{id, u"Stable"_s, {}, {}, {}, {}}};
             if (!assignment.isEmpty())
                 groups.descriptions[0].members = {{u"member"_s, {}, {}, {}, assignment}};
             QList<client::CommittedOffset> committed;
             for (int p = 0; p < 2; ++p)
                 if (commits[p] >= 0)
-                    committed.append({{topic.name, p}, commits[p], -1, metadata, {}});
+                    committed.append({{topic.name, p}, commits[p], -1, metadata, {}, lags[p]});
             groups.committed.insert(id, committed);
             view.setCoordinatedGroups(1, groups, {nowMs});
             for (const auto& query : view.takeBacklogQueries({}, nowMs).value(1)) {
@@ -68,6 +68,15 @@ struct LagScene {
             snapshot = view.groups(nowMs, nowNs);
         }
         return snapshot.groups.first();
+    }
+
+    /// The highest value of a series since the last call, or -1 if nothing was drawn.
+    double peak(metrics::Quantity quantity) {
+        double highest = -1;
+        for (const auto& [key, piece] : view.recorder().take().measurements)
+            if (key.quantity == quantity)
+                highest = std::max(highest, piece.value());
+        return highest;
     }
 
     diagnosis::Cause cause() {
@@ -83,6 +92,7 @@ struct LagScene {
     QString metadata;
     qint64 nowMs = kStartMs;
     std::array<qint64, 2> begins{0, 0}, ends{0, 0}, commits{-1, -1};
+    std::array<qint64, 2> lags{-1, -1}; ///< With these, it is a share group.
     QList<client::TopicPartition> assignment{{u"orders"_s, 0}, {u"orders"_s, 1}};
     bool simple = false;
     int fetches = 0;
@@ -150,6 +160,93 @@ private slots:
         const auto group = scene.poll();
         QCOMPARE(group.lag, 0);
         QVERIFY(diagnosisText(group, scene.nowMs).contains(u"deleted before"));
+    }
+
+    void aShareGroupIsMeasuredByItsLagAndNotItsStartOffset() {
+        LagScene scene;
+        scene.commits = {0, -1};
+        scene.ends = {5000, 0};
+        scene.lags = {1, -1};
+        scene.fetch = [](const wire::BacklogQuery& query) {
+            const qint64 writtenMs = LagScene::kStartMs + (query.from - 5000) * 100;
+            return wire::BacklogPart{query.partition, query.from, query.to, query.to - query.from, writtenMs, 100};
+        };
+        const auto run = [&scene](int seconds, qint64 growth) {
+            for (int second = 0; second < seconds; ++second) {
+                scene.ends[0] += 10;
+                scene.lags[0] += growth;
+                scene.poll();
+            }
+            return scene.snapshot.groups.first();
+        };
+        run(60, 0);
+        QCOMPARE_LT(scene.peak(metrics::Quantity::TimeBehind), 2000);
+        QCOMPARE(run(100, 10).timeLagFigure(scene.nowMs), (Figure{100'100, {}}));
+        QVERIFY(scene.cause() == diagnosis::Cause::Stuck);
+
+        scene.begins[0] = scene.ends[0] - 300;
+        const Group group = run(1, 10);
+        QCOMPARE(group.lagFigure(), (Figure{310, {}}));
+        QCOMPARE(group.partitions.first().judgement.deletedUnread, 701);
+        scene.lags[0] = 0;
+        run(5, 0);
+        QCOMPARE_LE(scene.peak(metrics::Quantity::ReadPerSecond), 320);
+
+        scene.assignment = {}; // It is reset to where its start offset has been all along.
+        scene.lags[0] = scene.ends[0] - scene.begins[0];
+        QCOMPARE(run(5, 10).lag, 410);
+        QVERIFY(scene.view.recorder().timeline().groupOf(scene.id)->jumps.last().kind == timeline::Jump::Kind::Reset);
+    }
+
+    void aShareGroupWhoseLagJittersIsStillStuck() {
+        LagScene scene;
+        scene.commits = {0, -1};
+        for (int second = 1; second <= 170; ++second) {
+            scene.ends[0] = second * 1000LL;
+            scene.lags[0] = scene.ends[0] - second * 5LL; // The two are read further and further apart.
+            scene.poll();
+        }
+        QVERIFY(scene.cause() == diagnosis::Cause::Stuck);
+    }
+
+    void aStoppedGroupIsChartedAlthoughTopicsMayBeHidden() {
+        LagScene scene;
+        scene.view.setClusterDenied(true);
+        scene.assignment = {};
+        scene.ends = scene.commits = {7, 7};
+        scene.poll(5);
+        QCOMPARE(scene.peak(metrics::Quantity::TimeBehind), -1);
+        scene.ends[0] = 1207;
+        QVERIFY(scene.poll(30).lagCertainty.kind == Certainty::Kind::AtLeast);
+        QCOMPARE_GT(scene.peak(metrics::Quantity::TimeBehind), 29'000);
+    }
+
+    void aBacklogIsNotDatedFromWhereTheGroupWasLastSeen() {
+        LagScene scene;
+        scene.ends = {100, 0};
+        scene.commits = {90, -1};
+        scene.poll(5);
+        QVERIFY(scene.view.takeBacklogQueries({}, scene.nowMs + 110'000).isEmpty());
+    }
+
+    void compactedMessagesAreNotRead() {
+        LagScene scene;
+        scene.ends = scene.commits = {10, 0};
+        scene.poll(5);
+        scene.fetch = [](const wire::BacklogQuery& query) {
+            return wire::BacklogPart{query.partition, query.from, query.to, 30, LagScene::kStartMs, 100};
+        };
+        scene.ends[0] = 128;
+        QCOMPARE(scene.poll(10).lag, 30);
+        for (const qint64 commit : {110, 128}) {
+            scene.commits[0] = commit;
+            scene.poll();
+        }
+        scene.poll(5);
+        double read = 0;
+        for (const auto& [key, piece] : scene.view.recorder().take().measurements)
+            read += key.quantity == metrics::Quantity::ReadPerSecond ? piece.amount : 0;
+        QCOMPARE(qRound(read), 30);
     }
 
     void deletedMarkersAreNoLoss() {

@@ -113,7 +113,9 @@ private slots:
         }
         QVERIFY2(edges.contains(u"producer:mobile topic:orders observed"_s), shown.out);
         QVERIFY2(edges.contains(u"topic:orders topic:orders.DLT headers"_s), shown.out);
-        QCOMPARE(tests::samsa({u"flow"_s, u"show"_s, u"--problems"_s, u"-c"_s, u"mapped"_s}).code, 3);
+        const auto problems = tests::samsa({u"flow"_s, u"show"_s, u"--problems"_s, u"-c"_s, u"mapped"_s, u"--json"_s});
+        QCOMPARE(problems.code, 3);
+        QCOMPARE(problems.json()[u"certainty"][u"nodes"][u"certainty"].toString(), u"at-least");
         const auto missing = tests::samsa({u"flow"_s, u"show"_s, u"nothing"_s, u"-c"_s, u"mapped"_s});
         QVERIFY2(missing.code > 0 && missing.err.contains("has this name"), missing.err);
     }
