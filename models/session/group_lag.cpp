@@ -74,8 +74,9 @@ void takeOldestBacklog(Group& group, const GroupPartition& partition) {
 
 qint64 GroupTracker::ShareProgress::take(const GroupPartition& reported, qint64 takenNs) {
     if (std::exchange(hasNewLag, false) || lag < 0) {
-        if (lag >= 0 && takenNs != endTakenNs) // This end is newer than the last lag. A reset shows here.
-            finishedUpTo = std::min(finishedUpTo, reported.end - lag);
+        // An end that is newer than the last lag gives an upper bound, which shows a reset.
+        if (lag >= 0 && takenNs != endTakenNs && reported.end - lag < finishedUpTo)
+            finishedUpTo = -1;
         finishedUpTo = std::max({finishedUpTo, reported.committed, reported.end - reported.lag});
         lag = reported.lag;
         endTakenNs = takenNs;
