@@ -615,6 +615,319 @@
     <translation>Sie dürfen die Benutzer nicht sehen</translation></message>
 </context>
 <context>
+  <name>Activity</name>
+  <message><source>%1 a week earlier</source>
+    <translation>%1 in der Vorwoche</translation></message>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 und %2 weitere</translation></message>
+  <message><source>%1 expired unread</source>
+    <translation>%1 ungelesen verfallen</translation></message>
+  <message><source>%1 for %2</source>
+    <translation>%1, %2 lang</translation></message>
+  <message><source>%1 for at least %2</source>
+    <translation>%1, mindestens %2 lang</translation></message>
+  <message><source>%1 is approximate in steps between %2 and %3, because %4.</source>
+    <translation>%1 ist in Schritten zwischen %2 und %3 nur ungefähr bekannt. Grund: %4.</translation></message>
+  <message><source>%1 is unknown in steps between %2 and %3, because %4.</source>
+    <translation>%1 ist in Schritten zwischen %2 und %3 unbekannt. Grund: %4.</translation></message>
+  <message><source>%1 joined.</source>
+    <translation>Beigetreten: %1.</translation></message>
+  <message><source>%1 left, and %2 joined.</source>
+    <translation>Ausgetreten: %1. Beigetreten: %2.</translation></message>
+  <message><source>%1 left.</source>
+    <translation>Ausgetreten: %1.</translation></message>
+  <message><source>%1 members were replaced</source>
+    <translation>%1 Mitglieder wurden ersetzt</translation></message>
+  <message numerus="yes"><source>%1 message(s)</source>
+    <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
+  <message><source>%1 messages in this period.</source>
+    <translation>%1 Nachrichten in diesem Zeitraum.</translation></message>
+  <message numerus="yes"><source>%1 of %Ln group(s)</source>
+    <translation><numerusform>%1 von %Ln Gruppe</numerusform><numerusform>%1 von %Ln Gruppen</numerusform></translation></message>
+  <message numerus="yes"><source>%1 of %Ln known group(s)</source>
+    <translation><numerusform>%1 von %Ln bekannten Gruppe</numerusform><numerusform>%1 von %Ln bekannten Gruppen</numerusform></translation></message>
+  <message><source>%1 others</source>
+    <translation>%1 weitere</translation></message>
+  <message><source>%1 skipped</source>
+    <translation>%1 übersprungen</translation></message>
+  <message><source>%1, %2</source><comment>a day and its hours</comment>
+    <translation>%1, %2</translation></message>
+  <message><source>%1, %2 after %3</source>
+    <translation>%1, %2 nach %3</translation></message>
+  <message><source>%1, when %2</source>
+    <translation>%1, zeitgleich mit %2</translation></message>
+  <message numerus="yes"><source>%Ln member(s) joined</source>
+    <translation><numerusform>%Ln Mitglied beigetreten</numerusform><numerusform>%Ln Mitglieder beigetreten</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln member(s) joined and left again.</source>
+    <translation><numerusform>%Ln Mitglied ist bei- und wieder ausgetreten.</numerusform><numerusform>%Ln Mitglieder sind bei- und wieder ausgetreten.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln member(s) left</source>
+    <translation><numerusform>%Ln Mitglied ausgetreten</numerusform><numerusform>%Ln Mitglieder ausgetreten</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) expired unread</source>
+    <translation><numerusform>%Ln Nachricht ungelesen verfallen</numerusform><numerusform>%Ln Nachrichten ungelesen verfallen</numerusform></translation></message>
+  <message><source>A member joined and left again</source>
+    <translation>Ein Mitglied ist bei- und wieder ausgetreten</translation></message>
+  <message><source>A part of the period is unknown because %1.</source>
+    <translation>Ein Teil des Zeitraums ist unbekannt. Grund: %1.</translation></message>
+  <message numerus="yes"><source>About %1 message(s)</source>
+    <translation><numerusform>Etwa %1 Nachricht</numerusform><numerusform>Etwa %1 Nachrichten</numerusform></translation></message>
+  <message numerus="yes"><source>About %1 message(s) or more</source>
+    <translation><numerusform>Etwa %1 Nachricht oder mehr</numerusform><numerusform>Etwa %1 Nachrichten oder mehr</numerusform></translation></message>
+  <message><source>About %1 messages in the known part of this period.</source>
+    <translation>Etwa %1 Nachrichten im bekannten Teil dieses Zeitraums.</translation></message>
+  <message><source>About %1 messages in this period.</source>
+    <translation>Etwa %1 Nachrichten in diesem Zeitraum.</translation></message>
+  <message><source>About one message in this period.</source>
+    <translation>Etwa eine Nachricht in diesem Zeitraum.</translation></message>
+  <message><source>All %1 members were replaced</source>
+    <translation>Alle %1 Mitglieder wurden ersetzt</translation></message>
+  <message><source>Also read what is only in tiered storage, which is slow and may cost money.</source>
+    <translation>Auch lesen, was nur im Tiered Storage liegt. Das ist langsam und kann Geld kosten.</translation></message>
+  <message numerus="yes"><source>At least %1 message(s)</source>
+    <translation><numerusform>Mindestens %1 Nachricht</numerusform><numerusform>Mindestens %1 Nachrichten</numerusform></translation></message>
+  <message><source>At least %1 messages in this period.</source>
+    <translation>Mindestens %1 Nachrichten in diesem Zeitraum.</translation></message>
+  <message><source>At least one message in this period.</source>
+    <translation>Mindestens eine Nachricht in diesem Zeitraum.</translation></message>
+  <message><source>Back to normal since %1.</source>
+    <translation>Seit %1 wieder normal.</translation></message>
+  <message><source>Back to normal since then.</source>
+    <translation>Seitdem wieder normal.</translation></message>
+  <message><source>Before that, it got about %1 per %2.</source>
+    <translation>Davor trafen etwa %1 pro %2 ein.</translation></message>
+  <message><source>Both members were replaced</source>
+    <translation>Beide Mitglieder wurden ersetzt</translation></message>
+  <message><source>By default it shows the last 24 hours. It counts offsets by message timestamp, so Samsa need not have been running. A step says why it is approximate or unknown, and an unknown one is null. A terminal shows a chart, and a pipe gets a table.</source>
+    <translation>Zeigt standardmäßig die letzten 24 Stunden. Gezählt werden Offsets nach dem Zeitstempel der Nachrichten, daher muss Samsa nicht gelaufen sein. Ein Schritt nennt den Grund, wenn er ungefähr oder unbekannt ist; ein unbekannter hat den Wert null. Ein Terminal zeigt ein Diagramm, eine Pipe erhält eine Tabelle.</translation></message>
+  <message><source>Counts are approximate and the hatched time is unknown, because %1.</source>
+    <translation>Die Zahlen sind Näherungswerte, und die schraffierte Zeit ist unbekannt. Grund: %1.</translation></message>
+  <message><source>Counts are approximate, because %1.</source>
+    <translation>Die Zahlen sind Näherungswerte. Grund: %1.</translation></message>
+  <message><source>Falling behind since %1</source>
+    <translation>Fällt zurück seit %1</translation></message>
+  <message><source>It is recovering.</source>
+    <translation>Die Gruppe erholt sich.</translation></message>
+  <message><source>It was %1.</source>
+    <translation>Es war %1.</translation></message>
+  <message><source>Its only member was replaced</source>
+    <translation>Das einzige Mitglied wurde ersetzt</translation></message>
+  <message><source>Joined and left</source>
+    <translation>Bei- und ausgetreten</translation></message>
+  <message><source>Member replaced</source>
+    <translation>Mitglied ersetzt</translation></message>
+  <message><source>Members changed</source>
+    <translation>Mitgliederwechsel</translation></message>
+  <message><source>Members kept restarting</source>
+    <translation>Mitglieder starteten immer wieder neu</translation></message>
+  <message><source>Members replaced</source>
+    <translation>Mitglieder ersetzt</translation></message>
+  <message><source>Members restarting</source>
+    <translation>Mitglieder starten neu</translation></message>
+  <message><source>Messages were skipped</source>
+    <translation>Nachrichten wurden übersprungen</translation></message>
+  <message><source>No member read %1.</source>
+    <translation>Kein Mitglied las %1.</translation></message>
+  <message><source>No member reads %1.</source>
+    <translation>Kein Mitglied liest %1.</translation></message>
+  <message><source>No messages</source>
+    <translation>Keine Nachrichten</translation></message>
+  <message><source>No messages in the known part of this period.</source>
+    <translation>Keine Nachrichten im bekannten Teil dieses Zeitraums.</translation></message>
+  <message><source>No messages in this period.</source>
+    <translation>Keine Nachrichten in diesem Zeitraum.</translation></message>
+  <message><source>Not being read since %1</source>
+    <translation>Liest nicht mehr seit %1</translation></message>
+  <message><source>Not known</source>
+    <translation>Nicht bekannt</translation></message>
+  <message><source>Nothing is being committed in %1, while messages wait.</source>
+    <translation>In %1 wird nichts committet, obwohl Nachrichten warten.</translation></message>
+  <message><source>Nothing is known about this period.</source>
+    <translation>Über diesen Zeitraum ist nichts bekannt.</translation></message>
+  <message><source>Nothing was committed in %1 while messages waited.</source>
+    <translation>In %1 wurde nichts committet, obwohl Nachrichten warteten.</translation></message>
+  <message><source>Offsets reset</source>
+    <translation>Offsets zurückgesetzt</translation></message>
+  <message><source>Offsets were reset</source>
+    <translation>Offsets wurden zurückgesetzt</translation></message>
+  <message><source>One member was replaced</source>
+    <translation>Ein Mitglied wurde ersetzt</translation></message>
+  <message><source>One message in this period.</source>
+    <translation>Eine Nachricht in diesem Zeitraum.</translation></message>
+  <message><source>Partition %1 gets %2 of the messages, %3 times an even share.</source>
+    <translation>Partition %1 erhält %2 der Nachrichten, %3-mal so viel wie bei gleichmäßiger Verteilung.</translation></message>
+  <message><source>Reads the group's past from the cluster, by default for the last 6 hours. Each point has the lag at its time, and the messages that were written and read in the step after it. The events are changes of members, resets and problems. Commits and members need the right to read __consumer_offsets.</source>
+    <translation>Liest die Vergangenheit der Gruppe aus dem Cluster, standardmäßig die letzten 6 Stunden. Jeder Punkt enthält den Lag zu seiner Zeit und die Nachrichten, die im folgenden Schritt geschrieben und gelesen wurden. Ereignisse sind Mitgliederwechsel, zurückgesetzte Offsets und Probleme. Commits und Mitglieder erfordern das Recht, __consumer_offsets zu lesen.</translation></message>
+  <message><source>Rebalancing since %1</source>
+    <translation>Im Rebalancing seit %1</translation></message>
+  <message><source>Samsa has kept only some of the commits of that time</source>
+    <translation>Samsa hat nur einen Teil der Commits aus dieser Zeit aufbewahrt</translation></message>
+  <message><source>Show how many messages a topic got over time</source>
+    <translation>Anzeigen, wie viele Nachrichten ein Topic im Zeitverlauf erhielt</translation></message>
+  <message><source>Show what happened to a group</source>
+    <translation>Anzeigen, was mit einer Gruppe geschah</translation></message>
+  <message><source>Silent from %1 to %2, then a burst.</source>
+    <translation>Still von %1 bis %2, dann ein Schub.</translation></message>
+  <message><source>Silent from %1 to %2.</source>
+    <translation>Still von %1 bis %2.</translation></message>
+  <message><source>Silent since %1.</source>
+    <translation>Still seit %1.</translation></message>
+  <message><source>Some steps are approximate because %1.</source>
+    <translation>Einige Schritte sind Näherungswerte. Grund: %1.</translation></message>
+  <message><source>Some steps are unknown because %1.</source>
+    <translation>Einige Schritte sind unbekannt. Grund: %1.</translation></message>
+  <message><source>Stuck in %1 since %2</source>
+    <translation>Hängt in %1 fest seit %2</translation></message>
+  <message numerus="yes"><source>Stuck in %Ln partition(s) since %1</source>
+    <translation><numerusform>Hängt in %Ln Partition fest seit %1</numerusform><numerusform>Hängt in %Ln Partitionen fest seit %1</numerusform></translation></message>
+  <message><source>That happened at an earlier time, when Samsa was not watching.</source>
+    <translation>Das geschah früher, als Samsa den Cluster nicht beobachtete.</translation></message>
+  <message><source>That is far fewer than a week earlier.</source>
+    <translation>Das sind weit weniger als in der Vorwoche.</translation></message>
+  <message><source>That is far more than a week earlier.</source>
+    <translation>Das sind weit mehr als in der Vorwoche.</translation></message>
+  <message><source>The burst roughly made up for the gap: about %1 messages short, then %2 extra.</source>
+    <translation>Der Schub glich die Lücke ungefähr aus: erst etwa %1 Nachrichten weniger, dann %2 mehr.</translation></message>
+  <message><source>The client IDs stayed the same.</source>
+    <translation>Die Client-IDs blieben gleich.</translation></message>
+  <message><source>The earlier members are not known.</source>
+    <translation>Die früheren Mitglieder sind nicht bekannt.</translation></message>
+  <message><source>The end of the period. By default it is now.</source>
+    <translation>Das Ende des Zeitraums. Standardmäßig jetzt.</translation></message>
+  <message><source>The figures are approximate because %1.</source>
+    <translation>Die Zahlen sind Näherungswerte. Grund: %1.</translation></message>
+  <message numerus="yes"><source>The group was moved past %Ln message(s) in %1.</source>
+    <translation><numerusform>Die Gruppe wurde in %1 um %Ln Nachricht vorgesetzt.</numerusform><numerusform>Die Gruppe wurde in %1 um %Ln Nachrichten vorgesetzt.</numerusform></translation></message>
+  <message numerus="yes"><source>The group went back by %Ln message(s) in %1.</source>
+    <translation><numerusform>Die Gruppe ging in %1 um %Ln Nachricht zurück.</numerusform><numerusform>Die Gruppe ging in %1 um %Ln Nachrichten zurück.</numerusform></translation></message>
+  <message><source>The group.</source>
+    <translation>Die Gruppe.</translation></message>
+  <message><source>The hatched time is unknown, because %1.</source>
+    <translation>Die schraffierte Zeit ist unbekannt. Grund: %1.</translation></message>
+  <message><source>The lag</source>
+    <translation>Der Lag</translation></message>
+  <message><source>The lag grew in %1.</source>
+    <translation>Der Lag wuchs in %1.</translation></message>
+  <message><source>The last came at %1.</source>
+    <translation>Die letzte traf um %1 ein.</translation></message>
+  <message><source>The last came on %1.</source>
+    <translation>Die letzte traf am %1 ein.</translation></message>
+  <message><source>The last member left</source>
+    <translation>Das letzte Mitglied ist ausgetreten</translation></message>
+  <message><source>The length of a step, such as 10m. By default the period has up to 180 round steps.</source>
+    <translation>Die Länge eines Schritts, etwa 10m. Standardmäßig hat der Zeitraum bis zu 180 Schritte von runder Länge.</translation></message>
+  <message><source>The members changed</source>
+    <translation>Die Mitglieder haben gewechselt</translation></message>
+  <message><source>The oldest part was left unread to stay within that limit. Ask for a shorter period or a longer step.</source>
+    <translation>Der älteste Teil blieb ungelesen, um dieses Limit einzuhalten. Wählen Sie einen kürzeren Zeitraum oder einen längeren Schritt.</translation></message>
+  <message><source>The peak was %1 in the %2 from %3.</source>
+    <translation>Die Spitze lag bei %1 in %2 ab %3.</translation></message>
+  <message><source>The same period a week earlier had %1.</source>
+    <translation>Im selben Zeitraum der Vorwoche waren es %1.</translation></message>
+  <message><source>The start of the period, such as '6 h ago' or 'yesterday 14:00'.</source>
+    <translation>Der Beginn des Zeitraums, etwa „vor 6 Std.“ oder „gestern 14:00“.</translation></message>
+  <message><source>The steps are counted from offsets, by message timestamp.</source>
+    <translation>Die Schritte werden anhand der Offsets gezählt, nach dem Zeitstempel der Nachrichten.</translation></message>
+  <message><source>The topic was about %1 messages short, and then got %2 extra.</source>
+    <translation>Das Topic erhielt erst etwa %1 Nachrichten weniger und dann %2 mehr.</translation></message>
+  <message><source>The topic.</source>
+    <translation>Das Topic.</translation></message>
+  <message><source>They came steadily, at about %1 per %2.</source>
+    <translation>Sie trafen gleichmäßig mit etwa %1 pro %2 ein.</translation></message>
+  <message><source>They were deleted from %1 before the group read them.</source>
+    <translation>Sie wurden aus %1 gelöscht, bevor die Gruppe sie gelesen hatte.</translation></message>
+  <message><source>This rests on the messages' timestamps.</source>
+    <translation>Dies beruht auf den Zeitstempeln der Nachrichten.</translation></message>
+  <message><source>This took %1 of at most %2 requests, and %3 of at most %4.</source>
+    <translation>Das kostete %1 von höchstens %2 Anfragen und %3 von höchstens %4.</translation></message>
+  <message><source>Waiting for a broker since %1</source>
+    <translation>Wartet auf einen Broker seit %1</translation></message>
+  <message><source>Waiting for an open transaction since %1</source>
+    <translation>Wartet auf eine offene Transaktion seit %1</translation></message>
+  <message><source>What is only in tiered storage was left unread. Add --tiered to read it.</source>
+    <translation>Was nur im Tiered Storage liegt, blieb ungelesen. Fügen Sie --tiered hinzu, um es zu lesen.</translation></message>
+  <message><source>What was read</source>
+    <translation>Die gelesene Menge</translation></message>
+  <message><source>What was written</source>
+    <translation>Die geschriebene Menge</translation></message>
+  <message><source>Writes are counted by message timestamp, and reading by commits.</source>
+    <translation>Geschriebenes wird nach dem Zeitstempel der Nachrichten gezählt, Gelesenes nach Commits.</translation></message>
+  <message><source>a member joined</source>
+    <translation>dem Beitritt eines Mitglieds</translation></message>
+  <message><source>a member joined and left again</source>
+    <translation>dem Bei- und Austritt eines Mitglieds</translation></message>
+  <message><source>a member left</source>
+    <translation>dem Austritt eines Mitglieds</translation></message>
+  <message><source>a member was replaced</source>
+    <translation>dem Austausch eines Mitglieds</translation></message>
+  <message><source>a step must be longer than zero</source>
+    <translation>ein Schritt muss länger als null sein</translation></message>
+  <message><source>about %1</source>
+    <translation>etwa %1</translation></message>
+  <message><source>about %1 or more</source>
+    <translation>etwa %1 oder mehr</translation></message>
+  <message><source>all %1 groups</source>
+    <translation>allen %1 Gruppen</translation></message>
+  <message><source>at least %1</source>
+    <translation>mindestens %1</translation></message>
+  <message><source>in the future</source>
+    <translation>in der Zukunft</translation></message>
+  <message><source>it was counted as the messages arrived, and their timestamps say otherwise</source>
+    <translation>gezählt wurde beim Eintreffen der Nachrichten, und ihre Zeitstempel weichen davon ab</translation></message>
+  <message><source>it was counted from polls of the offsets</source>
+    <translation>gezählt wurde anhand regelmäßiger Abfragen der Offsets</translation></message>
+  <message><source>its last member left</source>
+    <translation>dem Austritt des letzten Mitglieds</translation></message>
+  <message><source>its member was replaced</source>
+    <translation>dem Austausch des Mitglieds</translation></message>
+  <message><source>its members began to restart</source>
+    <translation>dem Beginn wiederholter Neustarts der Mitglieder</translation></message>
+  <message><source>its members changed</source>
+    <translation>einem Mitgliederwechsel</translation></message>
+  <message><source>its members were replaced</source>
+    <translation>dem Austausch der Mitglieder</translation></message>
+  <message><source>its offsets were reset</source>
+    <translation>dem Zurücksetzen der Offsets</translation></message>
+  <message><source>messages were skipped</source>
+    <translation>dem Überspringen von Nachrichten</translation></message>
+  <message><source>new members joined</source>
+    <translation>dem Beitritt neuer Mitglieder</translation></message>
+  <message><source>none a week earlier</source>
+    <translation>keine in der Vorwoche</translation></message>
+  <message><source>only a part of the step is known</source>
+    <translation>nur ein Teil des Schritts ist bekannt</translation></message>
+  <message><source>read the activity of %1</source>
+    <translation>die Aktivität von %1 lesen</translation></message>
+  <message><source>some members left</source>
+    <translation>dem Austritt einiger Mitglieder</translation></message>
+  <message><source>some members were replaced</source>
+    <translation>dem Austausch einiger Mitglieder</translation></message>
+  <message><source>the commits before that time were not found</source>
+    <translation>die Commits vor dieser Zeit wurden nicht gefunden</translation></message>
+  <message><source>the commits of that time do not tell how much was read</source>
+    <translation>die Commits dieser Zeit verraten nicht, wie viel gelesen wurde</translation></message>
+  <message><source>the group had no committed offsets</source>
+    <translation>die Gruppe hatte keine committeten Offsets</translation></message>
+  <message><source>the group had not committed in every partition</source>
+    <translation>die Gruppe hatte nicht in jeder Partition committet</translation></message>
+  <message><source>the group passed messages that may have expired unread</source>
+    <translation>die Gruppe hat Nachrichten passiert, die möglicherweise ungelesen verfallen sind</translation></message>
+  <message><source>the group's commits of that time have not been read</source>
+    <translation>die Commits der Gruppe aus dieser Zeit wurden nicht gelesen</translation></message>
+  <message><source>the messages' timestamps do not fit the commits</source>
+    <translation>die Zeitstempel der Nachrichten passen nicht zu den Commits</translation></message>
+  <message><source>the next commit has not come yet</source>
+    <translation>der nächste Commit steht noch aus</translation></message>
+  <message><source>the oldest unread message is older than the period</source>
+    <translation>die älteste ungelesene Nachricht liegt vor dem Zeitraum</translation></message>
+  <message><source>the period must begin in the past, and before its end</source>
+    <translation>der Zeitraum muss in der Vergangenheit und vor seinem Ende beginnen</translation></message>
+  <message><source>the period would have %1 steps, and at most %2 are allowed; choose a longer step or a shorter period</source>
+    <translation>der Zeitraum hätte %1 Schritte, erlaubt sind höchstens %2; wählen Sie einen längeren Schritt oder einen kürzeren Zeitraum</translation></message>
+  <message><source>today, %1</source>
+    <translation>heute, %1</translation></message>
+  <message><source>unknown</source>
+    <translation>unbekannt</translation></message>
+</context>
+<context>
   <name>Alerts</name>
   <message><source>%1 and %2 more</source>
     <translation>%1 und %2 weitere</translation></message>
@@ -798,6 +1111,8 @@
     <translation>Sicherungen werden gesucht</translation></message>
   <message><source>Messages expired unread</source>
     <translation>Ungelesen verfallene Nachrichten</translation></message>
+  <message><source>Messages no longer expire unread</source>
+    <translation>Nachrichten verfallen nicht mehr ungelesen</translation></message>
   <message><source>No backup of this cluster was completed on this computer</source>
     <translation>Auf diesem Computer wurde keine Sicherung dieses Clusters abgeschlossen</translation></message>
   <message><source>No connector task has failed</source>
@@ -860,6 +1175,8 @@
     <translation>Samsa kann Alarme an diesen Webhook zustellen</translation></message>
   <message><source>Samsa checks these rules while its window is open. The cluster is not changed.</source>
     <translation>Samsa prüft diese Regeln, solange das Fenster geöffnet ist. Der Cluster wird nicht geändert.</translation></message>
+  <message><source>Samsa did not watch all the time, but saw %1 expire unread</source>
+    <translation>Samsa hat nicht durchgehend beobachtet, sah aber %1 ungelesen verfallen</translation></message>
   <message><source>Samsa has not watched the group for long enough</source>
     <translation>Samsa hat die Gruppe noch nicht lange genug beobachtet</translation></message>
   <message><source>Samsa has not watched the topic for long enough</source>
@@ -978,6 +1295,8 @@
     <translation>Die gespeicherte URL und die Header werden gelöscht.</translation></message>
   <message><source>The topic cannot be checked</source>
     <translation>Das Topic lässt sich nicht prüfen</translation></message>
+  <message><source>The topic gets messages again</source>
+    <translation>Das Topic erhält wieder Nachrichten</translation></message>
   <message><source>The topic gets messages again, but has not recovered yet</source>
     <translation>Das Topic erhält wieder Nachrichten, hat sich aber noch nicht erholt</translation></message>
   <message><source>The topic has had no message for %1</source>
@@ -1008,6 +1327,8 @@
     <translation>Diese Verbindung hat keinen Connect-Cluster</translation></message>
   <message><source>This login cannot see any topic</source>
     <translation>Diese Anmeldung sieht kein Topic</translation></message>
+  <message><source>This problem has ended, and another one has begun</source>
+    <translation>Dieses Problem ist beendet, und ein anderes hat begonnen</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
   <message><source>Topic</source>
@@ -1181,6 +1502,8 @@
     <translation>Art</translation></message>
   <message><source>Known only for exactly-once applications</source>
     <translation>Nur bei Exactly-once-Anwendungen bekannt</translation></message>
+  <message><source>Known since</source>
+    <translation>Bekannt seit</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
   <message><source>Left alone, because they may belong to another application: %1. Include those that belong to %2, or it restores its old state from them.</source>
@@ -1213,6 +1536,8 @@
     <translation>Partitionen</translation></message>
   <message><source>Reads</source>
     <translation>Liest</translation></message>
+  <message><source>Reads the group's past, watches it for a few seconds, and gives the cause, since when, the evidence, a forecast and the next step. Where the past cannot be read, a group that commits nothing may take three minutes to tell from one that commits rarely.</source>
+    <translation>Liest die Vergangenheit der Gruppe, beobachtet sie einige Sekunden und nennt die Ursache, den Beginn, die Belege, eine Prognose und den nächsten Schritt. Lässt sich die Vergangenheit nicht lesen, kann es drei Minuten dauern, eine Gruppe, die nichts committet, von einer zu unterscheiden, die selten committet.</translation></message>
   <message><source>Replace these placeholders before you run this: %1.</source>
     <translation>Ersetzen Sie vor dem Ausführen diese Platzhalter: %1.</translation></message>
   <message><source>Report only on this topic.</source>
@@ -1263,6 +1588,8 @@
     <translation>Die erste nicht committete Nachricht von %1</translation></message>
   <message><source>The format is that of the subject, because no message could be read: %1</source>
     <translation>Das Format ist das des Subjects, weil keine Nachricht gelesen werden konnte: %1</translation></message>
+  <message><source>The group's past is not known, because %1.</source>
+    <translation>Die Vergangenheit der Gruppe ist nicht bekannt. Grund: %1.</translation></message>
   <message><source>The group.</source>
     <translation>Die Gruppe.</translation></message>
   <message><source>The keys of %1</source>
@@ -1303,10 +1630,10 @@
     <translation>Grund der Unsicherheit</translation></message>
   <message><source>Updates and deletes need the whole old row. In PostgreSQL, set REPLICA IDENTITY FULL.</source>
     <translation>Updates und Löschungen brauchen die ganze alte Zeile. Setzen Sie in PostgreSQL REPLICA IDENTITY FULL.</translation></message>
-  <message><source>Watch for this long, such as 3m. By default it stops when it finds a problem or no lag, and within a minute.</source>
-    <translation>So lange beobachten, etwa 3m. Standardmäßig endet der Befehl, sobald er ein Problem oder keinen Lag findet, spätestens nach einer Minute.</translation></message>
-  <message><source>Watches the group, and gives the cause, the evidence, a forecast and the next step. A group that commits nothing may take three minutes to tell from one that commits rarely.</source>
-    <translation>Beobachtet die Gruppe und nennt die Ursache, die Belege, eine Prognose und den nächsten Schritt. Es kann drei Minuten dauern, eine Gruppe, die nichts committet, von einer zu unterscheiden, die selten committet.</translation></message>
+  <message><source>Watch for this long, such as 3m. By default it stops when it is sure, and within a minute.</source>
+    <translation>So lange beobachten, etwa 3m. Standardmäßig endet der Befehl, sobald das Ergebnis feststeht, spätestens nach einer Minute.</translation></message>
+  <message><source>When</source>
+    <translation>Wann</translation></message>
   <message><source>With flink-connector-kafka instead, remove org.apache.flink.kafka.shaded. from the class names.</source>
     <translation>Wenn Sie stattdessen flink-connector-kafka verwenden, entfernen Sie org.apache.flink.kafka.shaded. aus den Klassennamen.</translation></message>
   <message><source>Write a Flink SQL or Spark source for a topic</source>
@@ -2255,8 +2582,8 @@
     <translation>Keine Gruppe liest %1.</translation></message>
   <message><source>Nothing can be sent like this.</source>
     <translation>So lässt sich nichts senden.</translation></message>
-  <message><source>Samsa did not note their offsets, so it cannot say who has read them. The topic's Consumers tab shows how far each group is.</source>
-    <translation>Samsa hat ihre Offsets nicht festgehalten und kann daher nicht sagen, wer sie gelesen hat. Der Tab „Consumer“ des Topics zeigt, wie weit jede Gruppe ist.</translation></message>
+  <message><source>Samsa did not note their offsets, so it cannot say who has read them. The topic's Activity tab shows how far each group is.</source>
+    <translation>Samsa hat ihre Offsets nicht festgehalten und kann daher nicht sagen, wer sie gelesen hat. Der Tab „Aktivität“ des Topics zeigt, wie weit jede Gruppe ist.</translation></message>
   <message><source>Samsa does not know yet which groups have read this topic.</source>
     <translation>Samsa weiß noch nicht, welche Gruppen dieses Topic gelesen haben.</translation></message>
   <message><source>Some groups may be missing, because %1.</source>
@@ -2495,18 +2822,54 @@
   <name>Charts</name>
   <message><source>%1 ms</source>
     <translation>%1 ms</translation></message>
+  <message numerus="yes"><source>%1 request(s) and %2</source>
+    <translation><numerusform>%1 Anfrage und %2</numerusform><numerusform>%1 Anfragen und %2</numerusform></translation></message>
   <message><source>%1, mean of %2</source>
     <translation>%1, Mittel über %2</translation></message>
   <message><source>%1/s</source>
     <translation>%1/s</translation></message>
+  <message><source>%1: approximate, because %2.</source>
+    <translation>%1: Näherungswert. Grund: %2.</translation></message>
+  <message><source>%1: unknown, because %2.</source>
+    <translation>%1: unbekannt. Grund: %2.</translation></message>
+  <message numerus="yes"><source>%n line(s) unknown</source>
+    <translation><numerusform>%n Linie unbekannt</numerusform><numerusform>%n Linien unbekannt</numerusform></translation></message>
   <message><source>0 s</source>
     <translation>0 s</translation></message>
+  <message><source>A part of this period is only in tiered storage.</source>
+    <translation>Ein Teil dieses Zeitraums liegt nur im Tiered Storage.</translation></message>
+  <message><source>Approximate, because %1.</source>
+    <translation>Näherungswert. Grund: %1.</translation></message>
+  <message><source>Cancel</source>
+    <translation>Abbrechen</translation></message>
   <message><source>Close</source>
     <translation>Schließen</translation></message>
+  <message><source>Continue reading</source>
+    <translation>Weiterlesen</translation></message>
   <message><source>Copy</source>
     <translation>Kopieren</translation></message>
+  <message><source>How it is known</source>
+    <translation>Herkunft</translation></message>
+  <message><source>Include tiered storage</source>
+    <translation>Tiered Storage einbeziehen</translation></message>
   <message><source>No data for this period.</source>
     <translation>Keine Daten für diesen Zeitraum.</translation></message>
+  <message><source>Partly approximate:</source>
+    <translation>Teils ungefähr:</translation></message>
+  <message><source>Reading the past from the cluster…</source>
+    <translation>Vergangenheit wird aus dem Cluster gelesen…</translation></message>
+  <message><source>Reading the past took %1.</source>
+    <translation>Das Lesen der Vergangenheit kostete %1.</translation></message>
+  <message><source>Reading the past was cancelled.</source>
+    <translation>Das Lesen der Vergangenheit wurde abgebrochen.</translation></message>
+  <message><source>Reconstructed</source>
+    <translation>Rekonstruiert</translation></message>
+  <message><source>Reconstructed by message timestamp.</source>
+    <translation>Nach dem Zeitstempel der Nachrichten rekonstruiert.</translation></message>
+  <message><source>Samsa could not read the past, and will try again. %1</source>
+    <translation>Samsa konnte die Vergangenheit nicht lesen und versucht es erneut. %1</translation></message>
+  <message><source>Samsa stopped reading at its limit of %1.</source>
+    <translation>Samsa hat das Lesen beim Limit von %1 beendet.</translation></message>
   <message><source>Save chart as CSV</source>
     <translation>Diagramm als CSV speichern</translation></message>
   <message><source>Save chart as image</source>
@@ -2517,12 +2880,42 @@
     <translation>Das fokussierte Diagramm als PNG speichern</translation></message>
   <message><source>Saved %1</source>
     <translation>%1 gespeichert</translation></message>
+  <message><source>The others are known only while Samsa watches.</source>
+    <translation>Die übrigen sind nur bekannt, während Samsa beobachtet.</translation></message>
   <message><source>There is no chart here.</source>
     <translation>Hier ist kein Diagramm.</translation></message>
+  <message><source>This view may cost the cluster %1. It has cost %2.</source>
+    <translation>Diese Ansicht darf den Cluster %1 kosten. Bisher waren es %2.</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
+  <message><source>Unknown</source>
+    <translation>Unbekannt</translation></message>
+  <message><source>Unknown at times:</source>
+    <translation>Zeitweise unbekannt:</translation></message>
+  <message><source>Unknown before %1:</source>
+    <translation>Unbekannt vor %1:</translation></message>
+  <message><source>Unknown from %1 to %2:</source>
+    <translation>Unbekannt von %1 bis %2:</translation></message>
+  <message><source>Unknown, because %1.</source>
+    <translation>Unbekannt. Grund: %1.</translation></message>
+  <message><source>Unknown:</source>
+    <translation>Unbekannt:</translation></message>
+  <message><source>Watched</source>
+    <translation>Beobachtet</translation></message>
+  <message><source>Watched since %1</source>
+    <translation>Beobachtet seit %1</translation></message>
+  <message><source>about %1</source>
+    <translation>etwa %1</translation></message>
   <message><source>and %1 more</source>
     <translation>und %1 weitere</translation></message>
+  <message><source>by message timestamp</source>
+    <translation>nach Zeitstempel</translation></message>
+  <message><source>from Prometheus</source>
+    <translation>aus Prometheus</translation></message>
+  <message><source>from timestamps and commits</source>
+    <translation>aus Zeitstempeln und Commits</translation></message>
+  <message><source>watched</source>
+    <translation>beobachtet</translation></message>
 </context>
 <context>
   <name>ClientSettings</name>
@@ -4893,31 +5286,6 @@
     <translation>Zuletzt: %1</translation></message>
 </context>
 <context>
-  <name>ConsumersPage</name>
-  <message><source>Behind</source>
-    <translation>Rückstand</translation></message>
-  <message><source>Diagnosis</source>
-    <translation>Diagnose</translation></message>
-  <message><source>For this topic only</source>
-    <translation>Nur für dieses Topic</translation></message>
-  <message><source>Group</source>
-    <translation>Gruppe</translation></message>
-  <message><source>Lag</source>
-    <translation>Lag</translation></message>
-  <message><source>Members</source>
-    <translation>Mitglieder</translation></message>
-  <message><source>Members with partitions of this topic</source>
-    <translation>Mitglieder mit Partitionen dieses Topics</translation></message>
-  <message><source>State</source>
-    <translation>Zustand</translation></message>
-  <message><source>The age of the oldest unread message in this topic</source>
-    <translation>Das Alter der ältesten ungelesenen Nachricht in diesem Topic</translation></message>
-  <message><source>Unread messages in this topic</source>
-    <translation>Ungelesene Nachrichten in diesem Topic</translation></message>
-  <message><source>Verdict</source>
-    <translation>Befund</translation></message>
-</context>
-<context>
   <name>CopiesCard</name>
   <message><source>Change</source>
     <translation>Änderung</translation></message>
@@ -5137,6 +5505,10 @@
     <translation>%1 liest %2, während %3 geschrieben werden. Bisher reichte das Tempo, es kann also eine vorübergehende Welle sein.</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1: %2</translation></message>
+  <message><source>A consumer joins but gets no further in %1.</source>
+    <translation>Ein Consumer tritt bei, kommt aber in %1 nicht weiter.</translation></message>
+  <message><source>A consumer that fails as soon as it joins can look the same.</source>
+    <translation>Ein Consumer, der gleich nach dem Beitritt ausfällt, kann genauso aussehen.</translation></message>
   <message><source>A member joins about every %1, reads what is waiting, and leaves.</source>
     <translation>Etwa alle %1 tritt ein Mitglied bei, liest die wartenden Nachrichten und tritt wieder aus.</translation></message>
   <message><source>A member may be stuck in %1.</source>
@@ -5167,6 +5539,8 @@
     <translation>Eine offene Transaktion hält die Gruppe in %1 auf.</translation></message>
   <message><source>An open transaction would look the same, and this login cannot show one.</source>
     <translation>Eine offene Transaktion sähe genauso aus, und mit dieser Anmeldung ist sie nicht zu sehen.</translation></message>
+  <message><source>At %1, a consumer joined and left at once without committing. Samsa sees only a few of such short attempts.</source>
+    <translation>Ein Consumer trat bei (%1) und sofort wieder aus, ohne zu committen. Samsa sieht nur wenige solcher kurzen Versuche.</translation></message>
   <message><source>At %1, the offset of %2 went back by %3.</source>
     <translation>Um %1 ging der Offset von %2 um %3 zurück.</translation></message>
   <message><source>At any moment</source>
@@ -5213,8 +5587,6 @@
     <translation>Die Gruppe committet eine Partition nach jeweils %1 Nachrichten, wie ein Sink-Connector, wenn eine Datei voll ist.</translation></message>
   <message><source>It has been rebalancing for at least %1. A rebalance waits until every member has polled again.</source>
     <translation>Das Rebalancing dauert seit mindestens %1 an. Es wartet, bis jedes Mitglied wieder gepollt hat.</translation></message>
-  <message><source>It has had no member in the %1 that Samsa has watched.</source>
-    <translation>Seit Samsa die Gruppe beobachtet (%1), hatte sie kein Mitglied.</translation></message>
   <message><source>It has no members, and no offset has moved for %1. Consumers that pick their own partitions and commit less often than that would look the same.</source>
     <translation>Sie hat keine Mitglieder, und seit %1 hat sich kein Offset bewegt. Consumer, die ihre Partitionen selbst wählen und noch seltener committen, sähen genauso aus.</translation></message>
   <message><source>It has not answered for at least %1, so Samsa cannot see the group or confirm that it exists.</source>
@@ -5283,6 +5655,8 @@
     <translation>Sehen Sie im Log des Mitglieds nach, worauf es wartet.</translation></message>
   <message><source>Look in the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
     <translation>Suchen Sie in den Logs der Mitglieder nach Abstürzen und nach Arbeit, die länger als max.poll.interval.ms dauert.</translation></message>
+  <message><source>Look in the members' logs for what they wait for.</source>
+    <translation>Sehen Sie in den Logs der Mitglieder nach, worauf sie warten.</translation></message>
   <message><source>Make the consumers faster, or run more of them.</source>
     <translation>Machen Sie die Consumer schneller, oder starten Sie mehr davon.</translation></message>
   <message><source>Members keep joining and leaving.</source>
@@ -5335,8 +5709,14 @@
     <translation>Samsa konnte nicht prüfen, ob eine Quota sie drosselt.</translation></message>
   <message><source>Samsa has not yet seen how often this group commits.</source>
     <translation>Samsa hat noch nicht gesehen, wie oft diese Gruppe committet.</translation></message>
+  <message numerus="yes"><source>Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts %Ln member(s) as alive.</source>
+    <translation><numerusform>Samsa hat seit %1 keine Bestätigung gesehen, obwohl Nachrichten warten und Kafka noch %Ln Mitglied als aktiv zählt.</numerusform><numerusform>Samsa hat seit %1 keine Bestätigung gesehen, obwohl Nachrichten warten und Kafka noch %Ln Mitglieder als aktiv zählt.</numerusform></translation></message>
+  <message><source>Samsa has seen no member in the %1 that it has watched.</source>
+    <translation>Samsa hat die Gruppe %1 lang beobachtet und kein Mitglied gesehen.</translation></message>
   <message><source>Samsa is still watching this group.</source>
     <translation>Samsa beobachtet diese Gruppe noch.</translation></message>
+  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before the group read them.</source>
+    <translation><numerusform>Samsa sah %Ln Nachricht verfallen, bevor die Gruppe sie gelesen hatte.</numerusform><numerusform>Samsa sah %Ln Nachrichten verfallen, bevor die Gruppe sie gelesen hatte.</numerusform></translation></message>
   <message><source>Samsa sees reading only by commits. The consumers may have started at the end, or keep their positions elsewhere.</source>
     <translation>Samsa erkennt das Lesen nur an Commits. Die Consumer haben vielleicht am Ende begonnen oder speichern ihre Positionen anderswo.</translation></message>
   <message><source>See which keys fill the partition, and spread them. Members cannot share one partition.</source>
@@ -5347,12 +5727,14 @@
     <translation>Überspringen Sie die Nachricht, wenn das Log des Consumers sie nennt.</translation></message>
   <message><source>Some already have</source>
     <translation>Teils schon geschehen</translation></message>
-  <message><source>Start its consumers.</source>
-    <translation>Starten Sie die Consumer der Gruppe.</translation></message>
-  <message><source>Start its consumers. If nobody needs the group any more, delete it.</source>
-    <translation>Starten Sie ihre Consumer. Wenn niemand die Gruppe mehr braucht, löschen Sie sie.</translation></message>
+  <message><source>Start its consumers, or look in their logs if they have been started.</source>
+    <translation>Starten Sie die Consumer der Gruppe, oder sehen Sie in deren Logs nach, falls sie schon gestartet wurden.</translation></message>
+  <message><source>Start its consumers, or look in their logs if they have been started. If nobody needs the group any more, delete it.</source>
+    <translation>Starten Sie die Consumer der Gruppe, oder sehen Sie in deren Logs nach, falls sie schon gestartet wurden. Wenn niemand die Gruppe mehr braucht, löschen Sie sie.</translation></message>
   <message><source>That delay does not grow. The consumers of a retry topic wait like this on purpose.</source>
     <translation>Diese Verzögerung wächst nicht. Die Consumer eines Retry-Topics warten absichtlich so.</translation></message>
+  <message><source>The cluster does not list the group. Either it does not exist, or this login lacks the Describe permission on it.</source>
+    <translation>Der Cluster listet die Gruppe nicht auf. Entweder existiert sie nicht, oder dieser Anmeldung fehlt die Berechtigung Describe für sie.</translation></message>
   <message><source>The committed offset has not moved for %1, while the group kept rebalancing.</source>
     <translation>Der committete Offset hat sich seit %1 nicht bewegt, während die Gruppe immer wieder im Rebalancing war.</translation></message>
   <message><source>The committed offset has not moved for %1.</source>
@@ -5439,10 +5821,10 @@
     <translation>Der Lag von %1 steigt nicht und sinkt nicht.</translation></message>
   <message><source>The last member has just left, and may be restarting.</source>
     <translation>Das letzte Mitglied hat die Gruppe gerade verlassen und startet möglicherweise neu.</translation></message>
-  <message><source>The last member, %1 on %2, left at %3.</source>
-    <translation>Das letzte Mitglied, %1 auf %2, ist um %3 ausgetreten.</translation></message>
-  <message><source>The last member, %1 on %2, left before %3.</source>
-    <translation>Das letzte Mitglied, %1 auf %2, hat die Gruppe vor %3 verlassen.</translation></message>
+  <message><source>The last member that Samsa saw, %1 on %2, left at %3.</source>
+    <translation>Das letzte Mitglied, das Samsa sah, %1 auf %2, ist ausgetreten (%3).</translation></message>
+  <message><source>The last member that Samsa saw, %1 on %2, left before %3.</source>
+    <translation>Das letzte Mitglied, das Samsa sah, %1 auf %2, ist vor %3 ausgetreten.</translation></message>
   <message><source>The member has committed nothing for %1, but Kafka still counts it as alive.</source>
     <translation>Das Mitglied hat seit %1 nichts committet, gilt für Kafka aber noch als aktiv.</translation></message>
   <message><source>The offset has not moved for %1, while the same member keeps up in other partitions.</source>
@@ -5461,6 +5843,8 @@
     <translation>Die Quota für %1 erlaubt %2 von jedem Broker, für alle Clients dieses Benutzers zusammen.</translation></message>
   <message><source>The quota for %1 allows %2 from each broker.</source>
     <translation>Die Quota für %1 erlaubt %2 von jedem Broker.</translation></message>
+  <message><source>The start of the log passed the group's offset in %1, most recently at %2.</source>
+    <translation>Der Anfang des Logs hat den Offset der Gruppe in %1 überholt (zuletzt: %2).</translation></message>
   <message><source>The unread messages have only just arrived.</source>
     <translation>Die ungelesenen Nachrichten sind gerade erst eingetroffen.</translation></message>
   <message><source>They hold %1 of the lag.</source>
@@ -8022,8 +8406,6 @@
     <translation>Auf diesem Cluster ist kein kopierter Heartbeat lesbar, daher ist die Verzögerung unbekannt.</translation></message>
   <message><source>No heartbeats</source>
     <translation>Keine Heartbeats</translation></message>
-  <message><source>No problem was found.</source>
-    <translation>Es wurde kein Problem gefunden.</translation></message>
   <message><source>No quorum</source>
     <translation>Kein Quorum</translation></message>
   <message><source>No reader or writer was found.</source>
@@ -8042,6 +8424,8 @@
     <translation>Nicht beim Schreiben gesehen</translation></message>
   <message><source>One look cannot tell how fast a group reads, or whether it is falling behind. The window and samsa watch can.</source>
     <translation>Ein einzelner Blick zeigt nicht, wie schnell eine Gruppe liest oder ob sie zurückfällt. Das Fenster und samsa watch können das.</translation></message>
+  <message><source>One look found no problem.</source>
+    <translation>Eine einmalige Prüfung hat kein Problem gefunden.</translation></message>
   <message><source>Parts of the flow may be missing or out of date, because %1.</source>
     <translation>Teile des Datenflusses können fehlen oder veraltet sein. Grund: %1.</translation></message>
   <message><source>Paused</source>
@@ -8136,6 +8520,8 @@
     <translation>Laut ksqlDB verwendet die Abfrage das Topic als %1.</translation></message>
   <message><source>ksqlDB uses another Kafka cluster, so it is left out.</source>
     <translation>ksqlDB verwendet einen anderen Kafka-Cluster und wird daher ausgelassen.</translation></message>
+  <message><source>one look cannot tell whether a group is stalled, stopped or falling behind, or whether a topic has gone silent</source>
+    <translation>eine einmalige Prüfung zeigt nicht, ob eine Gruppe stockt, gestoppt ist oder zurückfällt oder ob ein Topic still geworden ist</translation></message>
   <message><source>the groups are not listed yet</source>
     <translation>die Gruppen sind noch nicht aufgelistet</translation></message>
   <message><source>the mirror from %1 is behind</source>
@@ -9730,6 +10116,8 @@
     <translation>manche Gruppen haben keinen Koordinator, der antwortet</translation></message>
   <message><source>some groups may not be visible to this login</source>
     <translation>manche Gruppen sind für diese Anmeldung möglicherweise nicht sichtbar</translation></message>
+  <message><source>the cluster reports only the share group's start offset, and not its lag</source>
+    <translation>der Cluster meldet nur den Start-Offset der Share-Gruppe, nicht ihren Lag</translation></message>
   <message><source>the committed offset of %1 could not be read</source>
     <translation>der committete Offset von %1 konnte nicht gelesen werden</translation></message>
   <message><source>the committed offset of %1 lies beyond its end</source>
@@ -12049,6 +12437,8 @@
     <translation>Dead Letters</translation></message>
   <message><source>Each is muted until it changes.</source>
     <translation>Jedes ist stummgeschaltet, bis es sich ändert.</translation></message>
+  <message><source>For the rest of the time, it knows only the groups whose past it has read.</source>
+    <translation>Für die übrige Zeit kennt Samsa nur die Gruppen, deren Vergangenheit es gelesen hat.</translation></message>
   <message><source>From</source>
     <translation>Von</translation></message>
   <message><source>It is muted until %1.</source>
@@ -12285,6 +12675,83 @@
     <translation>Partition %1 von %2 lesen</translation></message>
   <message><source>the broker did not answer in time</source>
     <translation>der Broker hat nicht rechtzeitig geantwortet</translation></message>
+</context>
+<context>
+  <name>Past</name>
+  <message><source>Kafka does not keep a share group's progress in __consumer_offsets</source>
+    <translation>Kafka speichert den Fortschritt einer Share-Gruppe nicht in __consumer_offsets</translation></message>
+  <message><source>Kafka no longer has those commits</source>
+    <translation>Kafka hat diese Commits nicht mehr</translation></message>
+  <message><source>Samsa cannot decode a record in __consumer_offsets</source>
+    <translation>Samsa kann einen Record in __consumer_offsets nicht dekodieren</translation></message>
+  <message><source>Samsa cannot read __consumer_offsets over this connection (%1)</source>
+    <translation>Samsa kann __consumer_offsets über diese Verbindung nicht lesen (%1)</translation></message>
+  <message><source>Samsa has not read that time</source>
+    <translation>Samsa hat diese Zeit nicht gelesen</translation></message>
+  <message><source>Samsa may not read __consumer_offsets</source>
+    <translation>Samsa darf __consumer_offsets nicht lesen</translation></message>
+  <message><source>Samsa stopped at its limit of requests and traffic for one view</source>
+    <translation>Samsa hat sein Limit an Anfragen und Traffic für eine Ansicht erreicht</translation></message>
+  <message><source>a message with a future timestamp hides when the following ones were written</source>
+    <translation>eine Nachricht mit einem Zeitstempel in der Zukunft verdeckt, wann die folgenden geschrieben wurden</translation></message>
+  <message><source>cancelled</source>
+    <translation>abgebrochen</translation></message>
+  <message><source>compaction removes messages from this topic</source>
+    <translation>die Compaction entfernt Nachrichten aus diesem Topic</translation></message>
+  <message><source>it has no leader</source>
+    <translation>sie hat keinen Leader</translation></message>
+  <message><source>it includes messages with future timestamps</source>
+    <translation>Nachrichten mit Zeitstempeln in der Zukunft sind mitgezählt</translation></message>
+  <message><source>no partition is known</source>
+    <translation>keine Partition ist bekannt</translation></message>
+  <message><source>older messages have been deleted</source>
+    <translation>ältere Nachrichten wurden gelöscht</translation></message>
+  <message><source>partition %1 has no leader that answers</source>
+    <translation>Partition %1 hat keinen Leader, der antwortet</translation></message>
+  <message><source>reading that far back would exceed the limit for one view</source>
+    <translation>so weit zurückzulesen würde das Limit für eine Ansicht überschreiten</translation></message>
+  <message><source>the broker did not return __consumer_offsets (%1)</source>
+    <translation>der Broker hat __consumer_offsets nicht geliefert (%1)</translation></message>
+  <message><source>the broker refuses to look up times in partition %1 (%2)</source>
+    <translation>der Broker verweigert die Suche nach Zeiten in Partition %1 (%2)</translation></message>
+  <message><source>the broker returns no records of __consumer_offsets</source>
+    <translation>der Broker liefert keine Records aus __consumer_offsets</translation></message>
+  <message><source>the broker's response omits it</source>
+    <translation>die Angabe fehlt in der Antwort des Brokers</translation></message>
+  <message><source>the group's coordinator does not answer (%1)</source>
+    <translation>der Koordinator der Gruppe antwortet nicht (%1)</translation></message>
+  <message><source>the messages could not be sampled, so their timestamps were not checked</source>
+    <translation>von den Nachrichten ließ sich keine Stichprobe nehmen, daher wurden ihre Zeitstempel nicht geprüft</translation></message>
+  <message><source>the messages have no timestamps</source>
+    <translation>die Nachrichten haben keine Zeitstempel</translation></message>
+  <message><source>the timestamps are out of order</source>
+    <translation>die Zeitstempel sind nicht in zeitlicher Reihenfolge</translation></message>
+  <message><source>the topic could not be described (%1)</source>
+    <translation>das Topic konnte nicht beschrieben werden (%1)</translation></message>
+  <message><source>the topic does not exist</source>
+    <translation>das Topic existiert nicht</translation></message>
+  <message><source>the topic has been recreated since</source>
+    <translation>das Topic wurde seitdem neu erstellt</translation></message>
+  <message><source>the topic has no partition %1</source>
+    <translation>das Topic hat keine Partition %1</translation></message>
+  <message><source>there is no such group</source>
+    <translation>diese Gruppe gibt es nicht</translation></message>
+  <message><source>there is no such topic</source>
+    <translation>dieses Topic gibt es nicht</translation></message>
+  <message><source>this cluster does not show __consumer_offsets to its clients</source>
+    <translation>dieser Cluster zeigt seinen Clients __consumer_offsets nicht</translation></message>
+  <message><source>this cluster does not store groups the way Apache Kafka does</source>
+    <translation>dieser Cluster speichert Gruppen anders als Apache Kafka</translation></message>
+  <message><source>this login may not describe the topic</source>
+    <translation>diese Anmeldung darf das Topic nicht beschreiben (Describe)</translation></message>
+  <message><source>this login may not read the messages, so their timestamps were not checked</source>
+    <translation>diese Anmeldung darf die Nachrichten nicht lesen, daher wurden ihre Zeitstempel nicht geprüft</translation></message>
+  <message><source>this login may not read the topic's settings, so it may be compacted</source>
+    <translation>diese Anmeldung darf die Einstellungen des Topics nicht lesen, daher ist Compaction nicht auszuschließen</translation></message>
+  <message><source>those messages are only in tiered storage</source>
+    <translation>diese Nachrichten liegen nur im Tiered Storage</translation></message>
+  <message><source>transaction markers and aborted messages count too</source>
+    <translation>Transaktionsmarker und abgebrochene Nachrichten zählen mit</translation></message>
 </context>
 <context>
   <name>PlaceForm</name>
@@ -13152,6 +13619,13 @@
     <translation>Was die Bereinigung entfernt</translation></message>
   <message><source>some messages could not be read (%1)</source>
     <translation>einige Nachrichten konnten nicht gelesen werden (%1)</translation></message>
+</context>
+<context>
+  <name>ReadersCard</name>
+  <message><source>%1 since %2</source>
+    <translation>%1 seit %2</translation></message>
+  <message><source>%1 since at least %2</source>
+    <translation>%1 mindestens seit %2</translation></message>
 </context>
 <context>
   <name>Reason</name>
@@ -16829,6 +17303,8 @@
     <translation>%1 ist das Topic mit der ID %2.</translation></message>
   <message><source>%1 was deleted and created again</source>
     <translation>%1 wurde gelöscht und neu erstellt</translation></message>
+  <message><source>%1, and began earlier</source>
+    <translation>%1, begann schon früher</translation></message>
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>%Ln Problem ist stummgeschaltet: %1.</numerusform><numerusform>%Ln Probleme sind stummgeschaltet: %1.</numerusform></translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
@@ -16859,6 +17335,8 @@
     <translation>Alle Replikate sind synchron.</translation></message>
   <message><source>Also fits</source>
     <translation>Passt ebenfalls</translation></message>
+  <message><source>Began earlier</source>
+    <translation>Begann früher</translation></message>
   <message><source>Behind</source>
     <translation>Rückstand</translation></message>
   <message><source>Bring back messages</source>
@@ -16897,6 +17375,8 @@
     <translation>Connect-Cluster</translation></message>
   <message><source>DATA LOSS</source>
     <translation>DATENVERLUST</translation></message>
+  <message><source>Detail</source>
+    <translation>Detail</translation></message>
   <message><source>Diagnosis</source>
     <translation>Diagnose</translation></message>
   <message><source>Difference</source>
@@ -16911,8 +17391,12 @@
     <translation>Fehler</translation></message>
   <message><source>Errors</source>
     <translation>Fehler</translation></message>
+  <message><source>Events</source>
+    <translation>Ereignisse</translation></message>
   <message><source>Every setting has Kafka's default value.</source>
     <translation>Jede Einstellung hat Kafkas Standardwert.</translation></message>
+  <message><source>Exact</source>
+    <translation>Exakt</translation></message>
   <message><source>File</source>
     <translation>Datei</translation></message>
   <message><source>First offset</source>
@@ -16955,6 +17439,10 @@
     <translation>Lag</translation></message>
   <message><source>Lag by member</source>
     <translation>Lag je Mitglied</translation></message>
+  <message><source>Lag, written and read</source>
+    <translation>Lag, geschrieben und gelesen</translation></message>
+  <message><source>Last message</source>
+    <translation>Letzte Nachricht</translation></message>
   <message><source>Leader</source>
     <translation>Leader</translation></message>
   <message><source>Leaders</source>
@@ -16987,12 +17475,16 @@
     <translation>Name</translation></message>
   <message><source>Next offset</source>
     <translation>Nächster Offset</translation></message>
+  <message><source>No change of members, reset or problem was found in this period.</source>
+    <translation>In diesem Zeitraum wurden keine Mitgliederwechsel, zurückgesetzten Offsets oder Probleme gefunden.</translation></message>
   <message><source>No copy of deleted messages is kept.</source>
     <translation>Es wird keine Kopie gelöschter Nachrichten aufbewahrt.</translation></message>
   <message><source>No data is lost.</source>
     <translation>Es gehen keine Daten verloren.</translation></message>
   <message><source>No differences.</source>
     <translation>Keine Unterschiede.</translation></message>
+  <message><source>No event was found in the part of this period that is known.</source>
+    <translation>Im bekannten Teil dieses Zeitraums wurde kein Ereignis gefunden.</translation></message>
   <message><source>No group has offsets in this topic.</source>
     <translation>Keine Gruppe hat Offsets in diesem Topic.</translation></message>
   <message><source>No offsets were found.</source>
@@ -17039,6 +17531,8 @@
     <translation>Schreibgeschützt</translation></message>
   <message><source>Reads</source>
     <translation>Liest</translation></message>
+  <message><source>Reason</source>
+    <translation>Grund</translation></message>
   <message><source>Recovering</source>
     <translation>Erholt sich</translation></message>
   <message><source>Replicas</source>
@@ -17075,6 +17569,8 @@
     <translation>Start-Offset</translation></message>
   <message><source>State</source>
     <translation>Zustand</translation></message>
+  <message><source>Summary</source>
+    <translation>Zusammenfassung</translation></message>
   <message><source>The ACL needs the key name. Write "*" for all names.</source>
     <translation>Die ACL braucht den Schlüssel name. Schreiben Sie "*" für alle Namen.</translation></message>
   <message><source>The YAML file, as `samsa state export` writes it.</source>
@@ -17125,6 +17621,8 @@
     <translation>Dies sind die Stufen des Workers, der geantwortet hat.</translation></message>
   <message><source>This connection has no Connect cluster.</source>
     <translation>Diese Verbindung hat keinen Connect-Cluster.</translation></message>
+  <message><source>Time</source>
+    <translation>Zeit</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Topics with problems</source>
@@ -17137,6 +17635,8 @@
     <translation>Unterrepliziert</translation></message>
   <message><source>Unread messages expire</source>
     <translation>Ungelesene Nachrichten verfallen</translation></message>
+  <message><source>Until</source>
+    <translation>Bis</translation></message>
   <message><source>Value</source>
     <translation>Wert</translation></message>
   <message><source>Version</source>
@@ -17149,6 +17649,8 @@
     <translation>Was</translation></message>
   <message><source>What could be read matches the file.</source>
     <translation>Was gelesen werden konnte, stimmt mit der Datei überein.</translation></message>
+  <message><source>What happened</source>
+    <translation>Was geschah</translation></message>
   <message><source>What is not in the file is kept, unless you prune.</source>
     <translation>Was nicht in der Datei steht, bleibt erhalten, sofern Sie Überzähliges nicht löschen lassen.</translation></message>
   <message><source>Why</source>
@@ -18867,6 +19369,8 @@
     <translation>%1-%2 lesen</translation></message>
   <message><source>read %1-%2 at %3</source>
     <translation>%1-%2 bei %3 lesen</translation></message>
+  <message><source>read timestamps</source>
+    <translation>Zeitstempel lesen</translation></message>
   <message><source>reassign partitions</source>
     <translation>Partitionen neu zuweisen</translation></message>
   <message><source>reassignments</source>
@@ -19807,6 +20311,8 @@
     <translation>das ist nicht der Name eines kubectl-Kontexts</translation></message>
   <message><source>this is too large to be client settings</source>
     <translation>das ist zu groß für Client-Einstellungen</translation></message>
+  <message><source>this kind of login does not support it</source>
+    <translation>diese Art der Anmeldung unterstützt das nicht</translation></message>
   <message><source>this librdkafka has an OpenSSL of its own, so Samsa cannot limit its TLS versions or TLS 1.3 cipher suites</source>
     <translation>diese librdkafka bringt ein eigenes OpenSSL mit, daher kann Samsa ihre TLS-Versionen und Cipher-Suites für TLS 1.3 nicht einschränken</translation></message>
   <message><source>this login cannot see %1</source>
@@ -21553,6 +22059,8 @@
     <translation>%1 jetzt %2, höchstens %3</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 bis %2</translation></message>
+  <message><source>%1 unknown</source>
+    <translation>%1 unbekannt</translation></message>
   <message><source>%1: no data for the last %2.</source>
     <translation>%1: keine Daten im letzten Zeitraum (%2).</translation></message>
   <message><source>Back to live</source>
@@ -21585,10 +22093,14 @@
     <translation>Live-Ansicht anhalten oder fortsetzen</translation></message>
   <message><source>Prometheus gave no values for this time.</source>
     <translation>Prometheus hat für diese Zeit keine Werte geliefert.</translation></message>
+  <message><source>Reading the past…</source>
+    <translation>Vergangenheit wird gelesen…</translation></message>
   <message><source>Samsa could not read its history.</source>
     <translation>Samsa konnte seinen Verlauf nicht lesen.</translation></message>
   <message><source>Samsa is reading its history.</source>
     <translation>Samsa liest seinen Verlauf.</translation></message>
+  <message><source>Samsa is reading this time from the cluster.</source>
+    <translation>Samsa liest diese Zeit gerade aus dem Cluster.</translation></message>
   <message><source>Samsa was not watching this, and has no values for it.</source>
     <translation>Samsa hat dies nicht beobachtet und hat keine Werte dafür.</translation></message>
   <message><source>Samsa watched the cluster, but got no values for this chart.</source>
@@ -23539,6 +24051,21 @@
     <translation>ungelesene Nachrichten</translation></message>
 </context>
 <context>
+  <name>ui::groups::EventLanes</name>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
+  <message><source>Changes</source>
+    <translation>Änderungen</translation></message>
+  <message><source>Changes and problems</source>
+    <translation>Änderungen und Probleme</translation></message>
+  <message><source>Problems</source>
+    <translation>Probleme</translation></message>
+  <message><source>and %1 more</source>
+    <translation>und %1 weitere</translation></message>
+  <message><source>before %1</source>
+    <translation>vor %1</translation></message>
+</context>
+<context>
   <name>ui::groups::EvidenceCard</name>
   <message><source>%1, %2</source>
     <translation>%1, %2</translation></message>
@@ -23660,6 +24187,8 @@
     <translation>%1-Gruppe</translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>%1 Nachricht Rückstand in allen Gruppen</numerusform><numerusform>%1 Nachrichten Rückstand in allen Gruppen</numerusform></translation></message>
+  <message><source>%1, %2</source>
+    <translation>%1, %2</translation></message>
   <message numerus="yes"><source>%Ln behind</source>
     <translation><numerusform>%Ln im Rückstand</numerusform><numerusform>%Ln im Rückstand</numerusform></translation></message>
   <message numerus="yes"><source>%Ln group(s)</source>
@@ -23692,6 +24221,8 @@
     <translation>Lag-Alarm</translation></message>
   <message><source>Loading the groups of %1</source>
     <translation>Gruppen von %1 werden geladen</translation></message>
+  <message><source>More</source>
+    <translation>Mehr</translation></message>
   <message><source>No consumer groups found</source>
     <translation>Keine Consumer-Gruppen gefunden</translation></message>
   <message><source>No consumer groups yet</source>
@@ -23744,6 +24275,23 @@
     <translation>der Lag der Gruppen ist unbekannt</translation></message>
 </context>
 <context>
+  <name>ui::groups::HappenedList</name>
+  <message><source>Samsa found no changes and no problems in this period.</source>
+    <translation>Samsa hat in diesem Zeitraum keine Änderungen und keine Probleme gefunden.</translation></message>
+  <message><source>Samsa is still reading the past.</source>
+    <translation>Samsa liest die Vergangenheit noch.</translation></message>
+  <message><source>Samsa knows only a part of this period, and found no changes and no problems there.</source>
+    <translation>Samsa kennt nur einen Teil dieses Zeitraums und hat dort keine Änderungen und keine Probleme gefunden.</translation></message>
+  <message><source>Samsa knows only a part of this period, so more may have happened.</source>
+    <translation>Samsa kennt nur einen Teil dieses Zeitraums, daher kann mehr geschehen sein.</translation></message>
+  <message><source>Show %1 more</source>
+    <translation>%1 weitere anzeigen</translation></message>
+  <message><source>Show fewer</source>
+    <translation>Weniger anzeigen</translation></message>
+  <message><source>What happened</source>
+    <translation>Was geschah</translation></message>
+</context>
+<context>
   <name>ui::groups::ProtocolDialog</name>
   <message><source>Active tasks</source>
     <translation>Aktive Tasks</translation></message>
@@ -23785,33 +24333,6 @@
     <translation>Topologie und Tasks</translation></message>
   <message><source>Value</source>
     <translation>Wert</translation></message>
-</context>
-<context>
-  <name>ui::groups::RatesCard</name>
-  <message><source>Chart</source>
-    <translation>Diagramm</translation></message>
-  <message><source>Lag</source>
-    <translation>Lag</translation></message>
-  <message><source>Lag of %1</source>
-    <translation>Lag von %1</translation></message>
-  <message><source>No data for this period.</source>
-    <translation>Keine Daten für diesen Zeitraum.</translation></message>
-  <message><source>Rates</source>
-    <translation>Raten</translation></message>
-  <message><source>Written and read</source>
-    <translation>Geschrieben und gelesen</translation></message>
-  <message><source>messages expired</source>
-    <translation>Nachrichten verfallen</translation></message>
-  <message><source>messages skipped</source>
-    <translation>Nachrichten übersprungen</translation></message>
-  <message><source>offsets reset</source>
-    <translation>Offsets zurückgesetzt</translation></message>
-  <message><source>read</source>
-    <translation>gelesen</translation></message>
-  <message><source>unread messages in all topics</source>
-    <translation>ungelesene Nachrichten in allen Topics</translation></message>
-  <message><source>written</source>
-    <translation>geschrieben</translation></message>
 </context>
 <context>
   <name>ui::groups::ResetDialog</name>
@@ -23906,6 +24427,37 @@
     <translation>Stoppen Sie zuerst die Consumer der Gruppe, denn Kafka verschiebt einen Offset nur, solange die Gruppe keine Mitglieder hat. Es laufen noch: %1.</translation></message>
   <message><source>The group still has members. A consumer that was killed stays one until its session times out.</source>
     <translation>Die Gruppe hat noch Mitglieder. Ein hart beendeter Consumer bleibt Mitglied, bis seine Sitzung abläuft.</translation></message>
+</context>
+<context>
+  <name>ui::groups::TimelineCard</name>
+  <message><source>Lag</source>
+    <translation>Lag</translation></message>
+  <message><source>Lag unknown</source>
+    <translation>Lag unbekannt</translation></message>
+  <message><source>No data for this period.</source>
+    <translation>Keine Daten für diesen Zeitraum.</translation></message>
+  <message><source>Reads unknown</source>
+    <translation>Leserate unbekannt</translation></message>
+  <message><source>This group has never committed, or its offsets are gone.</source>
+    <translation>Diese Gruppe hat nie committet, oder ihre Offsets sind nicht mehr vorhanden.</translation></message>
+  <message><source>Timeline</source>
+    <translation>Zeitleiste</translation></message>
+  <message><source>Writes unknown</source>
+    <translation>Schreibrate unbekannt</translation></message>
+  <message><source>Written and read</source>
+    <translation>Geschrieben und gelesen</translation></message>
+  <message><source>lag</source>
+    <translation>Lag</translation></message>
+  <message><source>lag in all topics</source>
+    <translation>Lag in allen Topics</translation></message>
+  <message><source>messages</source>
+    <translation>Nachrichten</translation></message>
+  <message><source>messages per second</source>
+    <translation>Nachrichten pro Sekunde</translation></message>
+  <message><source>read</source>
+    <translation>gelesen</translation></message>
+  <message><source>written</source>
+    <translation>geschrieben</translation></message>
 </context>
 <context>
   <name>ui::ksql::CatalogCard</name>
@@ -26466,6 +27018,8 @@
   <name>ui::overview::HappenedCard</name>
   <message><source>%1 to before %2</source>
     <translation>%1 bis vor %2</translation></message>
+  <message><source>Reconstructed from timestamps and commits</source>
+    <translation>Aus Zeitstempeln und Commits rekonstruiert</translation></message>
   <message><source>Show %1 more</source>
     <translation>%1 weitere anzeigen</translation></message>
   <message><source>Show fewer</source>
@@ -28489,6 +29043,129 @@
     <translation>Verwenden Sie nur Buchstaben, Ziffern, „.“, „_“ und „-“.</translation></message>
 </context>
 <context>
+  <name>ui::topics::ActivityCard</name>
+  <message><source>By partition</source>
+    <translation>Nach Partition</translation></message>
+  <message><source>Show its keys</source>
+    <translation>Keys anzeigen</translation></message>
+</context>
+<context>
+  <name>ui::topics::ActivityChart</name>
+  <message><source>%1, %2, by message timestamp.</source>
+    <translation>%1, %2, nach dem Zeitstempel der Nachrichten.</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1: %2</translation></message>
+  <message><source>A week earlier</source>
+    <translation>Vorwoche</translation></message>
+  <message><source>Close</source>
+    <translation>Schließen</translation></message>
+  <message><source>Copy</source>
+    <translation>Kopieren</translation></message>
+  <message><source>From</source>
+    <translation>Ab</translation></message>
+  <message><source>Messages</source>
+    <translation>Nachrichten</translation></message>
+  <message><source>Messages over time</source>
+    <translation>Nachrichten im Zeitverlauf</translation></message>
+  <message><source>Messages per %1</source>
+    <translation>Nachrichten pro %1</translation></message>
+  <message><source>No messages for %1</source>
+    <translation>%1 lang keine Nachrichten</translation></message>
+  <message><source>No messages in this period</source>
+    <translation>Keine Nachrichten in diesem Zeitraum</translation></message>
+  <message><source>Reconstructed from the cluster</source>
+    <translation>Aus dem Cluster rekonstruiert</translation></message>
+  <message><source>Selected: %1, %2.</source>
+    <translation>Ausgewählt: %1, %2.</translation></message>
+  <message><source>Source</source>
+    <translation>Herkunft</translation></message>
+  <message><source>The highest bar is %1, with %2.</source>
+    <translation>Der höchste Balken ist %1, mit %2.</translation></message>
+  <message><source>Unknown</source>
+    <translation>Unbekannt</translation></message>
+  <message><source>Unknown, because %1</source>
+    <translation>Unbekannt. Grund: %1</translation></message>
+  <message><source>Watched</source>
+    <translation>Beobachtet</translation></message>
+  <message><source>a week earlier</source>
+    <translation>Vorwoche</translation></message>
+  <message><source>a week earlier, smoothed</source>
+    <translation>Vorwoche, geglättet</translation></message>
+  <message><source>per %1, by message timestamp</source>
+    <translation>pro %1, nach Zeitstempel</translation></message>
+  <message><source>reconstructed</source>
+    <translation>rekonstruiert</translation></message>
+  <message><source>watched</source>
+    <translation>beobachtet</translation></message>
+</context>
+<context>
+  <name>ui::topics::ActivityPage</name>
+  <message><source>Clear the selection</source>
+    <translation>Auswahl aufheben</translation></message>
+  <message><source>Counted from offsets, by message timestamp</source>
+    <translation>Anhand der Offsets gezählt, nach Zeitstempel</translation></message>
+  <message><source>Describe the whole period again</source>
+    <translation>Wieder den ganzen Zeitraum beschreiben</translation></message>
+  <message><source>Drag over the bars to select a period</source>
+    <translation>Ziehen Sie über die Balken, um einen Zeitraum auszuwählen</translation></message>
+  <message><source>In this period</source>
+    <translation>In diesem Zeitraum</translation></message>
+  <message><source>Last 15 minutes</source>
+    <translation>Letzte 15 Minuten</translation></message>
+  <message><source>Last 24 hours</source>
+    <translation>Letzte 24 Stunden</translation></message>
+  <message><source>Last 6 hours</source>
+    <translation>Letzte 6 Stunden</translation></message>
+  <message><source>Last 7 days</source>
+    <translation>Letzte 7 Tage</translation></message>
+  <message><source>Last hour</source>
+    <translation>Letzte Stunde</translation></message>
+  <message><source>List the messages of the selected bars, or of the whole period</source>
+    <translation>Die Nachrichten der ausgewählten Balken oder des ganzen Zeitraums auflisten</translation></message>
+  <message><source>List the number of messages for each bar</source>
+    <translation>Die Zahl der Nachrichten für jeden Balken auflisten</translation></message>
+  <message><source>No partition gets far more than its share</source>
+    <translation>Keine Partition erhält weit mehr als ihren Anteil</translation></message>
+  <message><source>Not read yet</source>
+    <translation>Noch nicht gelesen</translation></message>
+  <message><source>Open a query that counts the partition's messages of this period by key</source>
+    <translation>Eine Abfrage öffnen, die die Nachrichten der Partition in diesem Zeitraum nach Key zählt</translation></message>
+  <message><source>Open group</source>
+    <translation>Gruppe öffnen</translation></message>
+  <message><source>Open these messages</source>
+    <translation>Nachrichten öffnen</translation></message>
+  <message><source>Prepare to send the messages of the selected bars, or of the whole period, to any topic</source>
+    <translation>Das Senden der Nachrichten der ausgewählten Balken oder des ganzen Zeitraums an ein beliebiges Topic vorbereiten</translation></message>
+  <message><source>Reading the topic's past was cancelled.</source>
+    <translation>Das Lesen der Vergangenheit des Topics wurde abgebrochen.</translation></message>
+  <message><source>Reading the topic's past…</source>
+    <translation>Vergangenheit des Topics wird gelesen…</translation></message>
+  <message><source>Select a group first</source>
+    <translation>Wählen Sie zuerst eine Gruppe aus</translation></message>
+  <message><source>Send again…</source>
+    <translation>Erneut senden…</translation></message>
+  <message><source>Show as table</source>
+    <translation>Als Tabelle anzeigen</translation></message>
+  <message><source>Show the group's diagnosis, partitions and members</source>
+    <translation>Diagnose, Partitionen und Mitglieder der Gruppe anzeigen</translation></message>
+  <message><source>Show the keys of the busiest partition</source>
+    <translation>Die Keys der aktivsten Partition anzeigen</translation></message>
+  <message><source>The topic's past could not be read.</source>
+    <translation>Die Vergangenheit des Topics konnte nicht gelesen werden.</translation></message>
+  <message><source>The topic's past has not been read yet</source>
+    <translation>Die Vergangenheit des Topics wurde noch nicht gelesen</translation></message>
+  <message><source>The topic's past is unknown until the cluster answers.</source>
+    <translation>Die Vergangenheit des Topics ist unbekannt, bis der Cluster antwortet.</translation></message>
+  <message><source>There are no messages in this period</source>
+    <translation>In diesem Zeitraum gibt es keine Nachrichten</translation></message>
+  <message><source>Updated at %1</source>
+    <translation>Aktualisiert um %1</translation></message>
+  <message><source>groups may be missing</source>
+    <translation>Gruppen können fehlen</translation></message>
+  <message><source>reading was cancelled</source>
+    <translation>das Lesen wurde abgebrochen</translation></message>
+</context>
+<context>
   <name>ui::topics::CleanupChoices</name>
   <message><source>%1: %2</source>
     <translation>%1: %2</translation></message>
@@ -28565,29 +29242,6 @@
     <translation>Das Topic wird gerade nicht gelesen</translation></message>
 </context>
 <context>
-  <name>ui::topics::ConsumersPage</name>
-  <message><source>A group appears when it is assigned a partition or commits an offset. Consumers without a group are not listed.</source>
-    <translation>Eine Gruppe erscheint, sobald ihr eine Partition zugewiesen wird oder sie einen Offset committet. Consumer ohne Gruppe werden nicht aufgelistet.</translation></message>
-  <message><source>Consumers</source>
-    <translation>Consumer</translation></message>
-  <message><source>Loading the groups of %1</source>
-    <translation>Gruppen von %1 werden geladen</translation></message>
-  <message><source>No group reads %1</source>
-    <translation>Keine Gruppe liest %1</translation></message>
-  <message><source>No known group reads %1</source>
-    <translation>Keine bekannte Gruppe liest %1</translation></message>
-  <message><source>Open group</source>
-    <translation>Gruppe öffnen</translation></message>
-  <message><source>Select a group first</source>
-    <translation>Wählen Sie zuerst eine Gruppe aus</translation></message>
-  <message><source>Show the group's diagnosis, partitions and members</source>
-    <translation>Diagnose, Partitionen und Mitglieder der Gruppe anzeigen</translation></message>
-  <message><source>There may be some, because %1.</source>
-    <translation>Möglicherweise gibt es welche. Grund: %1.</translation></message>
-  <message><source>groups may be missing</source>
-    <translation>Gruppen können fehlen</translation></message>
-</context>
-<context>
   <name>ui::topics::CreateTopicDialog</name>
   <message numerus="yes"><source>%1 has %n partition(s). The count can only be increased.</source>
     <translation><numerusform>%1 hat %n Partition. Die Anzahl lässt sich nur erhöhen.</numerusform><numerusform>%1 hat %n Partitionen. Die Anzahl lässt sich nur erhöhen.</numerusform></translation></message>
@@ -28631,6 +29285,27 @@
     <translation>orders</translation></message>
 </context>
 <context>
+  <name>ui::topics::HeadlineCard</name>
+  <message><source>Kept for</source>
+    <translation>Retention</translation></message>
+  <message><source>Last message</source>
+    <translation>Letzte Nachricht</translation></message>
+  <message><source>Summary</source>
+    <translation>Zusammenfassung</translation></message>
+  <message><source>as of %1</source>
+    <translation>Stand %1</translation></message>
+  <message><source>no time limit</source>
+    <translation>unbefristet</translation></message>
+  <message><source>none</source><comment>last message</comment>
+    <translation>keine</translation></message>
+  <message><source>oldest is from %1</source>
+    <translation>älteste: %1</translation></message>
+  <message><source>the topic is empty</source>
+    <translation>das Topic ist leer</translation></message>
+  <message><source>unknown</source>
+    <translation>unbekannt</translation></message>
+</context>
+<context>
   <name>ui::topics::KeyExample</name>
   <message><source>%1 more</source>
     <translation>%1 weitere</translation></message>
@@ -28658,6 +29333,17 @@
     <translation>bleibt</translation></message>
   <message><source>tombstone</source>
     <translation>Tombstone</translation></message>
+</context>
+<context>
+  <name>ui::topics::PartitionStrips</name>
+  <message><source>%1: %2.</source>
+    <translation>%1: %2.</translation></message>
+  <message><source>Messages by partition</source>
+    <translation>Nachrichten nach Partition</translation></message>
+  <message><source>Partition %1</source>
+    <translation>Partition %1</translation></message>
+  <message><source>The color shows the mean of these partitions.</source>
+    <translation>Die Farbe zeigt den Mittelwert dieser Partitionen.</translation></message>
 </context>
 <context>
   <name>ui::topics::PartitionsPage</name>
@@ -28693,6 +29379,87 @@
     <translation>intern</translation></message>
   <message><source>tiered</source>
     <translation>ausgelagert</translation></message>
+</context>
+<context>
+  <name>ui::topics::ReadersCard</name>
+  <message numerus="yes"><source>%Ln group(s)</source>
+    <translation><numerusform>%Ln Gruppe</numerusform><numerusform>%Ln Gruppen</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln group(s). There may be more, because %1.</source>
+    <translation><numerusform>%Ln Gruppe. Möglicherweise gibt es weitere. Grund: %1.</numerusform><numerusform>%Ln Gruppen. Möglicherweise gibt es weitere. Grund: %1.</numerusform></translation></message>
+  <message><source>Behind</source>
+    <translation>Rückstand</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>Diagnose</translation></message>
+  <message><source>For this topic only</source>
+    <translation>Nur für dieses Topic</translation></message>
+  <message><source>Group</source>
+    <translation>Gruppe</translation></message>
+  <message><source>Groups that read this topic</source>
+    <translation>Gruppen, die dieses Topic lesen</translation></message>
+  <message><source>Lag</source>
+    <translation>Lag</translation></message>
+  <message><source>Members</source>
+    <translation>Mitglieder</translation></message>
+  <message><source>Members with partitions of this topic</source>
+    <translation>Mitglieder mit Partitionen dieses Topics</translation></message>
+  <message><source>No group reads this topic. Consumers without a group are not listed.</source>
+    <translation>Keine Gruppe liest dieses Topic. Consumer ohne Gruppe werden nicht aufgelistet.</translation></message>
+  <message><source>No known group reads this topic. There may be some, because %1.</source>
+    <translation>Keine bekannte Gruppe liest dieses Topic. Möglicherweise gibt es welche. Grund: %1.</translation></message>
+  <message><source>Over all topics of the group. Each line has its own scale, and is hatched where it is unknown.</source>
+    <translation>Über alle Topics der Gruppe. Jede Linie hat ihre eigene Skala und ist schraffiert, wo sie unbekannt ist.</translation></message>
+  <message><source>State</source>
+    <translation>Zustand</translation></message>
+  <message><source>State in Kafka</source>
+    <translation>Zustand in Kafka</translation></message>
+  <message><source>The age of the oldest unread message in this topic</source>
+    <translation>Das Alter der ältesten ungelesenen Nachricht in diesem Topic</translation></message>
+  <message><source>The cluster has not listed its groups yet.</source>
+    <translation>Der Cluster hat seine Gruppen noch nicht aufgelistet.</translation></message>
+  <message><source>The hatched time is unknown. The group's page says why.</source>
+    <translation>Die schraffierte Zeit ist unbekannt. Die Seite der Gruppe nennt den Grund.</translation></message>
+  <message><source>Time behind in this period</source>
+    <translation>Zeitrückstand im Zeitraum</translation></message>
+  <message><source>Unread messages in this topic</source>
+    <translation>Ungelesene Nachrichten in diesem Topic</translation></message>
+  <message><source>Who reads it</source>
+    <translation>Wer es liest</translation></message>
+</context>
+<context>
+  <name>ui::topics::SelectionPanel</name>
+  <message><source>Already read by</source>
+    <translation>Schon gelesen von</translation></message>
+  <message><source>Busiest %1</source>
+    <translation>Spitze in %1</translation></message>
+  <message><source>Clear</source>
+    <translation>Aufheben</translation></message>
+  <message><source>In partition %1</source>
+    <translation>In Partition %1</translation></message>
+  <message><source>Selected</source>
+    <translation>Auswahl</translation></message>
+  <message><source>Selected period</source>
+    <translation>Ausgewählter Zeitraum</translation></message>
+  <message><source>These groups have committed offsets past the messages.</source>
+    <translation>Diese Gruppen haben Offsets hinter den Nachrichten committet.</translation></message>
+  <message><source>These groups have not committed past all of the messages: %1</source>
+    <translation>Diese Gruppen haben noch nicht über alle Nachrichten hinaus committet: %1</translation></message>
+  <message><source>This partition got the most messages.</source>
+    <translation>Diese Partition erhielt die meisten Nachrichten.</translation></message>
+  <message><source>Whole period</source>
+    <translation>Ganzer Zeitraum</translation></message>
+</context>
+<context>
+  <name>ui::topics::StripFigures</name>
+  <message><source>%1: %2, last message: %3.</source>
+    <translation>%1: %2, letzte Nachricht: %3.</translation></message>
+  <message><source>Last</source>
+    <translation>Letzte</translation></message>
+  <message><source>Messages</source>
+    <translation>Nachrichten</translation></message>
+  <message><source>Share</source>
+    <translation>Anteil</translation></message>
+  <message><source>Shares of the partitions</source>
+    <translation>Anteile der Partitionen</translation></message>
 </context>
 <context>
   <name>ui::topics::TopicActions</name>
@@ -28815,6 +29582,8 @@
     <translation><numerusform>%Ln Topic</numerusform><numerusform>%Ln Topics</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s) not visible</source>
     <translation><numerusform>%Ln Topic nicht sichtbar</numerusform><numerusform>%Ln Topics nicht sichtbar</numerusform></translation></message>
+  <message><source>Activity</source>
+    <translation>Aktivität</translation></message>
   <message><source>Add partitions</source>
     <translation>Partitionen hinzufügen</translation></message>
   <message><source>Browse the topics by how their names begin</source>
@@ -28829,8 +29598,6 @@
     <translation>Bereinigung und Einstellungen</translation></message>
   <message><source>Clone topic</source>
     <translation>Topic klonen</translation></message>
-  <message><source>Consumers</source>
-    <translation>Consumer</translation></message>
   <message><source>Copy as Flink SQL</source>
     <translation>Als Flink-SQL kopieren</translation></message>
   <message><source>Copy as Spark</source>
@@ -28897,10 +29664,10 @@
     <translation>Ihre internen Topics anzeigen</translation></message>
   <message><source>Show or hide internal topics</source>
     <translation>Interne Topics ein- oder ausblenden</translation></message>
-  <message><source>Show the groups that read this topic</source>
-    <translation>Die Gruppen anzeigen, die dieses Topic lesen</translation></message>
   <message><source>Show this topic's leaders, replicas and offsets</source>
     <translation>Leader, Replikate und Offsets dieses Topics anzeigen</translation></message>
+  <message><source>Show this topic's messages over time, and the groups that read it</source>
+    <translation>Die Nachrichten dieses Topics im Zeitverlauf und die Gruppen anzeigen, die es lesen</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>This login may not describe them, so they are not listed or counted.</source>

@@ -27,6 +27,35 @@
     <translation><numerusform>and %n more such change</numerusform><numerusform>and %n more such changes</numerusform></translation></message>
 </context>
 <context>
+  <name>Activity</name>
+  <message numerus="yes"><source>%1 message(s)</source>
+    <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>%1 of %Ln group(s)</source>
+    <translation><numerusform>%1 of %Ln group</numerusform><numerusform>%1 of %Ln groups</numerusform></translation></message>
+  <message numerus="yes"><source>%1 of %Ln known group(s)</source>
+    <translation><numerusform>%1 of %Ln known group</numerusform><numerusform>%1 of %Ln known groups</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln member(s) joined</source>
+    <translation><numerusform>%Ln member joined</numerusform><numerusform>%Ln members joined</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln member(s) joined and left again.</source>
+    <translation><numerusform>%Ln member joined and left again.</numerusform><numerusform>%Ln members joined and left again.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln member(s) left</source>
+    <translation><numerusform>%Ln member left</numerusform><numerusform>%Ln members left</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) expired unread</source>
+    <translation><numerusform>%Ln message expired unread</numerusform><numerusform>%Ln messages expired unread</numerusform></translation></message>
+  <message numerus="yes"><source>About %1 message(s)</source>
+    <translation><numerusform>About %1 message</numerusform><numerusform>About %1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>About %1 message(s) or more</source>
+    <translation><numerusform>About %1 message or more</numerusform><numerusform>About %1 messages or more</numerusform></translation></message>
+  <message numerus="yes"><source>At least %1 message(s)</source>
+    <translation><numerusform>At least %1 message</numerusform><numerusform>At least %1 messages</numerusform></translation></message>
+  <message numerus="yes"><source>Stuck in %Ln partition(s) since %1</source>
+    <translation><numerusform>Stuck in %Ln partition since %1</numerusform><numerusform>Stuck in %Ln partitions since %1</numerusform></translation></message>
+  <message numerus="yes"><source>The group was moved past %Ln message(s) in %1.</source>
+    <translation><numerusform>The group was moved past %Ln message in %1.</numerusform><numerusform>The group was moved past %Ln messages in %1.</numerusform></translation></message>
+  <message numerus="yes"><source>The group went back by %Ln message(s) in %1.</source>
+    <translation><numerusform>The group went back by %Ln message in %1.</numerusform><numerusform>The group went back by %Ln messages in %1.</numerusform></translation></message>
+</context>
+<context>
   <name>Alerts</name>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
@@ -139,6 +168,13 @@
     <translation><numerusform>Apply %n change</numerusform><numerusform>Apply %n changes</numerusform></translation></message>
   <message numerus="yes"><source>this login cannot see %Ln topic(s)</source>
     <translation><numerusform>this login cannot see %Ln topic</numerusform><numerusform>this login cannot see %Ln topics</numerusform></translation></message>
+</context>
+<context>
+  <name>Charts</name>
+  <message numerus="yes"><source>%1 request(s) and %2</source>
+    <translation><numerusform>%1 request and %2</numerusform><numerusform>%1 requests and %2</numerusform></translation></message>
+  <message numerus="yes"><source>%n line(s) unknown</source>
+    <translation><numerusform>%n line unknown</numerusform><numerusform>%n lines unknown</numerusform></translation></message>
 </context>
 <context>
   <name>ClusterNotice</name>
@@ -257,6 +293,10 @@
     <translation><numerusform>Its committed offset has gone back %Ln time, most recently by %1.</numerusform><numerusform>Its committed offset has gone back %Ln times, most recently by %1.</numerusform></translation></message>
   <message numerus="yes"><source>Its members have joined again %Ln time(s), about every %1.</source>
     <translation><numerusform>Its members have joined again %Ln time, about every %1.</numerusform><numerusform>Its members have joined again %Ln times, about every %1.</numerusform></translation></message>
+  <message numerus="yes"><source>Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts %Ln member(s) as alive.</source>
+    <translation><numerusform>Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts %Ln member as alive.</numerusform><numerusform>Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts %Ln members as alive.</numerusform></translation></message>
+  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before the group read them.</source>
+    <translation><numerusform>Samsa saw %Ln message expire before the group read it.</numerusform><numerusform>Samsa saw %Ln messages expire before the group read them.</numerusform></translation></message>
   <message numerus="yes"><source>The group has %Ln member(s), but none has that assignment.</source>
     <translation><numerusform>The group has %Ln member, but it does not have that assignment.</numerusform><numerusform>The group has %Ln members, but none has that assignment.</numerusform></translation></message>
   <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
@@ -1123,6 +1163,13 @@
     <translation><numerusform>%1 message</numerusform><numerusform>%1 messages</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s)</source>
     <translation><numerusform>%Ln partition</numerusform><numerusform>%Ln partitions</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::topics::ReadersCard</name>
+  <message numerus="yes"><source>%Ln group(s)</source>
+    <translation><numerusform>%Ln group</numerusform><numerusform>%Ln groups</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln group(s). There may be more, because %1.</source>
+    <translation><numerusform>%Ln group. There may be more, because %1.</numerusform><numerusform>%Ln groups. There may be more, because %1.</numerusform></translation></message>
 </context>
 <context>
   <name>ui::topics::TopicActions</name>

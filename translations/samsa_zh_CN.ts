@@ -615,6 +615,319 @@
     <translation>您无权查看用户</translation></message>
 </context>
 <context>
+  <name>Activity</name>
+  <message><source>%1 a week earlier</source>
+    <translation>一周前 %1</translation></message>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 及另外 %2 个</translation></message>
+  <message><source>%1 expired unread</source>
+    <translation>%1 条未读即过期</translation></message>
+  <message><source>%1 for %2</source>
+    <translation>%1，持续 %2</translation></message>
+  <message><source>%1 for at least %2</source>
+    <translation>%1，持续至少 %2</translation></message>
+  <message><source>%1 is approximate in steps between %2 and %3, because %4.</source>
+    <translation>在 %2 至 %3 之间的部分时段，%1为近似值。原因：%4。</translation></message>
+  <message><source>%1 is unknown in steps between %2 and %3, because %4.</source>
+    <translation>在 %2 至 %3 之间的部分时段，%1未知。原因：%4。</translation></message>
+  <message><source>%1 joined.</source>
+    <translation>%1 已加入。</translation></message>
+  <message><source>%1 left, and %2 joined.</source>
+    <translation>%1 已离开，%2 已加入。</translation></message>
+  <message><source>%1 left.</source>
+    <translation>%1 已离开。</translation></message>
+  <message><source>%1 members were replaced</source>
+    <translation>%1 个成员被替换</translation></message>
+  <message numerus="yes"><source>%1 message(s)</source>
+    <translation><numerusform>%1 条消息</numerusform></translation></message>
+  <message><source>%1 messages in this period.</source>
+    <translation>此时间段内有 %1 条消息。</translation></message>
+  <message numerus="yes"><source>%1 of %Ln group(s)</source>
+    <translation><numerusform>%Ln 个组中的 %1 个</numerusform></translation></message>
+  <message numerus="yes"><source>%1 of %Ln known group(s)</source>
+    <translation><numerusform>%Ln 个已知组中的 %1 个</numerusform></translation></message>
+  <message><source>%1 others</source>
+    <translation>其他 %1 个</translation></message>
+  <message><source>%1 skipped</source>
+    <translation>跳过 %1 条</translation></message>
+  <message><source>%1, %2</source><comment>a day and its hours</comment>
+    <translation>%1 %2</translation></message>
+  <message><source>%1, %2 after %3</source>
+    <translation>%1，始于%3后 %2</translation></message>
+  <message><source>%1, when %2</source>
+    <translation>%1，当时%2</translation></message>
+  <message numerus="yes"><source>%Ln member(s) joined</source>
+    <translation><numerusform>%Ln 个成员加入</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln member(s) joined and left again.</source>
+    <translation><numerusform>%Ln 个成员加入后又离开。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln member(s) left</source>
+    <translation><numerusform>%Ln 个成员离开</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) expired unread</source>
+    <translation><numerusform>%Ln 条消息未读即过期</numerusform></translation></message>
+  <message><source>A member joined and left again</source>
+    <translation>一个成员加入后又离开</translation></message>
+  <message><source>A part of the period is unknown because %1.</source>
+    <translation>此时间段有一部分未知。原因：%1。</translation></message>
+  <message numerus="yes"><source>About %1 message(s)</source>
+    <translation><numerusform>约 %1 条消息</numerusform></translation></message>
+  <message numerus="yes"><source>About %1 message(s) or more</source>
+    <translation><numerusform>约 %1 条消息或更多</numerusform></translation></message>
+  <message><source>About %1 messages in the known part of this period.</source>
+    <translation>此时间段的已知部分约有 %1 条消息。</translation></message>
+  <message><source>About %1 messages in this period.</source>
+    <translation>此时间段内约有 %1 条消息。</translation></message>
+  <message><source>About one message in this period.</source>
+    <translation>此时间段内约有 1 条消息。</translation></message>
+  <message><source>All %1 members were replaced</source>
+    <translation>全部 %1 个成员被替换</translation></message>
+  <message><source>Also read what is only in tiered storage, which is slow and may cost money.</source>
+    <translation>同时读取仅存于分层存储的数据。这样做较慢，且可能产生费用。</translation></message>
+  <message numerus="yes"><source>At least %1 message(s)</source>
+    <translation><numerusform>至少 %1 条消息</numerusform></translation></message>
+  <message><source>At least %1 messages in this period.</source>
+    <translation>此时间段内至少有 %1 条消息。</translation></message>
+  <message><source>At least one message in this period.</source>
+    <translation>此时间段内至少有 1 条消息。</translation></message>
+  <message><source>Back to normal since %1.</source>
+    <translation>自 %1 起恢复正常。</translation></message>
+  <message><source>Back to normal since then.</source>
+    <translation>此后恢复正常。</translation></message>
+  <message><source>Before that, it got about %1 per %2.</source>
+    <translation>此前每 %2 约收到 %1 条。</translation></message>
+  <message><source>Both members were replaced</source>
+    <translation>两个成员均被替换</translation></message>
+  <message><source>By default it shows the last 24 hours. It counts offsets by message timestamp, so Samsa need not have been running. A step says why it is approximate or unknown, and an unknown one is null. A terminal shows a chart, and a pipe gets a table.</source>
+    <translation>默认显示最近 24 小时。按消息时间戳统计偏移量，因此无需 Samsa 当时正在运行。近似或未知的时段会注明原因，未知时段的值为 null。在终端中显示图表，通过管道则输出表格。</translation></message>
+  <message><source>Counts are approximate and the hatched time is unknown, because %1.</source>
+    <translation>数量为近似值，斜线部分的时间未知。原因：%1。</translation></message>
+  <message><source>Counts are approximate, because %1.</source>
+    <translation>数量为近似值。原因：%1。</translation></message>
+  <message><source>Falling behind since %1</source>
+    <translation>自 %1 起越落越远</translation></message>
+  <message><source>It is recovering.</source>
+    <translation>正在恢复。</translation></message>
+  <message><source>It was %1.</source>
+    <translation>该成员是 %1。</translation></message>
+  <message><source>Its only member was replaced</source>
+    <translation>唯一的成员被替换</translation></message>
+  <message><source>Joined and left</source>
+    <translation>加入后离开</translation></message>
+  <message><source>Member replaced</source>
+    <translation>成员被替换</translation></message>
+  <message><source>Members changed</source>
+    <translation>成员变更</translation></message>
+  <message><source>Members kept restarting</source>
+    <translation>成员反复重启</translation></message>
+  <message><source>Members replaced</source>
+    <translation>成员被替换</translation></message>
+  <message><source>Members restarting</source>
+    <translation>成员重启中</translation></message>
+  <message><source>Messages were skipped</source>
+    <translation>消息被跳过</translation></message>
+  <message><source>No member read %1.</source>
+    <translation>当时没有成员读取 %1。</translation></message>
+  <message><source>No member reads %1.</source>
+    <translation>没有成员读取 %1。</translation></message>
+  <message><source>No messages</source>
+    <translation>没有消息</translation></message>
+  <message><source>No messages in the known part of this period.</source>
+    <translation>此时间段的已知部分没有消息。</translation></message>
+  <message><source>No messages in this period.</source>
+    <translation>此时间段内没有消息。</translation></message>
+  <message><source>Not being read since %1</source>
+    <translation>自 %1 起无成员读取</translation></message>
+  <message><source>Not known</source>
+    <translation>未知</translation></message>
+  <message><source>Nothing is being committed in %1, while messages wait.</source>
+    <translation>%1 中有消息在等待，但没有任何提交。</translation></message>
+  <message><source>Nothing is known about this period.</source>
+    <translation>此时间段的情况未知。</translation></message>
+  <message><source>Nothing was committed in %1 while messages waited.</source>
+    <translation>当时 %1 中有消息在等待，但没有任何提交。</translation></message>
+  <message><source>Offsets reset</source>
+    <translation>偏移量重置</translation></message>
+  <message><source>Offsets were reset</source>
+    <translation>偏移量被重置</translation></message>
+  <message><source>One member was replaced</source>
+    <translation>一个成员被替换</translation></message>
+  <message><source>One message in this period.</source>
+    <translation>此时间段内有 1 条消息。</translation></message>
+  <message><source>Partition %1 gets %2 of the messages, %3 times an even share.</source>
+    <translation>分区 %1 收到 %2 的消息，是平均份额的 %3 倍。</translation></message>
+  <message><source>Reads the group's past from the cluster, by default for the last 6 hours. Each point has the lag at its time, and the messages that were written and read in the step after it. The events are changes of members, resets and problems. Commits and members need the right to read __consumer_offsets.</source>
+    <translation>从集群读取组的过往数据，默认为最近 6 小时。每个点包含当时的积压，以及随后一个时段内写入和读取的消息数。事件包括成员变更、重置和问题。获取提交和成员信息需要 __consumer_offsets 的读取权限。</translation></message>
+  <message><source>Rebalancing since %1</source>
+    <translation>自 %1 起处于再均衡中</translation></message>
+  <message><source>Samsa has kept only some of the commits of that time</source>
+    <translation>Samsa 只保留了当时的部分提交</translation></message>
+  <message><source>Show how many messages a topic got over time</source>
+    <translation>显示主题在各时段收到的消息数</translation></message>
+  <message><source>Show what happened to a group</source>
+    <translation>显示组发生了什么</translation></message>
+  <message><source>Silent from %1 to %2, then a burst.</source>
+    <translation>%1 至 %2 断流，随后出现突增。</translation></message>
+  <message><source>Silent from %1 to %2.</source>
+    <translation>%1 至 %2 断流。</translation></message>
+  <message><source>Silent since %1.</source>
+    <translation>自 %1 起断流。</translation></message>
+  <message><source>Some steps are approximate because %1.</source>
+    <translation>部分时段为近似值。原因：%1。</translation></message>
+  <message><source>Some steps are unknown because %1.</source>
+    <translation>部分时段未知。原因：%1。</translation></message>
+  <message><source>Stuck in %1 since %2</source>
+    <translation>自 %2 起卡在 %1</translation></message>
+  <message numerus="yes"><source>Stuck in %Ln partition(s) since %1</source>
+    <translation><numerusform>自 %1 起卡在 %Ln 个分区</numerusform></translation></message>
+  <message><source>That happened at an earlier time, when Samsa was not watching.</source>
+    <translation>此事发生在更早的时候，当时 Samsa 未在观察。</translation></message>
+  <message><source>That is far fewer than a week earlier.</source>
+    <translation>远少于一周前。</translation></message>
+  <message><source>That is far more than a week earlier.</source>
+    <translation>远多于一周前。</translation></message>
+  <message><source>The burst roughly made up for the gap: about %1 messages short, then %2 extra.</source>
+    <translation>突增大致补上了缺口：先少了约 %1 条消息，随后多出 %2 条。</translation></message>
+  <message><source>The client IDs stayed the same.</source>
+    <translation>客户端 ID 未变。</translation></message>
+  <message><source>The earlier members are not known.</source>
+    <translation>之前的成员未知。</translation></message>
+  <message><source>The end of the period. By default it is now.</source>
+    <translation>时间段的终点。默认为现在。</translation></message>
+  <message><source>The figures are approximate because %1.</source>
+    <translation>这些数字为近似值。原因：%1。</translation></message>
+  <message numerus="yes"><source>The group was moved past %Ln message(s) in %1.</source>
+    <translation><numerusform>该组在 %1 中被前移，跳过了 %Ln 条消息。</numerusform></translation></message>
+  <message numerus="yes"><source>The group went back by %Ln message(s) in %1.</source>
+    <translation><numerusform>该组在 %1 中回退了 %Ln 条消息。</numerusform></translation></message>
+  <message><source>The group.</source>
+    <translation>组。</translation></message>
+  <message><source>The hatched time is unknown, because %1.</source>
+    <translation>斜线部分的时间未知。原因：%1。</translation></message>
+  <message><source>The lag</source>
+    <translation>积压</translation></message>
+  <message><source>The lag grew in %1.</source>
+    <translation>%1 中的积压增加了。</translation></message>
+  <message><source>The last came at %1.</source>
+    <translation>最后一条于 %1 到达。</translation></message>
+  <message><source>The last came on %1.</source>
+    <translation>最后一条于 %1 到达。</translation></message>
+  <message><source>The last member left</source>
+    <translation>最后一个成员已离开</translation></message>
+  <message><source>The length of a step, such as 10m. By default the period has up to 180 round steps.</source>
+    <translation>每个时段的长度，例如 10m。默认将时间段分为最多 180 个长度取整的时段。</translation></message>
+  <message><source>The members changed</source>
+    <translation>成员发生了变更</translation></message>
+  <message><source>The oldest part was left unread to stay within that limit. Ask for a shorter period or a longer step.</source>
+    <translation>为了不超出该限额，最早的部分未读取。请缩短时间段或增大步长。</translation></message>
+  <message><source>The peak was %1 in the %2 from %3.</source>
+    <translation>峰值为 %1 条，出现在自 %3 起的 %2 内。</translation></message>
+  <message><source>The same period a week earlier had %1.</source>
+    <translation>一周前的同一时间段有 %1 条。</translation></message>
+  <message><source>The start of the period, such as '6 h ago' or 'yesterday 14:00'.</source>
+    <translation>时间段的起点，例如“6小时前”或“昨天 14:00”。</translation></message>
+  <message><source>The steps are counted from offsets, by message timestamp.</source>
+    <translation>各时段的数量根据偏移量按消息时间戳统计。</translation></message>
+  <message><source>The topic was about %1 messages short, and then got %2 extra.</source>
+    <translation>该主题先少了约 %1 条消息，随后多出 %2 条。</translation></message>
+  <message><source>The topic.</source>
+    <translation>主题。</translation></message>
+  <message><source>They came steadily, at about %1 per %2.</source>
+    <translation>消息平稳到达，每 %2 约 %1 条。</translation></message>
+  <message><source>They were deleted from %1 before the group read them.</source>
+    <translation>这些消息在该组读取之前已从 %1 中删除。</translation></message>
+  <message><source>This rests on the messages' timestamps.</source>
+    <translation>此结论基于消息的时间戳。</translation></message>
+  <message><source>This took %1 of at most %2 requests, and %3 of at most %4.</source>
+    <translation>本次用了 %1 个请求（上限 %2）和 %3（上限 %4）。</translation></message>
+  <message><source>Waiting for a broker since %1</source>
+    <translation>自 %1 起等待 Broker</translation></message>
+  <message><source>Waiting for an open transaction since %1</source>
+    <translation>自 %1 起等待未结束的事务</translation></message>
+  <message><source>What is only in tiered storage was left unread. Add --tiered to read it.</source>
+    <translation>仅存于分层存储的数据未读取。添加 --tiered 即可读取。</translation></message>
+  <message><source>What was read</source>
+    <translation>读取量</translation></message>
+  <message><source>What was written</source>
+    <translation>写入量</translation></message>
+  <message><source>Writes are counted by message timestamp, and reading by commits.</source>
+    <translation>写入量按消息时间戳统计，读取量按提交统计。</translation></message>
+  <message><source>a member joined</source>
+    <translation>一个成员加入</translation></message>
+  <message><source>a member joined and left again</source>
+    <translation>一个成员加入又离开</translation></message>
+  <message><source>a member left</source>
+    <translation>一个成员离开</translation></message>
+  <message><source>a member was replaced</source>
+    <translation>一个成员被替换</translation></message>
+  <message><source>a step must be longer than zero</source>
+    <translation>步长必须大于零</translation></message>
+  <message><source>about %1</source>
+    <translation>约 %1</translation></message>
+  <message><source>about %1 or more</source>
+    <translation>约 %1 或更多</translation></message>
+  <message><source>all %1 groups</source>
+    <translation>全部 %1 个组</translation></message>
+  <message><source>at least %1</source>
+    <translation>至少 %1</translation></message>
+  <message><source>in the future</source>
+    <translation>在未来</translation></message>
+  <message><source>it was counted as the messages arrived, and their timestamps say otherwise</source>
+    <translation>这是按消息到达时间统计的，与其时间戳不符</translation></message>
+  <message><source>it was counted from polls of the offsets</source>
+    <translation>这是通过轮询偏移量统计的</translation></message>
+  <message><source>its last member left</source>
+    <translation>最后一个成员离开</translation></message>
+  <message><source>its member was replaced</source>
+    <translation>其成员被替换</translation></message>
+  <message><source>its members began to restart</source>
+    <translation>其成员开始反复重启</translation></message>
+  <message><source>its members changed</source>
+    <translation>其成员变更</translation></message>
+  <message><source>its members were replaced</source>
+    <translation>其成员被替换</translation></message>
+  <message><source>its offsets were reset</source>
+    <translation>其偏移量被重置</translation></message>
+  <message><source>messages were skipped</source>
+    <translation>消息被跳过</translation></message>
+  <message><source>new members joined</source>
+    <translation>新成员加入</translation></message>
+  <message><source>none a week earlier</source>
+    <translation>一周前没有</translation></message>
+  <message><source>only a part of the step is known</source>
+    <translation>该时段只有一部分已知</translation></message>
+  <message><source>read the activity of %1</source>
+    <translation>读取 %1 的活动</translation></message>
+  <message><source>some members left</source>
+    <translation>部分成员离开</translation></message>
+  <message><source>some members were replaced</source>
+    <translation>部分成员被替换</translation></message>
+  <message><source>the commits before that time were not found</source>
+    <translation>未找到该时间之前的提交</translation></message>
+  <message><source>the commits of that time do not tell how much was read</source>
+    <translation>从当时的提交无法得知读取量</translation></message>
+  <message><source>the group had no committed offsets</source>
+    <translation>该组当时没有已提交的偏移量</translation></message>
+  <message><source>the group had not committed in every partition</source>
+    <translation>该组当时并未在每个分区都提交过</translation></message>
+  <message><source>the group passed messages that may have expired unread</source>
+    <translation>该组越过的消息可能未读即过期</translation></message>
+  <message><source>the group's commits of that time have not been read</source>
+    <translation>尚未读取该组当时的提交</translation></message>
+  <message><source>the messages' timestamps do not fit the commits</source>
+    <translation>消息的时间戳与提交不符</translation></message>
+  <message><source>the next commit has not come yet</source>
+    <translation>下一次提交尚未到来</translation></message>
+  <message><source>the oldest unread message is older than the period</source>
+    <translation>最早的未读消息早于此时间段</translation></message>
+  <message><source>the period must begin in the past, and before its end</source>
+    <translation>时间段的起点必须在过去，且早于终点</translation></message>
+  <message><source>the period would have %1 steps, and at most %2 are allowed; choose a longer step or a shorter period</source>
+    <translation>此时间段将有 %1 个时段，但最多允许 %2 个；请增大步长或缩短时间段</translation></message>
+  <message><source>today, %1</source>
+    <translation>今天 %1</translation></message>
+  <message><source>unknown</source>
+    <translation>未知</translation></message>
+</context>
+<context>
   <name>Alerts</name>
   <message><source>%1 and %2 more</source>
     <translation>%1 及另外 %2 个</translation></message>
@@ -798,6 +1111,8 @@
     <translation>正在查找备份</translation></message>
   <message><source>Messages expired unread</source>
     <translation>消息未读即过期</translation></message>
+  <message><source>Messages no longer expire unread</source>
+    <translation>消息不再未读即过期</translation></message>
   <message><source>No backup of this cluster was completed on this computer</source>
     <translation>此计算机上尚未完成过此集群的备份</translation></message>
   <message><source>No connector task has failed</source>
@@ -860,6 +1175,8 @@
     <translation>Samsa 可以向此 Webhook 发送告警</translation></message>
   <message><source>Samsa checks these rules while its window is open. The cluster is not changed.</source>
     <translation>Samsa 在窗口打开期间检查这些规则。集群不会被更改。</translation></message>
+  <message><source>Samsa did not watch all the time, but saw %1 expire unread</source>
+    <translation>Samsa 并未全程观察，但发现 %1未读即过期</translation></message>
   <message><source>Samsa has not watched the group for long enough</source>
     <translation>Samsa 监视该组的时间还不够长</translation></message>
   <message><source>Samsa has not watched the topic for long enough</source>
@@ -978,6 +1295,8 @@
     <translation>已保存的 URL 和请求头将被删除。</translation></message>
   <message><source>The topic cannot be checked</source>
     <translation>无法检查该主题</translation></message>
+  <message><source>The topic gets messages again</source>
+    <translation>该主题重新收到消息</translation></message>
   <message><source>The topic gets messages again, but has not recovered yet</source>
     <translation>该主题已重新收到消息，但尚未恢复</translation></message>
   <message><source>The topic has had no message for %1</source>
@@ -1008,6 +1327,8 @@
     <translation>此连接没有 Connect 集群</translation></message>
   <message><source>This login cannot see any topic</source>
     <translation>此登录身份看不到任何主题</translation></message>
+  <message><source>This problem has ended, and another one has begun</source>
+    <translation>此问题已结束，但出现了另一个问题</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
   <message><source>Topic</source>
@@ -1181,6 +1502,8 @@
     <translation>类型</translation></message>
   <message><source>Known only for exactly-once applications</source>
     <translation>仅精确一次的应用可知</translation></message>
+  <message><source>Known since</source>
+    <translation>已知起始时间</translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
   <message><source>Left alone, because they may belong to another application: %1. Include those that belong to %2, or it restores its old state from them.</source>
@@ -1213,6 +1536,8 @@
     <translation>分区</translation></message>
   <message><source>Reads</source>
     <translation>读取</translation></message>
+  <message><source>Reads the group's past, watches it for a few seconds, and gives the cause, since when, the evidence, a forecast and the next step. Where the past cannot be read, a group that commits nothing may take three minutes to tell from one that commits rarely.</source>
+    <translation>读取组的过往数据并观察几秒，然后给出原因、开始时间、证据、预测和下一步。若无法读取过往数据，区分从不提交的组和很少提交的组可能需要三分钟。</translation></message>
   <message><source>Replace these placeholders before you run this: %1.</source>
     <translation>运行前请替换这些占位符：%1。</translation></message>
   <message><source>Report only on this topic.</source>
@@ -1263,6 +1588,8 @@
     <translation>%1 的第一条未提交消息</translation></message>
   <message><source>The format is that of the subject, because no message could be read: %1</source>
     <translation>由于无法读取任何消息，采用 Subject 的格式：%1</translation></message>
+  <message><source>The group's past is not known, because %1.</source>
+    <translation>该组的过往情况未知。原因：%1。</translation></message>
   <message><source>The group.</source>
     <translation>组。</translation></message>
   <message><source>The keys of %1</source>
@@ -1303,10 +1630,10 @@
     <translation>不确定的原因</translation></message>
   <message><source>Updates and deletes need the whole old row. In PostgreSQL, set REPLICA IDENTITY FULL.</source>
     <translation>更新和删除需要完整的旧行。在 PostgreSQL 中请设置 REPLICA IDENTITY FULL。</translation></message>
-  <message><source>Watch for this long, such as 3m. By default it stops when it finds a problem or no lag, and within a minute.</source>
-    <translation>观察的时长，例如 3m。默认在发现问题或确认没有积压后停止，最长一分钟。</translation></message>
-  <message><source>Watches the group, and gives the cause, the evidence, a forecast and the next step. A group that commits nothing may take three minutes to tell from one that commits rarely.</source>
-    <translation>观察该组，并给出原因、证据、预测和下一步。区分从不提交的组和很少提交的组可能需要三分钟。</translation></message>
+  <message><source>Watch for this long, such as 3m. By default it stops when it is sure, and within a minute.</source>
+    <translation>观察的时长，例如 3m。默认在得出确定结论时停止，最长一分钟。</translation></message>
+  <message><source>When</source>
+    <translation>时间</translation></message>
   <message><source>With flink-connector-kafka instead, remove org.apache.flink.kafka.shaded. from the class names.</source>
     <translation>若改用 flink-connector-kafka，请从类名中去掉 org.apache.flink.kafka.shaded.。</translation></message>
   <message><source>Write a Flink SQL or Spark source for a topic</source>
@@ -2255,8 +2582,8 @@
     <translation>没有组读取 %1。</translation></message>
   <message><source>Nothing can be sent like this.</source>
     <translation>按当前设置无法发送任何消息。</translation></message>
-  <message><source>Samsa did not note their offsets, so it cannot say who has read them. The topic's Consumers tab shows how far each group is.</source>
-    <translation>Samsa 未记录它们的偏移量，因此无法判断谁已读取。主题的“消费者”标签页显示了各组的进度。</translation></message>
+  <message><source>Samsa did not note their offsets, so it cannot say who has read them. The topic's Activity tab shows how far each group is.</source>
+    <translation>Samsa 未记录这些消息的偏移量，因此无法判断谁已读取。主题的“活动”标签页会显示每个组的进度。</translation></message>
   <message><source>Samsa does not know yet which groups have read this topic.</source>
     <translation>Samsa 尚不知道哪些组读取过此主题。</translation></message>
   <message><source>Some groups may be missing, because %1.</source>
@@ -2495,18 +2822,54 @@
   <name>Charts</name>
   <message><source>%1 ms</source>
     <translation>%1 毫秒</translation></message>
+  <message numerus="yes"><source>%1 request(s) and %2</source>
+    <translation><numerusform>%1 个请求和 %2</numerusform></translation></message>
   <message><source>%1, mean of %2</source>
     <translation>%1，%2 平均值</translation></message>
   <message><source>%1/s</source>
     <translation>%1/秒</translation></message>
+  <message><source>%1: approximate, because %2.</source>
+    <translation>%1：近似值。原因：%2。</translation></message>
+  <message><source>%1: unknown, because %2.</source>
+    <translation>%1：未知。原因：%2。</translation></message>
+  <message numerus="yes"><source>%n line(s) unknown</source>
+    <translation><numerusform>%n 条曲线未知</numerusform></translation></message>
   <message><source>0 s</source>
     <translation>0 秒</translation></message>
+  <message><source>A part of this period is only in tiered storage.</source>
+    <translation>此时间段有一部分仅存于分层存储。</translation></message>
+  <message><source>Approximate, because %1.</source>
+    <translation>近似值。原因：%1。</translation></message>
+  <message><source>Cancel</source>
+    <translation>取消</translation></message>
   <message><source>Close</source>
     <translation>关闭</translation></message>
+  <message><source>Continue reading</source>
+    <translation>继续读取</translation></message>
   <message><source>Copy</source>
     <translation>复制</translation></message>
+  <message><source>How it is known</source>
+    <translation>数据来源</translation></message>
+  <message><source>Include tiered storage</source>
+    <translation>包含分层存储</translation></message>
   <message><source>No data for this period.</source>
     <translation>此时段没有数据。</translation></message>
+  <message><source>Partly approximate:</source>
+    <translation>部分为近似值：</translation></message>
+  <message><source>Reading the past from the cluster…</source>
+    <translation>正在从集群读取过往数据…</translation></message>
+  <message><source>Reading the past took %1.</source>
+    <translation>读取过往数据用了 %1。</translation></message>
+  <message><source>Reading the past was cancelled.</source>
+    <translation>已取消读取过往数据。</translation></message>
+  <message><source>Reconstructed</source>
+    <translation>重建</translation></message>
+  <message><source>Reconstructed by message timestamp.</source>
+    <translation>按消息时间戳重建。</translation></message>
+  <message><source>Samsa could not read the past, and will try again. %1</source>
+    <translation>Samsa 无法读取过往数据，将会重试。%1</translation></message>
+  <message><source>Samsa stopped reading at its limit of %1.</source>
+    <translation>Samsa 已达到限额（%1），停止了读取。</translation></message>
   <message><source>Save chart as CSV</source>
     <translation>将图表保存为 CSV</translation></message>
   <message><source>Save chart as image</source>
@@ -2517,12 +2880,42 @@
     <translation>将当前图表保存为 PNG</translation></message>
   <message><source>Saved %1</source>
     <translation>已保存 %1</translation></message>
+  <message><source>The others are known only while Samsa watches.</source>
+    <translation>其余的仅在 Samsa 观察期间可知。</translation></message>
   <message><source>There is no chart here.</source>
     <translation>此处没有图表。</translation></message>
+  <message><source>This view may cost the cluster %1. It has cost %2.</source>
+    <translation>此视图最多可消耗集群 %1。目前已消耗 %2。</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
+  <message><source>Unknown</source>
+    <translation>未知</translation></message>
+  <message><source>Unknown at times:</source>
+    <translation>部分时间未知：</translation></message>
+  <message><source>Unknown before %1:</source>
+    <translation>%1 之前未知：</translation></message>
+  <message><source>Unknown from %1 to %2:</source>
+    <translation>%1 至 %2 未知：</translation></message>
+  <message><source>Unknown, because %1.</source>
+    <translation>未知。原因：%1。</translation></message>
+  <message><source>Unknown:</source>
+    <translation>未知：</translation></message>
+  <message><source>Watched</source>
+    <translation>观察所得</translation></message>
+  <message><source>Watched since %1</source>
+    <translation>自 %1 起观察</translation></message>
+  <message><source>about %1</source>
+    <translation>约 %1</translation></message>
   <message><source>and %1 more</source>
     <translation>另有 %1 个</translation></message>
+  <message><source>by message timestamp</source>
+    <translation>按消息时间戳</translation></message>
+  <message><source>from Prometheus</source>
+    <translation>来自 Prometheus</translation></message>
+  <message><source>from timestamps and commits</source>
+    <translation>根据时间戳和提交</translation></message>
+  <message><source>watched</source>
+    <translation>观察所得</translation></message>
 </context>
 <context>
   <name>ClientSettings</name>
@@ -4893,31 +5286,6 @@
     <translation>此前：%1</translation></message>
 </context>
 <context>
-  <name>ConsumersPage</name>
-  <message><source>Behind</source>
-    <translation>落后</translation></message>
-  <message><source>Diagnosis</source>
-    <translation>诊断</translation></message>
-  <message><source>For this topic only</source>
-    <translation>仅针对此主题</translation></message>
-  <message><source>Group</source>
-    <translation>组</translation></message>
-  <message><source>Lag</source>
-    <translation>积压</translation></message>
-  <message><source>Members</source>
-    <translation>成员</translation></message>
-  <message><source>Members with partitions of this topic</source>
-    <translation>分配有此主题分区的成员</translation></message>
-  <message><source>State</source>
-    <translation>状态</translation></message>
-  <message><source>The age of the oldest unread message in this topic</source>
-    <translation>此主题中最早一条未读消息距今的时间</translation></message>
-  <message><source>Unread messages in this topic</source>
-    <translation>此主题中的未读消息</translation></message>
-  <message><source>Verdict</source>
-    <translation>判定</translation></message>
-</context>
-<context>
   <name>CopiesCard</name>
   <message><source>Change</source>
     <translation>变更</translation></message>
@@ -5137,6 +5505,10 @@
     <translation>%1 的读取速率为 %2，而写入速率为 %3。此前一直跟得上，因此这可能只是暂时的波峰。</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1：%2</translation></message>
+  <message><source>A consumer joins but gets no further in %1.</source>
+    <translation>有消费者加入，但在 %1 中没有进展。</translation></message>
+  <message><source>A consumer that fails as soon as it joins can look the same.</source>
+    <translation>一加入就失败的消费者也可能有同样的表现。</translation></message>
   <message><source>A member joins about every %1, reads what is waiting, and leaves.</source>
     <translation>约每 %1 有一个成员加入，读完等待中的消息后离开。</translation></message>
   <message><source>A member may be stuck in %1.</source>
@@ -5167,6 +5539,8 @@
     <translation>一个未结束的事务在 %1 中阻塞了该组。</translation></message>
   <message><source>An open transaction would look the same, and this login cannot show one.</source>
     <translation>未结束的事务也会有同样的表现，而当前登录身份无法查看事务。</translation></message>
+  <message><source>At %1, a consumer joined and left at once without committing. Samsa sees only a few of such short attempts.</source>
+    <translation>%1，一个消费者加入后未提交便立即离开。此类短暂的尝试，Samsa 只能看到少数几次。</translation></message>
   <message><source>At %1, the offset of %2 went back by %3.</source>
     <translation>%2 的偏移量在 %1 回退了 %3。</translation></message>
   <message><source>At any moment</source>
@@ -5213,8 +5587,6 @@
     <translation>该组每读取 %1 条消息提交一次分区，与 Sink 连接器在文件写满时的做法相同。</translation></message>
   <message><source>It has been rebalancing for at least %1. A rebalance waits until every member has polled again.</source>
     <translation>再均衡已持续至少 %1。再均衡会一直等到每个成员都再次轮询。</translation></message>
-  <message><source>It has had no member in the %1 that Samsa has watched.</source>
-    <translation>在 Samsa 观察的 %1 内，该组一直没有成员。</translation></message>
   <message><source>It has no members, and no offset has moved for %1. Consumers that pick their own partitions and commit less often than that would look the same.</source>
     <translation>该组没有成员，且偏移量已有 %1 未移动。自行选择分区且提交间隔更长的消费者也会有同样的表现。</translation></message>
   <message><source>It has not answered for at least %1, so Samsa cannot see the group or confirm that it exists.</source>
@@ -5283,6 +5655,8 @@
     <translation>请在该成员的日志中查看其在等待什么。</translation></message>
   <message><source>Look in the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
     <translation>请在成员的日志中查找崩溃，以及耗时超过 max.poll.interval.ms 的处理。</translation></message>
+  <message><source>Look in the members' logs for what they wait for.</source>
+    <translation>请查看成员的日志，了解其在等待什么。</translation></message>
   <message><source>Make the consumers faster, or run more of them.</source>
     <translation>请提高消费者的处理速度，或运行更多消费者。</translation></message>
   <message><source>Members keep joining and leaving.</source>
@@ -5335,8 +5709,14 @@
     <translation>Samsa 无法检查它们是否被配额限流。</translation></message>
   <message><source>Samsa has not yet seen how often this group commits.</source>
     <translation>Samsa 尚未观察到此组的提交频率。</translation></message>
+  <message numerus="yes"><source>Samsa has seen no acknowledgement for %1, although messages wait and Kafka still counts %Ln member(s) as alive.</source>
+    <translation><numerusform>Samsa 已有 %1 未看到确认，但仍有消息在等待，且 Kafka 仍认为 %Ln 个成员存活。</numerusform></translation></message>
+  <message><source>Samsa has seen no member in the %1 that it has watched.</source>
+    <translation>在观察的 %1 内，Samsa 未看到任何成员。</translation></message>
   <message><source>Samsa is still watching this group.</source>
     <translation>Samsa 仍在观察此组。</translation></message>
+  <message numerus="yes"><source>Samsa saw %Ln message(s) expire before the group read them.</source>
+    <translation><numerusform>Samsa 发现 %Ln 条消息在该组读取前已过期。</numerusform></translation></message>
   <message><source>Samsa sees reading only by commits. The consumers may have started at the end, or keep their positions elsewhere.</source>
     <translation>Samsa 只能通过提交得知读取情况。消费者可能是从末尾开始读取的，或将消费位置保存在别处。</translation></message>
   <message><source>See which keys fill the partition, and spread them. Members cannot share one partition.</source>
@@ -5347,12 +5727,14 @@
     <translation>如果消费者的日志提到了该消息，请将其跳过。</translation></message>
   <message><source>Some already have</source>
     <translation>部分已过期</translation></message>
-  <message><source>Start its consumers.</source>
-    <translation>请启动该组的消费者。</translation></message>
-  <message><source>Start its consumers. If nobody needs the group any more, delete it.</source>
-    <translation>请启动其消费者。如果不再需要该组，请将其删除。</translation></message>
+  <message><source>Start its consumers, or look in their logs if they have been started.</source>
+    <translation>请启动该组的消费者；如果已经启动，请查看其日志。</translation></message>
+  <message><source>Start its consumers, or look in their logs if they have been started. If nobody needs the group any more, delete it.</source>
+    <translation>请启动该组的消费者；如果已经启动，请查看其日志。如果不再需要该组，请将其删除。</translation></message>
   <message><source>That delay does not grow. The consumers of a retry topic wait like this on purpose.</source>
     <translation>该延迟没有增长。重试主题的消费者会有意这样等待。</translation></message>
+  <message><source>The cluster does not list the group. Either it does not exist, or this login lacks the Describe permission on it.</source>
+    <translation>集群未列出该组。可能是该组不存在，也可能是此登录身份没有该组的 Describe 权限。</translation></message>
   <message><source>The committed offset has not moved for %1, while the group kept rebalancing.</source>
     <translation>已提交的偏移量已有 %1 未变化，其间该组在反复再均衡。</translation></message>
   <message><source>The committed offset has not moved for %1.</source>
@@ -5439,10 +5821,10 @@
     <translation>%1 的积压不增也不减。</translation></message>
   <message><source>The last member has just left, and may be restarting.</source>
     <translation>最后一个成员刚刚离开，可能正在重启。</translation></message>
-  <message><source>The last member, %1 on %2, left at %3.</source>
-    <translation>最后一个成员（%2 上的 %1）已于 %3 离开。</translation></message>
-  <message><source>The last member, %1 on %2, left before %3.</source>
-    <translation>最后一个成员（%2 上的 %1）已在 %3 之前离开。</translation></message>
+  <message><source>The last member that Samsa saw, %1 on %2, left at %3.</source>
+    <translation>Samsa 看到的最后一个成员（%2 上的 %1）于 %3 离开。</translation></message>
+  <message><source>The last member that Samsa saw, %1 on %2, left before %3.</source>
+    <translation>Samsa 看到的最后一个成员（%2 上的 %1）在 %3 之前已离开。</translation></message>
   <message><source>The member has committed nothing for %1, but Kafka still counts it as alive.</source>
     <translation>该成员已有 %1 没有任何提交，但 Kafka 仍认为它存活。</translation></message>
   <message><source>The offset has not moved for %1, while the same member keeps up in other partitions.</source>
@@ -5461,6 +5843,8 @@
     <translation>%1 的配额允许从每个 Broker 读取 %2，由该用户的所有客户端共用。</translation></message>
   <message><source>The quota for %1 allows %2 from each broker.</source>
     <translation>%1 的配额允许从每个 Broker 读取 %2。</translation></message>
+  <message><source>The start of the log passed the group's offset in %1, most recently at %2.</source>
+    <translation>在 %1 中，日志起点越过了该组的偏移量，最近一次是在 %2。</translation></message>
   <message><source>The unread messages have only just arrived.</source>
     <translation>未读消息都是刚刚到达的。</translation></message>
   <message><source>They hold %1 of the lag.</source>
@@ -8022,8 +8406,6 @@
     <translation>在此集群上读不到复制过来的心跳，因此延迟未知。</translation></message>
   <message><source>No heartbeats</source>
     <translation>无心跳</translation></message>
-  <message><source>No problem was found.</source>
-    <translation>未发现问题。</translation></message>
   <message><source>No quorum</source>
     <translation>无仲裁</translation></message>
   <message><source>No reader or writer was found.</source>
@@ -8042,6 +8424,8 @@
     <translation>未观察到写入</translation></message>
   <message><source>One look cannot tell how fast a group reads, or whether it is falling behind. The window and samsa watch can.</source>
     <translation>单次查看无法判断组的读取速度或是否越来越落后。窗口和 samsa watch 可以。</translation></message>
+  <message><source>One look found no problem.</source>
+    <translation>单次检查未发现问题。</translation></message>
   <message><source>Parts of the flow may be missing or out of date, because %1.</source>
     <translation>数据流的部分内容可能缺失或已过时。原因：%1。</translation></message>
   <message><source>Paused</source>
@@ -8136,6 +8520,8 @@
     <translation>ksqlDB 表明该查询将此主题用作 %1。</translation></message>
   <message><source>ksqlDB uses another Kafka cluster, so it is left out.</source>
     <translation>ksqlDB 使用其他 Kafka 集群，因此已略去。</translation></message>
+  <message><source>one look cannot tell whether a group is stalled, stopped or falling behind, or whether a topic has gone silent</source>
+    <translation>单次检查无法判断组是否停滞、已停止或越落越远，也无法判断主题是否断流</translation></message>
   <message><source>the groups are not listed yet</source>
     <translation>尚未列出各组</translation></message>
   <message><source>the mirror from %1 is behind</source>
@@ -9730,6 +10116,8 @@
     <translation>部分组没有能响应的协调器</translation></message>
   <message><source>some groups may not be visible to this login</source>
     <translation>部分组对此登录身份可能不可见</translation></message>
+  <message><source>the cluster reports only the share group's start offset, and not its lag</source>
+    <translation>集群只报告共享组的起始偏移量，不报告其积压</translation></message>
   <message><source>the committed offset of %1 could not be read</source>
     <translation>无法读取 %1 的已提交偏移量</translation></message>
   <message><source>the committed offset of %1 lies beyond its end</source>
@@ -12049,6 +12437,8 @@
     <translation>死信</translation></message>
   <message><source>Each is muted until it changes.</source>
     <translation>每个问题都将屏蔽至其发生变化。</translation></message>
+  <message><source>For the rest of the time, it knows only the groups whose past it has read.</source>
+    <translation>对于其余时间，Samsa 只了解已读取过往数据的组。</translation></message>
   <message><source>From</source>
     <translation>从</translation></message>
   <message><source>It is muted until %1.</source>
@@ -12285,6 +12675,83 @@
     <translation>读取 %2 的分区 %1</translation></message>
   <message><source>the broker did not answer in time</source>
     <translation>Broker 未及时响应</translation></message>
+</context>
+<context>
+  <name>Past</name>
+  <message><source>Kafka does not keep a share group's progress in __consumer_offsets</source>
+    <translation>Kafka 不在 __consumer_offsets 中保存共享组的进度</translation></message>
+  <message><source>Kafka no longer has those commits</source>
+    <translation>Kafka 已不再保留这些提交</translation></message>
+  <message><source>Samsa cannot decode a record in __consumer_offsets</source>
+    <translation>Samsa 无法解码 __consumer_offsets 中的一条记录</translation></message>
+  <message><source>Samsa cannot read __consumer_offsets over this connection (%1)</source>
+    <translation>Samsa 无法通过此连接读取 __consumer_offsets（%1）</translation></message>
+  <message><source>Samsa has not read that time</source>
+    <translation>Samsa 尚未读取该时间的数据</translation></message>
+  <message><source>Samsa may not read __consumer_offsets</source>
+    <translation>Samsa 无权读取 __consumer_offsets</translation></message>
+  <message><source>Samsa stopped at its limit of requests and traffic for one view</source>
+    <translation>Samsa 已达到单个视图的请求和流量限额</translation></message>
+  <message><source>a message with a future timestamp hides when the following ones were written</source>
+    <translation>一条时间戳在未来的消息掩盖了后续消息的写入时间</translation></message>
+  <message><source>cancelled</source>
+    <translation>已取消</translation></message>
+  <message><source>compaction removes messages from this topic</source>
+    <translation>压实会删除此主题中的消息</translation></message>
+  <message><source>it has no leader</source>
+    <translation>该分区没有 Leader</translation></message>
+  <message><source>it includes messages with future timestamps</source>
+    <translation>其中包含时间戳在未来的消息</translation></message>
+  <message><source>no partition is known</source>
+    <translation>没有已知的分区</translation></message>
+  <message><source>older messages have been deleted</source>
+    <translation>更早的消息已被删除</translation></message>
+  <message><source>partition %1 has no leader that answers</source>
+    <translation>分区 %1 没有可响应的 Leader</translation></message>
+  <message><source>reading that far back would exceed the limit for one view</source>
+    <translation>读取那么早的数据会超出单个视图的限额</translation></message>
+  <message><source>the broker did not return __consumer_offsets (%1)</source>
+    <translation>Broker 未返回 __consumer_offsets（%1）</translation></message>
+  <message><source>the broker refuses to look up times in partition %1 (%2)</source>
+    <translation>Broker 拒绝在分区 %1 中按时间查找（%2）</translation></message>
+  <message><source>the broker returns no records of __consumer_offsets</source>
+    <translation>Broker 未返回 __consumer_offsets 的任何记录</translation></message>
+  <message><source>the broker's response omits it</source>
+    <translation>Broker 的响应中缺少此项</translation></message>
+  <message><source>the group's coordinator does not answer (%1)</source>
+    <translation>该组的协调器没有响应（%1）</translation></message>
+  <message><source>the messages could not be sampled, so their timestamps were not checked</source>
+    <translation>无法对消息抽样，因此未检查其时间戳</translation></message>
+  <message><source>the messages have no timestamps</source>
+    <translation>消息没有时间戳</translation></message>
+  <message><source>the timestamps are out of order</source>
+    <translation>时间戳是乱序的</translation></message>
+  <message><source>the topic could not be described (%1)</source>
+    <translation>无法获取该主题的描述（%1）</translation></message>
+  <message><source>the topic does not exist</source>
+    <translation>该主题不存在</translation></message>
+  <message><source>the topic has been recreated since</source>
+    <translation>该主题此后被重新创建过</translation></message>
+  <message><source>the topic has no partition %1</source>
+    <translation>该主题没有分区 %1</translation></message>
+  <message><source>there is no such group</source>
+    <translation>该组不存在</translation></message>
+  <message><source>there is no such topic</source>
+    <translation>没有此主题</translation></message>
+  <message><source>this cluster does not show __consumer_offsets to its clients</source>
+    <translation>此集群不向客户端公开 __consumer_offsets</translation></message>
+  <message><source>this cluster does not store groups the way Apache Kafka does</source>
+    <translation>此集群存储组的方式与 Apache Kafka 不同</translation></message>
+  <message><source>this login may not describe the topic</source>
+    <translation>此登录身份没有该主题的 Describe 权限</translation></message>
+  <message><source>this login may not read the messages, so their timestamps were not checked</source>
+    <translation>此登录身份无权读取消息，因此未检查其时间戳</translation></message>
+  <message><source>this login may not read the topic's settings, so it may be compacted</source>
+    <translation>此登录身份无权读取该主题的配置，因此无法排除压实</translation></message>
+  <message><source>those messages are only in tiered storage</source>
+    <translation>这些消息仅存于分层存储</translation></message>
+  <message><source>transaction markers and aborted messages count too</source>
+    <translation>事务标记和已中止的消息也计算在内</translation></message>
 </context>
 <context>
   <name>PlaceForm</name>
@@ -13152,6 +13619,13 @@
     <translation>清理会移除的内容</translation></message>
   <message><source>some messages could not be read (%1)</source>
     <translation>部分消息无法读取（%1）</translation></message>
+</context>
+<context>
+  <name>ReadersCard</name>
+  <message><source>%1 since %2</source>
+    <translation>%1（自 %2 起）</translation></message>
+  <message><source>%1 since at least %2</source>
+    <translation>%1，至少自 %2 起</translation></message>
 </context>
 <context>
   <name>Reason</name>
@@ -16829,6 +17303,8 @@
     <translation>%1 是 ID 为 %2 的主题。</translation></message>
   <message><source>%1 was deleted and created again</source>
     <translation>%1 已被删除并重新创建</translation></message>
+  <message><source>%1, and began earlier</source>
+    <translation>%1，且开始得更早</translation></message>
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>已屏蔽 %Ln 个问题：%1。</numerusform></translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
@@ -16859,6 +17335,8 @@
     <translation>所有副本均已同步。</translation></message>
   <message><source>Also fits</source>
     <translation>其他可能</translation></message>
+  <message><source>Began earlier</source>
+    <translation>开始得更早</translation></message>
   <message><source>Behind</source>
     <translation>落后</translation></message>
   <message><source>Bring back messages</source>
@@ -16897,6 +17375,8 @@
     <translation>Connect 集群</translation></message>
   <message><source>DATA LOSS</source>
     <translation>数据丢失</translation></message>
+  <message><source>Detail</source>
+    <translation>详情</translation></message>
   <message><source>Diagnosis</source>
     <translation>诊断</translation></message>
   <message><source>Difference</source>
@@ -16911,8 +17391,12 @@
     <translation>错误</translation></message>
   <message><source>Errors</source>
     <translation>错误</translation></message>
+  <message><source>Events</source>
+    <translation>事件</translation></message>
   <message><source>Every setting has Kafka's default value.</source>
     <translation>所有配置均为 Kafka 的默认值。</translation></message>
+  <message><source>Exact</source>
+    <translation>精确</translation></message>
   <message><source>File</source>
     <translation>文件</translation></message>
   <message><source>First offset</source>
@@ -16955,6 +17439,10 @@
     <translation>积压</translation></message>
   <message><source>Lag by member</source>
     <translation>各成员的积压</translation></message>
+  <message><source>Lag, written and read</source>
+    <translation>积压、写入和读取</translation></message>
+  <message><source>Last message</source>
+    <translation>最后一条消息</translation></message>
   <message><source>Leader</source>
     <translation>Leader</translation></message>
   <message><source>Leaders</source>
@@ -16987,12 +17475,16 @@
     <translation>名称</translation></message>
   <message><source>Next offset</source>
     <translation>下一偏移量</translation></message>
+  <message><source>No change of members, reset or problem was found in this period.</source>
+    <translation>此时间段内未发现成员变更、重置或问题。</translation></message>
   <message><source>No copy of deleted messages is kept.</source>
     <translation>没有为已删除的消息保留数据拷贝。</translation></message>
   <message><source>No data is lost.</source>
     <translation>不会丢失数据。</translation></message>
   <message><source>No differences.</source>
     <translation>没有差异。</translation></message>
+  <message><source>No event was found in the part of this period that is known.</source>
+    <translation>此时间段的已知部分未发现事件。</translation></message>
   <message><source>No group has offsets in this topic.</source>
     <translation>没有组在此主题中有偏移量。</translation></message>
   <message><source>No offsets were found.</source>
@@ -17039,6 +17531,8 @@
     <translation>只读</translation></message>
   <message><source>Reads</source>
     <translation>读取</translation></message>
+  <message><source>Reason</source>
+    <translation>原因</translation></message>
   <message><source>Recovering</source>
     <translation>恢复中</translation></message>
   <message><source>Replicas</source>
@@ -17075,6 +17569,8 @@
     <translation>起始偏移量</translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
+  <message><source>Summary</source>
+    <translation>摘要</translation></message>
   <message><source>The ACL needs the key name. Write "*" for all names.</source>
     <translation>ACL 需要键 name。要表示所有名称，请写 "*"。</translation></message>
   <message><source>The YAML file, as `samsa state export` writes it.</source>
@@ -17125,6 +17621,8 @@
     <translation>这些是作出响应的 Worker 的级别。</translation></message>
   <message><source>This connection has no Connect cluster.</source>
     <translation>此连接没有 Connect 集群。</translation></message>
+  <message><source>Time</source>
+    <translation>时间</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
   <message><source>Topics with problems</source>
@@ -17137,6 +17635,8 @@
     <translation>副本不足</translation></message>
   <message><source>Unread messages expire</source>
     <translation>未读消息过期</translation></message>
+  <message><source>Until</source>
+    <translation>结束</translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
   <message><source>Version</source>
@@ -17149,6 +17649,8 @@
     <translation>项目</translation></message>
   <message><source>What could be read matches the file.</source>
     <translation>能够读取的部分与文件一致。</translation></message>
+  <message><source>What happened</source>
+    <translation>发生了什么</translation></message>
   <message><source>What is not in the file is kept, unless you prune.</source>
     <translation>除非选择删除多余项，否则不在文件中的内容会保留。</translation></message>
   <message><source>Why</source>
@@ -18867,6 +19369,8 @@
     <translation>读取 %1-%2</translation></message>
   <message><source>read %1-%2 at %3</source>
     <translation>读取 %1-%2 的 %3 处</translation></message>
+  <message><source>read timestamps</source>
+    <translation>读取时间戳</translation></message>
   <message><source>reassign partitions</source>
     <translation>重分配分区</translation></message>
   <message><source>reassignments</source>
@@ -19807,6 +20311,8 @@
     <translation>这不是 kubectl 上下文的名称</translation></message>
   <message><source>this is too large to be client settings</source>
     <translation>内容过大，不可能是客户端配置</translation></message>
+  <message><source>this kind of login does not support it</source>
+    <translation>此类登录方式不支持该操作</translation></message>
   <message><source>this librdkafka has an OpenSSL of its own, so Samsa cannot limit its TLS versions or TLS 1.3 cipher suites</source>
     <translation>此 librdkafka 自带 OpenSSL，因此 Samsa 无法限制其 TLS 版本或 TLS 1.3 密码套件</translation></message>
   <message><source>this login cannot see %1</source>
@@ -21553,6 +22059,8 @@
     <translation>%1 当前 %2，最高 %3</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 至 %2</translation></message>
+  <message><source>%1 unknown</source>
+    <translation>%1 未知</translation></message>
   <message><source>%1: no data for the last %2.</source>
     <translation>%1：最近 %2 没有数据。</translation></message>
   <message><source>Back to live</source>
@@ -21585,10 +22093,14 @@
     <translation>暂停或恢复实时视图</translation></message>
   <message><source>Prometheus gave no values for this time.</source>
     <translation>Prometheus 未返回这段时间的值。</translation></message>
+  <message><source>Reading the past…</source>
+    <translation>正在读取过往数据…</translation></message>
   <message><source>Samsa could not read its history.</source>
     <translation>Samsa 无法读取历史数据。</translation></message>
   <message><source>Samsa is reading its history.</source>
     <translation>Samsa 正在读取历史数据。</translation></message>
+  <message><source>Samsa is reading this time from the cluster.</source>
+    <translation>Samsa 正在从集群读取这段时间的数据。</translation></message>
   <message><source>Samsa was not watching this, and has no values for it.</source>
     <translation>Samsa 当时未观察此项，因此没有相应的值。</translation></message>
   <message><source>Samsa watched the cluster, but got no values for this chart.</source>
@@ -23539,6 +24051,21 @@
     <translation>未读消息数</translation></message>
 </context>
 <context>
+  <name>ui::groups::EventLanes</name>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
+  <message><source>Changes</source>
+    <translation>变更</translation></message>
+  <message><source>Changes and problems</source>
+    <translation>变更和问题</translation></message>
+  <message><source>Problems</source>
+    <translation>问题</translation></message>
+  <message><source>and %1 more</source>
+    <translation>另有 %1 个</translation></message>
+  <message><source>before %1</source>
+    <translation>%1 之前</translation></message>
+</context>
+<context>
   <name>ui::groups::EvidenceCard</name>
   <message><source>%1, %2</source>
     <translation>%1，%2</translation></message>
@@ -23660,6 +24187,8 @@
     <translation>%1 组</translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>所有组共落后 %1 条消息</numerusform></translation></message>
+  <message><source>%1, %2</source>
+    <translation>%1 %2</translation></message>
   <message numerus="yes"><source>%Ln behind</source>
     <translation><numerusform>%Ln 个落后</numerusform></translation></message>
   <message numerus="yes"><source>%Ln group(s)</source>
@@ -23692,6 +24221,8 @@
     <translation>积压告警</translation></message>
   <message><source>Loading the groups of %1</source>
     <translation>正在加载 %1 的组</translation></message>
+  <message><source>More</source>
+    <translation>更多</translation></message>
   <message><source>No consumer groups found</source>
     <translation>未找到消费者组</translation></message>
   <message><source>No consumer groups yet</source>
@@ -23744,6 +24275,23 @@
     <translation>各组的积压未知</translation></message>
 </context>
 <context>
+  <name>ui::groups::HappenedList</name>
+  <message><source>Samsa found no changes and no problems in this period.</source>
+    <translation>Samsa 在此时间段内未发现变更或问题。</translation></message>
+  <message><source>Samsa is still reading the past.</source>
+    <translation>Samsa 仍在读取过往数据。</translation></message>
+  <message><source>Samsa knows only a part of this period, and found no changes and no problems there.</source>
+    <translation>Samsa 只了解此时间段的一部分，其中未发现变更或问题。</translation></message>
+  <message><source>Samsa knows only a part of this period, so more may have happened.</source>
+    <translation>Samsa 只了解此时间段的一部分，因此可能还发生过其他事件。</translation></message>
+  <message><source>Show %1 more</source>
+    <translation>再显示 %1 个</translation></message>
+  <message><source>Show fewer</source>
+    <translation>收起</translation></message>
+  <message><source>What happened</source>
+    <translation>发生了什么</translation></message>
+</context>
+<context>
   <name>ui::groups::ProtocolDialog</name>
   <message><source>Active tasks</source>
     <translation>活动任务</translation></message>
@@ -23785,33 +24333,6 @@
     <translation>拓扑和任务</translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
-</context>
-<context>
-  <name>ui::groups::RatesCard</name>
-  <message><source>Chart</source>
-    <translation>图表</translation></message>
-  <message><source>Lag</source>
-    <translation>积压</translation></message>
-  <message><source>Lag of %1</source>
-    <translation>%1 的积压</translation></message>
-  <message><source>No data for this period.</source>
-    <translation>此时段没有数据。</translation></message>
-  <message><source>Rates</source>
-    <translation>速率</translation></message>
-  <message><source>Written and read</source>
-    <translation>写入与读取</translation></message>
-  <message><source>messages expired</source>
-    <translation>消息已过期</translation></message>
-  <message><source>messages skipped</source>
-    <translation>消息已跳过</translation></message>
-  <message><source>offsets reset</source>
-    <translation>偏移量已重置</translation></message>
-  <message><source>read</source>
-    <translation>读取</translation></message>
-  <message><source>unread messages in all topics</source>
-    <translation>所有主题中的未读消息</translation></message>
-  <message><source>written</source>
-    <translation>写入</translation></message>
 </context>
 <context>
   <name>ui::groups::ResetDialog</name>
@@ -23906,6 +24427,37 @@
     <translation>请先停止该组的消费者，因为 Kafka 只在组没有成员时才移动偏移量。仍在运行：%1。</translation></message>
   <message><source>The group still has members. A consumer that was killed stays one until its session times out.</source>
     <translation>该组仍有成员。被强制终止的消费者在会话超时前仍是成员。</translation></message>
+</context>
+<context>
+  <name>ui::groups::TimelineCard</name>
+  <message><source>Lag</source>
+    <translation>积压</translation></message>
+  <message><source>Lag unknown</source>
+    <translation>积压未知</translation></message>
+  <message><source>No data for this period.</source>
+    <translation>此时段没有数据。</translation></message>
+  <message><source>Reads unknown</source>
+    <translation>读取量未知</translation></message>
+  <message><source>This group has never committed, or its offsets are gone.</source>
+    <translation>此组从未提交过，或其偏移量已不存在。</translation></message>
+  <message><source>Timeline</source>
+    <translation>时间线</translation></message>
+  <message><source>Writes unknown</source>
+    <translation>写入量未知</translation></message>
+  <message><source>Written and read</source>
+    <translation>写入与读取</translation></message>
+  <message><source>lag</source>
+    <translation>积压</translation></message>
+  <message><source>lag in all topics</source>
+    <translation>所有主题的积压</translation></message>
+  <message><source>messages</source>
+    <translation>消息数</translation></message>
+  <message><source>messages per second</source>
+    <translation>每秒消息数</translation></message>
+  <message><source>read</source>
+    <translation>读取</translation></message>
+  <message><source>written</source>
+    <translation>写入</translation></message>
 </context>
 <context>
   <name>ui::ksql::CatalogCard</name>
@@ -26466,6 +27018,8 @@
   <name>ui::overview::HappenedCard</name>
   <message><source>%1 to before %2</source>
     <translation>%1 至 %2 之前</translation></message>
+  <message><source>Reconstructed from timestamps and commits</source>
+    <translation>根据时间戳和提交重建</translation></message>
   <message><source>Show %1 more</source>
     <translation>再显示 %1 个</translation></message>
   <message><source>Show fewer</source>
@@ -28489,6 +29043,129 @@
     <translation>只能使用字母、数字、“.”、“_”和“-”。</translation></message>
 </context>
 <context>
+  <name>ui::topics::ActivityCard</name>
+  <message><source>By partition</source>
+    <translation>按分区</translation></message>
+  <message><source>Show its keys</source>
+    <translation>显示其键</translation></message>
+</context>
+<context>
+  <name>ui::topics::ActivityChart</name>
+  <message><source>%1, %2, by message timestamp.</source>
+    <translation>%1，%2，按消息时间戳统计。</translation></message>
+  <message><source>%1: %2</source>
+    <translation>%1：%2</translation></message>
+  <message><source>A week earlier</source>
+    <translation>一周前</translation></message>
+  <message><source>Close</source>
+    <translation>关闭</translation></message>
+  <message><source>Copy</source>
+    <translation>复制</translation></message>
+  <message><source>From</source>
+    <translation>起点</translation></message>
+  <message><source>Messages</source>
+    <translation>消息</translation></message>
+  <message><source>Messages over time</source>
+    <translation>消息的时间分布</translation></message>
+  <message><source>Messages per %1</source>
+    <translation>每 %1 的消息数</translation></message>
+  <message><source>No messages for %1</source>
+    <translation>%1 内没有消息</translation></message>
+  <message><source>No messages in this period</source>
+    <translation>此时间段内没有消息</translation></message>
+  <message><source>Reconstructed from the cluster</source>
+    <translation>根据集群数据重建</translation></message>
+  <message><source>Selected: %1, %2.</source>
+    <translation>已选择：%1，%2。</translation></message>
+  <message><source>Source</source>
+    <translation>来源</translation></message>
+  <message><source>The highest bar is %1, with %2.</source>
+    <translation>最高的柱位于 %1，数量为 %2。</translation></message>
+  <message><source>Unknown</source>
+    <translation>未知</translation></message>
+  <message><source>Unknown, because %1</source>
+    <translation>未知。原因：%1</translation></message>
+  <message><source>Watched</source>
+    <translation>观察所得</translation></message>
+  <message><source>a week earlier</source>
+    <translation>一周前</translation></message>
+  <message><source>a week earlier, smoothed</source>
+    <translation>一周前（已平滑）</translation></message>
+  <message><source>per %1, by message timestamp</source>
+    <translation>每 %1，按消息时间戳</translation></message>
+  <message><source>reconstructed</source>
+    <translation>重建</translation></message>
+  <message><source>watched</source>
+    <translation>观察所得</translation></message>
+</context>
+<context>
+  <name>ui::topics::ActivityPage</name>
+  <message><source>Clear the selection</source>
+    <translation>清除选择</translation></message>
+  <message><source>Counted from offsets, by message timestamp</source>
+    <translation>根据偏移量按消息时间戳统计</translation></message>
+  <message><source>Describe the whole period again</source>
+    <translation>重新显示整个时间段的情况</translation></message>
+  <message><source>Drag over the bars to select a period</source>
+    <translation>在柱形上拖动以选择时间段</translation></message>
+  <message><source>In this period</source>
+    <translation>此时间段内</translation></message>
+  <message><source>Last 15 minutes</source>
+    <translation>最近 15 分钟</translation></message>
+  <message><source>Last 24 hours</source>
+    <translation>最近 24 小时</translation></message>
+  <message><source>Last 6 hours</source>
+    <translation>最近 6 小时</translation></message>
+  <message><source>Last 7 days</source>
+    <translation>最近 7 天</translation></message>
+  <message><source>Last hour</source>
+    <translation>最近 1 小时</translation></message>
+  <message><source>List the messages of the selected bars, or of the whole period</source>
+    <translation>列出所选柱形或整个时间段的消息</translation></message>
+  <message><source>List the number of messages for each bar</source>
+    <translation>列出每个柱形的消息数</translation></message>
+  <message><source>No partition gets far more than its share</source>
+    <translation>没有分区收到远超其份额的消息</translation></message>
+  <message><source>Not read yet</source>
+    <translation>尚未读取</translation></message>
+  <message><source>Open a query that counts the partition's messages of this period by key</source>
+    <translation>打开一个查询，按键统计该分区在此时间段内的消息</translation></message>
+  <message><source>Open group</source>
+    <translation>打开组</translation></message>
+  <message><source>Open these messages</source>
+    <translation>打开这些消息</translation></message>
+  <message><source>Prepare to send the messages of the selected bars, or of the whole period, to any topic</source>
+    <translation>准备将所选柱形或整个时间段的消息发送到任意主题</translation></message>
+  <message><source>Reading the topic's past was cancelled.</source>
+    <translation>已取消读取主题的过往数据。</translation></message>
+  <message><source>Reading the topic's past…</source>
+    <translation>正在读取主题的过往数据…</translation></message>
+  <message><source>Select a group first</source>
+    <translation>请先选择组</translation></message>
+  <message><source>Send again…</source>
+    <translation>重新发送…</translation></message>
+  <message><source>Show as table</source>
+    <translation>以表格显示</translation></message>
+  <message><source>Show the group's diagnosis, partitions and members</source>
+    <translation>显示该组的诊断、分区和成员</translation></message>
+  <message><source>Show the keys of the busiest partition</source>
+    <translation>显示最繁忙分区的键</translation></message>
+  <message><source>The topic's past could not be read.</source>
+    <translation>无法读取主题的过往数据。</translation></message>
+  <message><source>The topic's past has not been read yet</source>
+    <translation>尚未读取主题的过往数据</translation></message>
+  <message><source>The topic's past is unknown until the cluster answers.</source>
+    <translation>在集群响应之前，主题的过往情况未知。</translation></message>
+  <message><source>There are no messages in this period</source>
+    <translation>此时间段内没有消息</translation></message>
+  <message><source>Updated at %1</source>
+    <translation>更新于 %1</translation></message>
+  <message><source>groups may be missing</source>
+    <translation>可能有组未列出</translation></message>
+  <message><source>reading was cancelled</source>
+    <translation>读取已取消</translation></message>
+</context>
+<context>
   <name>ui::topics::CleanupChoices</name>
   <message><source>%1: %2</source>
     <translation>%1：%2</translation></message>
@@ -28565,29 +29242,6 @@
     <translation>当前未在读取主题</translation></message>
 </context>
 <context>
-  <name>ui::topics::ConsumersPage</name>
-  <message><source>A group appears when it is assigned a partition or commits an offset. Consumers without a group are not listed.</source>
-    <translation>组在分配到分区或提交偏移量后才会显示。不属于任何组的消费者不会列出。</translation></message>
-  <message><source>Consumers</source>
-    <translation>消费者</translation></message>
-  <message><source>Loading the groups of %1</source>
-    <translation>正在加载 %1 的组</translation></message>
-  <message><source>No group reads %1</source>
-    <translation>没有组读取 %1</translation></message>
-  <message><source>No known group reads %1</source>
-    <translation>没有已知的组读取 %1</translation></message>
-  <message><source>Open group</source>
-    <translation>打开组</translation></message>
-  <message><source>Select a group first</source>
-    <translation>请先选择组</translation></message>
-  <message><source>Show the group's diagnosis, partitions and members</source>
-    <translation>显示该组的诊断、分区和成员</translation></message>
-  <message><source>There may be some, because %1.</source>
-    <translation>可能存在一些组。原因：%1。</translation></message>
-  <message><source>groups may be missing</source>
-    <translation>可能有组未列出</translation></message>
-</context>
-<context>
   <name>ui::topics::CreateTopicDialog</name>
   <message numerus="yes"><source>%1 has %n partition(s). The count can only be increased.</source>
     <translation><numerusform>%1 有 %n 个分区。分区数只能增加。</numerusform></translation></message>
@@ -28631,6 +29285,27 @@
     <translation>orders</translation></message>
 </context>
 <context>
+  <name>ui::topics::HeadlineCard</name>
+  <message><source>Kept for</source>
+    <translation>保留时长</translation></message>
+  <message><source>Last message</source>
+    <translation>最后一条消息</translation></message>
+  <message><source>Summary</source>
+    <translation>摘要</translation></message>
+  <message><source>as of %1</source>
+    <translation>截至 %1</translation></message>
+  <message><source>no time limit</source>
+    <translation>无时间限制</translation></message>
+  <message><source>none</source><comment>last message</comment>
+    <translation>无</translation></message>
+  <message><source>oldest is from %1</source>
+    <translation>最早一条：%1</translation></message>
+  <message><source>the topic is empty</source>
+    <translation>主题为空</translation></message>
+  <message><source>unknown</source>
+    <translation>未知</translation></message>
+</context>
+<context>
   <name>ui::topics::KeyExample</name>
   <message><source>%1 more</source>
     <translation>另有 %1 个</translation></message>
@@ -28658,6 +29333,17 @@
     <translation>保留</translation></message>
   <message><source>tombstone</source>
     <translation>墓碑消息</translation></message>
+</context>
+<context>
+  <name>ui::topics::PartitionStrips</name>
+  <message><source>%1: %2.</source>
+    <translation>%1：%2。</translation></message>
+  <message><source>Messages by partition</source>
+    <translation>各分区的消息数</translation></message>
+  <message><source>Partition %1</source>
+    <translation>分区 %1</translation></message>
+  <message><source>The color shows the mean of these partitions.</source>
+    <translation>颜色表示这些分区的平均值。</translation></message>
 </context>
 <context>
   <name>ui::topics::PartitionsPage</name>
@@ -28693,6 +29379,87 @@
     <translation>内部</translation></message>
   <message><source>tiered</source>
     <translation>分层</translation></message>
+</context>
+<context>
+  <name>ui::topics::ReadersCard</name>
+  <message numerus="yes"><source>%Ln group(s)</source>
+    <translation><numerusform>%Ln 个组</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln group(s). There may be more, because %1.</source>
+    <translation><numerusform>%Ln 个组。可能还有更多，原因：%1。</numerusform></translation></message>
+  <message><source>Behind</source>
+    <translation>落后</translation></message>
+  <message><source>Diagnosis</source>
+    <translation>诊断</translation></message>
+  <message><source>For this topic only</source>
+    <translation>仅针对此主题</translation></message>
+  <message><source>Group</source>
+    <translation>组</translation></message>
+  <message><source>Groups that read this topic</source>
+    <translation>读取此主题的组</translation></message>
+  <message><source>Lag</source>
+    <translation>积压</translation></message>
+  <message><source>Members</source>
+    <translation>成员</translation></message>
+  <message><source>Members with partitions of this topic</source>
+    <translation>分配有此主题分区的成员</translation></message>
+  <message><source>No group reads this topic. Consumers without a group are not listed.</source>
+    <translation>没有组读取此主题。不属于任何组的消费者不会列出。</translation></message>
+  <message><source>No known group reads this topic. There may be some, because %1.</source>
+    <translation>没有已知的组读取此主题。可能存在这样的组，原因：%1。</translation></message>
+  <message><source>Over all topics of the group. Each line has its own scale, and is hatched where it is unknown.</source>
+    <translation>涵盖该组的所有主题。每条曲线有各自的刻度，未知部分以斜线表示。</translation></message>
+  <message><source>State</source>
+    <translation>状态</translation></message>
+  <message><source>State in Kafka</source>
+    <translation>Kafka 中的状态</translation></message>
+  <message><source>The age of the oldest unread message in this topic</source>
+    <translation>此主题中最早一条未读消息距今的时间</translation></message>
+  <message><source>The cluster has not listed its groups yet.</source>
+    <translation>集群尚未列出其组。</translation></message>
+  <message><source>The hatched time is unknown. The group's page says why.</source>
+    <translation>斜线部分的时间未知。原因见该组的页面。</translation></message>
+  <message><source>Time behind in this period</source>
+    <translation>此时间段内的落后时间</translation></message>
+  <message><source>Unread messages in this topic</source>
+    <translation>此主题中的未读消息</translation></message>
+  <message><source>Who reads it</source>
+    <translation>谁在读取</translation></message>
+</context>
+<context>
+  <name>ui::topics::SelectionPanel</name>
+  <message><source>Already read by</source>
+    <translation>已读取的组</translation></message>
+  <message><source>Busiest %1</source>
+    <translation>最繁忙的 %1</translation></message>
+  <message><source>Clear</source>
+    <translation>清除</translation></message>
+  <message><source>In partition %1</source>
+    <translation>分区 %1 中</translation></message>
+  <message><source>Selected</source>
+    <translation>已选择</translation></message>
+  <message><source>Selected period</source>
+    <translation>所选时间段</translation></message>
+  <message><source>These groups have committed offsets past the messages.</source>
+    <translation>这些组已提交的偏移量越过了这些消息。</translation></message>
+  <message><source>These groups have not committed past all of the messages: %1</source>
+    <translation>这些组的提交尚未越过全部消息：%1</translation></message>
+  <message><source>This partition got the most messages.</source>
+    <translation>此分区收到的消息最多。</translation></message>
+  <message><source>Whole period</source>
+    <translation>整个时间段</translation></message>
+</context>
+<context>
+  <name>ui::topics::StripFigures</name>
+  <message><source>%1: %2, last message: %3.</source>
+    <translation>%1：%2，最后一条消息：%3。</translation></message>
+  <message><source>Last</source>
+    <translation>最近</translation></message>
+  <message><source>Messages</source>
+    <translation>消息</translation></message>
+  <message><source>Share</source>
+    <translation>占比</translation></message>
+  <message><source>Shares of the partitions</source>
+    <translation>各分区的占比</translation></message>
 </context>
 <context>
   <name>ui::topics::TopicActions</name>
@@ -28815,6 +29582,8 @@
     <translation><numerusform>%Ln 个主题</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s) not visible</source>
     <translation><numerusform>%Ln 个主题不可见</numerusform></translation></message>
+  <message><source>Activity</source>
+    <translation>活动</translation></message>
   <message><source>Add partitions</source>
     <translation>添加分区</translation></message>
   <message><source>Browse the topics by how their names begin</source>
@@ -28829,8 +29598,6 @@
     <translation>清理和配置</translation></message>
   <message><source>Clone topic</source>
     <translation>克隆主题</translation></message>
-  <message><source>Consumers</source>
-    <translation>消费者</translation></message>
   <message><source>Copy as Flink SQL</source>
     <translation>复制为 Flink SQL</translation></message>
   <message><source>Copy as Spark</source>
@@ -28897,10 +29664,10 @@
     <translation>显示其内部主题</translation></message>
   <message><source>Show or hide internal topics</source>
     <translation>显示或隐藏内部主题</translation></message>
-  <message><source>Show the groups that read this topic</source>
-    <translation>显示读取此主题的组</translation></message>
   <message><source>Show this topic's leaders, replicas and offsets</source>
     <translation>显示此主题的 Leader、副本和偏移量</translation></message>
+  <message><source>Show this topic's messages over time, and the groups that read it</source>
+    <translation>显示此主题各时段的消息，以及读取它的组</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>集群未连接</translation></message>
   <message><source>This login may not describe them, so they are not listed or counted.</source>
