@@ -101,13 +101,12 @@ GroupSpan readStoredSpan(QDataStream& in) {
     return span;
 }
 
-} // namespace
-
-QByteArray toBytes(const GroupLog& log, qsizetype /*bytesMax*/) {
+/// The stored form of the last `keptMs` of the log.
+QByteArray bytesOfLast(const GroupLog& log, qint64 keptMs) {
     auto spans = log.spans;
     qint64 thinnedToMs = log.thinnedToMs;
     if (!spans.isEmpty()) {
-        const qint64 oldestMs = spans.last().toMs - kGroupLogKeptMs;
+        const qint64 oldestMs = spans.last().toMs - keptMs;
         spans.removeIf([oldestMs](const GroupSpan& span) { return span.toMs <= oldestMs; });
         if (spans.first().fromMs < oldestMs) {
             beginAt(spans.first(), oldestMs);
@@ -124,6 +123,19 @@ QByteArray toBytes(const GroupLog& log, qsizetype /*bytesMax*/) {
         writeSpan(out, span, thinnedToMs);
     const QByteArray body = qCompress(fields);
     return groupLogHead(body) + body;
+}
+
+} // namespace
+
+QByteArray toBytes(const GroupLog& log, qsizetype bytesMax) {
+    QByteArray bytes = bytesOfLast(log, kGroupLogKeptMs);
+    qint64 keptMs = log.spans.isEmpty() ? 0 : log.spans.last().toMs - log.spans.first().fromMs;
+    keptMs = std::min(keptMs, kGroupLogKeptMs);
+    while (bytes.size() > bytesMax && keptMs > GroupLog::kThinnedStepMs) {
+        keptMs /= 2;
+        bytes = bytesOfLast(log, keptMs);
+    }
+    return bytes;
 }
 
 GroupLog groupLogFromBytes(const QByteArray& bytes) {

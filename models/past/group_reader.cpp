@@ -3,6 +3,7 @@
 #include "models/past/group_span.h"
 #include "models/past/offsets_walk.h"
 #include "models/past/passing_error.h"
+#include "models/past/span_end.h"
 #include "models/past/text.h"
 
 #include <atomic>
@@ -109,6 +110,7 @@ public:
         turnTo(group);
         budget.spent.requests += kCoordinatorRequests;
         m_whySilent.clear();
+        m_isEndChecked = false;
         QList<client::TopicPartition> partitions;
         const auto present = m_topic->group(group);
         if (!present) {
@@ -146,6 +148,7 @@ private:
         m_walk.reset();
         m_presentMs = -1;
         m_whySilent.clear();
+        m_isEndChecked = false;
     }
 
     [[nodiscard]] bool exists() const {
@@ -178,6 +181,8 @@ private:
 
     /// Turns a refusal into a reason. One that will not change is remembered, so that it is not provoked again.
     Result<void> explain(const Error& error, GroupLog& log, Budget& budget) {
+        if (isPassing(error))
+            return noteSilence(error, budget);
         switch (error.code) {
         case ErrorCode::NotAuthorized:
             m_whyClosed = Text::tr("Samsa may not read __consumer_offsets");
@@ -194,7 +199,7 @@ private:
             log.whyUnknown = Text::tr("the broker did not return __consumer_offsets (%1)").arg(error.why);
             return {};
         default:
-            return noteSilence(error, budget);
+            return std::unexpected(error);
         }
     }
 
@@ -223,11 +228,18 @@ private:
             return {};
         for (qint64 untilMs = toMs; untilMs > fromMs && log.whyUnknown.isEmpty();) {
             auto hole = newestHole(log.spans, fromMs, untilMs);
-            if (!hole)
+            const bool isSpent = budget.left().requests == 0 || budget.left().bytes == 0;
+            if (!hole && (m_isEndChecked || log.spans.isEmpty() || isSpent))
                 break;
-            if (budget.left().requests == 0 || budget.left().bytes == 0) {
+            if (isSpent) {
                 runOut(log, budget);
                 break;
+            }
+            if (!hole) { // Reading a hole would have checked the last span on the way.
+                budget.spent.requests += 3;
+                const auto positions = TRY(m_topic->positions(m_partition, {log.spans.last().toMs}));
+                TRY(correctLastSpan(log, positions, budget));
+                continue;
             }
             const bool fits = TRY(readHole(log, *hole, budget));
             untilMs = fits ? hole->bounds.fromMs : toMs;
@@ -235,7 +247,20 @@ private:
         return {};
     }
 
-    /// Returns false if it has dropped a span instead, because the cluster no longer has the past that it tells.
+    /// `positions` ends with the offset after the last span's end. Returns whether the span had to change.
+    Result<bool> correctLastSpan(GroupLog& log, const wire::OffsetsTopicPositions& positions, Budget& budget) {
+        const bool hasChanged = TRY(correctEnd(log.spans, m_topic, filter(), positions, budget));
+        m_isEndChecked = !hasChanged;
+        if (hasChanged)
+            m_walk.reset();
+        return hasChanged;
+    }
+
+    [[nodiscard]] wire::GroupRecordFilter filter() const {
+        return {m_group, m_partition, static_cast<int>(m_layout.leaders.size())};
+    }
+
+    /// Returns false if it has corrected the last span instead.
     Result<bool> readHole(GroupLog& log, Hole hole, Budget& budget) {
         auto& bounds = hole.bounds;
         const bool continuesKnown = hole.before && hole.before->hasAllPartitions && hole.before->members;
@@ -248,12 +273,8 @@ private:
             timesMs.append(log.spans.last().toMs);
         budget.spent.requests += 2 + timesMs.size();
         const auto positions = TRY(m_topic->positions(m_partition, timesMs));
-        // After a rewind, the offsets of a span are missing, or hold later records.
-        if (!log.spans.isEmpty() && positions.offsets.last() < log.spans.last().toOffset) {
-            log.spans.removeLast();
-            m_walk.reset();
+        if (!log.spans.isEmpty() && TRY(correctLastSpan(log, positions, budget)))
             return false;
-        }
         if (bounds.toOffset < 0)
             bounds.toOffset = positions.offsets[1];
         if (bounds.fromOffset < 0)
@@ -261,7 +282,7 @@ private:
         bounds.fromOffset = std::min(bounds.fromOffset, bounds.toOffset);
 
         if (!m_walk)
-            m_walk.emplace(m_topic, wire::GroupRecordFilter{m_group, m_partition, int(m_layout.leaders.size())});
+            m_walk.emplace(m_topic, filter());
         const qint64 tailBytesMax = std::min(lookBackBytes(bounds), budget.left().bytes / 4);
         const bool usesPresent =
             needsPresent && m_present && m_walk->bytesOf(positions.end - bounds.toOffset) <= tailBytesMax;
@@ -269,6 +290,7 @@ private:
             hole.after = stateOf(*m_present, bounds.fromMs);
         m_walk->endAt(usesPresent ? positions.end : bounds.toOffset);
         m_reachesEnd = m_walk->found().to == positions.end;
+        m_isEndChecked = true;
         TRY(readSpan(log, hole, positions.begin, budget));
         return true;
     }
@@ -423,6 +445,7 @@ private:
     int m_partition = 0;
     QString m_whySilent; ///< It is kept for a moment, so that the parts of one view do not each wait for a timeout.
     qint64 m_silentMs = 0;
+    bool m_isEndChecked = false; ///< The last span has been compared with the cluster.
     std::optional<wire::PresentGroup> m_present;
     qint64 m_presentMs = -1;           ///< When the coordinator was last asked.
     bool m_reachesEnd = false;         ///< The walk began at the partition's end.

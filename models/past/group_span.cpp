@@ -124,6 +124,15 @@ bool isStartKnown(const GroupSpan& span) {
     return state.hasAllPartitions && state.unknownPartitions.isEmpty() && state.members;
 }
 
+qint64 lastEntryMs(const GroupSpan& span) {
+    qint64 lastMs = std::max(span.fromMs, span.rebalancesMs.isEmpty() ? 0 : span.rebalancesMs.last());
+    for (const auto& commits : span.commits)
+        lastMs = std::max(lastMs, commits.last().timeMs);
+    if (span.membersKnownFromMs != GroupSpan::kNever)
+        lastMs = std::max(lastMs, span.membersKnownFromMs);
+    return span.members.isEmpty() ? lastMs : std::max(lastMs, span.members.last().timeMs);
+}
+
 void beginAt(GroupSpan& span, qint64 fromMs) {
     span.fromMs = fromMs;
     for (auto& commits : span.commits) {

@@ -36,6 +36,8 @@ struct SpanEvidence {
 GroupSpan spanOf(GroupSpan bounds, const SpanEvidence& evidence);
 /// Whether earlier records would tell nothing more about the span.
 bool isStartKnown(const GroupSpan& span);
+/// The time of the last entry, or `fromMs` if nothing happened in the span.
+qint64 lastEntryMs(const GroupSpan& span);
 /// Leaves of the entries up to `fromMs` only those that give the state at that time.
 void beginAt(GroupSpan& span, qint64 fromMs);
 /// Adds a span that overlaps no other, and merges it with those that it meets.

@@ -41,7 +41,6 @@ Result<void> OffsetsWalk::readWholeTo(qint64 offset, Budget& budget) {
 Result<bool> OffsetsWalk::step(qint64 offset, qint64 bytes, Budget& budget) {
     constexpr qint64 kSpareBytes = 16 << 10; // A fetch begins and ends with whole batches.
     constexpr qint64 kSpareShare = 32;       // A little too much costs less than another round trip.
-    constexpr qint64 kFetchBytesMax = 16 << 20;
     constexpr qint64 kOffsetsForEstimate = 100;
     constexpr int kEmptyFetchesMax = 8;
     const auto isSpent = [&budget] { return budget.left().requests == 0 || budget.left().bytes == 0; };
@@ -50,26 +49,40 @@ Result<bool> OffsetsWalk::step(qint64 offset, qint64 bytes, Budget& budget) {
         return false;
     // A step that the budget cuts short is lost, so the last ones leave room for a wrong estimate.
     bytes = std::min(bytes, budget.left().bytes * 3 / 4);
-    const qint64 count = std::max<qint64>(1, static_cast<qint64>(static_cast<double>(bytes) / m_bytesPerOffset));
-    auto older = wire::GroupRecords::emptyAt(std::max(offset, end - count));
+    const auto emptyStep = [&] {
+        const double count = static_cast<double>(std::min(bytes, m_fetchBytesMax)) / m_bytesPerOffset;
+        return wire::GroupRecords::emptyAt(std::max(offset, end - std::max<qint64>(1, static_cast<qint64>(count))));
+    };
+    auto older = emptyStep();
     qint64 usedBytes = 0;
+    bool wasThrottled = false;
     for (int emptyFetches = 0; older.to < end;) {
         if (isSpent())
             return false;
         const qint64 from = older.to;
         const qint64 expected = bytesOf(end - from);
         const qint64 asked =
-            std::min({expected + expected / kSpareShare + kSpareBytes, kFetchBytesMax, budget.left().bytes});
+            std::min({expected + expected / kSpareShare + kSpareBytes, m_fetchBytesMax, budget.left().bytes});
         ++budget.spent.requests;
         TRY(m_topic->fetch(m_filter.partition, from, asked, [&](std::string_view batches) {
             budget.spent.bytes += std::ssize(batches);
             usedBytes += wire::scanGroupRecords(batches, m_filter, end, older);
         }));
-        if (older.to == from && ++emptyFetches == kEmptyFetchesMax)
+        emptyFetches = older.to == from ? emptyFetches + 1 : 0;
+        if (emptyFetches == kEmptyFetchesMax)
             return fail(ErrorCode::TimedOut, {}, Text::tr("the broker returns no records of __consumer_offsets"));
+        // Kafka returns nothing for a fetch that would exceed a quota, so a smaller one may pass.
+        if (emptyFetches > 0) {
+            wasThrottled = true;
+            m_fetchBytesMax = std::max(asked / 4, kSpareBytes);
+            if (older.to == older.from)
+                older = emptyStep();
+        }
         if (const qint64 offsets = older.to - older.from; offsets >= kOffsetsForEstimate)
             m_bytesPerOffset = std::max(0.01, static_cast<double>(usedBytes) / static_cast<double>(offsets));
     }
+    if (!wasThrottled)
+        m_fetchBytesMax = std::min(2 * m_fetchBytesMax, kFetchBytesMax);
     m_found.prepend(std::move(older));
     return true;
 }

@@ -25,10 +25,13 @@ public:
     [[nodiscard]] qint64 bytesOf(qint64 offsets) const;
 
 private:
+    static constexpr qint64 kFetchBytesMax = 16 << 20;
+
     std::shared_ptr<wire::OffsetsTopic> m_topic;
     wire::GroupRecordFilter m_filter;
     wire::GroupRecords m_found;
     double m_bytesPerOffset = 100;
+    qint64 m_fetchBytesMax = kFetchBytesMax; ///< It shrinks while a quota holds fetches back.
     qint64 m_stepBytes = 2 << 20;
 };
 

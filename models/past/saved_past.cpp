@@ -30,8 +30,8 @@ QByteArray SavedPast::load(Kind kind, const QString& name) const {
 }
 
 void SavedPast::save(Kind kind, const QString& name, const QByteArray& bytes, qint64 nowMs) const {
-    constexpr qint64 kBytesMax = 24'000'000;
-    if (m_database == nullptr)
+    constexpr qint64 kBytesMax = 4 * kStoredLogBytesMax;
+    if (m_database == nullptr || bytes.size() > kStoredLogBytesMax)
         return;
     const auto write = [&](store::Connection& connection) -> Result<void*> {
         TRY(connection.execute("INSERT OR REPLACE INTO past(cluster_id, kind, name, saved_ms, data) VALUES(?,?,?,?,?)",

@@ -30,8 +30,10 @@ public:
         , m_retainedFromMs(retainedFromMs(log, partition)) {}
 
     [[nodiscard]] StepCount count(qint64 fromMs, qint64 toMs) const {
-        if (fromMs < m_log.recreatedBeforeMs)
-            return {-1, Text::tr("the topic has been recreated since")};
+        if (fromMs < m_log.recreatedBeforeMs) {
+            const qint64 sinceThen = toMs > m_log.recreatedBeforeMs ? count(m_log.recreatedBeforeMs, toMs).messages : 0;
+            return {sinceThen > 0 ? sinceThen : -1, Text::tr("the topic has been recreated since")};
+        }
         const auto from = endAt(m_log, m_partition, fromMs), to = endAt(m_log, m_partition, toMs);
         if (!from || !to || fromMs >= m_log.facts.readMs)
             return {-1, whyUnknown(from && !to ? toMs : fromMs)};
@@ -228,7 +230,7 @@ void noteEarlierTopic(TopicLog& log, const metrics::Pieces& watched) {
         return piece.amount > 0 && piece.endMs < firstMs - metrics::kMinuteMs;
     };
     if (!mayBeCompacted(log) && std::ranges::any_of(watched, isOfEarlierTopic))
-        log.recreatedBeforeMs = firstMs;
+        log.recreatedBeforeMs = std::max(log.recreatedBeforeMs, firstMs);
 }
 
 bool mayKnowMoreLater(const TopicLog& log) {
@@ -239,7 +241,8 @@ bool mayKnowMoreLater(const TopicLog& log) {
 
 std::optional<qint64> endAt(const TopicLog& log, int partition, qint64 timeMs) {
     const auto lookup = lookupAt(log, partition, timeMs);
-    if (!lookup || isMisleading(log.partitions[partition], lookup->offset, timeMs))
+    if (!lookup || std::max<qint64>(0, timeMs) < log.recreatedBeforeMs ||
+        isMisleading(log.partitions[partition], lookup->offset, timeMs))
         return std::nullopt;
     return lookup->offset;
 }
@@ -255,7 +258,9 @@ timeline::Trail knownEnds(const TopicLog& log, int partition) {
             continue;
         const qint64 untilMs =
             std::min({lookup.timestampMs, readMs, kept.misleadingFromMs.value(lookup.offset, readMs)});
-        ends.note(timeMs, lookup.offset);
+        if (std::max(timeMs, untilMs) < log.recreatedBeforeMs)
+            continue;
+        ends.note(std::max(timeMs, log.recreatedBeforeMs), lookup.offset);
         ends.note(std::max(timeMs, untilMs), lookup.offset);
     }
     if (const qint64 end = log.facts.partitions[partition].end; end >= 0)

@@ -15,21 +15,6 @@ bool isReadable(const TopicLog& log, int partition) {
     return !log.error && partition >= 0 && partition < log.partitions.size() && !log.facts.partitions[partition].error;
 }
 
-/// Whether the topic was recreated or truncated, so that its offsets now mean other messages.
-bool contradicts(const TopicFacts& facts, const TopicLog& log) {
-    if ((!facts.id.isEmpty() && !log.facts.id.isEmpty() && facts.id != log.facts.id) ||
-        facts.partitions.size() < log.partitions.size())
-        return true;
-    for (qsizetype number = 0; number < log.partitions.size(); ++number) {
-        const PartitionFacts& now = facts.partitions[number];
-        const auto& lookups = log.partitions[number].lookups;
-        const qint64 end = std::max(log.facts.partitions[number].end, lookups.isEmpty() ? -1 : lookups.last().offset);
-        if (!now.error && now.end < end)
-            return true;
-    }
-    return false;
-}
-
 /// Keeps an answer. Compaction may have changed it since its neighbours were found, and their order is preserved.
 void keepLookup(TopicLog& log, int partition, qint64 timeMs, const client::OffsetResult& result) {
     PartitionLog& kept = log.partitions[partition];
@@ -110,6 +95,8 @@ void keepFirstMessage(TopicLog& log, int partition, const client::OffsetResult& 
     kept.firstMessageMs = result.offset < 0 ? -1 : result.timestampMs;
     if (kept.datedBegin == 0 && result.offset >= 0 && !kept.lookups.contains(0))
         keepLookup(log, partition, 0, result);
+    if (kept.firstMessageMs > 0) // The new topic has existed since its first message.
+        log.recreatedBeforeMs = std::min(log.recreatedBeforeMs, kept.firstMessageMs);
 }
 
 void keepNewestMessage(TopicLog& log, int partition, const client::OffsetResult& result) {
@@ -196,12 +183,10 @@ Result<void> lookUpAll(OffsetReader& reader, TopicLogs& logs, const QMap<TopicPa
 } // namespace
 
 Result<void> refreshTopics(OffsetReader& reader, TopicLogs& logs, const QStringList& topics, Budget& budget) {
-    const auto described = TRY(reader.describe(topics, budget));
+    const auto described = TRY(describeAndCompare(reader, logs, topics, budget));
     QList<OffsetQuery> queries;
     for (const auto& [topic, facts] : described.asKeyValueRange()) {
         TopicLog& log = logs[topic];
-        if (facts && contradicts(*facts, log))
-            log = {};
         log.topic = topic;
         log.error = facts ? std::nullopt : std::optional(facts.error());
         if (!facts)

@@ -7,7 +7,7 @@
 namespace models::past {
 namespace {
 
-constexpr char kTopicLogVersion = 1;
+constexpr char kTopicLogVersion = 2;
 constexpr qsizetype kLookupsStoredMax = 2000;
 
 void writePartitionLog(QDataStream& out, const PartitionFacts& facts, const PartitionLog& log) {
@@ -51,6 +51,7 @@ bool readPartitionLog(QDataStream& in, PartitionFacts& facts, PartitionLog& log)
         log.findings.insert(offset, finding);
     }
     in >> log.misleadingFromMs;
+    log.mayBeRewound = true;
     return in.status() == QDataStream::Ok;
 }
 
@@ -68,6 +69,22 @@ void keepOnePerTierStep(PartitionLog& log, qint64 nowMs, qint64 ageFactor) {
     }
 }
 
+QByteArray bytesWithLookups(const TopicLog& log, qsizetype lookupsMax) {
+    QByteArray plain;
+    QDataStream out(&plain, QIODevice::WriteOnly);
+    out.setVersion(QDataStream::Qt_6_0);
+    const TopicFacts& facts = log.facts;
+    out << log.topic << facts.id << facts.readMs << facts.isCompacted.has_value() << facts.isCompacted.value_or(false)
+        << facts.hasAppendTimes << facts.retentionMs << log.isTransactional << log.hasGaps << log.recreatedBeforeMs;
+    out << static_cast<qint32>(log.partitions.size());
+    for (qsizetype number = 0; number < log.partitions.size(); ++number) {
+        PartitionLog partition = log.partitions[number];
+        thinLookups(partition, facts.readMs, lookupsMax);
+        writePartitionLog(out, facts.partitions.value(number), partition);
+    }
+    return kTopicLogVersion + qCompress(plain, 1);
+}
+
 } // namespace
 
 void thinLookups(PartitionLog& log, qint64 nowMs, qsizetype lookupsMax) {
@@ -82,20 +99,11 @@ void thinLookups(PartitionLog& log, qint64 nowMs, qsizetype lookupsMax) {
         log.findings.erase(log.findings.begin());
 }
 
-QByteArray toBytes(const TopicLog& log, qsizetype /*bytesMax*/) {
-    QByteArray plain;
-    QDataStream out(&plain, QIODevice::WriteOnly);
-    out.setVersion(QDataStream::Qt_6_0);
-    const TopicFacts& facts = log.facts;
-    out << log.topic << facts.id << facts.readMs << facts.isCompacted.has_value() << facts.isCompacted.value_or(false)
-        << facts.hasAppendTimes << facts.retentionMs << log.isTransactional << log.hasGaps;
-    out << static_cast<qint32>(log.partitions.size());
-    for (qsizetype number = 0; number < log.partitions.size(); ++number) {
-        PartitionLog partition = log.partitions[number];
-        thinLookups(partition, facts.readMs, kLookupsStoredMax);
-        writePartitionLog(out, facts.partitions.value(number), partition);
-    }
-    return kTopicLogVersion + qCompress(plain, 1);
+QByteArray toBytes(const TopicLog& log, qsizetype bytesMax) {
+    QByteArray bytes = bytesWithLookups(log, kLookupsStoredMax);
+    for (qsizetype lookupsMax = kLookupsStoredMax / 2; bytes.size() > bytesMax && lookupsMax > 1; lookupsMax /= 2)
+        bytes = bytesWithLookups(log, lookupsMax);
+    return bytes;
 }
 
 TopicLog topicLogFromBytes(const QByteArray& bytes) {
@@ -110,7 +118,7 @@ TopicLog topicLogFromBytes(const QByteArray& bytes) {
     TopicFacts& facts = log.facts;
     bool hasSettings = false, isCompacted = false;
     in >> log.topic >> facts.id >> facts.readMs >> hasSettings >> isCompacted >> facts.hasAppendTimes >>
-        facts.retentionMs >> log.isTransactional >> log.hasGaps;
+        facts.retentionMs >> log.isTransactional >> log.hasGaps >> log.recreatedBeforeMs;
     if (hasSettings)
         facts.isCompacted = isCompacted;
     qint32 count = 0;

@@ -18,6 +18,9 @@ bool isInTieredStorage(const PartitionFacts& facts, qint64 timeMs);
 bool mayBeCompacted(const TopicLog& log);
 /// Keeps fewer lookups the older they are, once there are more than `lookupsMax`.
 void thinLookups(PartitionLog& log, qint64 nowMs, qsizetype lookupsMax);
+/// Describes the topics, and empties the logs of those that were recreated, truncated or rewound.
+Result<QHash<QString, Result<TopicFacts>>> describeAndCompare(OffsetReader& reader, TopicLogs& logs,
+                                                              const QStringList& topics, Budget& budget);
 /// Looks for doubts about the steps between these times, which are sorted, and samples where that settles them.
 Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs,
                        const QHash<client::TopicPartition, QList<qint64>>& timesMs, Budget& budget);

@@ -11,7 +11,7 @@ endif()
 # Groups.
 samsa_test(models_past_groups_test LABEL unit
   SOURCES group_commits_test.cpp group_members_test.cpp group_storage_test.cpp offsets_topic_model.cpp
-  LIBS broker_protocol models_past)
+  LIBS broker_protocol models_past models_store)
 if(TARGET samsa-broker)
   samsa_test(models_past_groups_cluster_test LABEL cluster TIMEOUT 240
     SOURCES group_cluster_test.cpp ../../support/process_cluster.cpp LIBS models_past)

@@ -217,6 +217,99 @@ private slots:
         QCOMPARE(spans(), u"100-150"_s);
     }
 
+    void aClockThatIsAheadLeavesNoStall() {
+        // The next look meets the span, lies after it, or lies within it.
+        for (const auto& [fromMs, toMs] : {std::pair(100, 400), std::pair(350, 400), std::pair(100, 300)}) {
+            init();
+            topic->write(110, {Model::commit(0, 1)});
+            topic->setPresent({{0, 1}});
+            QVERIFY(read(100, 300)); // The cluster's clock shows 115.
+            topic->write(120, {Model::commit(0, 2)});
+            topic->write(250, {Model::commit(0, 3)});
+            topic->setPresent({{0, 3}});
+            reopen();
+            QVERIFY(read(fromMs, toMs));
+            QVERIFY(fromMs == 100 || spans() == u"100-119 350-400");
+            QVERIFY(read(100, toMs));
+            QCOMPARE(commits(), u"start=-1 110=1 120=2 250=3"_s);
+        }
+    }
+
+    void aSpanInTheClustersFutureIsReadAgain() {
+        topic->write(110, {Model::commit(0, 1)});
+        topic->setPresent({{0, 1}});
+        QVERIFY(read(200, 300));
+        topic->write(120, {Model::commit(0, 2)});
+        topic->write(250, {Model::commit(0, 3)});
+        topic->setPresent({{0, 3}});
+        QVERIFY(read(200, 400));
+        QCOMPARE(commits(), u"start=2 250=3"_s);
+    }
+
+    void aClockThatIsBehindLosesNoCommit() {
+        topic->write(110, {Model::commit(0, 1)});
+        topic->write(250, {Model::commit(0, 2)});
+        topic->setPresent({{0, 2}});
+        topic->clockMs = 200;
+        QVERIFY(read(100, 300));
+        QCOMPARE(commits(), u"start=-1 110=1"_s);
+        topic->clockMs = 300;
+        QVERIFY(read(100, 300));
+        QCOMPARE(commits(), u"start=-1 110=1 250=2"_s);
+    }
+
+    void aCoordinatorWithASlowerClockKeepsTheOrder() {
+        topic->write(110, {Model::commit(0, 1)});
+        topic->writeNeighbour(180, 1);
+        topic->setPresent({{0, 1}});
+        QVERIFY(read(100, 200));
+        topic->write(105, {Model::commit(0, 2)});
+        QVERIFY(read(100, 300));
+        QCOMPARE(commits(), u"start=-1 110=1 201=2"_s);
+    }
+
+    void aSilentCoordinatorLeavesWhatWasRead() {
+        topic->write(110, {Model::commit(0, 1)});
+        topic->setPresent({{0, 1}});
+        QVERIFY(read(100, 200));
+        for (const auto code : {ErrorCode::Unreachable, ErrorCode::TimedOut, ErrorCode::Busy}) {
+            topic->groupError = Error{code, {}, {}};
+            reopen();
+            const auto partitions = reader->partitionsOf(log.group, budget);
+            QVERIFY(partitions && partitions->isEmpty());
+            QVERIFY(read(100, 300) && log.mayKnowMoreLater && log.whyUnknown.contains(u"does not answer"));
+            QCOMPARE(spans(), u"100-200"_s);
+        }
+        topic->layoutError = Error{ErrorCode::Unreachable, {}, {}};
+        QVERIFY(!reader->partitionsOf(log.group, budget) && !read(100, 300));
+        topic->layoutError = topic->groupError = std::nullopt;
+        QVERIFY(reader->partitionsOf(log.group, budget) && read(100, 300) && !log.mayKnowMoreLater);
+        QCOMPARE(spans(), u"100-300"_s);
+    }
+
+    void aSmallQuotaOnlySlowsTheReading() {
+        for (int step = 1; step <= 20; ++step) {
+            topic->write(step * 10, {Model::commit(0, step)});
+            topic->writeNeighbour(step * 10, 50'000);
+        }
+        topic->setPresent({{0, 20}});
+        topic->isThrottled = [this](qint64 bytesMax) { return bytesMax > 40'000 || topic->fetchCount % 2 == 0; };
+        QVERIFY(read(5, 205));
+        QCOMPARE(spans(), u"5-205"_s);
+        QCOMPARE(log.spans.first().commits.first().size(), 21);
+    }
+
+    void aDeletedGroupIsFoundFurtherBack() {
+        topic->write(110, {Model::commit(0, 1)});
+        topic->write(120, {Model::tombstone(Model::commit(0, 1))});
+        topic->writeNeighbour(130, 1 << 20);
+        topic->present.description.state = u"Dead"_s;
+        topic->present.description.coordinator.id = 1;
+        QVERIFY(reader->read(log, 200, 300, budget).error().code == ErrorCode::NotFound);
+        QVERIFY(read(100, 300));
+        QCOMPARE(commits(), u"start=-1 110=1 120=-1"_s);
+    }
+
     void spansOfARewoundOrRecreatedTopicAreDropped() {
         topic->write(110, {Model::commit(0, 1)});
         topic->write(150, {Model::commit(0, 2)});
@@ -227,6 +320,11 @@ private slots:
         topic->write(220, {Model::commit(0, 8)});
         QVERIFY(read(100, 300));
         QCOMPARE(commits(), u"start=-1 110=1 210=7 220=8"_s);
+
+        topic->rewindTo(215);
+        reopen();
+        QVERIFY(read(100, 300)); // The stored span covers all of that.
+        QCOMPARE(commits(), u"start=-1 110=1 210=7"_s);
 
         topic->rewindTo(0);
         topic->write(160, {Model::commit(0, 3)});

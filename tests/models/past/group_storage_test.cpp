@@ -1,9 +1,11 @@
 // The stored form of a group's log, and what damaged bytes do.
+#include "models/store/database.h"
 #include "models/wire/group_records.h"
 #include "tests/models/past/group_reading.h"
 #include "tests/support/test_registry.h"
 
 #include <QRandomGenerator>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace models;
@@ -56,6 +58,28 @@ private slots:
         const auto span = stored.spans.value(0);
         QVERIFY(span.fromMs > kHour && span.fromOffset == -1 && span.members.isEmpty());
         QVERIFY(span.commits.value({u"orders"_s, 0}) == QList<past::Commit>({{kHour, 2}}));
+    }
+
+    void aLargeLogLosesItsOldestPart() {
+        QList<past::Commit> commits{{0, 0}};
+        for (QRandomGenerator random(91); commits.last().timeMs < 47 * kHour;)
+            commits.append({commits.last().timeMs + 60'000, commits.last().offset + random.bounded(1, 1 << 20)});
+        const QByteArray bytes = toBytes(logWith(commits, 48 * kHour), 4000);
+        QCOMPARE_LE(bytes.size(), 4000);
+        const auto span = past::groupLogFromBytes(bytes).spans.value(0);
+        const auto kept = span.commits.value({u"orders"_s, 0});
+        QVERIFY(kept.size() > 100 && kept == commits.last(kept.size()));
+        QVERIFY(kept[0].timeMs <= span.fromMs && span.fromMs < kept[1].timeMs);
+    }
+
+    void oneLogNeverEvictsAllOthers() {
+        constexpr auto kGroup = past::SavedPast::Kind::Group;
+        const QTemporaryDir home;
+        const past::SavedPast saved(
+            store::Database::open(home.filePath(u"history.db"_s), store::historyMigrations()).value(), u"cluster"_s);
+        saved.save(kGroup, u"small"_s, "kept", 1);
+        saved.save(kGroup, u"huge"_s, QByteArray(5 * past::kStoredLogBytesMax, 'x'), 2);
+        QCOMPARE(saved.load(kGroup, u"small"_s), "kept");
     }
 
     void damagedBytesGiveAnEmptyLog() {

@@ -188,6 +188,8 @@ models::Result<void> OffsetsTopicModel::fetch(int /*partition*/, qint64 offset, 
         return std::unexpected(*fetchError);
     if (offset < logStart)
         return models::fail(models::ErrorCode::Refused, {}, u"OFFSET_OUT_OF_RANGE"_s);
+    if (isThrottled && isThrottled(bytesMax))
+        return {};
     std::string answer;
     for (const auto& bytes : std::as_const(m_batches)) {
         if (batchIn(bytes).nextOffset() <= offset)
@@ -203,6 +205,8 @@ models::Result<void> OffsetsTopicModel::fetch(int /*partition*/, qint64 offset, 
 }
 
 models::Result<models::wire::PresentGroup> OffsetsTopicModel::group(const QString& /*id*/) {
+    if (groupError)
+        return std::unexpected(*groupError);
     auto answer = present;
     if (const auto action = std::exchange(afterDescribing, {}))
         action();

@@ -52,6 +52,8 @@ public:
     models::wire::PresentGroup present;
     std::optional<models::Error> layoutError;
     std::optional<models::Error> fetchError;
+    std::optional<models::Error> groupError;
+    std::function<bool(qint64 bytesMax)> isThrottled; ///< Such a fetch returns nothing.
     int fetchesBeforeError = 0;
     int fetchCount = 0;
     broker::protocol::Codec codec = broker::protocol::Codec::None;

@@ -135,12 +135,14 @@ private slots:
         reading.partition(1).hasLeader = false;
         QCOMPARE(reading.read(), u"? ? ? ?"_s);
         QCOMPARE(reading.counts[0].reason, u"partition 1 has no leader that answers"_s);
+        QVERIFY(mayKnowMoreLater(reading.log()));
 
         reading.logs.clear();
         reading.topic().mayDescribe = false;
         reading.read();
         QCOMPARE(countsIn(reading.log(), 0, reading.period).first(),
                  (past::StepCount{-1, u"this login may not describe the topic"_s}));
+        QVERIFY(!mayKnowMoreLater(reading.log()));
     }
 
     void tieredStorageIsReadOnlyOnRequest() {
@@ -195,16 +197,60 @@ private slots:
         QCOMPARE(reading.cluster.sampled.size(), samples);
     }
 
-    void aRecreatedTopicIsForgotten() {
-        TopicReading reading(2);
-        reading.write(0, 2);
+    void theEarlierLifeOfARecreatedTopicIsUnknown() {
+        TopicReading reading(3);
+        reading.write(0, 3);
         reading.read();
         reading.topic() = {.id = u"second"_s};
-        reading.write(1, 2, 100);
-        QCOMPARE(reading.read(), u"0 100"_s);
-        reading.partition() = {};
+        reading.partition();
+        QCOMPARE(reading.read(), u"? ? ?"_s);
+        reading.write(1, 3, 100);
+        reading.reopen();
+        QCOMPARE(reading.read(), u"? ~100 100"_s);
+        QVERIFY(!endAt(reading.log(), 0, at(1)));
+        QCOMPARE(knownEnds(reading.log(), 0).points.first(), (timeline::Trail::Point{at(1) + 1, 0}));
+        reading.partition() = {}; // A truncation does not make the earlier life known.
+        reading.write(2, 3);
+        QCOMPARE(reading.read(), u"? ? 10"_s);
+    }
+
+    void theHistoryThatARewindAbandonedIsForgotten() {
+        for (const qint64 messages : {30, 500}) {
+            for (const bool isStored : {true, false}) {
+                TopicReading reading(4);
+                reading.write(0, 3);
+                QCOMPARE(reading.read(), u"10 10 10 0"_s);
+                reading.partition() = {};
+                reading.write(3, 4, messages);
+                if (isStored)
+                    reading.reopen();
+                else
+                    reading.cluster.nowMs += metrics::kMinuteMs;
+                QCOMPARE(reading.read(), u"0 0 0 %1"_s.arg(messages));
+            }
+        }
+    }
+
+    void aRewindOfOnlyTheLastMessagesIsNoticed() {
+        TopicReading reading(2);
         reading.write(0, 1);
         QCOMPARE(reading.read(), u"10 0"_s);
+        reading.partition().timestamps.last() = at(1) + 5;
+        reading.reopen();
+        QCOMPARE(reading.read(), u"9 1"_s);
+    }
+
+    void retentionAndCompactionAreNoRewind() {
+        TopicReading reading(3);
+        reading.topic().isCompacted = true;
+        reading.write(0, 3);
+        QCOMPARE(reading.read(), u"~10 ~10 ~10"_s);
+        reading.partition().compacted = {20, 21};
+        reading.reopen();
+        QCOMPARE(reading.read(), u"~10 ~10 ~10"_s);
+        reading.partition().begin = 25;
+        reading.reopen();
+        QCOMPARE(reading.read(), u"~10 ~10 ~10"_s);
     }
 
     void messagesLoadedAfterALookAreFound() {

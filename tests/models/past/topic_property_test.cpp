@@ -84,7 +84,7 @@ private slots:
                     QVERIFY2(QSet(times.begin(), times.end()).size() == times.size(), where);
                 }
                 if (run.random.bounded(2) == 0)
-                    reading.logs[reading.name] = past::topicLogFromBytes(toBytes(reading.log()));
+                    reading.reopen();
             }
         }
     }
@@ -96,6 +96,7 @@ private slots:
         reading.write(3, 12);
         reading.read();
         const QByteArray bytes = toBytes(reading.log());
+        reading.logs[reading.name].partitions[0].mayBeRewound = true;
         QVERIFY(past::topicLogFromBytes(bytes) == reading.log());
         const auto handler = qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString&) {});
         const auto restore = qScopeGuard([handler] { qInstallMessageHandler(handler); });
@@ -113,10 +114,15 @@ private slots:
         reading.write(0, 300, 60);
         reading.budget.limit.requests = 5000;
         QVERIFY(reading.lookUp(tests::ModelOffsets::every(40'000, reading.period.fromMs, reading.period.toMs)));
-        reading.logs[reading.name] = past::topicLogFromBytes(toBytes(reading.log()));
+        reading.reopen();
         QCOMPARE_LE(reading.log().partitions[0].lookups.size(), 2000);
         for (const qint64 step : {100, 200, 299})
             QCOMPARE(endAt(reading.log(), 0, TopicReading::at(step)).value_or(-1), 60 * step);
+
+        const qsizetype bytesMax = toBytes(reading.log()).size() / 2;
+        const QByteArray bytes = toBytes(reading.log(), bytesMax);
+        QCOMPARE_LE(bytes.size(), bytesMax);
+        QCOMPARE(endAt(past::topicLogFromBytes(bytes), 0, TopicReading::at(299)).value_or(-1), 60 * 299);
     }
 };
 

@@ -24,6 +24,9 @@ struct TopicReading {
     }
     [[nodiscard]] models::past::TopicLog log() const { return logs.value(name); }
 
+    /// As after a restart of Samsa.
+    void reopen() { logs[name] = models::past::topicLogFromBytes(toBytes(log())); }
+
     bool lookUp(const QList<qint64>& timesMs) {
         budget = {.limit = budget.limit, .allowsTieredStorage = budget.allowsTieredStorage};
         return refreshTopics(cluster, logs, {name}, budget) && lookUpEnds(cluster, logs, {name}, timesMs, budget);
