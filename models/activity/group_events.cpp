@@ -78,7 +78,9 @@ GroupEvent::Kind eventKindOf(Problem::Kind kind) {
 
 QString detailOf(const Problem& problem) {
     QStringList partitions;
-    for (const auto& partition : problem.partitions)
+    auto sorted = problem.partitions;
+    std::sort(sorted.begin(), sorted.end());
+    for (const auto& partition : std::as_const(sorted))
         partitions.append(client::partitionName(partition));
     const QString names = someNames(partitions);
     if (partitions.isEmpty())
@@ -118,7 +120,7 @@ GroupEvent eventOfProblem(const Problem& problem) {
         const QString lasted =
             diagnosis::spanText((problem.endedEarlier ? problem.seenMs : problem.endMs) - problem.startMs);
         if (problem.isReconstructed)
-            event.detail = (event.detail + u' ' + Text::tr("This rests on the messages' timestamps.")).trimmed();
+            event.detail = (event.detail + u' ' + Text::tr("This is based on message timestamps.")).trimmed();
         event.title = (isCut ? Text::tr("%1 for at least %2") : Text::tr("%1 for %2")).arg(event.label, lasted);
     }
     return event;

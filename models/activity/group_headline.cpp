@@ -68,6 +68,9 @@ Headline headlineOf(const diagnosis::Diagnosis& diagnosis, const QList<GroupEven
     if (hasRecord && (!problem->beganEarlier || finding.sinceMs == 0 || finding.sinceMs > problem->timeMs)) {
         headline.sinceMs = problem->timeMs;
         headline.beganEarlier = problem->beganEarlier;
+        // The record is moved back only when all of the past has been read.
+        if (headline.beganEarlier && finding.sinceMs == 0 && finding.cause <= Cause::Stuck)
+            headline.sinceMs = std::min(headline.sinceMs, diagnosis.takenMs - diagnosis.watchedMs);
     } else {
         headline.beganEarlier = finding.sinceMs == 0;
         headline.sinceMs = headline.beganEarlier ? diagnosis.takenMs - diagnosis.watchedMs : finding.sinceMs;

@@ -191,7 +191,7 @@ private:
             return m_past.whyUnknown;
         if (isDoubtful(fromMs, toMs))
             return Text::tr("the group passed messages that may have expired unread");
-        return Text::tr("the commits of that time do not tell how much was read");
+        return Text::tr("the commits from that time do not show how much was read");
     }
 
     /// The line ends at the last commit, as a watched one does, so the time after that has no doubt.

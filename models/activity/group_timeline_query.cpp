@@ -39,10 +39,8 @@ struct PointSource {
             return {std::llround(total.amount), Knowledge::Reconstructed};
         if (const metrics::Total seen = metrics::totalOf(watched, fromMs, toMs); seen.isExact)
             return {std::llround(seen.amount), Knowledge::Watched};
-        const bool isAfterLastCommit = !past.pieces.isEmpty() && toMs > past.pieces.last().endMs;
         if (reason.isEmpty())
-            reason = isAfterLastCommit ? Text::tr("the next commit has not come yet")
-                                       : Text::tr("only a part of the step is known");
+            reason = Text::tr("only a part of the step is known");
         const bool isKnown = total.isExact || total.amount >= 1;
         return isKnown ? PointValue{std::llround(total.amount), Knowledge::Reconstructed, reason}
                        : PointValue{.reason = reason};
@@ -58,6 +56,27 @@ struct PointSource {
         return {reconstructed, reconstructed < 0 ? Knowledge::Unknown : Knowledge::Reconstructed, reason};
     }
 };
+
+/// The line of reading ends where a partition's next commit is still expected. This adds what the others have committed
+/// since, so that the last step does not look as if the group had stopped.
+void addLastCommits(metrics::Reconstruction& read, const GroupPast& past) {
+    const qint64 fromMs = past.record.readUntilMs, toMs = past.period.toMs;
+    if (read.pieces.isEmpty() || read.pieces.last().endMs != fromMs || past.record.nowMs != toMs || fromMs >= toMs)
+        return;
+    double amount = 0;
+    for (const timeline::Progress& progress : past.record.partitions)
+        amount += static_cast<double>(progress.reading.last()) - progress.reading.at(fromMs);
+    read.pieces.append({fromMs, toMs, amount, metrics::Source::Approximate});
+    read.doubts.append({fromMs, toMs, false, Text::tr("reading is known only up to the last commit")});
+}
+
+/// Points are whole unless the cluster's past has a doubt, which the end of the line of reading is not.
+Certainty certaintyOf(const GroupPast& past, const QList<SeriesKey>& keys) {
+    for (const SeriesKey& key : keys)
+        if (const auto doubts = past.series.value(key).doubts; !doubts.isEmpty())
+            return Certainty::atLeast(doubts.first().reason);
+    return {};
+}
 
 PlainRow pointRow(qint64 timeMs, const std::array<PointValue, 3>& values) {
     PlainRow row{QString::number(timeMs), {operations::timeCell(timeMs)}};
@@ -116,15 +135,14 @@ operations::Section eventsSection(const GroupPast& past, QList<timeline::Problem
     const past::Period& period = past.period;
     for (const GroupEvent& event :
          eventsOf(past.group, past.changes, watched + past.problems, period.fromMs, period.toMs))
-        table.rows.append(
-            {QString::number(table.rows.size()),
-             {operations::timeCell(event.timeMs),
-              {nameOf(event.kind)},
-              {event.beganEarlier && event.untilMs == 0 ? Text::tr("%1, and began earlier").arg(event.title)
-                                                        : event.title},
-              {event.detail},
-              operations::timeCell(event.untilMs),
-              operations::flagCell(event.beganEarlier)}});
+        table.rows.append({QString::number(table.rows.size()),
+                           {operations::timeCell(event.timeMs),
+                            {nameOf(event.kind)},
+                            {event.beganEarlier && event.untilMs == 0 ? Text::tr("%1 (began earlier)").arg(event.title)
+                                                                      : event.title},
+                            {event.detail},
+                            operations::timeCell(event.untilMs),
+                            operations::flagCell(event.beganEarlier)}});
     const bool isReplayed = past.replayed.size() == 1 && past.replayed.first().first <= period.fromMs &&
                             past.replayed.first().second >= period.toMs;
     const auto doubts = past.series.value(timeline::Timeline::writtenKey(past.group)).doubts;
@@ -170,13 +188,15 @@ Result<operations::Answer> groupTimeline(const operations::Arguments& arguments,
                                 {Quantity::ReadPerSecond, Scope::Group, group}};
     const auto watched = reconstructor->readWatched(context.cluster().key, keys, period.fromMs, period.toMs);
     const auto sourceOf = [&](const SeriesKey& key) { return PointSource{past.series.value(key), watched.value(key)}; };
-    const std::array sources{sourceOf(keys[0]), sourceOf(keys[1]), sourceOf(keys[2])};
+    std::array sources{sourceOf(keys[0]), sourceOf(keys[1]), sourceOf(keys[2])};
+    const QStringList notesOnReading = doubtNotes(Text::tr("What was read"), sources[2].past);
+    addLastCommits(sources[2].past, past);
     operations::Answer answer{
         {pointsSection(past, sources), eventsSection(past, reconstructor->readWatchedProblems(context.cluster().key))}};
+    answer.sections.first().certainty = certaintyOf(past, keys);
     answer.notes << Text::tr("Writes are counted by message timestamp, and reading by commits.")
                  << doubtNotes(Text::tr("The lag"), sources[0].past)
-                 << doubtNotes(Text::tr("What was written"), sources[1].past)
-                 << doubtNotes(Text::tr("What was read"), sources[2].past) << notesOn(budget);
+                 << doubtNotes(Text::tr("What was written"), sources[1].past) << notesOnReading << notesOn(budget);
     return answer;
 }
 

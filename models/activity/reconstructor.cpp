@@ -136,8 +136,10 @@ struct Reconstructor::Private {
             const qint64 steps = (period.toMs - partMs - period.fromMs) / period.stepMs;
             if (!question.takePart || 2 * partMs > period.toMs - period.fromMs)
                 break;
-            question.takePart(
-                TRY(readPart(reading, {period.fromMs + steps * period.stepMs, period.toMs, period.stepMs}, budget)));
+            const auto part =
+                readPart(reading, {period.fromMs + steps * period.stepMs, period.toMs, period.stepMs}, budget);
+            if (part || part.error().code != ErrorCode::NotFound) // A deleted group may have an older trace.
+                question.takePart(TRY(part));
         }
         GroupPast result = TRY(readPart(reading, period, budget));
         qint64 fromMs = period.fromMs;

@@ -116,7 +116,7 @@ bool findFleetingConsumer(Examination& examination, Partitions still) {
     if (Finding* finding = addStuck(examination, still, Text::tr("A consumer joins but gets no further in %1."),
                                     Text::tr("The committed offset has not moved for %1."))) {
         finding->evidence += u' ' + Text::tr("At %1, a consumer joined and left at once without committing. Samsa sees "
-                                             "only a few of such short attempts.")
+                                             "only some of these brief attempts.")
                                         .arg(momentText(glimpseMs, history.nowMs));
         finding->next.text = Text::tr("Look in the consumer's log for why it exits.");
     }

@@ -134,7 +134,7 @@ Finding* addStuck(Examination& examination, const Partitions& partitions, const 
                         .arg(format::count(first.position), client::partitionName(first.partition)),
         .figures = {{u"stillMs"_s, lastedMs}, {u"lag"_s, lagOf(shown)}, {u"share"_s, examination.shareOf(shown)}},
         .next = {NextStep::Kind::Message,
-                 Text::tr("Look in the member's log for what it waits for."),
+                 Text::tr("Check the member's log to see what it is waiting for."),
                  {u"group"_s, u"describe"_s, history.group}},
         .sinceMs = history.nowMs - lastedMs,
         .offset = first.position,
@@ -250,7 +250,7 @@ void findStuckShareGroup(Examination& examination, const QList<Reader>& readers)
                               nullptr, plural(history.members.size()))
                          .arg(spanText(lastedMs)),
          .figures = {{u"stillMs"_s, lastedMs}, {u"lag"_s, lagOf(stuck)}, {u"share"_s, examination.shareOf(stuck)}},
-         .next = {.text = Text::tr("Look in the members' logs for what they wait for."),
+         .next = {.text = Text::tr("Check the members' logs to see what they are waiting for."),
                   .command = {u"group"_s, u"describe"_s, history.group}},
          .sinceMs = history.nowMs - lastedMs},
         stuck);

@@ -168,14 +168,15 @@ Result<operations::Answer> showFlow(const operations::Arguments& arguments, oper
     }
     Graph graph = select(whole, scope).graph;
     if (scope.problemsOnly)
-        graph.certainty = weakest(
-            graph.certainty, Certainty::atLeast(Text::tr("one look cannot tell whether a group is stalled, stopped or "
-                                                         "falling behind, or whether a topic has gone silent")));
+        graph.certainty =
+            weakest(graph.certainty,
+                    Certainty::atLeast(Text::tr("a single check cannot tell whether a group is stalled, stopped or "
+                                                "falling behind, or whether a topic has gone silent")));
     operations::Answer answer{{{u"nodes"_s, Text::tr("Nodes"), nodeTable(graph), graph.certainty},
                                {u"edges"_s, Text::tr("Edges"), edgeTable(graph), graph.certainty}},
                               graph.notes};
     answer.sections[0].emptyText =
-        scope.problemsOnly ? Text::tr("One look found no problem.") : Text::tr("No topic was found.");
+        scope.problemsOnly ? Text::tr("A single check found no problems.") : Text::tr("No topic was found.");
     answer.sections[1].emptyText = Text::tr("No reader or writer was found.");
     answer.notes << (inputs.writes.sinceMs > 0
                          ? Text::tr("Producers are named if they have written since %1, or have a transactional ID.")

@@ -102,7 +102,7 @@ GroupSpan readStoredSpan(QDataStream& in) {
 }
 
 /// The stored form of the last `keptMs` of the log.
-QByteArray bytesOfLast(const GroupLog& log, qint64 keptMs) {
+QByteArray bytesOfLast(const GroupLog& log, qint64 keptMs, bool thins) {
     auto spans = log.spans;
     qint64 thinnedToMs = log.thinnedToMs;
     if (!spans.isEmpty()) {
@@ -112,7 +112,7 @@ QByteArray bytesOfLast(const GroupLog& log, qint64 keptMs) {
             beginAt(spans.first(), oldestMs);
             spans.first().fromOffset = -1;
         }
-        if (const qint64 untilMs = spans.last().toMs - kAllCommitsKeptMs; spans.first().fromMs < untilMs)
+        if (const qint64 untilMs = spans.last().toMs - kAllCommitsKeptMs; thins && spans.first().fromMs < untilMs)
             thinnedToMs = std::max(thinnedToMs, untilMs);
     }
     QByteArray fields;
@@ -128,12 +128,17 @@ QByteArray bytesOfLast(const GroupLog& log, qint64 keptMs) {
 } // namespace
 
 QByteArray toBytes(const GroupLog& log, qsizetype bytesMax) {
-    QByteArray bytes = bytesOfLast(log, kGroupLogKeptMs);
+    constexpr qsizetype kBytesOfCommit = 24; // In memory. Thinning makes the lag approximate, so small logs stay whole.
+    qsizetype commits = 0;
+    for (const auto& span : log.spans)
+        for (const auto& ofPartition : span.commits)
+            commits += ofPartition.size();
+    QByteArray bytes = bytesOfLast(log, kGroupLogKeptMs, commits * kBytesOfCommit > bytesMax);
     qint64 keptMs = log.spans.isEmpty() ? 0 : log.spans.last().toMs - log.spans.first().fromMs;
     keptMs = std::min(keptMs, kGroupLogKeptMs);
     while (bytes.size() > bytesMax && keptMs > GroupLog::kThinnedStepMs) {
         keptMs /= 2;
-        bytes = bytesOfLast(log, keptMs);
+        bytes = bytesOfLast(log, keptMs, true);
     }
     return bytes;
 }

@@ -64,7 +64,7 @@ struct GroupLog {
     bool operator==(const GroupLog&) const = default;
 };
 
-/// The stored form, which history.db holds. It thins old commits, and drops the oldest part of a log that is too large.
+/// The stored form, which history.db holds. A large log loses some old commits, and then its oldest part.
 QByteArray toBytes(const GroupLog& log, qsizetype bytesMax = kStoredLogBytesMax);
 /// Bytes that cannot be read give an empty log.
 GroupLog groupLogFromBytes(const QByteArray& bytes);

@@ -185,7 +185,7 @@ private:
             return noteSilence(error, budget);
         switch (error.code) {
         case ErrorCode::NotAuthorized:
-            m_whyClosed = Text::tr("Samsa may not read __consumer_offsets");
+            m_whyClosed = Text::tr("this login is not allowed to read __consumer_offsets");
             return {};
         case ErrorCode::Unsupported:
             m_whyClosed = Text::tr("Samsa cannot read __consumer_offsets over this connection (%1)").arg(error.why);

@@ -358,7 +358,7 @@ private slots:
         log.group = u"another"_s;
         QVERIFY(read(100, 200));
         QCOMPARE(topic->fetchCount, 1);
-        QCOMPARE(log.whyUnknown, u"Samsa may not read __consumer_offsets"_s);
+        QCOMPARE(log.whyUnknown, u"this login is not allowed to read __consumer_offsets"_s);
         QVERIFY(log.spans.isEmpty());
         QCOMPARE(reader->partitionsOf(log.group, budget).value(), Model::described({}, {0, 3}).assignment);
     }

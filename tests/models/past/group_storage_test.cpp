@@ -36,7 +36,9 @@ private slots:
             if (!stands)
                 commits.append({timeMs, timeMs < 2'010'000 ? timeMs : timeMs - 2'000'000});
         }
-        const auto stored = past::groupLogFromBytes(toBytes(logWith(commits, 3 * kHour)));
+        const auto log = logWith(commits, 3 * kHour);
+        QVERIFY(past::groupLogFromBytes(toBytes(log)) == log);
+        const auto stored = past::groupLogFromBytes(toBytes(log, 40'000));
         const auto kept = stored.spans.value(0).commits.value({u"orders"_s, 0});
         const auto has = [&kept](qint64 timeMs) {
             return std::ranges::find(kept, timeMs, &past::Commit::timeMs) != kept.end();

@@ -181,7 +181,7 @@ def check_narrow_login(world, period, traffic):
     answer = world.ask("group", "timeline", "classic", *period, login="narrow")
     check_written("without the right", answer["points"], traffic)
     check("without the right: lag and read are null, and the reason is given",
-          all(point["lag"] is None and point["read"] is None and "may not read __consumer_offsets" in point["reason"]
+          all(point["lag"] is None and point["read"] is None and "not allowed to read __consumer" in point["reason"]
               for point in answer["points"]), answer)
 
 
