@@ -90,10 +90,13 @@ std::optional<Estimate> forecastForgetting(const Examination& examination) {
                     (wasSeen ? Text::tr("in about %1") : Text::tr("within %1")).arg(roundSpanText(leftMs)), detail};
 }
 
+bool isUnlimited(const PartitionHistory* partition) {
+    return partition->log.retention == Retention{.isKnown = true};
+}
+
 /// Whether no limit applies to any unread message.
 bool isKeptForever(const Partitions& partitions) {
-    const auto isUnlimited = [](const auto* each) { return each->log.retention == Retention{.isKnown = true}; };
-    return std::ranges::any_of(partitions, isUnlimited) && std::ranges::all_of(partitions, [&](const auto* each) {
+    return std::ranges::any_of(partitions, isUnlimited) && std::ranges::all_of(partitions, [](const auto* each) {
                return isUnlimited(each) || (each->lag == 0 && !each->log.retention.isKnown);
            });
 }
@@ -169,6 +172,7 @@ Estimate forecastExpiry(const Examination& examination, const QList<Reader>& rea
     bool isUnknown = !history.problem.isEmpty() || history.fromMs == 0;
     const Finding& gravest = examination.findings.first();
     const Partitions reported = examination.reported(examination.all());
+    Partitions behind;
     for (const auto* partition : reported) {
         if (partition->deletedUnread > 0 ||
             (gravest.cause == Cause::Expired && gravest.partitions.contains(partition->partition)))
@@ -178,6 +182,7 @@ Estimate forecastExpiry(const Examination& examination, const QList<Reader>& rea
                                   .arg(client::partitionName(partition->partition))};
         if (examination.verdictOf(partition).cause == Cause::None || partition->lag == 0)
             continue;
+        behind.append(partition);
         const auto ms = partition->lag < 0 ? std::nullopt : expiryMs(history, *partition, ownerOf(readers, partition));
         isUnknown = isUnknown || !ms;
         if (ms && *ms >= 0 && (first == nullptr || *ms < earliestMs)) {
@@ -194,6 +199,11 @@ Estimate forecastExpiry(const Examination& examination, const QList<Reader>& rea
     if (const auto forgetting = forecastForgetting(examination);
         forgetting && (first == nullptr || forgetting->latestMs < earliestMs))
         return *forgetting;
+    // The partitions in which the group keeps up may have limits, so the detail names those that have none.
+    if (!behind.isEmpty() && std::ranges::all_of(behind, isUnlimited))
+        return {.kind = Estimate::Kind::Never,
+                .text = Text::tr("Never"),
+                .detail = Text::tr("No retention limit applies to %1.").arg(Examination::namesOf(behind))};
     if (first == nullptr)
         return {.kind = Estimate::Kind::Never,
                 .text = isKeptForever(reported) ? Text::tr("Never") : Text::tr("Not at this rate")};

@@ -1,8 +1,9 @@
-// What a chart takes from its PastView: the scene that it draws, and the rows of its table.
+// What a chart takes from its PastView: the scene that it draws, its present values, and the rows of its table.
 #include "ui/charts/chart_scene.h"
 #include "ui/charts/chart_table.h"
 #include "ui/charts/time_chart.h"
 
+#include <cmath>
 #include <numeric>
 
 namespace ui::charts {
@@ -18,6 +19,20 @@ QList<Stretch> columnsOfPieces(const models::metrics::Pieces& pieces, const Stre
         if (!bucket.isGap())
             stretches.append({bucket.startMs, bucket.endMs});
     return united(stretches);
+}
+
+/// The mean of what was watched in that time, or NaN.
+double watchedMean(const models::metrics::PastView& past, const models::metrics::SeriesKey& key, const Stretch& time) {
+    constexpr int kParts = 15;
+    double sum = 0, watchedMs = 0;
+    for (const auto& bucket : past.ownCut(key, time.fromMs, time.toMs, kParts)) {
+        const auto ms = static_cast<double>(std::min(bucket.endMs, time.toMs) - std::max(bucket.startMs, time.fromMs));
+        if (bucket.isGap() || ms <= 0)
+            continue;
+        sum += bucket.mean * ms;
+        watchedMs += ms;
+    }
+    return watchedMs > 0 ? sum / watchedMs : models::metrics::kGap;
 }
 
 } // namespace
@@ -121,6 +136,27 @@ UnknownStretch TimeChart::explain(const Stretch& time) const {
     if (!m_past->problem().why.isEmpty())
         return {time, tr("History unreadable"), tr("Samsa could not read its history.")};
     return {time, tr("Not watched"), tr("Samsa was not watching this, and has no values for it.")};
+}
+
+QString TimeChart::presentValueText(const ChartLine& line) const {
+    constexpr qint64 kMeanMsMin = 15'000, kCurrentMs = models::metrics::MetricsStore::kCurrentMs;
+    const qint64 nowMs = m_axis->nowMs();
+    const double newest = m_past->newest(line.key);
+    if (m_showsTraces)
+        return valueText(newest, m_unit);
+    if (std::isnan(newest)) {
+        const auto past = m_store->reconstruction(line.key).pieces;
+        const bool endsReconstructed = !past.isEmpty() && nowMs - past.last().endMs <= kCurrentMs &&
+                                       std::isnan(watchedMean(*m_past, line.key, {past.last().endMs, nowMs}));
+        return endsReconstructed ? valueText(past.last().value(), m_unit, Origin::Approximate)
+                                 : valueText(newest, m_unit);
+    }
+    if (models::metrics::isLevel(line.key.quantity))
+        return valueText(newest, m_unit);
+    // The rate of the last second jumps around the line, which joins the means of columns.
+    const double mean =
+        watchedMean(*m_past, line.key, {nowMs - std::clamp(m_scene->stepMs, kMeanMsMin, kCurrentMs), nowMs});
+    return valueText(std::isnan(mean) ? newest : mean, m_unit);
 }
 
 QList<ChartTableRow> TimeChart::rows() const {

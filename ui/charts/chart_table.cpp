@@ -17,7 +17,7 @@ QList<models::Column> tableColumnsFor(const QStringList& names, bool showsOrigin
     for (qsizetype i = 0; i < names.size(); ++i)
         columns.append({QStringLiteral("line%1").arg(i), names[i], true});
     if (showsOrigins)
-        columns.append({QStringLiteral("origin"), Text::tr("How it is known")});
+        columns.append({QStringLiteral("origin"), Text::tr("Source")});
     return columns;
 }
 

@@ -23,8 +23,9 @@ QString unknownTitle(const QList<Stretch>& stretches, const Stretch& time, qint6
     if (stretches.size() > 1)
         return Text::tr("Unknown at times:");
     if (first.fromMs > time.fromMs)
-        return Text::tr("Unknown from %1 to %2:").arg(minuteLabel(first.fromMs, nowMs), minuteLabel(first.toMs, nowMs));
-    return first.toMs < time.toMs ? Text::tr("Unknown before %1:").arg(minuteLabel(first.toMs, nowMs))
+        return Text::tr("Unknown from about %1 to %2:")
+            .arg(minuteLabel(first.fromMs, nowMs), minuteLabel(first.toMs, nowMs));
+    return first.toMs < time.toMs ? Text::tr("Unknown before about %1:").arg(minuteLabel(first.toMs, nowMs))
                                   : Text::tr("Unknown:");
 }
 

@@ -11,7 +11,7 @@ class TimeChart;
 
 struct KeyEntry {
     Origin origin = Origin::Watched;
-    QString title = {}; ///< "Unknown before 22:05"
+    QString title = {}; ///< "Unknown before about 22:05"
     QString text = {};  ///< "Kafka no longer has those commits"
     bool operator==(const KeyEntry&) const = default;
 };

@@ -100,7 +100,7 @@ void PastStatus::showState(PastRequest::State state, const models::past::Budget&
     m_cancel->setVisible(state == PastRequest::State::Reading || isFailed);
     m_resume->setVisible(canResume);
     m_tiered->setVisible(isDone && budget.hasLeftTieredStorage && !budget.allowsTieredStorage);
-    const QString spending = Text::tr("This view may cost the cluster %1. It has cost %2.")
+    const QString spending = Text::tr("This view may use up to %1. So far it has used %2.")
                                  .arg(costText(budget.limit), costText(budget.spent));
     setToolTip(state == PastRequest::State::Waiting ? QString() : spending);
     setAccessibleDescription(toolTip());

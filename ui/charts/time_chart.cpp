@@ -312,7 +312,7 @@ void TimeChart::showValues() {
     for (const auto& line : std::as_const(m_lines)) {
         const qsizetype i = entries.size();
         const QString value = m_axis->isLive() && !hasCursor
-                                  ? valueText(m_past->newest(line.key), m_unit)
+                                  ? presentValueText(line)
                                   : valueText(drawnValueAt(m_scene->lines.value(i).points, timeMs), m_unit,
                                               m_scene->coverage.value(i).originAt(timeMs));
         entries.append({shortNames.of(line.name), line.name, colourOf(line.name), value});
@@ -329,8 +329,7 @@ QString TimeChart::summary() const {
             highest = std::isnan(highest) ? bucket.max : std::isnan(bucket.max) ? highest : std::max(highest, bucket.max);
         if (std::isnan(highest))
             continue;
-        parts.append(tr("%1 now %2, highest %3")
-                         .arg(line.name, valueText(m_past->newest(line.key), m_unit), valueText(highest, m_unit)));
+        parts.append(tr("%1 now %2, highest %3").arg(line.name, presentValueText(line), valueText(highest, m_unit)));
     }
     const QString span = models::format::duration(m_axis->spanMs());
     if (parts.isEmpty())

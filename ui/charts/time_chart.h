@@ -136,6 +136,7 @@ private:
                                           int columns) const;
     [[nodiscard]] QList<UnknownStretch> unknownIn(const ChartScene& scene) const;
     [[nodiscard]] UnknownStretch explain(const Stretch& time) const;
+    [[nodiscard]] QString presentValueText(const ChartLine& line) const;
     [[nodiscard]] QList<struct ChartTableRow> rows() const; ///< The newest comes first.
     // time_chart.cpp
     void paintOver(QPainter* painter);

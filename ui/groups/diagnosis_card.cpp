@@ -46,6 +46,15 @@ QString otherCauseText(const Finding& finding) {
     return QStringList{finding.sentence, finding.evidence, finding.next.text}.join(u' ').simplified();
 }
 
+/// Whether the group reads nothing from some partition that has unread messages.
+bool hasStandstill(const Diagnosis& diagnosis) {
+    using enum models::diagnosis::Cause;
+    return std::ranges::any_of(diagnosis.partitions, [](const auto& each) {
+        return each.cause == Stuck || each.cause == NoMembers || each.cause == OpenTransaction ||
+               each.cause == Unavailable;
+    });
+}
+
 QString lagTrendText(const Diagnosis& diagnosis) {
     const auto& certainty = diagnosis.lag.certainty;
     if (certainty.kind == models::Certainty::Kind::Stale)
@@ -58,7 +67,11 @@ QString lagTrendText(const Diagnosis& diagnosis) {
     const double growth = diagnosis.writtenPerSecond - diagnosis.readPerSecond;
     constexpr double kNoise = 0.05; // In messages a second, or as a share of what is written if the lag is harmless.
     const bool isHarmless = cause == models::diagnosis::Cause::Harmless;
-    if (std::abs(growth) < kNoise * (isHarmless ? std::max(1.0, diagnosis.writtenPerSecond) : 1))
+    const bool isSteady = std::abs(growth) < kNoise * (isHarmless ? std::max(1.0, diagnosis.writtenPerSecond) : 1);
+    // The commits of the other partitions can hide the slow growth of one that stands still.
+    if ((isSteady || growth < 0) && hasStandstill(diagnosis))
+        return DiagnosisCard::tr("unread messages");
+    if (isSteady)
         return DiagnosisCard::tr("steady");
     return (growth > 0 ? DiagnosisCard::tr("growing by %1") : DiagnosisCard::tr("falling by %1"))
         .arg(models::format::rate(std::abs(growth)));

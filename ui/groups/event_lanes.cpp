@@ -1,5 +1,6 @@
 #include "ui/groups/event_lanes.h"
 
+#include "models/activity/text.h"
 #include "ui/charts/time_chart.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
@@ -21,6 +22,17 @@ constexpr int kCutLaneLabelWidthMin = 64;
 
 bool hasBar(const GroupEvent& event) {
     return !event.isChange() && event.kind != GroupEvent::Kind::Expired;
+}
+
+/// Of the events that share a mark, the one with the highest rank names it.
+int rankInMark(const GroupEvent& event) {
+    if (hasBar(event))
+        return event.untilMs == 0 ? 2 : 1;
+    if (event.kind == GroupEvent::Kind::OffsetsReset || event.kind == GroupEvent::Kind::Skipped)
+        return 2;
+    const bool isReplacement = event.label == models::activity::Text::tr("Member replaced") ||
+                               event.label == models::activity::Text::tr("Members replaced");
+    return isReplacement ? 1 : 0;
 }
 
 theme::Tone toneOfEvent(const GroupEvent& event) {
@@ -120,8 +132,9 @@ QList<EventLanes::Mark> EventLanes::marksOfLane(bool ofChanges) const {
             marks.append({{}, x, x, lane.top()});
         Mark& mark = marks.last();
         const bool isOpenBar = hasBar(event) && event.untilMs == 0;
-        const bool isFirstBar = hasBar(event) && std::ranges::none_of(mark.events, hasBar);
-        mark.events.insert(isOpenBar || isFirstBar ? 0 : mark.events.size(), event);
+        const bool namesMark =
+            mark.events.isEmpty() || isOpenBar || rankInMark(event) > rankInMark(mark.events.first());
+        mark.events.insert(namesMark ? 0 : mark.events.size(), event);
         if (hasBar(event))
             mark.endX = std::max(mark.endX, xOf(isOpenBar ? m_axis->nowMs() : event.untilMs));
     }

@@ -34,8 +34,11 @@ EvidenceRequest EvidenceChoice::choose(const models::session::Group& group,
                                        const models::diagnosis::Diagnosis& diagnosis,
                                        const std::optional<models::client::TopicPartition>& selected) {
     const auto before = std::exchange(m_waits, {});
+    // A share group's start offset trails its acknowledgements, so it does not point to a message that the group waits
+    // at.
+    const bool isShare = group.type.compare(u"share", Qt::CaseInsensitive) == 0;
     for (const auto& each : group.partitions)
-        if (each.lag > 0 && each.position() >= 0) {
+        if (!isShare && each.lag > 0 && each.position() >= 0) {
             const Wait known = before.value(each.partition);
             m_waits.insert(each.partition,
                            known.offset == each.position() ? known : Wait{each.position(), diagnosis.takenMs});

@@ -162,7 +162,7 @@ void GroupView::showBlame() {
     };
     const bool causesCrashes = !m_isNeighborOdd && std::ranges::any_of(m_diagnosis.findings, crashesHere);
     const bool isSuspect = m_messageOffset >= 0 && (m_isMessageOdd || causesCrashes);
-    m_evidenceCard->offerSkip(isSuspect && protocolOf(group()) != u"share");
+    m_evidenceCard->offerSkip(isSuspect);
     const auto* verdict = m_diagnosis.verdictOf(m_evidence.partition);
     if (m_evidence.kind == EvidenceKind::Keys)
         m_evidenceCard->setTitle(tr("The keys that fill it"));

@@ -224,6 +224,8 @@ void AttentionCard::refreshHeading() {
     m_icon->setVisible(count == 0);
     if (count > 0)
         m_heading->setText(tr("Needs attention"));
+    else if (m_attention.isChecking)
+        m_heading->setText(tr("Still checking for problems…"));
     else if (m_attention.muted)
         m_heading->setText(tr("All known problems are muted"));
     else

@@ -80,12 +80,14 @@ QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const m
         if (problem.isOfGroup())
             (problem.isMuted(nowMs) ? muted : troubled).insert(problem.subject);
     const auto isAbandoned = [&](const models::session::Group& group) {
-        if (!group.isIdle() || group.lag <= 0)
+        if (!group.isIdle() || group.lag <= 0 || group.unreadSinceMs <= 0)
             return false;
         const auto* record = timeline.groupOf(group.id);
         const bool hasRead = record != nullptr && !record->runs.isEmpty() && record->runs.last().toMs >= fromMs;
-        const bool isFarBehind = group.unreadSinceMs > 0 && nowMs - group.unreadSinceMs > models::metrics::kDayMs;
-        return !hasRead && (isFarBehind || !troubled.contains(group.id));
+        const bool isFarBehind = nowMs - group.unreadSinceMs > models::metrics::kDayMs;
+        const bool isUntroubled =
+            group.judgement.verdict != models::session::Verdict::Unknown && !troubled.contains(group.id);
+        return !hasRead && (isFarBehind || (isUntroubled && group.unreadSinceMs < fromMs));
     };
     QStringList leftOut;
     for (const auto& group : groups.groups)

@@ -45,8 +45,8 @@ QStringList likelyTopics(const models::session::TopicsSnapshot& topics);
 QStringList likelyGroups(const models::session::GroupsSnapshot& groups);
 
 /// The groups whose old backlogs would flatten every other line: those whose problems are all muted, and the abandoned
-/// ones. A group is abandoned if it is idle, has lag, has not read since `fromMs`, and either has no open problem or is
-/// more than a day behind.
+/// ones. A group is abandoned if it is idle, has lag, and has not read since `fromMs`. It must also be more than a day
+/// behind, or have been judged to have no problem and have unread messages from before `fromMs`.
 QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const models::timeline::Timeline& timeline,
                           const QList<models::timeline::Problem>& open, qint64 fromMs, qint64 nowMs);
 

@@ -327,8 +327,20 @@ private:
                Text::tr("Replicas are out of sync in %1 partition(s).", nullptr, widgets::many(underReplicated.value)));
     }
 
+    [[nodiscard]] bool isCheckingGroups() const {
+        if (m_isStale || m_evidence.silentSinceMs > 0)
+            return false;
+        const auto isBeingChecked = [this](const Group& group) {
+            const bool awaitsVerdict = group.lag > 0 && group.judgement.verdict == models::session::Verdict::Unknown;
+            return (group.pending || awaitsVerdict) && !group.isReplay && !m_reportedGroups.contains(group.id);
+        };
+        return m_evidence.groups == nullptr || m_evidence.groups->pending ||
+               std::ranges::any_of(m_evidence.groups->groups, isBeingChecked);
+    }
+
     /// The problems of groups come from their records, so this only names what has not been judged.
     void checkGroups() {
+        m_result.isChecking = isCheckingGroups();
         if (m_evidence.groups == nullptr || m_isStale)
             return leaveUnchecked(Text::tr("consumer groups"));
         if (const auto& completeness = m_evidence.groups->completeness;

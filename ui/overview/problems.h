@@ -42,6 +42,7 @@ struct Attention {
     QStringList reasons;                      ///< Sentences that say why, as far as that is known.
     std::optional<shell::Problem> muted = {}; ///< One row for all muted problems, which are not among `problems`.
     bool isHealthMuted = false;               ///< Brokers or partitions have problems, and all of those are muted.
+    bool isChecking = false;                  ///< Groups are still being read, or have lag and no verdict yet.
     bool operator==(const Attention&) const = default;
 };
 

@@ -84,7 +84,7 @@ QString happenedSentence(const Period& period, const QList<Stretch>& watched, in
                          bool hasReconstructedGroups) {
     QStringList sentences{watchedSentence(period, watched, endedCount, hasOpenProblems)};
     if (hasReconstructedGroups && !isWhollyWatched(period, watched))
-        sentences.append(Text::tr("For the rest of the time, it knows only the groups whose past it has read."));
+        sentences.append(Text::tr("Problems from other times are listed only for the groups in the chart."));
     return sentences.join(u' ');
 }
 

@@ -94,6 +94,17 @@ private slots:
         QCOMPARE(expiryUnder({true, 30'000, -1}).earliestMs, 0);
     }
 
+    void aBacklogWithoutALimitNeverExpires() {
+        Scene scene;
+        scene.addPartitions({10});
+        scene.addPartitions({10}, u"refunds"_s);
+        scene.addMembers({100});
+        scene.partitions[1].poison = 100;
+        scene.replies.retention = {{u"orders"_s, {true, 3'600'000, -1}}, {u"refunds"_s, {true, -1, -1}}};
+        QCOMPARE(scene.watch(120).expiry.text, u"Never"_s);
+        QCOMPARE(scene.last.expiry.detail, u"No retention limit applies to refunds-0."_s);
+    }
+
     void aStoppedGroupLosesItsOffsetsBeforeItsMessages() {
         constexpr qint64 kDayMs = 86'400'000;
         Scene scene;

@@ -47,11 +47,12 @@ private slots:
                  (QList<UnknownStretch>{{{drawn.fromMs, at(20)}, u"Reads unknown"_s, {}, true},
                                         {{at(60), at(70)}, u"Not watched"_s}}));
         const auto clock = [](int minute) { return minuteLabel(at(minute), at(60)); };
-        QCOMPARE(keyOf(hour.chart.coverage(), hour.chart.drawnTime(), at(60)),
-                 (QList<KeyEntry>{{Origin::Watched, u"Watched since "_s + clock(50)},
-                                  {Origin::Reconstructed, u"Reconstructed"_s, u"from timestamps and commits"_s},
-                                  {Origin::Unknown, u"Unknown before %1:"_s.arg(clock(20)), u"the commits are gone"_s},
-                                  {Origin::Approximate, u"Partly approximate:"_s, u"of gaps"_s}}));
+        QCOMPARE(
+            keyOf(hour.chart.coverage(), hour.chart.drawnTime(), at(60)),
+            (QList<KeyEntry>{{Origin::Watched, u"Watched since "_s + clock(50)},
+                             {Origin::Reconstructed, u"Reconstructed"_s, u"from timestamps and commits"_s},
+                             {Origin::Unknown, u"Unknown before about %1:"_s.arg(clock(20)), u"the commits are gone"_s},
+                             {Origin::Approximate, u"Partly approximate:"_s, u"of gaps"_s}}));
     }
 
     void eachValueSaysHowItIsKnown() {
@@ -68,6 +69,24 @@ private slots:
         rows.removeDuplicates();
         QCOMPARE(rows, (QStringList{u"written,read,written source,read source"_s, u"8,,reconstructed,unknown"_s,
                                     u"8,7,reconstructed,approximate"_s, u"9,9,watched,watched"_s}));
+    }
+
+    void theLegendIsAsCalmAndAsCompleteAsTheLine() {
+        Hour hour;
+        const SeriesKey unwatched{Quantity::MessagesPerSecond, Scope::Group, u"new"_s};
+        const auto values = [&hour] {
+            QStringList texts;
+            for (const auto& entry : hour.chart.findChild<ChartLegend*>()->entries())
+                texts.append(entry.value);
+            return texts.join(u'|');
+        };
+        hour.store.add({{hour.written, {at(60), at(60) + 1000, 18}}});
+        hour.axis.tick(at(60) + 1000);
+        hour.chart.setLines({{u"written"_s, hour.written}, {u"new"_s, unwatched}});
+        hour.store.fill(unwatched, at(0), at(30), {{{at(0), at(30), 4 * 1800, Source::Reconstructed}}});
+        QVERIFY2(values().startsWith(u"9.") && values().endsWith(u"|\u2013"), qPrintable(values()));
+        hour.store.fill(unwatched, at(30), at(60), {{{at(30), at(60), 5 * 1800, Source::Reconstructed}}});
+        QVERIFY2(values().endsWith(u"|about 5.0/s"), qPrintable(values()));
     }
 
     void theStatusOffersOnlyWhatHelps() {

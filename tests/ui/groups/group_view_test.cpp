@@ -137,6 +137,28 @@ private slots:
         ++group.partitions[1].committed;
         QVERIFY(choose(diagnosis::Cause::Unknown, 1000).kind == Kind::None);
         QVERIFY(choose(diagnosis::Cause::HotPartition, 1000).kind == Kind::Keys);
+        QVERIFY(choose(diagnosis::Cause::Stuck, 1000).kind == Kind::Message);
+        group.type = u"Share"_s;
+        QVERIFY(choose(diagnosis::Cause::Stuck, 1000).kind == Kind::None);
+    }
+
+    void theLagOfAStuckGroupIsNeverSteadyOrFalling() {
+        ui::groups::DiagnosisCard card;
+        card.show();
+        const auto trendOf = [&card](diagnosis::Cause cause, double readPerSecond) {
+            card.showDiagnosis({.findings = {diagnosis::Finding{.cause = cause}},
+                                .lag = {1109, {}},
+                                .writtenPerSecond = 3,
+                                .readPerSecond = readPerSecond,
+                                .partitions = {diagnosis::PartitionVerdict{.cause = cause}}},
+                               {});
+            const QStringList texts = textOf(card).split(u'|');
+            return texts.value(texts.indexOf(u"1,109"_s) + 1);
+        };
+        QCOMPARE(trendOf(diagnosis::Cause::TooSlow, 3), u"steady"_s);
+        QCOMPARE(trendOf(diagnosis::Cause::Stuck, 3), u"unread messages"_s);
+        QCOMPARE(trendOf(diagnosis::Cause::Stuck, 5), u"unread messages"_s);
+        QVERIFY(trendOf(diagnosis::Cause::Stuck, 1).startsWith(u"growing"));
     }
 
     void aMessageThatDiffersIsPreferred() {
@@ -215,6 +237,17 @@ private slots:
         QCOMPARE(axis.cursorMs(), events.first().timeMs);
         QTest::keyClick(lanes, Qt::Key_Right);
         QCOMPARE(axis.cursorMs(), events.last().timeMs);
+
+        constexpr qint64 kJoinedMs = kNow - metrics::kHourMs;
+        timeline::GroupState deployed;
+        deployed.departed = {{.id = u"old"_s, .joinedMs = kJoinedMs, .leftMs = kJoinedMs + 60'000}};
+        deployed.members = {{.id = u"new"_s, .joinedMs = kJoinedMs + 60'000}};
+        events = activity::changesOf(deployed);
+        card.showEvents(events);
+        QCOMPARE(lanes->marks().first().text, u"Member replaced +1"_s);
+        events.append({.kind = Event::Kind::Skipped, .timeMs = kJoinedMs + 61'000, .label = u"Skipped"_s});
+        card.showEvents(events);
+        QCOMPARE(lanes->marks().first().text, u"Skipped +2"_s);
     }
 
     void noEventsIsSaidOnlyOfAKnownPeriod() {

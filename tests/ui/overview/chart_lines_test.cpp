@@ -65,12 +65,16 @@ private slots:
 
     void onlyMutedAndAbandonedGroupsAreLeftOut() {
         models::session::GroupsSnapshot groups;
-        for (const auto& id : u"abandoned ancient died muted running stopped"_s.split(u' ')) {
+        for (const auto& id : u"abandoned ancient died muted recent running stopped undated unjudged"_s.split(u' ')) {
             auto& group = groups.groups.emplaceBack();
             group.id = id;
             group.lag = 233;
             group.members.resize(id == u"muted" || id == u"running" ? 1 : 0);
-            group.unreadSinceMs = kNow - (id == u"ancient" ? 9 * models::metrics::kDayMs : 60'000);
+            group.unreadSinceMs = kNow - (id == u"ancient" ? 9 * models::metrics::kDayMs : 3'600'000);
+            if (id == u"recent" || id == u"undated")
+                group.unreadSinceMs = id == u"recent" ? kNow - 150'000 : -1;
+            if (id != u"unjudged")
+                group.judgement.verdict = models::session::Verdict::Ok;
         }
         models::timeline::Timeline timeline;
         timeline.groups[u"died"_s].runs = {{kNow - 600'000, kNow - 30'000}};

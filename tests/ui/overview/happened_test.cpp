@@ -52,8 +52,7 @@ private slots:
             return ui::overview::happenedSentence({kNow - 6 * kHour, kNow, kNow}, {watched}, 1, false, true);
         };
         const QString young = saidWithPast({kNow - kHour, kNow});
-        QVERIFY(young.contains(u"Samsa has watched since") &&
-                young.contains(u"only the groups whose past it has read"));
+        QVERIFY(young.contains(u"Samsa has watched since") && young.contains(u"only for the groups in the chart"));
         QVERIFY(!saidWithPast({kNow - 7 * kHour, kNow}).contains(u"only"));
     }
 

@@ -151,6 +151,8 @@ private slots:
         card.setAttention({{}, {u"consumer groups"_qs}, {}}, 0);
         QVERIFY(card.tone() == ui::theme::Tone::Neutral && says(u"Not checked: consumer groups"_qs));
         QVERIFY(!says(u"Nothing needs attention"_qs));
+        card.setAttention({.problems = {}, .unchecked = {u"2 groups"_qs}, .reasons = {}, .isChecking = true}, 0);
+        QVERIFY(says(u"Still checking"_qs) && !says(u"No problems"_qs));
         card.setAttention({}, 0);
         QVERIFY(card.tone() == ui::theme::Tone::Good && says(u"Nothing needs attention"_qs));
 

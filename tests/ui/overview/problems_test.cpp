@@ -107,9 +107,11 @@ private slots:
 
         addGroup(u"new"_s, Cause::Unknown, 40); // It may turn out to be stalled.
         QCOMPARE(assess().unchecked, {u"1 consumer group(s)"_s});
+        QVERIFY(assess().isChecking);
         m_groups.groups.last().judgement.verdict = Verdict::Ok;
         m_groups.groups.last().lagCertainty = Certainty::atLeast(u"broker 2 does not answer"_s);
         QVERIFY(assess().reasons.value(0).contains(u"broker 2 does not answer"));
+        QVERIFY(!assess().isChecking);
         m_groups.completeness = std::exchange(m_groups.groups.last().lagCertainty, {});
         QCOMPARE(assess().unchecked, {u"consumer groups"_s});
 
