@@ -44,6 +44,7 @@ private:
         std::string lastExit;
         bool overdue = false; ///< The supervisor has killed it for missing its deadline.
         std::string lastNotice;
+        bool hasUnreadableLog = false; ///< One of its coordinators has failed to load its log.
         std::string lastTail;    ///< of the log, at an unexpected death
         std::int64_t logFrom = 0; ///< size of the log when this start began
         Instant deadline{};      ///< Starting: gives up; Stopping: SIGKILL. Zero = none

@@ -77,6 +77,7 @@ Result<void> Supervisor::startNode(Node& one) {
     one.logFrom = startOfNewLog(paths.logFile(one.plan.id), kLogBytesMax);
     one.lastExit.clear();
     one.lastNotice.clear();
+    one.hasUnreadableLog = false;
     one.lastTail.clear();
     one.killWanted = false;
     one.startAgain = false;
@@ -199,6 +200,8 @@ void Supervisor::readReady(Node& one) {
 void Supervisor::readNotices(Node& one) {
     constexpr std::string_view kNotice = "notice ";
     for (std::size_t end = 0; (end = one.readyText.find('\n')) != std::string::npos; one.readyText.erase(0, end + 1)) {
+        if (one.readyText.starts_with("logs "))
+            one.hasUnreadableLog = one.readyText.starts_with("logs unreadable");
         if (!one.readyText.starts_with(kNotice))
             continue;
         one.lastNotice = one.readyText.substr(kNotice.size(), end - kNotice.size());
@@ -310,7 +313,9 @@ ClusterStatus Supervisor::status() const {
     for (std::size_t i = 0; i < m_nodes.size(); ++i) {
         const Node& one = *m_nodes[i];
         status.nodes[i].pid = isAlive(one.state) ? one.pid : 0;
-        status.nodes[i].state = one.state;
+        // A container is healthy when its node is running.
+        const bool isHeldBack = m_file.verbatim && one.hasUnreadableLog && one.state == NodeState::Running;
+        status.nodes[i].state = isHeldBack ? NodeState::Starting : one.state;
         status.nodes[i].sinceMs = one.sinceMs;
         status.nodes[i].lastExit = one.lastExit;
         status.nodes[i].lastNotice = one.lastNotice;

@@ -59,8 +59,8 @@ void GroupCoordinator::load(PartitionIndex partition, LeaderEpoch epoch) {
     m_log.load(
         partition,
         [current](const OffsetsLogItem& item) {
-            if (Slot* slot = current())
-                slot->shard->replay(item);
+            Slot* slot = current();
+            return slot ? slot->shard->replay(item) : Result<void>();
         },
         [this, alive = m_alive, current, partition, epoch](Result<void> result) {
             Slot* slot = current();

@@ -84,7 +84,7 @@ public:
     GroupShard& operator=(const GroupShard&) = delete;
 
     /// Takes one item of the log, in order; loading ends with start().
-    void replay(const OffsetsLogItem& item);
+    Result<void> replay(const OffsetsLogItem& item);
     /// Begins to serve: loaded members get their session timers.
     void start();
     /// Leadership is gone: every waiting member is told NotCoordinator; nothing is served any more.

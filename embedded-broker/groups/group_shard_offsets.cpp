@@ -32,20 +32,19 @@ void GroupShard::apply(const GroupRecord& record, Offset at, ProducerId producer
         apply(std::move(*offset), at, producer);
 }
 
-void GroupShard::replay(const OffsetsLogItem& item) {
-    if (item.endedByCommit)
-        return applyEnd(item.producer, *item.endedByCommit);
-    auto entry = parseRecord(item.key, item.value);
-    if (!entry) {
-        log::warning("groups", "__consumer_offsets-{}: skipping a record: {}", m_partition, entry.error().message);
-        return;
+Result<void> GroupShard::replay(const OffsetsLogItem& item) {
+    if (item.endedByCommit) {
+        applyEnd(item.producer, *item.endedByCommit);
+        return {};
     }
-    if (auto* offset = std::get_if<OffsetEntry>(&*entry))
+    auto entry = TRY(parseRecord(item.key, item.value));
+    if (auto* offset = std::get_if<OffsetEntry>(&entry))
         apply(std::move(*offset), item.offset, item.producer);
-    else if (const auto* group = std::get_if<GroupEntry>(&*entry))
+    else if (const auto* group = std::get_if<GroupEntry>(&entry))
         apply(*group);
-    else if (const auto applied = m_store.replay({item.key, item.value}); !applied)
-        log::warning("groups", "__consumer_offsets-{}: skipping a record: {}", m_partition, applied.error().message);
+    else
+        TRY(m_store.replay({item.key, item.value}));
+    return {};
 }
 
 void GroupShard::apply(OffsetEntry entry, Offset at, ProducerId producer) {

@@ -57,7 +57,7 @@ public:
                         Function<void(GroupError, Offset first)> done) = 0;
     /// Reads `partition` from its start to the log end at the time of the call, once that is committed, and hands each data
     /// record and each end of a transaction to `each`; then `done`. An error ends it.
-    virtual void load(PartitionIndex partition, Function<void(const OffsetsLogItem& item)> each,
+    virtual void load(PartitionIndex partition, Function<Result<void>(const OffsetsLogItem& item)> each,
                       Function<void(Result<void>)> done) = 0;
 };
 

@@ -11,6 +11,7 @@
 #include "embedded-broker/handlers/image_waiters.h"
 #include "embedded-broker/handlers/quota_manager.h"
 #include "embedded-broker/handlers/request_order.h"
+#include "embedded-broker/handlers/unreadable_logs.h"
 #include "embedded-broker/protocol/kafka_error.h"
 
 #include <functional>
@@ -173,6 +174,7 @@ struct BrokerContext {
     /// Of those whose producers' batches and offsets must not overtake each other.
     RequestOrder order{};
     QuotaManager quotas{*this};
+    UnreadableLogs unreadableLogs{};
     /// Looks at the records of large batches, and encodes large responses. Null: the loop does.
     DiskPool* checkPool = nullptr;
     int metadataAnswersInPool = 0;

@@ -33,6 +33,10 @@ private:
 
 void handle(BrokerContext& broker, Request<protocol::ListGroupsRequest> request) {
     protocol::ListGroupsResponse response;
+    if (broker.unreadableLogs.anyOf("__consumer_offsets")) { // A partial list would look complete.
+        response.errorCode = protocol::code(protocol::KafkaError::CoordinatorNotAvailable);
+        return request.reply(response);
+    }
     const Access access(broker, request.origin());
     const bool all = access.cluster(Operation::Describe);
     const GroupFilter types(request->typesFilter);

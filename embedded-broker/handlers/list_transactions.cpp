@@ -21,7 +21,9 @@ constexpr std::array<std::string_view, 8> kStates{"Empty",          "Ongoing",  
 
 void handle(BrokerContext& broker, Request<protocol::ListTransactionsRequest> request) {
     protocol::ListTransactionsResponse response;
-    const auto listing = broker.transactions->list();
+    auto listing = broker.transactions->list();
+    if (broker.unreadableLogs.anyOf("__transaction_state")) // A partial list would look complete.
+        listing.error = transactions::TransactionError::CoordinatorNotAvailable;
     response.errorCode = protocol::code(kafkaError(listing.error));
     for (const auto& state : request->stateFilters)
         if (std::ranges::find(kStates, state) == kStates.end())

@@ -46,6 +46,7 @@ class PartitionFiller {
 public:
     PartitionFiller(const BrokerContext& broker, const std::string& listener, std::int16_t version)
         : m_image(broker.image)
+        , m_unreadable(broker.unreadableLogs.all())
         , m_version(version) {
         for (const auto& [id, registered] : m_image->brokers()) {
             const bool dead = knownDead(broker, id);
@@ -72,6 +73,14 @@ public:
             for (std::size_t i = 0; i < partitions.size(); ++i) {
                 partitions[i].partitionIndex = static_cast<std::int32_t>(i);
                 describe(*topic->partitions[i], partitions[i]);
+            }
+            // Such a partition serves none of its groups or transactions, and health checks look for missing leaders.
+            for (const auto& tp : m_unreadable) {
+                if (tp.topic != topic->name || tp.partition >= std::ssize(partitions))
+                    continue;
+                auto& partition = partitions[static_cast<std::size_t>(tp.partition)];
+                partition.errorCode = protocol::code(KafkaError::LeaderNotAvailable);
+                partition.leaderId = metadata::kNoLeader;
             }
         }
     }
@@ -107,6 +116,7 @@ private:
     }
 
     metadata::ImagePtr m_image; ///< owns the topics
+    std::set<TopicPartition> m_unreadable;
     std::int16_t m_version;
     std::map<NodeId, BrokerState> m_brokers;
     std::vector<std::pair<std::size_t, const metadata::TopicImage*>> m_topics;

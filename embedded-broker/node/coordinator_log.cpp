@@ -1,5 +1,7 @@
 #include "embedded-broker/node/coordinator_log.h"
 
+#include "embedded-broker/base/log.h"
+
 namespace broker::node {
 
 namespace {
@@ -15,12 +17,16 @@ struct CoordinatorLog::Loading {
     PartitionIndex partition = 0;
     Offset next = 0;
     Offset end = 0;
-    Function<Result<void>(const protocol::RecordBatchView&)> each;
+    RecordReader each;
     Function<void(Result<void>)> done;
+    std::optional<Offset> refusedAt; ///< of the record that `each` could not read
 };
 
-CoordinatorLog::CoordinatorLog(std::string topic, replication::ReplicaManager& replicas, Scheduler& scheduler)
-    : m_topic(std::move(topic)), m_replicas(replicas), m_scheduler(scheduler) {}
+CoordinatorLog::CoordinatorLog(std::string topic, handlers::BrokerContext& broker)
+    : m_topic(std::move(topic))
+    , m_replicas(*broker.replicas)
+    , m_scheduler(broker.scheduler)
+    , m_unreadable(broker.unreadableLogs) {}
 
 CoordinatorLog::~CoordinatorLog() { *m_alive = false; }
 
@@ -43,9 +49,14 @@ void CoordinatorLog::append(PartitionIndex partition, Slice batch, std::int16_t 
     });
 }
 
-void CoordinatorLog::load(PartitionIndex partition, Function<Result<void>(const protocol::RecordBatchView&)> each,
-                          Function<void(Result<void>)> done) {
+std::shared_ptr<replication::Partition> CoordinatorLog::led(PartitionIndex partition) const {
+    const auto replica = m_replicas.find({m_topic, partition});
+    return replica && replica->isLeader() ? replica : nullptr;
+}
+
+void CoordinatorLog::load(PartitionIndex partition, RecordReader each, Function<void(Result<void>)> done) {
     auto loading = std::make_shared<Loading>();
+    m_latestLoads[partition] = loading.get();
     loading->partition = partition;
     loading->each = std::move(each);
     loading->done = std::move(done);
@@ -60,11 +71,11 @@ void CoordinatorLog::load(PartitionIndex partition, Function<Result<void>(const 
 }
 
 void CoordinatorLog::loadSome(std::shared_ptr<Loading> loading) {
-    const auto replica = m_replicas.find({m_topic, loading->partition});
-    if (!replica || !replica->isLeader())
+    const auto replica = led(loading->partition);
+    if (!replica)
         return loading->done(fail(ErrorCode::Unavailable, "This broker is no longer the partition's leader."));
     if (loading->next >= loading->end)
-        return loading->done({});
+        return finish(*loading, {});
     const auto again = [this, alive = m_alive, loading] {
         if (*alive)
             loadSome(loading);
@@ -72,24 +83,42 @@ void CoordinatorLog::loadSome(std::shared_ptr<Loading> loading) {
     // Only verified batches are read: a damaged header could make the log seem to end early, or hide a batch.
     const auto verified = replica->log().read(loading->next, kLoadBytes, loading->end);
     if (!verified)
-        return loading->done(std::unexpected(verified.error()));
+        return finish(*loading, std::unexpected(verified.error()));
     if (verified->checking || replica->highWatermark() < loading->end) {
         m_scheduler.after(kCommitPoll, again);
         return;
     }
     const auto bytes = replica->log().readBytes(loading->next, verified->bytes, loading->end);
     if (!bytes)
-        return loading->done(std::unexpected(bytes.error()));
+        return finish(*loading, std::unexpected(bytes.error()));
     protocol::BatchWalker walker(bytes->bytes());
     const Offset before = loading->next;
     while (const auto batch = walker.next()) {
         loading->next = batch->nextOffset();
-        if (const auto taken = loading->each(*batch); !taken)
-            return loading->done(std::unexpected(taken.error()));
+        Result<void> taken;
+        const auto walked = protocol::forEachRecord(*batch, [&](const protocol::RecordView& record) {
+            taken = loading->each(*batch, record);
+            if (!taken)
+                loading->refusedAt = record.offset;
+            return taken.has_value();
+        });
+        if (!taken || !walked)
+            return finish(*loading, taken ? walked : taken);
     }
     if (loading->next == before)
-        return loading->done(walker.error() ? Result<void>(std::unexpected(*walker.error())) : Result<void>{});
+        return finish(*loading, walker.error() ? Result<void>(std::unexpected(*walker.error())) : Result<void>{});
     m_scheduler.post(again);
+}
+
+void CoordinatorLog::finish(Loading& loading, Result<void> result) {
+    const bool isLatest = m_latestLoads.at(loading.partition) == &loading;
+    // Storage reports damaged batches itself.
+    if (isLatest && m_unreadable.set({m_topic, loading.partition}, !result) && loading.refusedAt)
+        log::notice("node",
+                    "{}-{} is out of service, because this version of Samsa cannot read its record at offset {}. Run "
+                    "the broker that wrote the record on this data. The reason: {}",
+                    m_topic, loading.partition, *loading.refusedAt, result.error().message);
+    loading.done(std::move(result));
 }
 
 } // namespace broker::node

@@ -41,26 +41,25 @@ Slice encode(const groups::OffsetsBatch& batch, WallMs now) {
     return builder.build();
 }
 
-Result<void> give(const protocol::RecordBatchView& batch, const std::function<void(const groups::OffsetsLogItem&)>& each) {
+/// Nothing for a record that is neither data nor the end of a transaction.
+std::optional<groups::OffsetsLogItem> itemOf(const protocol::RecordBatchView& batch,
+                                             const protocol::RecordView& record) {
     groups::OffsetsLogItem item;
     if (batch.isTransactional())
         item.producer = batch.producerId();
-    return protocol::forEachRecord(batch, [&](const protocol::RecordView& record) {
-        item.offset = record.offset;
-        if (batch.isControl()) {
-            const auto type = protocol::controlRecordType(record.key);
-            if (type != protocol::ControlRecordType::Commit && type != protocol::ControlRecordType::Abort)
-                return true;
-            item.endedByCommit = type == protocol::ControlRecordType::Commit;
-        } else if (record.key) {
-            item.key = Slice::copy(*record.key);
-            item.value = record.value ? std::optional(Slice::copy(*record.value)) : std::nullopt;
-        } else {
-            return true;
-        }
-        each(item);
-        return true;
-    });
+    item.offset = record.offset;
+    if (batch.isControl()) {
+        const auto type = protocol::controlRecordType(record.key);
+        if (type != protocol::ControlRecordType::Commit && type != protocol::ControlRecordType::Abort)
+            return std::nullopt;
+        item.endedByCommit = type == protocol::ControlRecordType::Commit;
+    } else if (record.key) {
+        item.key = Slice::copy(*record.key);
+        item.value = record.value ? std::optional(Slice::copy(*record.value)) : std::nullopt;
+    } else {
+        return std::nullopt;
+    }
+    return item;
 }
 
 } // namespace
@@ -72,9 +71,15 @@ void GroupLog::append(PartitionIndex partition, groups::OffsetsBatch batch,
                  [done = std::move(done)](replication::ReplicaError error, Offset first) mutable { done(toGroupError(error), first); });
 }
 
-void GroupLog::load(PartitionIndex partition, Function<void(const groups::OffsetsLogItem&)> each,
+void GroupLog::load(PartitionIndex partition, Function<Result<void>(const groups::OffsetsLogItem&)> each,
                     Function<void(Result<void>)> done) {
-    m_log.load(partition, [each = std::move(each)](const protocol::RecordBatchView& batch) mutable { return give(batch, std::ref(each)); }, std::move(done));
+    m_log.load(
+        partition,
+        [each = std::move(each)](const auto& batch, const auto& record) mutable {
+            const auto item = itemOf(batch, record);
+            return item ? each(*item) : Result<void>();
+        },
+        std::move(done));
 }
 
 } // namespace broker::node

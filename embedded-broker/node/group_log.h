@@ -9,11 +9,12 @@ namespace broker::node {
 
 class GroupLog final : public groups::OffsetsLog {
 public:
-    GroupLog(replication::ReplicaManager& replicas, Scheduler& scheduler) : m_log("__consumer_offsets", replicas, scheduler) {}
+    explicit GroupLog(handlers::BrokerContext& broker)
+        : m_log("__consumer_offsets", broker) {}
 
     void append(PartitionIndex partition, groups::OffsetsBatch batch,
                 Function<void(groups::GroupError, Offset)> done) override;
-    void load(PartitionIndex partition, Function<void(const groups::OffsetsLogItem&)> each,
+    void load(PartitionIndex partition, Function<Result<void>(const groups::OffsetsLogItem&)> each,
               Function<void(Result<void>)> done) override;
 
 private:

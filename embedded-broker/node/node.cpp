@@ -49,6 +49,7 @@ Result<void> Node::Impl::start() {
                                                 .random = m_seams.random,
                                                 .table = m_table,
                                                 .settings = brokerSettings(m_config, m_logs->clusterId())});
+    m_context->unreadableLogs.onChange(unreadableLogs);
     m_context->logs = m_logs.get();
     m_context->checkPool = m_seams.checkPool != nullptr ? m_seams.checkPool : &m_seams.pool;
     m_context->authorizer = m_security.authorizer();
@@ -317,6 +318,9 @@ void Node::Impl::finish(Result<void> result) {
 Node::Node(BrokerConfig config, NodeSeams seams) : m_impl(std::make_unique<Impl>(std::move(config), seams)) {}
 Node::~Node() = default;
 void Node::onReady(std::function<void()> handler) { m_impl->ready = std::move(handler); }
+void Node::onUnreadableLogs(std::function<void(bool)> handler) {
+    m_impl->unreadableLogs = std::move(handler);
+}
 void Node::onStopped(std::function<void(Result<void>)> handler) { m_impl->stopped = std::move(handler); }
 Result<void> Node::start() { return m_impl->start(); }
 void Node::stop(StopScope scope) {

@@ -54,6 +54,8 @@ public:
 
     /// Registered, unfenced and known as such by its own metadata (a controller alone: a leader is known). Once.
     void onReady(std::function<void()> handler);
+    /// Tells whether any coordinator on this node has failed to load its log, when that may have changed.
+    void onUnreadableLogs(std::function<void(bool any)> handler);
     /// After stop(), or on a failure that ends the node (a disk that failed, a registration that is hopeless).
     void onStopped(std::function<void(Result<void>)> handler);
 

@@ -230,7 +230,7 @@ void Node::Impl::buildBroker() {
     m_context->replicas = m_replicas.get();
     m_context->settings.rackAwareFetching = m_config.text("replica.selector.class") == handlers::kRackAwareSelector;
     m_logs->onDamage([this](const TopicPartition& tp, Offset from) { m_replicas->damaged(tp, from); });
-    m_groupLog = std::make_unique<GroupLog>(*m_replicas, m_seams.scheduler);
+    m_groupLog = std::make_unique<GroupLog>(*m_context);
     m_groups = std::make_unique<groups::GroupCoordinator>(groupConfig(m_config), m_seams.scheduler, m_seams.random,
                                                           *m_groupLog);
     m_groups->setTopicExists([this](const std::string& topic) { return m_context->image->topic(topic) != nullptr; });
@@ -244,6 +244,8 @@ void Node::Impl::buildBroker() {
     m_sharePartitions =
         std::make_unique<SharePartitionParts>(m_config, *m_context, peerNetwork, m_security.linkSecret());
     m_replicas->onRoleChange([this](const TopicPartition& tp, replication::Partition::Role role, LeaderEpoch epoch) {
+        if (role != replication::Partition::Role::Leader)
+            m_context->unreadableLogs.set(tp, false);
         m_transactions->roleChanged(tp, role, epoch);
         m_shareState->roleChanged(tp, role == replication::Partition::Role::Leader, epoch);
         if (tp.topic != kOffsetsTopic)

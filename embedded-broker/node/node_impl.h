@@ -48,6 +48,7 @@ public:
     void stop(StopScope scope);
 
     std::function<void()> ready;
+    std::function<void(bool)> unreadableLogs;
     std::function<void(Result<void>)> stopped;
 
 private:

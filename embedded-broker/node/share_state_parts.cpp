@@ -13,9 +13,8 @@ namespace {
 
 class ShareStateLog final : public share::StateLog {
 public:
-    ShareStateLog(replication::ReplicaManager& replicas, Scheduler& scheduler)
-        : m_replicas(replicas)
-        , m_log(std::string(share::kStateTopic), replicas, scheduler) {}
+    explicit ShareStateLog(handlers::BrokerContext& broker)
+        : m_log(std::string(share::kStateTopic), broker) {}
 
     void append(PartitionIndex partition, const std::vector<share::StateRecord>& records,
                 Function<void(Outcome, Offset)> done) override {
@@ -29,27 +28,23 @@ public:
                      });
     }
 
-    void load(PartitionIndex partition, Function<void(const share::StateRecord&, Offset)> each,
+    void load(PartitionIndex partition, Function<Result<void>(const share::StateRecord&, Offset)> each,
               Function<void(Result<void>)> done) override {
         m_log.load(
             partition,
-            [each = std::move(each)](const protocol::RecordBatchView& batch) mutable -> Result<void> {
-                if (batch.isControl())
+            [each = std::move(each)](const auto& batch, const auto& record) mutable -> Result<void> {
+                if (batch.isControl() || !record.key)
                     return {};
-                return protocol::forEachRecord(batch, [&](const protocol::RecordView& record) {
-                    if (record.key)
-                        each({Slice::copy(*record.key),
-                              record.value ? std::optional(Slice::copy(*record.value)) : std::nullopt},
-                             record.offset);
-                    return true;
-                });
+                return each(
+                    {Slice::copy(*record.key), record.value ? std::optional(Slice::copy(*record.value)) : std::nullopt},
+                    record.offset);
             },
             std::move(done));
     }
 
     void prune(PartitionIndex partition, Offset offset) override {
-        const auto replica = m_replicas.find({std::string(share::kStateTopic), partition});
-        if (replica && replica->isLeader() && offset > replica->log().logStartOffset())
+        const auto replica = m_log.led(partition);
+        if (replica && offset > replica->log().logStartOffset())
             replica->deleteRecords(offset, [](replication::ReplicaError, Offset) {}, seconds(30));
     }
 
@@ -64,7 +59,6 @@ private:
                                                                                                    : Outcome::Unknown;
     }
 
-    replication::ReplicaManager& m_replicas;
     CoordinatorLog m_log;
 };
 
@@ -157,7 +151,7 @@ struct ShareStateParts::Impl {
          std::shared_ptr<const security::ByteVector> linkSecret)
         : broker(context)
         , settings(context.image, configs)
-        , log(*context.replicas, context.scheduler)
+        , log(context)
         , coordinator(shareStateConfig(config),
                       {context.scheduler, log,
                        [&context](const Uuid& id) { return partitionsOfImageTopic(context.image->topic(id)); }})

@@ -9,12 +9,16 @@ namespace broker::node {
 
 class TransactionLog final : public transactions::StateLog {
 public:
-    TransactionLog(replication::ReplicaManager& replicas, Scheduler& scheduler) : m_log("__transaction_state", replicas, scheduler) {}
+    explicit TransactionLog(handlers::BrokerContext& broker)
+        : m_log("__transaction_state", broker) {}
 
     void append(PartitionIndex partition, transactions::TransactionRecord record,
                 Function<void(transactions::TransactionError)> done) override;
-    void load(PartitionIndex partition, Function<void(const Slice& key, const std::optional<Slice>& value)> each,
+    void load(PartitionIndex partition,
+              Function<Result<void>(const Slice& key, const std::optional<Slice>& value)> each,
               Function<void(Result<void>)> done) override;
+    void replace(PartitionIndex partition, std::vector<transactions::TransactionRecord> records,
+                 Function<void(Result<void>)> done) override;
 
 private:
     CoordinatorLog m_log;

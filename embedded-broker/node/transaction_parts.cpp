@@ -14,7 +14,7 @@ constexpr std::string_view kStateTopic = "__transaction_state";
 TransactionParts::TransactionParts(const BrokerConfig& config, handlers::BrokerContext& broker, Network& network,
                                    std::shared_ptr<const security::ByteVector> linkSecret)
     : m_broker(broker)
-    , m_log(*broker.replicas, broker.scheduler)
+    , m_log(broker)
     , m_links(broker, network, config.interBrokerListener, std::move(linkSecret))
     , m_coordinator(transactionConfig(config),
                     {.scheduler = broker.scheduler,

@@ -141,7 +141,7 @@ Result<ParsedStateRecord> parseStateRecord(const StateRecord& record) {
     protocol::Reader keyReader(record.key);
     const std::int16_t type = keyReader.int16();
     if (type != protocol::ShareSnapshotKey::kType && type != protocol::ShareUpdateKey::kType)
-        return fail(ErrorCode::Unsupported, fmt::format("The record type {} is not known.", type));
+        return fail(ErrorCode::NotFound, fmt::format("The record type {} is not known.", type));
     auto key = TRY(protocol::ShareSnapshotKey::decode(keyReader, 0));
     ParsedStateRecord parsed;
     parsed.key = {std::move(key.groupId), key.topicId, key.partition};

@@ -49,7 +49,7 @@ struct ParsedStateRecord {
     StateKey key;
     StateEntry content;
 };
-/// Fails with Unsupported for a type or version that a newer Kafka wrote.
+/// Fails with NotFound for a type, and with Unsupported for a version, that a newer Kafka wrote.
 [[nodiscard]] Result<ParsedStateRecord> parseStateRecord(const StateRecord& record);
 /// Changes `entry` as the record says. `offset` is the record's.
 void applyStateRecord(std::optional<StateEntry>& entry, ParsedStateRecord record, Offset offset);

@@ -62,8 +62,7 @@ void StateShard::load() {
     m_seams.log.load(
         m_partition,
         [this, alive = m_alive](const StateRecord& record, Offset offset) {
-            if (*alive)
-                replay(record, offset);
+            return *alive ? replay(record, offset) : Result<void>();
         },
         [this, alive = m_alive](const Result<void>& result) {
             if (!*alive)
@@ -79,12 +78,16 @@ void StateShard::load() {
         });
 }
 
-void StateShard::replay(const StateRecord& record, Offset offset) {
+Result<void> StateShard::replay(const StateRecord& record, Offset offset) {
     m_committedEnd = offset + 1;
     auto parsed = parseStateRecord(record);
+    if (!parsed && parsed.error().code == ErrorCode::NotFound) { // Kafka skips unknown types too.
+        log::warning("share", "{}-{}: skipping offset {}: {}", kStateTopic, m_partition, offset,
+                     parsed.error().message);
+        return {};
+    }
     if (!parsed)
-        return log::warning("share", "{}-{}: skipping offset {}: {}", kStateTopic, m_partition, offset,
-                            parsed.error().message);
+        return std::unexpected(parsed.error());
     const auto [slot, added] = m_committed.try_emplace(parsed->key);
     auto entry = added ? std::nullopt : std::optional(std::move(slot->second));
     applyStateRecord(entry, std::move(*parsed), offset);
@@ -92,6 +95,7 @@ void StateShard::replay(const StateRecord& record, Offset offset) {
         slot->second = std::move(*entry);
     else
         m_committed.erase(slot);
+    return {};
 }
 
 const StateEntry* StateShard::latest(const StateKey& key) const {

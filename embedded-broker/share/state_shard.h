@@ -32,7 +32,7 @@ public:
     virtual void append(PartitionIndex partition, const std::vector<StateRecord>& records,
                         Function<void(Outcome, Offset first)> done) = 0;
     /// Reads up to the present end of the log, once that is committed.
-    virtual void load(PartitionIndex partition, Function<void(const StateRecord&, Offset)> each,
+    virtual void load(PartitionIndex partition, Function<Result<void>(const StateRecord&, Offset)> each,
                       Function<void(Result<void>)> done) = 0;
     /// Deletes the records below `offset`, if it can.
     virtual void prune(PartitionIndex partition, Offset offset) = 0;
@@ -83,7 +83,7 @@ private:
     };
 
     void load();
-    void replay(const StateRecord& record, Offset offset);
+    Result<void> replay(const StateRecord& record, Offset offset);
     /// With the changes that are not committed yet. Valid until the next change.
     [[nodiscard]] const StateEntry* latest(const StateKey& key) const;
     [[nodiscard]] StateResult refusal(const StateCall& call, const StateEntry* entry) const;

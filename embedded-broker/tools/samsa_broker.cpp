@@ -11,6 +11,7 @@
 // --formatted the node has run before, and an unformatted directory is refused: its disk is missing. --replace-disk
 // formats it all the same, and the node is filled from the others before it votes or leads. Writes "ready\n" to
 // descriptor N once the node serves, and from then on a line "notice TEXT\n" for each thing that a person must hear of.
+// The lines "logs unreadable\n" and "logs readable\n" say whether a coordinator has failed to load its log.
 // SIGTERM and SIGINT stop it cleanly. --upgrade-features starts no node: it raises the feature levels of the running
 // cluster that the node of that file belongs to, and prints what it raised. Exit code 0 after a clean stop, 1 with one
 // sentence otherwise.
@@ -175,15 +176,18 @@ public:
         if (m_descriptor >= 0)
             platform::setBlocking(m_descriptor, false); // A parent that does not read must not hold us up.
         log::onNotice([this](std::string_view sentence) {
-            const std::lock_guard lock(m_mutex);
             std::string line = fmt::format("notice {}\n", sentence);
             std::ranges::replace(line.begin(), std::prev(line.end()), '\n', ' ');
-            m_ready ? write(line) : m_early.push_back(std::move(line));
+            tell(std::move(line));
         });
     }
     ~Parent() { log::onNotice({}); }
     Parent(const Parent&) = delete;
     Parent& operator=(const Parent&) = delete;
+    void tell(std::string line) {
+        const std::lock_guard lock(m_mutex);
+        m_ready ? write(line) : m_early.push_back(std::move(line));
+    }
     void ready() {
         const std::lock_guard lock(m_mutex);
         m_ready = true;
@@ -272,6 +276,7 @@ Result<void> run(const Options& options, const platform::SignalWatch& stops) {
             parent.ready();
         });
     });
+    node.onUnreadableLogs([&](bool any) { parent.tell(any ? "logs unreadable\n" : "logs readable\n"); });
     node.onStopped([&](Result<void> result) {
         outcome = std::move(result);
         loop.stop();

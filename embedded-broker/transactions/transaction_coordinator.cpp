@@ -49,30 +49,38 @@ void TransactionCoordinator::load(PartitionIndex partition, LeaderEpoch epoch) {
         const auto it = m_slots.find(partition);
         return it != m_slots.end() && it->second.epoch == epoch && it->second.shard && !it->second.loaded ? &it->second : nullptr;
     };
+    const auto finish = [this, alive = m_alive, current, partition, epoch](const Result<void>& result) {
+        Slot* slot = current();
+        if (!slot)
+            return;
+        if (!result) {
+            log::error("transactions", "__transaction_state-{} could not be loaded: {}", partition,
+                       result.error().message);
+            slot->shard.reset(); // clients are told NotCoordinator and look elsewhere
+            m_seams.scheduler.after(kLoadRetryDelay, [this, alive, partition, epoch] {
+                if (!*alive)
+                    return;
+                if (const auto it = m_slots.find(partition);
+                    it != m_slots.end() && it->second.epoch == epoch && !it->second.shard)
+                    elected(partition, epoch);
+            });
+            return;
+        }
+        if (slot->shard->needsConversion())
+            log::info("transactions", "__transaction_state-{} has been converted to Kafka's format", partition);
+        slot->loaded = true;
+        slot->shard->start();
+    };
     m_seams.log.load(
         partition,
         [current](const Slice& key, const std::optional<Slice>& value) {
-            if (Slot* slot = current())
-                slot->shard->replay(key, value);
-        },
-        [this, alive = m_alive, current, partition, epoch](Result<void> result) {
             Slot* slot = current();
-            if (!slot)
-                return;
-            if (!result) {
-                log::error("transactions", "__transaction_state-{} could not be loaded: {}", partition, result.error().message);
-                slot->shard.reset(); // clients are told NotCoordinator and look elsewhere
-                m_seams.scheduler.after(kLoadRetryDelay, [this, alive, partition, epoch] {
-                    if (!*alive)
-                        return;
-                    if (const auto it = m_slots.find(partition);
-                        it != m_slots.end() && it->second.epoch == epoch && !it->second.shard)
-                        elected(partition, epoch);
-                });
-                return;
-            }
-            slot->loaded = true;
-            slot->shard->start();
+            return slot ? slot->shard->replay(key, value) : Result<void>();
+        },
+        [this, current, finish, partition](const Result<void>& result) {
+            if (const Slot* slot = current(); slot && result && slot->shard->needsConversion())
+                return m_seams.log.replace(partition, slot->shard->currentRecords(), finish);
+            finish(result);
         });
 }
 

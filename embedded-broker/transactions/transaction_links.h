@@ -12,6 +12,7 @@
 
 #include <functional>
 #include <optional>
+#include <vector>
 
 namespace broker::transactions {
 
@@ -25,8 +26,11 @@ public:
     /// Reads `partition` from its start to the log end at the time of the call, once that is committed, and hands each record to
     /// `each`; then `done`. An error ends it.
     virtual void load(PartitionIndex partition,
-                      Function<void(const Slice& key, const std::optional<Slice>& value)> each,
+                      Function<Result<void>(const Slice& key, const std::optional<Slice>& value)> each,
                       Function<void(Result<void>)> done) = 0;
+    /// Appends `records`, and removes everything before them once they are committed. `done` may run inside the call.
+    virtual void replace(PartitionIndex partition, std::vector<TransactionRecord> records,
+                         Function<void(Result<void>)> done) = 0;
 };
 
 class MarkerLink {

@@ -2,6 +2,7 @@
 
 #include "embedded-broker/protocol/messages/transaction_log_key.h"
 #include "embedded-broker/protocol/messages/transaction_log_value.h"
+#include "embedded-broker/protocol/record_frame.h"
 
 namespace broker::transactions {
 namespace {
@@ -27,6 +28,24 @@ Slice keyOf(const std::string& transactionalId) {
     return prefixed(kKeyVersion, key, 0);
 }
 
+/// Earlier releases of Samsa also wrote the four tagged fields of version 1 into version 0, always with their defaults.
+/// Returns such a value without them, and nothing for any other value. The two cannot be confused: where the old layout
+/// has two producer IDs of -1, Kafka's has the state, which is never -1.
+std::optional<Slice> withoutMisplacedFields(const Slice& value) {
+    constexpr std::size_t kIdsAt = 10; // behind the version and the producer ID
+    constexpr std::size_t kEpochAt = 26;
+    constexpr std::size_t kTimeoutAt = 30; // behind the epoch and the next epoch
+    constexpr std::size_t kInt16Size = 2;
+    const std::string_view old = value.text();
+    if (old.size() < kTimeoutAt + kInt16Size || Reader(value).int16() != kPlainValueVersion ||
+        old.find_first_not_of('\xff', kIdsAt) < kEpochAt)
+        return std::nullopt;
+    std::string converted(old.substr(0, kIdsAt));
+    converted += old.substr(kEpochAt, kInt16Size);
+    converted += old.substr(kTimeoutAt, old.size() - kTimeoutAt - kInt16Size); // The client's version was last.
+    return Slice::copy(converted);
+}
+
 } // namespace
 
 TransactionRecord transactionRecord(const std::string& transactionalId, const Transaction& transaction, std::int16_t version) {
@@ -43,6 +62,7 @@ TransactionRecord transactionRecord(const std::string& transactionalId, const Tr
         value.nextProducerId = transaction.nextId;
         value.clientTransactionVersion = transaction.clientVersion;
     }
+    value.transactionPartitions.reset();
     if (transaction.state != State::Empty) {
         auto& topics = value.transactionPartitions.emplace();
         for (const auto& tp : transaction.partitions) { // in order: one topic's follow each other
@@ -64,11 +84,10 @@ Result<std::optional<TransactionEntry>> parseRecord(const Slice& key, const std:
     TransactionEntry entry{id.transactionalId, std::nullopt};
     if (!value)
         return entry;
-    Reader reader(*value);
-    const std::int16_t version = reader.int16();
-    if (version < kPlainValueVersion || version > kTaggedValueVersion)
-        return std::nullopt;
-    const auto stored = TRY(protocol::TransactionLogValue::decode(reader, version));
+    const auto converted = withoutMisplacedFields(*value);
+    entry.hasOldLayout = converted.has_value();
+    const auto stored =
+        TRY(protocol::decodeCoordinatorValue<protocol::TransactionLogValue>(converted.value_or(*value)));
     const auto state = stateOf(stored.transactionStatus);
     if (!state)
         return fail(ErrorCode::Corrupt, "a transaction is in an unknown state");

@@ -23,8 +23,10 @@ TransactionRecord transactionTombstone(const std::string& transactionalId);
 struct TransactionEntry {
     std::string transactionalId;
     std::optional<Transaction> transaction; ///< nothing = forgotten
+    bool hasOldLayout = false;              ///< Earlier releases of Samsa wrote it in a form that Kafka cannot read.
 };
-/// Nothing for a record of a kind that this engine does not know: it stays in the log.
+/// Nothing for a record of a kind that this engine does not know: it stays in the log. A value of an unknown version is
+/// an error.
 Result<std::optional<TransactionEntry>> parseRecord(const Slice& key, const std::optional<Slice>& value);
 
 } // namespace broker::transactions

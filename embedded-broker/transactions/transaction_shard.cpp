@@ -33,23 +33,29 @@ TransactionShard::Entry* TransactionShard::find(const std::string& id) {
 
 // --- the log -------------------------------------------------------------------------------------------------------------
 
-void TransactionShard::replay(const Slice& key, const std::optional<Slice>& value) {
-    const auto parsed = parseRecord(key, value);
+Result<void> TransactionShard::replay(const Slice& key, const std::optional<Slice>& value) {
+    auto parsed = TRY(parseRecord(key, value));
     if (!parsed) {
-        log::warning("transactions", "__transaction_state-{}: skipping a record: {}", m_partition,
-                     parsed.error().message);
-        return;
+        m_unknownRecords.push_back({key, value});
+        return {};
     }
-    if (!*parsed)
-        return;
-    if (!(*parsed)->transaction) {
-        m_entries.erase((*parsed)->transactionalId);
-        return;
+    m_needsConversion |= parsed->hasOldLayout;
+    if (!parsed->transaction) {
+        m_entries.erase(parsed->transactionalId);
+        return {};
     }
-    auto& entry = m_entries[(*parsed)->transactionalId];
+    auto& entry = m_entries[parsed->transactionalId];
     if (!entry)
         entry = std::make_unique<Entry>();
-    entry->now = std::move(*(*parsed)->transaction);
+    entry->now = std::move(*parsed->transaction);
+    return {};
+}
+
+std::vector<TransactionRecord> TransactionShard::currentRecords() const {
+    auto records = m_unknownRecords;
+    for (const auto& [id, entry] : m_entries)
+        records.push_back(transactionRecord(id, entry->now, m_seams.version()));
+    return records;
 }
 
 void TransactionShard::start() {

@@ -55,7 +55,11 @@ public:
     TransactionShard& operator=(const TransactionShard&) = delete;
 
     /// Takes one record of the log, in order; loading ends with start().
-    void replay(const Slice& key, const std::optional<Slice>& value);
+    Result<void> replay(const Slice& key, const std::optional<Slice>& value);
+    /// Whether the log has records that only Samsa can read. Kafka stops loading at the first, even an outdated one.
+    [[nodiscard]] bool needsConversion() const { return m_needsConversion; }
+    /// Records that say all that the replayed ones have said.
+    [[nodiscard]] std::vector<TransactionRecord> currentRecords() const;
     /// Begins to serve: open transactions get their timeouts, those that were ending go on.
     void start();
     /// Leadership is gone: who waits is told NotCoordinator; nothing is served any more.
@@ -114,6 +118,8 @@ private:
     const TransactionConfig& m_config;
     Seams m_seams;
     std::map<std::string, std::unique_ptr<Entry>> m_entries;
+    std::vector<TransactionRecord> m_unknownRecords; ///< of other kinds, which a conversion keeps
+    bool m_needsConversion = false;
     std::shared_ptr<bool> m_alive = std::make_shared<bool>(true); ///< callbacks of a shard that is gone do nothing
 };
 

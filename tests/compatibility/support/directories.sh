@@ -1,4 +1,4 @@
-# For graduate and move: the same directories under our engine and under Apache Kafka, and what both are asked. Sourced with $samsa, $kafka (a Kafka
+# For graduate and the moves: the same directories under our engine and under Apache Kafka, and what both are asked. Sourced with $samsa, $kafka (a Kafka
 # home) and $SAMSA_HOME set.
 pids=()
 cleanup() {
@@ -50,12 +50,12 @@ committed() { # GROUP SUM
 }
 configured() { seen=$("$kafka/bin/kafka-configs.sh" --bootstrap-server "$servers" --describe --entity-type topics --entity-name graduate 2>&1) || true; grep -q "$1" <<<"$seen"; }
 transact() { # COUNT: in transactions, committed; ends first what its predecessor left open
-  seen=$("$kafka/bin/kafka-producer-perf-test.sh" --bootstrap-server "$servers" --topic graduate-tx --num-records "$1" --record-size 50 --throughput 2000 --transactional-id graduate-tx \
+  seen=$("$kafka/bin/kafka-producer-perf-test.sh" --producer-props "bootstrap.servers=$servers" --topic graduate-tx --num-records "$1" --record-size 50 --throughput 2000 --transactional-id graduate-tx \
     --transaction-duration-ms 100 2>&1) || fail "a transactional producer is served" "$seen"
   ok "a transactional producer is served"
 }
 abandon() { # leaves a transaction open
-  "$kafka/bin/kafka-producer-perf-test.sh" --bootstrap-server "$servers" --topic graduate-tx --num-records 100000 --record-size 50 --throughput 100 --transactional-id graduate-tx \
+  "$kafka/bin/kafka-producer-perf-test.sh" --producer-props "bootstrap.servers=$servers" --topic graduate-tx --num-records 100000 --record-size 50 --throughput 100 --transactional-id graduate-tx \
     --transaction-duration-ms 600000 >/dev/null 2>&1 &
   local pid=$!
   within "a transaction is open" transaction Ongoing

@@ -39,13 +39,14 @@ public:
             m_scheduler.post(std::move(commit));
     }
 
-    void load(PartitionIndex partition, Function<void(const OffsetsLogItem&)> each,
+    void load(PartitionIndex partition, Function<Result<void>(const OffsetsLogItem&)> each,
               Function<void(Result<void>)> done) override {
         m_scheduler.post([this, partition, each = std::move(each), done = std::move(done)]() mutable {
             if (!readable)
                 return done(fail(ErrorCode::IoError, "unreadable"));
             for (const auto& item : committed[partition])
-                each(item);
+                if (const auto taken = each(item); !taken)
+                    return done(taken);
             done({});
         });
     }

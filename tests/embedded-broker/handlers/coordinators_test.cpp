@@ -7,6 +7,10 @@
 #include "embedded-broker/protocol/messages/add_partitions_to_txn_response.h"
 #include "embedded-broker/protocol/messages/init_producer_id_request.h"
 #include "embedded-broker/protocol/messages/init_producer_id_response.h"
+#include "embedded-broker/protocol/messages/list_groups_request.h"
+#include "embedded-broker/protocol/messages/list_groups_response.h"
+#include "embedded-broker/protocol/messages/list_transactions_request.h"
+#include "embedded-broker/protocol/messages/list_transactions_response.h"
 #include "embedded-broker/protocol/messages/offset_commit_request.h"
 #include "embedded-broker/protocol/messages/offset_commit_response.h"
 #include "embedded-broker/protocol/messages/offset_fetch_request.h"
@@ -32,7 +36,7 @@ public:
     void append(PartitionIndex, groups::OffsetsBatch, Function<void(groups::GroupError, Offset)> done) override {
         m_held.push_back(std::move(done));
     }
-    void load(PartitionIndex, Function<void(const groups::OffsetsLogItem&)>,
+    void load(PartitionIndex, Function<Result<void>(const groups::OffsetsLogItem&)>,
               Function<void(Result<void>)> done) override {
         m_scheduler.post([done = std::move(done)]() mutable { done({}); });
     }
@@ -55,7 +59,10 @@ public:
                 Function<void(transactions::TransactionError)> done) override {
         m_scheduler.post([done = std::move(done)]() mutable { done(transactions::TransactionError::None); });
     }
-    void load(PartitionIndex, Function<void(const Slice&, const std::optional<Slice>&)>,
+    void replace(PartitionIndex, std::vector<transactions::TransactionRecord>, Function<void(Result<void>)>) override {
+        QFAIL("An empty log needs no conversion.");
+    }
+    void load(PartitionIndex, Function<Result<void>(const Slice&, const std::optional<Slice>&)>,
               Function<void(Result<void>)> done) override {
         m_scheduler.post([done = std::move(done)]() mutable { done({}); });
     }
@@ -165,6 +172,27 @@ private slots:
         rig.storage.settle();
         QCOMPARE(errorOf(patient), code(KafkaError::None));
         QCOMPARE(coordinator.describe("tx")->partitions.size(), std::size_t{1});
+    }
+
+    void noListIsGivenWhileALogCannotBeRead() {
+        ReplicaHandlersRig rig;
+        handlers::addListGroups(rig.table);
+        handlers::addListTransactions(rig.table);
+        SlowOffsetsLog offsets(*rig.storage.scheduler);
+        groups::GroupCoordinator ofGroups({}, *rig.storage.scheduler, *rig.random, offsets);
+        StateLog states(*rig.storage.scheduler);
+        NoMarkers markers;
+        transactions::TransactionCoordinator ofTransactions({}, {*rig.storage.scheduler, states, markers, {}, {}});
+        rig.context->groups = &ofGroups;
+        rig.context->transactions = &ofTransactions;
+        for (const bool unreadable : {true, false}) {
+            const auto expected = code(unreadable ? KafkaError::CoordinatorNotAvailable : KafkaError::None);
+            rig.context->unreadableLogs.set({"__consumer_offsets", 3}, unreadable);
+            QCOMPARE(rig.call<protocol::ListGroupsResponse>(protocol::ListGroupsRequest{}, 4).errorCode, expected);
+            rig.context->unreadableLogs.set({"__transaction_state", 3}, unreadable);
+            QCOMPARE(rig.call<protocol::ListTransactionsResponse>(protocol::ListTransactionsRequest{}, 0).errorCode,
+                     expected);
+        }
     }
 
     /// The Java client looks for a coordinator after COORDINATOR_NOT_AVAILABLE, and this producer has none.

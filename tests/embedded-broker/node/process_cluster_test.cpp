@@ -70,6 +70,14 @@ std::string differenceAfterFailover(const ProcessCluster& cluster, const std::st
            std::to_string(std::ranges::count(expected, '\n')) + " lines";
 }
 
+/// Writes one record to partition 0 of an internal topic, which only this client ID may do.
+ProcessCluster::Output plant(const ProcessCluster& cluster, const std::string& topic, const char* key,
+                             const char* value) {
+    return ProcessCluster::run(
+        {"kcat", "-P", "-b", cluster.bootstrap(), "-t", topic, "-p", "0", "-K|", "-X", "client.id=__admin_client"},
+        (QByteArray::fromHex(key) + '|' + QByteArray::fromHex(value)).toStdString());
+}
+
 } // namespace
 
 #define QVERIFY_RUN(command)                                                                                                                         \
@@ -101,6 +109,49 @@ private slots:
         };
         QCOMPARE(read("new"), sorted(numbered(0, 210)));
         QCOMPARE(read("billing"), sorted(numbered(100, 210)));
+    }
+
+    /// Kafka reads the whole log, so an outdated record in the old layout must go too.
+    void aTransactionLogOfAnEarlierReleaseIsReplaced() {
+        ProcessCluster cluster(1, 1, "transaction.state.log.num.partitions=1\n");
+        QVERIFY2(cluster.start(), cluster.logs().c_str());
+        const auto transact = [&] {
+            return ProcessCluster::run(
+                {"kcat", "-P", "-b", cluster.bootstrap(), "-t", "orders", "-m", "20", "-X", "transactional.id=tx"},
+                "one");
+        };
+        const std::string misplacedIds(16, '\xff');
+        QVERIFY_RUN(transact());
+        QVERIFY_RUN(plant(cluster, "__transaction_state", "000000036f6c64",
+                          "000000000000000dbba0ffffffffffffffffffffffffffffffff0003ffff0000ea600000000000"
+                          "000001a3185c5000ffffffffffffffff0000"));
+        QVERIFY(consume(cluster, "__transaction_state").contains(misplacedIds));
+        cluster.killNode(1);
+        QVERIFY2(cluster.startNode(1), cluster.logs().c_str());
+        QVERIFY_RUN(transact());
+        const std::string records = consume(cluster, "__transaction_state");
+        QVERIFY(records.contains("old:") && !records.contains(misplacedIds));
+    }
+
+    void aCoordinatorThatCannotReadItsLogIsOffline_data() {
+        QTest::addColumn<QString>("topic");
+        QTest::addColumn<QByteArray>("key");
+        QTest::newRow("transactions") << "__transaction_state" << QByteArray("0000000178");
+        QTest::newRow("groups") << "__consumer_offsets" << QByteArray("0002000178");
+        QTest::newRow("share groups") << "__share_group_state" << "0000000178" + QByteArray(40, '0');
+    }
+    void aCoordinatorThatCannotReadItsLogIsOffline() {
+        QFETCH(QString, topic);
+        QFETCH(QByteArray, key);
+        ProcessCluster cluster(1, 1);
+        QVERIFY2(cluster.start(), cluster.logs().c_str());
+        QVERIFY_RUN(plant(cluster, topic.toStdString(), key.constData(), "0063")); // a version of the future
+        cluster.killNode(1);
+        QVERIFY2(cluster.startNode(1), cluster.logs().c_str());
+        QTRY_VERIFY_WITH_TIMEOUT(cluster.log(1).contains(topic.toStdString() + "-0 is out of service"), 60'000);
+        const auto listed = ProcessCluster::run({"kcat", "-L", "-b", cluster.bootstrap(), "-t", topic.toStdString()});
+        QVERIFY2(listed.out.contains("partition 0, leader -1") && listed.out.contains("partition 1, leader 1"),
+                 listed.out.c_str());
     }
 
     void threeNodesServe() {

@@ -10,9 +10,10 @@
 #include "tests/support/test_registry.h"
 
 #include <QFile>
+#include <QRegularExpression>
 #include <QTest>
 
-// Bytes that others made: golden/frames.txt, golden/batches.txt, golden/metadata_records.txt.
+// Bytes that others made: the files in golden/.
 
 using namespace broker;
 using namespace broker::protocol;
@@ -121,6 +122,54 @@ private slots:
             Writer writer;
             writeMetadataRecordHead(writer, *head);
             QVERIFY(bytes.text().starts_with(writer.finishAsSlice().text()));
+        }
+    }
+
+    void storedRecordsAreKafkas_data() {
+        QTest::addColumn<QByteArrayList>("words"); // type, version, with defaults, with values, FIELD=VALUE...
+        int row = 0;
+        for (const auto& line : lines("stored_records.txt"))
+            QTest::addRow("%d %s", ++row, line.split(' ')[0].constData()) << line.split(' ');
+    }
+    void storedRecordsAreKafkas() {
+        QFETCH(QByteArrayList, words);
+        const std::string name = words[0].toStdString();
+        const auto version = static_cast<std::int16_t>(words[1].toInt());
+        const auto message = messageNamed(name);
+        QVERIFY(message);
+        for (const int sample : {2, 3}) {
+            const Slice bytes = unhex(words[sample]);
+            Reader reader(bytes);
+            QVERIFY(!message->decode(reader, version) && reader.left() == 0);
+            // Kafka's default is an empty ClassicMemberMetadata. Both coordinators write null in its place.
+            if (sample == 2 && name == "ConsumerGroupMemberMetadataValue")
+                continue;
+            Reader again(bytes);
+            checkBody(name, again, bytes, version);
+        }
+        // The same bytes come back even if two fields are swapped, or a tag has the wrong number.
+        const QString shown = QString::fromStdString(message->print(version)).remove(u'"').remove(u'[');
+        for (const auto& field : words.sliced(4)) {
+            const auto parts = QString::fromLatin1(field).split(u'=');
+            if (parts[0].endsWith(u"DescriptionTopologyEpoch")) // These tags serve a plugin of Kafka 4.4.
+                continue;
+            const QRegularExpression expected(
+                QStringLiteral(R"([{ ]%1: (%2|\*+)[],}])").arg(parts[0], QRegularExpression::escape(parts[1])),
+                QRegularExpression::CaseInsensitiveOption);
+            QVERIFY2(shown.contains(expected), qPrintable(QString::fromLatin1(field) + u' ' + shown));
+        }
+    }
+
+    void everyVersionOfEveryStoredRecordHasASample() {
+        QSet<QByteArray> covered;
+        for (const auto& line : lines("stored_records.txt"))
+            covered.insert(line.split(' ').first(2).join(' '));
+        for (const auto& message : allMessages()) {
+            const QByteArray name = QByteArrayView(message->name()).toByteArray();
+            if (name.endsWith("Request") || name.endsWith("Response") || name.endsWith("Header"))
+                continue;
+            for (int version = message->minVersion(); version <= message->maxVersion(); ++version)
+                QVERIFY2(covered.contains(name + ' ' + QByteArray::number(version)), name.constData());
         }
     }
 

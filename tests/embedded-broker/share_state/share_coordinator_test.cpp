@@ -43,11 +43,12 @@ struct StateRig final : StateLog, StateRoute {
         scheduler.after(milliseconds(2),
                         [done = std::move(done), result = outcome, first]() mutable { done(result, first); });
     }
-    void load(PartitionIndex, Function<void(const StateRecord&, Offset)> each,
+    void load(PartitionIndex, Function<Result<void>(const StateRecord&, Offset)> each,
               Function<void(Result<void>)> done) override {
         scheduler.post([stored = records, each = std::move(each), done = std::move(done)]() mutable {
             for (const auto& [offset, record] : stored)
-                each(record, offset);
+                if (const auto taken = each(record, offset); !taken)
+                    return done(taken);
             done({});
         });
     }

@@ -1,6 +1,7 @@
 #include "embedded-broker/protocol/kafka_error.h"
 #include "embedded-broker/transactions/transaction_coordinator.h"
 #include "tests/support/manual_scheduler.h"
+#include "tests/support/old_transaction_record.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
@@ -30,15 +31,22 @@ public:
         else
             m_scheduler.post(std::move(commit));
     }
-    void load(PartitionIndex, Function<void(const Slice&, const std::optional<Slice>&)> each,
+    void load(PartitionIndex, Function<Result<void>(const Slice&, const std::optional<Slice>&)> each,
               Function<void(Result<void>)> done) override {
         m_scheduler.post([this, each = std::move(each), done = std::move(done)]() mutable {
             if (!readable)
                 return done(fail(ErrorCode::IoError, "unreadable"));
             for (const auto& record : committed)
-                each(record.key, record.value);
+                if (const auto taken = each(record.key, record.value); !taken)
+                    return done(taken);
             done({});
         });
+    }
+    void replace(PartitionIndex, std::vector<TransactionRecord> records, Function<void(Result<void>)> done) override {
+        if (nextError != TransactionError::None)
+            return done(fail(ErrorCode::Unavailable, "not written"));
+        committed = std::move(records);
+        done({});
     }
     void release() {
         hold = false;
@@ -273,6 +281,40 @@ private slots:
         bench.log.readable = true;
         bench.scheduler.advance(seconds(10));
         SAME(bench.add(producer, {kOrders})->error, TransactionError::None);
+    }
+
+    void aLogOfAnEarlierReleaseIsConvertedBeforeItIsServed() {
+        Bench bench;
+        bench.version = 0;
+        const auto producer = bench.init()->producer;
+        bench.add(producer, {kOrders});
+        const auto open = bench.log.committed.back();
+        const TransactionRecord unknown{Slice::copy(std::string_view("\x00\x09zz", 4)), Slice::copy("kept")};
+        bench.log.committed.insert(bench.log.committed.end(),
+                                   {tests::oldTransactionRecord("gone"), unknown, transactionTombstone("gone"),
+                                    tests::oldTransactionRecord("old")});
+        bench.log.nextError = TransactionError::CoordinatorNotAvailable;
+        bench.restart();
+        SAME(bench.coordinator->describe("old").error(), TransactionError::NotCoordinator);
+        bench.log.nextError = TransactionError::None;
+        bench.scheduler.advance(seconds(10));
+        const auto old = bench.coordinator->describe("old");
+        QVERIFY(old);
+        SAME(old->producer, (Producer{900'000, 3}));
+        QCOMPARE(bench.log.committed.size(), std::size_t{3});
+        SAME(bench.log.committed[0].value, unknown.value);
+        SAME(bench.log.committed[1].value, transactionRecord("old", *old, 0).value);
+        SAME(bench.log.committed[2].value, open.value);
+        SAME(bench.end(producer, true)->error, TransactionError::None);
+    }
+
+    void aRecordThatCannotBeReadIsNotSkipped() {
+        for (const auto value : {std::string_view("\x00\x00short", 7), std::string_view("\x00\x09newer", 7)}) {
+            Bench bench;
+            bench.log.committed.push_back({transactionTombstone("tx").key, Slice::copy(value)});
+            bench.restart();
+            SAME(bench.init()->error, TransactionError::NotCoordinator);
+        }
     }
 
     void deletedTopicsNeedNoMarker() {

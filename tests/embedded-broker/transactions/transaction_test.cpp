@@ -213,6 +213,50 @@ private slots:
         SAME(complete(fence(in(State::Ongoing, kLast), 2, 99, kNow), kNow).producer, (Producer{99, 0}));
     }
 
+    /// The values are from the logs of running brokers.
+    void storedRecordsAreKafkas_data() {
+        QTest::addColumn<QByteArray>("stored");
+        QTest::addColumn<int>("producerId");
+        QTest::addColumn<bool>("isOpen");
+        QTest::addColumn<QByteArray>("converted");
+        const auto row = [](const char* name, const QByteArray& stored, int producerId, bool isOpen,
+                            const QByteArray& converted = {}) {
+            QTest::newRow(name) << stored << producerId << isOpen << converted;
+        };
+        const QByteArray partitions = "00000001000b67726164756174652d74780000000100000000";
+        row("Kafka 3.9.1, empty", "000000000000000000010000000dbba000ffffffff000001a2e0295622ffffffffffffffff", 1,
+            false);
+        row("Kafka 3.9.1, open", "000000000000000000000000000dbba001" + partitions + "000001a2e028c92c000001a2e028c92c",
+            0, true);
+        row("Kafka 4.3.1, empty",
+            "000100000000000000000000000dbba00000000001a2e02c9935ffffffffffffffff0100080000000000000000", 0, false);
+        row("Kafka 4.3.1, open",
+            "000100000000000000000000000dbba001020c67726164756174652d7478020000000000"
+            "000001a2e02c9a65000001a2e02c9a65020008000000000000000002020002",
+            0, true);
+        row("earlier Samsa, open",
+            "000000000000000003e8ffffffffffffffffffffffffffffffff0000ffff000dbba001" + partitions +
+                "000001a2e02b4add000001a2e02b4add0000",
+            1000, true, "000000000000000003e80000000dbba001" + partitions + "000001a2e02b4add000001a2e02b4add");
+    }
+    void storedRecordsAreKafkas() {
+        QFETCH(QByteArray, stored);
+        QFETCH(int, producerId);
+        QFETCH(bool, isOpen);
+        QFETCH(QByteArray, converted);
+        const auto unhex = [](const QByteArray& hex) { return Slice::copy(QByteArray::fromHex(hex).toStdString()); };
+        const auto entry = parseRecord(transactionTombstone("tx").key, unhex(stored));
+        QVERIFY(entry && *entry && (*entry)->transaction);
+        const Transaction& read = *(*entry)->transaction;
+        SAME(read.producer, (Producer{producerId, 0}));
+        QCOMPARE(read.timeoutMs, 900'000);
+        SAME(read.state, isOpen ? State::Ongoing : State::Empty);
+        QCOMPARE(read.partitions.contains({"graduate-tx", 0}), isOpen);
+        QCOMPARE((*entry)->hasOldLayout, !converted.isEmpty());
+        const auto written = transactionRecord("tx", read, stored.startsWith("0001") ? 2 : 0);
+        SAME(*written.value, unhex(converted.isEmpty() ? stored : converted));
+    }
+
     void recordsReadBack() {
         Transaction transaction = in(State::PrepareCommit, kLast);
         transaction.partitions = {{"a", 1}, {"a", 2}, {"b", 0}};

@@ -53,7 +53,9 @@ Async<> Admin::setUp() {
     if (std::ranges::any_of(stage.plan.clients, [](const Line& each) { return each.word("kind") == "queue"; }))
         co_await configureQueue();
     if (stage.plan.cluster.number("dynamicQuorum") != 0)
-        co_await makeQuorumDynamic();
+        co_await setFeature("kraft.version", 1);
+    if (stage.plan.cluster.number("oldTransactions") != 0)
+        co_await setFeature("transaction.version", 0);
     // The group's settings must reach every broker before the first fault.
     co_return co_await sleep(milliseconds(100));
 }
@@ -111,10 +113,14 @@ Async<> Admin::configureQueue() {
     }
 }
 
-Async<> Admin::makeQuorumDynamic() {
+Async<> Admin::setFeature(std::string feature, int level) {
+    constexpr std::int8_t kUpgrade = 1;
+    constexpr std::int8_t kSafeDowngrade = 2;
     protocol::UpdateFeaturesRequest request;
-    request.featureUpdates.emplace_back().feature = "kraft.version";
-    request.featureUpdates.back().maxVersionLevel = 1;
+    auto& update = request.featureUpdates.emplace_back();
+    update.feature = std::move(feature);
+    update.maxVersionLevel = static_cast<std::int16_t>(level);
+    update.upgradeType = level == 0 ? kSafeDowngrade : kUpgrade;
     for (;;) {
         const auto answer = co_await call<protocol::UpdateFeaturesResponse>(anyNode(), request, 2);
         if (errorOf(answer) == KafkaError::None)

@@ -31,7 +31,7 @@ private:
     Async<> main() override;
     Async<> create(std::string topic);
     Async<> configureQueue();
-    Async<> makeQuorumDynamic();
+    Async<> setFeature(std::string feature, int level);
     Async<> quorumIsWhole();
     Async<> replicasAreInSync();
     Async<> readWhole(std::string topic, int partition, bool committedOnly);

@@ -347,6 +347,22 @@ void varyHistory(Dice& dice, Plan& plan) {
             client.set("backdate", 2);
 }
 
+/// A cluster that came from Kafka 3.x has transaction.version 0, and earlier releases of Samsa may have written to it.
+void varyTransactionLog(Dice& dice, Plan& plan) {
+    const auto isTransactional = [](const Line& client) { return client.word("kind") == "transactional"; };
+    if (std::ranges::none_of(plan.clients, isTransactional) || !dice.chance(30))
+        return;
+    plan.cluster.set("oldTransactions", 1);
+    for (auto& client : plan.clients)
+        if (isTransactional(client))
+            client.set("version", 1);
+    for (int count = dice.between(1, 4); count > 0; --count) {
+        Line step{"old-record", {}};
+        step.set("after", dice.between(0, 300)).set("pick", dice.between(0, 999));
+        plan.steps.insert(plan.steps.begin() + dice.between(0, static_cast<int>(plan.steps.size())), step);
+    }
+}
+
 } // namespace
 
 Plan Plan::draw(std::uint64_t seed) {
@@ -393,6 +409,7 @@ Plan Plan::draw(std::uint64_t seed) {
         if (step.verb == "disk-full" && seed % 5 == 3)
             step.verb = "hold-files";
     varyHistory(dice, plan);
+    varyTransactionLog(dice, plan);
     return plan;
 }
 

@@ -1,6 +1,8 @@
 #include "tests/simulation/swarm/steps.h"
 
 #include "embedded-broker/handlers/broker_context.h"
+#include "embedded-broker/replication/replica_manager.h"
+#include "tests/support/old_transaction_record.h"
 
 #include <fmt/ranges.h>
 
@@ -248,8 +250,36 @@ Steps::Taken Steps::onClients(const Target& target) {
     return true;
 }
 
+/// The partitions' next coordinators must convert their logs, with the clients' transactions in them.
+bool Steps::writeOldRecord(const Target& target) {
+    bool written = false;
+    const auto* topic = lab.image().topic("__transaction_state");
+    for (int index = 0; topic != nullptr && index < std::ssize(topic->partitions); ++index) {
+        const int leader = topic->partitions[static_cast<std::size_t>(index)]->leader;
+        if (lab.partsOf(leader) == nullptr)
+            continue;
+        lab.partsOf(leader)->scheduler.post([this, leader, index, id = fmt::format("old-{}", target.pick)] {
+            auto* parts = lab.partsOf(leader);
+            if (parts == nullptr)
+                return;
+            const auto record = oldTransactionRecord(id);
+            broker::protocol::RecordBatchBuilder batch;
+            batch.append(parts->scheduler.wallNow(), record.key.bytes(), record.value->bytes());
+            broker::replication::AppendRequest request;
+            request.entries.push_back({{"__transaction_state", index}, batch.build()});
+            request.acks = 1;
+            request.options.origin = broker::storage::AppendOptions::Origin::Coordinator;
+            parts->replicas->append(std::move(request), [](const auto&) {});
+        });
+        written = true;
+    }
+    return written;
+}
+
 Steps::Taken Steps::onData(const Target& target) {
     const auto& verb = target.verb;
+    if (verb == "old-record")
+        return writeOldRecord(target);
     if (verb == "snapshot")
         return snapshot(*target.random);
     if (verb == "rewind")

@@ -46,6 +46,7 @@ private:
     Taken onClients(const Target& target);
     Taken onData(const Target& target);
     Taken onAssignments(const Target& target);
+    bool writeOldRecord(const Target& target);
     bool snapshot(broker::Random& random);
     bool rewind(broker::Random& random);
     bool reset(broker::Random& random);
