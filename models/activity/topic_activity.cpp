@@ -61,13 +61,29 @@ ActivityStep activityStepOf(qint64 fromMs, qint64 toMs, const past::StepCount& c
     if (step.messages == 0 && count.messages > 0 && agrees)
         step.messages = count.messages;
     if (step.isExact)
-        step.reason = Text::tr("it was counted as the messages arrived, and their timestamps say otherwise");
+        step.reason = Text::tr("some messages arrived at other times than their timestamps say");
     else if (count.messages < 0)
-        step.reason = Text::tr("it was counted from polls of the offsets");
+        step.reason = Text::tr("Samsa could only count some messages as it saw them arrive");
     step.isExact = isCertainlyEmpty;
     if (isCertainlyEmpty)
         step.reason.clear();
     return step;
+}
+
+/// Lookups put removed messages into the step before their own. They must not count there if theirs was watched.
+void removeWatchedMessages(ActivityStep& before, const past::StepCount& count, const WatchedCount& watched) {
+    const double missing = watched.messages - static_cast<double>(count.messages);
+    if (before.knowledge == Knowledge::Reconstructed && !before.isExact && count.messages > 0 &&
+        count.reason == before.reason && missing > watched.error)
+        before.messages = std::max<qint64>(1, before.messages - std::llround(missing));
+}
+
+/// The messages of the partitions that are known in a step.
+qint64 knownPartOf(const QList<PartitionActivity>& partitions, qsizetype step) {
+    qint64 messages = 0;
+    for (const auto& partition : partitions)
+        messages += std::max<qint64>(0, partition.messages.value(step));
+    return messages;
 }
 
 PartitionActivity partitionActivityOf(const past::TopicLog& log, int partition, const past::Period& period) {
@@ -102,8 +118,9 @@ ActivitySum TopicActivity::sum(qsizetype first, qsizetype last) const {
     ActivitySum total{.isExact = first < last, .weekBefore = first < last ? 0 : -1};
     for (qsizetype i = std::max<qsizetype>(0, first); i < std::min(last, steps.size()); ++i) {
         const ActivityStep& step = steps[i];
-        if (step.messages >= 0)
-            total.messages = std::max<qint64>(0, total.messages) + step.messages;
+        const qint64 messages = step.messages < 0 ? knownPartOf(partitions, i) : step.messages;
+        if (step.messages >= 0 || messages > 0)
+            total.messages = std::max<qint64>(0, total.messages) + messages;
         total.isExact = total.isExact && step.isExact;
         total.hasUnknownSteps = total.hasUnknownSteps || step.messages < 0;
         total.weekBefore = total.weekBefore < 0 || step.weekBefore < 0 ? -1 : total.weekBefore + step.weekBefore;
@@ -129,14 +146,16 @@ TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, 
     for (qsizetype i = 0; i < counts.size(); ++i) {
         const qint64 fromMs = boundaries[i], toMs = boundaries[i + 1];
         const bool isOpen = !watched.isEmpty() && toMs > watched.last().endMs;
-        activity.steps.append(
-            activityStepOf(fromMs, toMs, counts[i], watchedCountOf(watched, fromMs, toMs, isOpen), isOpen));
+        const auto watchedCount = watchedCountOf(watched, fromMs, toMs, isOpen);
+        if (watchedCount && i > 0)
+            removeWatchedMessages(activity.steps.last(), counts[i], *watchedCount);
+        activity.steps.append(activityStepOf(fromMs, toMs, counts[i], watchedCount, isOpen));
         activity.steps.last().weekBefore = weekBefore[i].messages;
     }
     for (int number = 0; number < log.partitions.size(); ++number)
         activity.partitions.append(partitionActivityOf(log, number, period));
     addExtent(activity, log);
-    addHeadline(activity);
+    addHeadline(activity, log);
     return activity;
 }
 

@@ -14,6 +14,16 @@ PlainCell textOrNullCell(const QString& text) {
     return text.isEmpty() ? PlainCell{.text = {}, .json = QJsonValue::Null} : PlainCell{text};
 }
 
+/// While a partition is unknown, people are told the newest message of the others, and programs get null.
+PlainCell lastMessageCell(const TopicActivity& activity) {
+    qint64 newestMs = -1;
+    for (const auto& partition : activity.partitions)
+        newestMs = std::max(newestMs, partition.lastMessageMs);
+    if (activity.lastMessageMs >= 0 || activity.isEmpty || newestMs < 0)
+        return operations::timeCell(activity.lastMessageMs);
+    return {.text = Text::tr("%1 or later").arg(operations::timeCell(newestMs).text), .json = QJsonValue::Null};
+}
+
 operations::Section activitySummaryOf(const TopicActivity& activity) {
     const ActivitySum total = activity.sum(0, activity.steps.size());
     const bool isUnknown = total.messages < 0 || (total.messages == 0 && total.hasUnknownSteps);
@@ -31,7 +41,7 @@ operations::Section activitySummaryOf(const TopicActivity& activity) {
                            {{activity.topic,
                              {{activity.topic},
                               {summary},
-                              operations::timeCell(activity.lastMessageMs),
+                              lastMessageCell(activity),
                               operations::timeCell(activity.period.fromMs),
                               operations::timeCell(activity.period.toMs),
                               durationCell(activity.period.stepMs),
@@ -59,6 +69,8 @@ operations::Section activityPointsOf(const TopicActivity& activity) {
                                     textOrNullCell(step.reason)}});
         if (step.messages < 0)
             section.certainty = Certainty::atLeast(step.reason);
+        else if (!step.isExact && section.certainty.isExact()) // An estimate is neither an upper nor a lower bound.
+            section.certainty = Certainty::unknown(Text::tr("some steps can only be estimated"));
     }
     return section;
 }

@@ -1,7 +1,6 @@
 #include "models/activity/topic_headline.h"
 
 #include "models/activity/text.h"
-#include "models/base/certainty.h"
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
 
@@ -15,14 +14,15 @@ constexpr double kNoticeableMessages = 20;
 
 class TopicHeadline {
 public:
-    explicit TopicHeadline(TopicActivity& activity)
+    TopicHeadline(TopicActivity& activity, const past::TopicLog& log)
         : m_activity(activity)
+        , m_log(log)
         , m_steps(activity.steps)
         , m_total(activity.sum(0, activity.steps.size())) {}
 
     void write() {
         if (m_total.messages < 0)
-            say(Text::tr("Nothing is known about this period."), {});
+            say(Text::tr("The messages of this period cannot be counted."), {});
         else if (m_total.messages == 0)
             sayEmpty();
         else if (const auto silence = unusualSilence())
@@ -55,6 +55,11 @@ private:
                                : format::dayAndClock(timeMs, withSeconds);
     }
 
+    /// For a time that is only known to a step.
+    [[nodiscard]] QString roughTimeText(qint64 timeMs) const {
+        return Text::tr("about %1", "a time of day").arg(timeText(timeMs));
+    }
+
     [[nodiscard]] bool reachesPresent() const {
         return m_activity.period.toMs >= m_activity.readMs - std::min(m_activity.period.stepMs, metrics::kMinuteMs);
     }
@@ -67,15 +72,19 @@ private:
         if (step == m_steps.rend())
             return {};
         if (m_total.messages < 0)
-            return explanation(Certainty::unknown(step->reason));
+            return Text::tr("That is because %1.").arg(step->reason);
         return m_total.hasUnknownSteps ? Text::tr("A part of the period is unknown because %1.").arg(step->reason)
                                        : Text::tr("The figures are approximate because %1.").arg(step->reason);
     }
 
     [[nodiscard]] QString totalSentence() const {
         const QString count = format::count(m_total.messages);
-        const bool hasEstimates =
-            std::ranges::any_of(m_steps, [](const ActivityStep& step) { return step.messages > 0 && !step.isExact; });
+        // Only the known steps tell how exact the known partitions of the other steps are.
+        const auto hasMessages = [this](bool isExact) {
+            return std::ranges::any_of(
+                m_steps, [isExact](const ActivityStep& step) { return step.messages > 0 && step.isExact == isExact; });
+        };
+        const bool hasEstimates = hasMessages(false) || !hasMessages(true);
         if (m_total.hasUnknownSteps && hasEstimates && m_total.messages > 1)
             return Text::tr("About %1 messages in the known part of this period.").arg(count);
         if (m_total.hasUnknownSteps)
@@ -86,6 +95,12 @@ private:
                                    : Text::tr("About one message in this period.");
         return m_total.isExact ? Text::tr("%1 messages in this period.").arg(count)
                                : Text::tr("About %1 messages in this period.").arg(count);
+    }
+
+    [[nodiscard]] QString rateText(qint64 messagesPerStep) const {
+        const QString step = format::duration(m_activity.period.stepMs);
+        return messagesPerStep == 1 ? Text::tr("one message every %1").arg(step)
+                                    : Text::tr("%1 messages every %2").arg(format::count(messagesPerStep), step);
     }
 
     [[nodiscard]] double lengthInSteps(Run run) const {
@@ -144,19 +159,38 @@ private:
             const bool withYear = day.year() != zone::at(m_activity.readMs).date().year() &&
                                   m_activity.readMs - lastMs > 180 * metrics::kDayMs;
             headline += u' ';
-            headline += isToday(lastMs) ? Text::tr("The last came at %1.").arg(timeText(lastMs))
-                                        : Text::tr("The last came on %1.").arg(format::day(day, withYear));
+            headline += isToday(lastMs) ? Text::tr("The last message arrived at %1.").arg(timeText(lastMs))
+                                        : Text::tr("The last message arrived on %1.").arg(format::day(day, withYear));
         }
         say(headline, weekSentence());
     }
 
+    /// The time of the first message in a step, if the lookups have found it.
+    [[nodiscard]] std::optional<qint64> firstMessageMsIn(const ActivityStep& step) const {
+        if (!step.isExact || step.messages <= 0)
+            return std::nullopt;
+        qint64 firstMs = step.toMs;
+        for (int partition = 0; partition < m_log.partitions.size(); ++partition) {
+            const auto end = past::endAt(m_log, partition, step.fromMs);
+            if (!end)
+                return std::nullopt;
+            qint64 quietUntilMs = step.fromMs;
+            for (const auto ends = past::knownEnds(m_log, partition); const auto& [timeMs, offset] : ends.points)
+                if (offset == *end)
+                    quietUntilMs = std::max(quietUntilMs, timeMs);
+            firstMs = std::min(firstMs, quietUntilMs);
+        }
+        return firstMs < step.toMs ? std::optional(firstMs) : std::nullopt;
+    }
+
     void saySilence(Run silence) {
+        const auto endMs = firstMessageMsIn(m_steps.value(silence.last));
         m_activity.silentFromMs = m_steps[silence.first].fromMs;
-        m_activity.silentToMs = m_steps[silence.last - 1].toMs;
-        const QString from = timeText(m_activity.silentFromMs), to = timeText(m_activity.silentToMs);
+        m_activity.silentToMs = endMs.value_or(m_steps[silence.last - 1].toMs);
+        const QString from = roughTimeText(m_activity.silentFromMs);
+        const QString to = endMs ? timeText(*endMs) : roughTimeText(m_activity.silentToMs);
         const double usual = usualBefore(silence);
-        const QString before = Text::tr("Before that, it got about %1 per %2.")
-                                   .arg(format::count(std::llround(usual)), format::duration(m_activity.period.stepMs));
+        const QString before = Text::tr("Before that, it got about %1.").arg(rateText(std::llround(usual)));
         if (silence.last == m_steps.size() && reachesPresent()) {
             const qint64 lastMs = m_activity.lastMessageMs;
             say(Text::tr("Silent since %1.")
@@ -176,7 +210,7 @@ private:
         if (isNormal({burst.last, m_steps.size()}, usual)) {
             headline += u' ';
             headline += burst.size() > 0
-                            ? Text::tr("Back to normal since %1.").arg(timeText(m_steps[burst.last].fromMs))
+                            ? Text::tr("Back to normal since %1.").arg(roughTimeText(m_steps[burst.last].fromMs))
                             : Text::tr("Back to normal since then.");
         }
         say(headline, burst.size() > 0 ? burstSentence(silence, burst, usual) : before);
@@ -204,8 +238,8 @@ private:
             static_cast<double>(m_activity.sum(burst.first, burst.last).messages) - usual * lengthInSteps(burst);
         const QString sentence =
             extra > 0.7 * missing && extra < 1.4 * missing
-                ? Text::tr("The burst roughly made up for the gap: about %1 messages short, then %2 extra.")
-                : Text::tr("The topic was about %1 messages short, and then got %2 extra.");
+                ? Text::tr("The burst roughly made up for the gap: about %1 fewer messages than usual, then %2 more.")
+                : Text::tr("The topic got about %1 fewer messages than usual, then %2 more than usual.");
         return sentence.arg(format::count(std::llround(missing)), format::count(std::llround(extra)));
     }
 
@@ -228,24 +262,24 @@ private:
         const qint64 median = counts[counts.size() / 2];
         const auto busiest = std::ranges::max_element(m_steps, {}, &ActivityStep::messages);
         if (static_cast<double>(busiest->messages) >= static_cast<double>(4 * median) + kNoticeableMessages)
-            return Text::tr("The peak was %1 in the %2 from %3.")
+            return Text::tr("The peak was %1 messages in %2, starting at %3.")
                 .arg(format::count(busiest->messages), format::duration(busiest->toMs - busiest->fromMs),
                      timeText(busiest->fromMs));
         if (median > 0 && 2 * counts.first() >= median && busiest->messages <= 2 * median)
-            return Text::tr("They came steadily, at about %1 per %2.")
-                .arg(format::count(median), format::duration(m_activity.period.stepMs));
+            return Text::tr("They arrived steadily, at about %1.").arg(rateText(median));
         return {};
     }
 
     TopicActivity& m_activity;
+    const past::TopicLog& m_log;
     const QList<ActivityStep>& m_steps;
     const ActivitySum m_total;
 };
 
 } // namespace
 
-void addHeadline(TopicActivity& activity) {
-    TopicHeadline(activity).write();
+void addHeadline(TopicActivity& activity, const past::TopicLog& log) {
+    TopicHeadline(activity, log).write();
 }
 
 } // namespace models::activity

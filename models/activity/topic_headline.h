@@ -6,6 +6,6 @@
 namespace models::activity {
 
 /// Sets the silence, the headline and the detail from the other fields.
-void addHeadline(TopicActivity& activity);
+void addHeadline(TopicActivity& activity, const past::TopicLog& log);
 
 } // namespace models::activity

@@ -44,6 +44,39 @@ EmptyRun runOfRank(QList<EmptyRun> runs, qint64 EmptyRun::* size, qsizetype rank
     return runs.value(rank);
 }
 
+/// The offsets of a step that has far more messages than the partition's usual step.
+struct Spike {
+    qint64 from = 0;
+    qint64 messages = 0;
+};
+
+/// The newest comes first.
+QList<Spike> spikesOf(const TopicLog& log, int partition, const QList<qint64>& timesMs) {
+    constexpr qint64 kChanceMessages = 10;
+    if (timesMs.size() < 3)
+        return {};
+    // The times may be those of two periods, and the stretch between these is no step.
+    const qint64 stepMs = timesMs[timesMs.size() - 2] - timesMs[timesMs.size() - 3];
+    QList<Spike> steps;
+    QList<qint64> counts;
+    for (qsizetype i = timesMs.size() - 1; i > 0; --i) {
+        const auto from = lookupAt(log, partition, timesMs[i - 1]), to = lookupAt(log, partition, timesMs[i]);
+        if (from && to && from->offset < to->offset && timesMs[i] - timesMs[i - 1] <= 2 * stepMs) {
+            steps.append({from->offset, to->offset - from->offset});
+            counts.append(steps.last().messages);
+        }
+    }
+    std::ranges::sort(counts);
+    const qint64 usual = counts.value((counts.size() - 1) / 2);
+    steps.removeIf([usual](const Spike& step) { return step.messages < usual * 5 / 2 + kChanceMessages; });
+    return steps;
+}
+
+/// About half, but it rarely changes while a spike grows.
+qint64 roughHalfOf(qint64 messages) {
+    return static_cast<qint64>(std::bit_floor(static_cast<quint64>(messages)) / 2);
+}
+
 /// A message that is stamped ahead of the clock hides all that follow it.
 void markFutureMessages(TopicLog& log, int partition) {
     PartitionLog& kept = log.partitions[partition];
@@ -95,10 +128,26 @@ public:
             want(partition, next.offset + 1);
             // A whole batch may be stamped ahead, so a large spike is also sampled near its middle.
             if (spike >= 8)
-                want(partition, next.offset + static_cast<qint64>(std::bit_floor(static_cast<quint64>(spike)) / 2));
+                want(partition, next.offset + roughHalfOf(spike));
         }
         if (m_budget.checksCounts && mayBeCompacted(log))
             want(partition, runOfRank(runs, &EmptyRun::lengthMs, rank).next.offset - 1);
+    }
+
+    /// Looks into the topic's largest spikes, which may be old messages that were sent again with their timestamps.
+    void checkSpikes(const QString& topic, const QHash<TopicPartition, QList<qint64>>& timesMs) {
+        constexpr qsizetype kSpikesMax = 16;
+        const TopicLog& log = m_logs[topic];
+        if (log.facts.hasAppendTimes || mayBeCompacted(log))
+            return;
+        QList<std::pair<TopicPartition, Spike>> spikes;
+        for (const auto& partition : partitionsOf(log))
+            for (const Spike& spike : spikesOf(log, partition.partition, timesMs.value(partition)))
+                spikes.append({partition, spike});
+        std::ranges::stable_sort(spikes, std::greater(),
+                                 [](const auto& each) { return roughHalfOf(each.second.messages); });
+        for (const auto& [partition, spike] : spikes.mid(0, kSpikesMax))
+            want(partition, spike.from + roughHalfOf(spike.messages));
     }
 
     /// Makes sure that some partitions are sampled in each quarter of the times.
@@ -213,9 +262,12 @@ Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs, const QHash<TopicP
         for (const auto& [partition, all] : runs.asKeyValueRange())
             if (rank < kRunsPerPartitionMin || rank < kRunsPerTopic / logs[partition.topic].partitions.size())
                 choice.checkRuns(partition, all, rank);
-    if (budget.checksCounts)
-        for (const auto& topic : std::as_const(topics))
+    if (budget.checksCounts) {
+        for (const auto& topic : std::as_const(topics)) {
+            choice.checkSpikes(topic, timesMs);
             choice.survey(topic, timesMs);
+        }
+    }
 
     const auto compactedTopics = [&] {
         return std::ranges::count_if(topics, [&logs](const QString& topic) { return mayBeCompacted(logs[topic]); });

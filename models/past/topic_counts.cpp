@@ -7,6 +7,8 @@ namespace models::past {
 namespace {
 
 constexpr qint64 kNoTimeIsSafe = std::numeric_limits<qint64>::max();
+/// So few offsets make no spike, even if some of them belong to later steps.
+constexpr qint64 kFewOffsets = 5;
 
 bool isMisleading(const PartitionLog& log, qint64 offset, qint64 timeMs) {
     return timeMs > log.misleadingFromMs.value(offset, kNoTimeIsSafe);
@@ -15,7 +17,8 @@ bool isMisleading(const PartitionLog& log, qint64 offset, qint64 timeMs) {
 QString reasonOfError(const Error& error, const QString& otherwise) {
     if (error == budgetError())
         return error.why;
-    return error.code == ErrorCode::NotAuthorized ? Text::tr("this login may not describe the topic") : otherwise;
+    return error.code == ErrorCode::NotAuthorized ? Text::tr("this login is not allowed to describe the topic")
+                                                  : otherwise;
 }
 
 /// Counts the steps of one partition.
@@ -37,8 +40,10 @@ public:
         const auto from = endAt(m_log, m_partition, fromMs), to = endAt(m_log, m_partition, toMs);
         if (!from || !to || fromMs >= m_log.facts.readMs)
             return {-1, whyUnknown(from && !to ? toMs : fromMs)};
+        if (*to - *from > kFewOffsets && mayHoldLaterOffsets(*to, toMs))
+            return {-1, whyCompacted()};
         if (*to > *from)
-            return {*to - *from, whyApproximate(*from, *to, toMs)};
+            return {*to - *from, whyApproximate(*from, *to, fromMs, toMs)};
         const QString doubt = whyNotEmpty(toMs);
         return {doubt.isEmpty() ? 0 : -1, doubt};
     }
@@ -56,26 +61,27 @@ private:
                        : Text::tr("older messages have been deleted");
         if (const auto& error = m_facts.error ? m_facts.error : m_kept.error)
             return reasonOfError(*error, isPassing(*error)
-                                             ? Text::tr("partition %1 has no leader that answers").arg(m_partition)
+                                             ? Text::tr("partition %1 has no reachable leader").arg(m_partition)
                                              : Text::tr("the broker refuses to look up times in partition %1 (%2)")
                                                    .arg(QString::number(m_partition), error->why));
         if (isInTieredStorage(m_facts, timeMs))
             return Text::tr("those messages are only in tiered storage");
-        return Text::tr("Samsa has not read that time");
+        return Text::tr("Samsa has not read that period");
     }
 
     [[nodiscard]] QString whyUnchecked() const {
         if (m_log.sampleError == budgetError())
             return budgetError().why;
         return m_log.sampleError && m_log.sampleError->code == ErrorCode::NotAuthorized
-                   ? Text::tr("this login may not read the messages, so their timestamps were not checked")
+                   ? Text::tr("this login is not allowed to read the messages, so their timestamps were not checked")
                    : Text::tr("the messages could not be sampled, so their timestamps were not checked");
     }
 
     [[nodiscard]] QString whyCompacted() const {
         return m_log.facts.isCompacted.has_value() || m_log.hasGaps
-                   ? Text::tr("compaction removes messages from this topic")
-                   : Text::tr("this login may not read the topic's settings, so it may be compacted");
+                   ? Text::tr("compaction removes messages from %1").arg(m_log.topic)
+                   : Text::tr("this login is not allowed to read the settings of %1, so it may be compacted")
+                         .arg(m_log.topic);
     }
 
     /// The samples nearest to the offsets [from, to], and those between.
@@ -95,16 +101,37 @@ private:
         return largest;
     }
 
-    [[nodiscard]] QString whyApproximate(qint64 from, qint64 to, qint64 toMs) const {
+    [[nodiscard]] bool mayFollowGap(const Lookup& lookup) const {
+        return mayBeCompacted(m_log) && lookup.timestampMs >= 0 && lookup.offset > 0 &&
+               !m_kept.findings.value(lookup.offset - 1).hasOffset;
+    }
+
+    /// A lookup skips the messages that compaction has removed. So if it has emptied the following steps, their offsets
+    /// seem to belong to the step that ends here.
+    [[nodiscard]] bool mayHoldLaterOffsets(qint64 to, qint64 toMs) const {
+        const auto next = lookupAt(m_log, m_partition, toMs + m_stepMs);
+        return next && next->offset == to && mayFollowGap(*next);
+    }
+
+    /// Whether a sample of the offsets [from, to) has a message that is stamped before this time.
+    [[nodiscard]] bool hasOlderMessage(qint64 from, qint64 to, qint64 timeMs) const {
+        return std::any_of(m_kept.findings.lowerBound(from), m_kept.findings.lowerBound(to),
+                           [timeMs](const Finding& each) { return each.oldestMs >= 0 && each.oldestMs < timeMs; });
+    }
+
+    [[nodiscard]] QString whyApproximate(qint64 from, qint64 to, qint64 fromMs, qint64 toMs) const {
         if (m_log.isTransactional)
             return Text::tr("transaction markers and aborted messages count too");
         if (mayBeCompacted(m_log))
             return whyCompacted();
-        if (disorderMs(from, to) > std::max<qint64>(1000, m_stepMs / 10))
+        const qint64 toleranceMs = std::max<qint64>(1000, m_stepMs / 10);
+        if (disorderMs(from, to) > toleranceMs)
             return Text::tr("the timestamps are out of order");
+        if (hasOlderMessage(from, to, fromMs - toleranceMs))
+            return Text::tr("some messages arrived later than their timestamps say");
         if (toMs >= m_log.facts.readMs && !m_kept.lookups.isEmpty() &&
             m_kept.lookups.lastKey() > m_log.facts.readMs + kClockSkewMs)
-            return Text::tr("it includes messages with future timestamps");
+            return Text::tr("some messages have future timestamps");
         const auto [first, last] = findingsAround(from, to);
         const bool isUnchecked = first == last
                                      ? m_log.sampleError.has_value()
@@ -117,7 +144,7 @@ private:
         const Lookup next = lookupAt(m_log, m_partition, toMs).value_or(Lookup());
         if (next.timestampMs < 0) // Nothing was written since.
             return {};
-        if (mayBeCompacted(m_log) && next.offset > 0 && !m_kept.findings.value(next.offset - 1).hasOffset)
+        if (mayFollowGap(next))
             return whyCompacted();
         if (const auto after = m_kept.findings.constFind(next.offset + 1);
             after != m_kept.findings.cend() && after->isDue)
@@ -301,8 +328,8 @@ QList<StepCount> countsIn(const TopicLogs& logs, const QList<client::TopicPartit
             Sum& sum = sums[step];
             sum.known.messages += std::max<qint64>(0, messages);
             // Compaction makes every count approximate, so a partition that it may have emptied adds no more doubt.
-            const bool mayBeEmptied = messages < 0 && mayBeCompacted(log) && endAt(log, partition, timesMs[step]) &&
-                                      endAt(log, partition, timesMs[step + 1]);
+            const auto from = messages < 0 && mayBeCompacted(log) ? endAt(log, partition, timesMs[step]) : std::nullopt;
+            const bool mayBeEmptied = from && from == endAt(log, partition, timesMs[step + 1]);
             sum.unknownShare += messages < 0 && !mayBeEmptied ? shares[i] : 0;
             if (QString& why = messages < 0 ? sum.whyUnknown : sum.known.reason; why.isEmpty())
                 why = reason;

@@ -66,11 +66,14 @@ double meanWeekBefore(const QList<ActivityStep>& steps, qsizetype middle, qsizet
     return sum / std::max(count, 1);
 }
 
-/// A silence that lasts began with the last message, which is more exact than the steps.
-qint64 silenceMs(const TopicActivity& activity) {
+/// A silence that lasts began with the last message. Any other began somewhere in the step before its first.
+QString silenceText(const TopicActivity& activity) {
     const bool lasts = activity.lastMessageMs >= 0 && activity.lastMessageMs < activity.silentFromMs;
     const qint64 lengthMs = activity.silentToMs - (lasts ? activity.lastMessageMs : activity.silentFromMs);
-    return lengthMs < kMinuteMs ? lengthMs : models::metrics::roundedDown(lengthMs, kMinuteMs);
+    const QString length =
+        format::duration(lengthMs < kMinuteMs ? lengthMs : models::metrics::roundedDown(lengthMs, kMinuteMs));
+    return (lasts ? ActivityChart::tr("No messages for %1") : ActivityChart::tr("No messages for at least %1"))
+        .arg(length);
 }
 
 QColor weekColor(const theme::Theme& t) {
@@ -282,12 +285,14 @@ void ActivityChart::paintTimes(QPainter& painter) const {
 
 void ActivityChart::paintSilence(QPainter& painter) const {
     const TopicActivity& shown = *activity();
-    const Steps silent = stepsIn(shown, {shown.silentFromMs, shown.silentToMs});
+    Steps silent = stepsIn(shown, {shown.silentFromMs, shown.silentToMs});
+    if (!silent.isEmpty() && shown.steps[silent.last - 1].messages != 0) // The silence ends within this step.
+        --silent.last;
     if (silent.isEmpty())
         return;
     const theme::Theme& t = theme::of(this);
     const QFont font = t.font(Face::SmallMedium);
-    const QString text = tr("No messages for %1").arg(format::duration(silenceMs(shown)));
+    const QString text = silenceText(shown);
     const QRect gap = areaOf(silent).adjusted(1, 0, -3, 0);
     const QSize size(theme::textWidth(font, text) + 2, QFontMetrics(font).height());
 

@@ -54,11 +54,18 @@ Strip joined(const QList<Strip>& strips) {
     return others;
 }
 
-/// Whether the group has committed past the messages of the steps, or nothing if that is not known.
-std::optional<bool> hasRead(const models::session::Group& group, const TopicActivity& activity, const Steps& steps,
-                            bool areEndsExact) {
+enum class Progress { Unknown, Waiting, AllButNewest, All };
+
+/// How far the group has committed the messages of the steps.
+Progress progressOf(const models::session::Group& group, const TopicActivity& activity, const Steps& steps,
+                    bool areEndsExact) {
     if (group.error || group.pending)
-        return std::nullopt;
+        return Progress::Unknown;
+    // Even a group that keeps up has not read the newest messages. They are at most the last tenth of the time.
+    const auto time = countedTime(activity, steps);
+    const qint64 newestFromMs = std::max(activity.readMs - kMinuteMs, time.toMs - (time.toMs - time.fromMs) / 10);
+    const bool hasNewest = newestFromMs < time.toMs;
+    Progress progress = Progress::All;
     QHash<int, const models::session::GroupPartition*> commits;
     for (const auto& one : group.partitions) {
         if (one.partition.topic == activity.topic)
@@ -68,20 +75,23 @@ std::optional<bool> hasRead(const models::session::Group& group, const TopicActi
         const qint64 begin = partition.ends.value(steps.first, -1);
         const qint64 end = partition.ends.value(steps.last, -1);
         if (end < 0)
-            return std::nullopt;
+            return Progress::Unknown;
         if (areEndsExact && begin == end)
             continue;
         const auto* commit = commits.value(partition.partition);
         const bool hasReadEverything = commit != nullptr && commit->committed >= 0 && commit->lag == 0 &&
                                        commit->lagCertainty.isUpperBound() && commit->end >= end;
-        if (hasReadEverything || end == 0)
+        if (hasReadEverything || end == 0 || (areEndsExact && commit != nullptr && commit->committed >= end))
             continue;
-        if (!areEndsExact)
-            return std::nullopt;
-        if (commit == nullptr || commit->committed < end)
-            return false;
+        const bool mayKeepUp = hasNewest && commit != nullptr && commit->committed >= 0 &&
+                               (commit->unreadSinceMs <= 0 || commit->unreadSinceMs >= newestFromMs);
+        if (!mayKeepUp)
+            return areEndsExact ? Progress::Waiting : Progress::Unknown;
+        if (commit->unreadSinceMs < 0 || commit->unreadAtLeast || !commit->lagCertainty.isUpperBound())
+            return Progress::Unknown;
+        progress = Progress::AllButNewest;
     }
-    return true;
+    return progress;
 }
 
 } // namespace
@@ -127,7 +137,7 @@ QString Amount::text() const {
         return ActivityText::tr("unknown");
     const QString count = format::count(messages);
     if (isApproximate)
-        return (isPartial ? ActivityText::tr("about %1 or more") : ActivityText::tr("about %1")).arg(count);
+        return (isPartial ? ActivityText::tr("about %1 known") : ActivityText::tr("about %1")).arg(count);
     return isPartial ? ActivityText::tr("at least %1").arg(count) : count;
 }
 
@@ -138,7 +148,7 @@ QString Amount::shortText() const {
     const QString count =
         messages > kInFullMax ? format::countShort(static_cast<double>(messages)) : format::count(messages);
     if (isApproximate)
-        return u"≈ "_s + count + (isPartial ? u"+"_s : QString());
+        return (isPartial ? u"≳ "_s : u"≈ "_s) + count;
     return isPartial ? u"≥ "_s + count : count;
 }
 
@@ -150,7 +160,7 @@ QString Amount::title() const {
     const int n = widgets::many(messages);
     const QString count = format::count(messages);
     if (isApproximate && isPartial)
-        return ActivityText::tr("About %1 message(s) or more", nullptr, n).arg(count);
+        return ActivityText::tr("About %1 known message(s)", nullptr, n).arg(count);
     if (isApproximate)
         return ActivityText::tr("About %1 message(s)", nullptr, n).arg(count);
     if (isPartial)
@@ -160,8 +170,14 @@ QString Amount::title() const {
 
 Amount amountOf(const TopicActivity& activity, const Steps& steps) {
     Amount amount;
-    for (qsizetype step = steps.first; step < steps.last; ++step)
+    // Only the known steps tell how exact the known partitions of the other steps are.
+    const bool arePartsExact =
+        std::ranges::any_of(activity.steps, [](const ActivityStep& step) { return step.messages > 0 && step.isExact; });
+    for (qsizetype step = steps.first; step < steps.last; ++step) {
         amount.add(activity.steps[step].messages, activity.steps[step].isExact);
+        if (activity.steps[step].messages < 0)
+            amount.add(activity.sum(step, step + 1).messages, arePartsExact);
+    }
     return amount;
 }
 
@@ -192,6 +208,13 @@ QStringList doubtsOf(const TopicActivity& activity, const Steps& steps, const QS
     for (const QString& reason : std::as_const(approximate))
         doubts << ActivityText::tr("Counts are approximate, because %1.").arg(reason);
     return doubts;
+}
+
+qint64 newestKnownMessageMs(const TopicActivity& activity) {
+    qint64 newestMs = -1;
+    for (const auto& partition : activity.partitions)
+        newestMs = std::max(newestMs, partition.lastMessageMs);
+    return newestMs;
 }
 
 QString lastMessageText(const TopicActivity& activity, qint64 messageMs, qint64 nowMs) {
@@ -268,24 +291,28 @@ ReadBy readBy(const TopicActivity& activity, const Steps& steps, const models::s
         return {};
     QStringList waiting;
     int count = 0;
+    bool exceptsNewest = false;
     for (const auto& group : groups.groups) {
         if (!readsTopic(group, activity.topic))
             continue;
-        const auto isDone = hasRead(group, activity, steps, !amount.isApproximate);
-        if (!isDone)
+        const Progress progress = progressOf(group, activity, steps, !amount.isApproximate);
+        if (progress == Progress::Unknown)
             return {};
         ++count;
-        if (!*isDone)
+        exceptsNewest |= progress == Progress::AllButNewest;
+        if (progress == Progress::Waiting)
             waiting.append(group.id);
     }
     if (count == 0)
         return {};
     const QString done = format::count(count - waiting.size());
     if (!groups.completeness.isExact())
-        return {ActivityText::tr("%1 of %Ln known group(s)", nullptr, count).arg(done), waiting};
+        return {ActivityText::tr("%1 of %Ln known group(s)", nullptr, count).arg(done), waiting, exceptsNewest};
     if (waiting.isEmpty() && count > 1)
-        return {ActivityText::tr("all %1 groups").arg(done)};
-    return {ActivityText::tr("%1 of %Ln group(s)", nullptr, count).arg(done), waiting};
+        return {count == 2 ? ActivityText::tr("both groups") : ActivityText::tr("all %1 groups").arg(done),
+                {},
+                exceptsNewest};
+    return {ActivityText::tr("%1 of %Ln group(s)", nullptr, count).arg(done), waiting, exceptsNewest};
 }
 
 } // namespace ui::topics

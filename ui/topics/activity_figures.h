@@ -53,12 +53,15 @@ struct Amount {
     /// "737 messages" or "About 737 messages"
     [[nodiscard]] QString title() const;
 };
+/// It includes the known partitions of unknown steps.
 Amount amountOf(const TopicActivity& activity, const Steps& steps);
 /// The amount of the same time a week earlier in a few words, or nothing unless all of it is known.
 QString weekBeforeText(const TopicActivity& activity, const Steps& steps);
 /// One sentence for each reason why some of the steps are approximate or unknown. It leaves out why steps are
 /// unknown if `shownText` says so already.
 QStringList doubtsOf(const TopicActivity& activity, const Steps& steps, const QString& shownText = {});
+/// The newest message of the partitions that know theirs, or -1.
+qint64 newestKnownMessageMs(const TopicActivity& activity);
 /// "12 s ago" while the activity is current. After that it is the message's time, because later ones may have come.
 QString lastMessageText(const TopicActivity& activity, qint64 messageMs, qint64 nowMs);
 
@@ -88,6 +91,7 @@ bool readsTopic(const models::session::Group& group, const QString& topic);
 struct ReadBy {
     QString text; ///< "all 4 groups". It is empty if that is not known, or if there is no group or no message.
     QStringList waiting = {}; ///< The groups that have not committed past these messages.
+    bool exceptsNewest = false; ///< A group that counts as done has yet to read some messages of the last minute.
 };
 ReadBy readBy(const TopicActivity& activity, const Steps& steps, const models::session::GroupsSnapshot& groups);
 

@@ -100,6 +100,8 @@ void HeadlineCard::showActivity(const TopicActivity& activity, const QString& pe
         m_last.set(age, age == moment ? tr("as of %1").arg(charts::momentLabel(activity.readMs, nowMs)) : moment);
     } else if (activity.isEmpty) {
         m_last.set(tr("none", "last message"), tr("the topic is empty"));
+    } else if (const qint64 newestMs = newestKnownMessageMs(activity); newestMs >= 0) {
+        m_last.set(lastMessageText(activity, newestMs, nowMs), tr("or later", "last message"));
     } else {
         m_last.set(tr("unknown"), {});
     }

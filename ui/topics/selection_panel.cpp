@@ -27,6 +27,12 @@ PlainLabel* cutLabel(QWidget* parent, Face face, Ink ink) {
     return label;
 }
 
+void setKeepsRoom(QWidget* widget, bool keepsRoom) {
+    auto policy = widget->sizePolicy();
+    policy.setRetainSizeWhenHidden(keepsRoom);
+    widget->setSizePolicy(policy);
+}
+
 QVBoxLayout* addColumn(QBoxLayout* layout, int spacing) {
     auto* column = new QVBoxLayout;
     column->setSpacing(spacing);
@@ -44,6 +50,8 @@ Face largestFaceFor(const QWidget* panel, const QString& text) {
 }
 
 QString readByExplanation(const ReadBy& read) {
+    if (read.waiting.isEmpty() && read.exceptsNewest)
+        return SelectionPanel::tr("These groups have committed all of the messages, except some of the last minute.");
     if (read.waiting.isEmpty())
         return SelectionPanel::tr("These groups have committed offsets past the messages.");
     QStringList names = read.waiting.mid(0, kGroupsNamedMax);
@@ -61,13 +69,13 @@ SelectionPanel::SelectionPanel(const Actions& actions, QWidget* parent)
     , m_clear((new widgets::Button(actions.clear, tr("Clear"), theme::ButtonKind::Quiet, this))->small())
     , m_time(cutLabel(this, Face::Small, Ink::Secondary))
     , m_amount(cutLabel(this, Face::Figure, Ink::Primary))
-    , m_weekBefore(cutLabel(this, Face::Small, Ink::Secondary)) {
+    , m_weekBefore(cutLabel(this, Face::Small, Ink::Secondary))
+    , m_arrivals(new PlainLabel(tr("This counts arrivals. The list of messages goes by timestamp, and may have fewer."),
+                                this, Face::Small, Ink::Secondary)) {
     setAccessibleName(tr("Selected period"));
     widgets::setAccessibleRole(this, QAccessible::Grouping);
     m_layout->setContentsMargins(kPanelMargin, 7, kPanelMargin, kPanelMargin);
-    auto keepsRoom = m_clear->sizePolicy();
-    keepsRoom.setRetainSizeWhenHidden(true);
-    m_clear->setSizePolicy(keepsRoom);
+    setKeepsRoom(m_clear, true);
 
     auto* head = new QHBoxLayout;
     head->addWidget(m_title, 1);
@@ -83,6 +91,9 @@ SelectionPanel::SelectionPanel(const Actions& actions, QWidget* parent)
     m_lines = {addLine(lines), addLine(lines), addLine(lines)};
 
     auto* buttons = addColumn(m_layout, 6);
+    m_arrivals->setWordWrap(true);
+    m_arrivals->setMaximumWidth(theme::scaled(this, kPanelWidth) - 2 * kPanelMargin);
+    buttons->addWidget(m_arrivals);
     for (auto* button : {new widgets::Button(actions.open, theme::ButtonKind::Primary, this),
                          new widgets::Button(actions.sendAgain, theme::ButtonKind::Normal, this)}) {
         button->setSizePolicy(QSizePolicy::MinimumExpanding, QSizePolicy::Fixed);
@@ -119,7 +130,10 @@ void SelectionPanel::describe(const TopicActivity* activity, const Steps& select
                               const models::session::GroupsSnapshot* groups) {
     m_title->setText(selection.isEmpty() ? tr("Whole period") : tr("Selected"));
     m_clear->setVisible(!selection.isEmpty());
+    // Nothing may move while the user drags.
+    setKeepsRoom(m_arrivals, activity != nullptr && amountOf(*activity, allSteps(*activity)).isApproximate);
     if (activity == nullptr) {
+        m_arrivals->hide();
         for (auto* label : {m_time, m_weekBefore})
             label->clear();
         m_amount->setText(models::format::count(-1));
@@ -129,6 +143,7 @@ void SelectionPanel::describe(const TopicActivity* activity, const Steps& select
     }
     const Steps steps = selection.isEmpty() ? allSteps(*activity) : selection;
     const Amount amount = amountOf(*activity, steps);
+    m_arrivals->setVisible(amount.isApproximate);
     m_time->setText(timeText(*activity, steps));
     m_amount->setMinimumHeight(QFontMetrics(theme::of(this).font(Face::Figure)).height());
     m_amount->setFace(largestFaceFor(this, amount.title()));
@@ -150,7 +165,8 @@ void SelectionPanel::describe(const TopicActivity* activity, const Steps& select
         m_lines[1].set({}, {});
 
     const ReadBy read = groups != nullptr ? readBy(*activity, steps, *groups) : ReadBy();
-    m_lines[2].set(tr("Already read by"), read.text, read.text.isEmpty() ? QString() : readByExplanation(read));
+    m_lines[2].set(read.exceptsNewest ? tr("Nearly all read by") : tr("Already read by"), read.text,
+                   read.text.isEmpty() ? QString() : readByExplanation(read));
 }
 
 } // namespace ui::topics

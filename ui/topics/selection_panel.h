@@ -44,6 +44,7 @@ private:
     widgets::PlainLabel* m_time;
     widgets::PlainLabel* m_amount;
     widgets::PlainLabel* m_weekBefore;
+    widgets::PlainLabel* m_arrivals;
     QList<Line> m_lines;
 };
 

@@ -80,7 +80,7 @@ void TopicPage::explainMissingTopic(widgets::StateView* state) const {
         shell::showNoTopic(state, context().actions());
     else if (m_session->hasLimitedAccess())
         state->showEmpty(tr("No topic %1 is visible").arg(m_place.name),
-                         tr("It does not exist, or this login may not describe it."));
+                         tr("It does not exist, or this login is not allowed to describe it."));
     else
         state->showEmpty(tr("There is no topic %1").arg(m_place.name),
                          tr("It may have been deleted, or does not exist yet."));

@@ -227,7 +227,7 @@ shell::PageHeader TopicsPage::header() const {
         const auto brokers = m_session->brokers();
         if (const int hidden = brokers ? static_cast<int>(brokers->visibility.hiddenTopics.size()) : 0; hidden > 0)
             header.pills.append({tr("%Ln topic(s) not visible", nullptr, hidden), theme::Tone::Info,
-                                 tr("This login may not describe them, so they are not listed or counted.")});
+                                 tr("This login is not allowed to describe them, so they are not listed or counted.")});
         // Both counts cover only the listed topics, so Kafka's internal partitions do not inflate them.
         int shown = 0, partitions = 0;
         for (const auto& topic : topics->topics) {

@@ -1,14 +1,20 @@
 // What a topic's steps and headline say, and the period that a command's options choose.
 #include "models/activity/period_options.h"
+#include "models/activity/reconstructor.h"
 #include "models/base/time_zone.h"
 #include "tests/models/past/topic_reading.h"
 #include "tests/support/test_registry.h"
 
+#include <QDateTime>
 #include <QTest>
 
 using namespace models;
 using namespace Qt::StringLiterals;
 using tests::TopicReading;
+
+namespace models::activity {
+void declareTopicActivityQuery(operations::Registry& registry);
+}
 
 class TopicActivityTest : public QObject {
     Q_OBJECT
@@ -31,12 +37,45 @@ private slots:
     void itTellsOfASilenceAndTheBurstAfterIt() {
         TopicReading reading(30);
         reading.write(0, 10, 50);
-        QCOMPARE(textOf(reading), u"Silent since 01:39. | Before that, it got about 50 per 10 min."_s);
+        QCOMPARE(textOf(reading), u"Silent since 01:39. | Before that, it got about 50 messages every 10 min."_s);
         reading.write(16, 18, 200);
         reading.write(18, 30, 50);
-        QCOMPARE(textOf(reading), u"Silent from 01:40 to 02:40, then a burst. Back to normal since 03:00. | "
-                                  "The burst roughly made up for the gap: about 300 messages short, then 300 extra."_s);
-        QCOMPARE(activityOf(reading).silentToMs, TopicReading::at(16));
+        QCOMPARE(textOf(reading),
+                 u"Silent from about 01:40 to 02:40, then a burst. Back to normal since about 03:00. | "
+                 "The burst roughly made up for the gap: about 300 fewer messages than usual, then 300 more."_s);
+        QCOMPARE(activityOf(reading).silentToMs, TopicReading::at(16) + 1);
+    }
+
+    void aSilenceEndsWithItsNextMessage() {
+        TopicReading reading(20);
+        reading.write(0, 10, 50);
+        reading.cluster.write(reading.name, 0, {TopicReading::at(19) + 7 * metrics::kMinuteMs});
+        reading.cluster.write(reading.name, 1, {TopicReading::at(19) + 2 * metrics::kMinuteMs});
+        QCOMPARE(activityOf(reading).headline, u"Silent from about 01:40 to 03:12."_s);
+    }
+
+    void theKnownPartitionsCountWhileOneHasNoLeader() {
+        TopicReading reading(6);
+        reading.write(0, 6);
+        reading.partition(1).hasLeader = false;
+        QCOMPARE(textOf(reading), u"About 60 messages in the known part of this period. | "
+                                  "A part of the period is unknown because partition 1 has no reachable leader."_s);
+    }
+
+    void compactedMessagesThatWereWatchedCountOnce() {
+        for (const auto& [firstSurvivor, expected] : {std::pair(1700, 600), std::pair(2400, -1)}) {
+            TopicReading reading(5);
+            reading.topic().isCompacted = true;
+            reading.write(0, 5, 600);
+            for (qint64 offset = 1000; offset < firstSurvivor; ++offset)
+                reading.partition().compacted.insert(offset);
+            metrics::Pieces watched;
+            for (qint64 timeMs = TopicReading::at(2); timeMs < TopicReading::at(5); timeMs += 1000)
+                watched.append({timeMs, timeMs + 1000, 1});
+            const auto made = activityOf(reading, watched);
+            QCOMPARE(made.steps[1].messages, expected);
+            QCOMPARE(made.sum(2, 5).messages, 1800);
+        }
     }
 
     void aUsualPauseIsNoSilence() {
@@ -52,21 +91,22 @@ private slots:
     void itComparesWithTheWeekBefore() {
         TopicReading reading(6);
         reading.write(-kWeekSteps, 6 - kWeekSteps, 100);
-        QCOMPARE(textOf(reading), u"No messages in this period. The last came on 27 Sep. | "
+        QCOMPARE(textOf(reading), u"No messages in this period. The last message arrived on 27 Sep. | "
                                   "The same period a week earlier had 600."_s);
         reading.write(0, 6);
         QCOMPARE(textOf(reading), u"60 messages in this period. That is far fewer than a week earlier. | "
                                   "The same period a week earlier had 600."_s);
         reading.logs.clear();
         reading.partition().begin = 599;
-        QCOMPARE(textOf(reading), u"60 messages in this period. They came steadily, at about 10 per 10 min. |"_s);
+        QCOMPARE(textOf(reading),
+                 u"60 messages in this period. They arrived steadily, at about 10 messages every 10 min. |"_s);
         QCOMPARE(activityOf(reading).sum(0, 6).weekBefore, -1);
     }
 
     void whatIsUnknownIsNeverCalledEmpty() {
         TopicReading reading(6);
         QCOMPARE(textOf(reading),
-                 u"Nothing is known about this period. | This is unknown because the topic does not exist."_s);
+                 u"The messages of this period cannot be counted. | That is because the topic does not exist."_s);
         reading.write(0, 6);
         reading.partition().begin = 25;
         QCOMPARE(textOf(reading), u"At least 30 messages in this period. | "
@@ -92,6 +132,27 @@ private slots:
         for (const auto made = activityOf(reading, watched); const auto& step : made.steps)
             words.append(u"%1 %2%3"_s.arg(nameOf(step.knowledge), step.isExact ? u""_s : u"~"_s).arg(step.messages));
         QCOMPARE(words.join(u", "), u"watched ~600, watched 600, watched ~650, reconstructed 600, reconstructed 600"_s);
+    }
+
+    void theCommandCallsItsPointsExactOnlyIfAllAre() {
+        operations::Registry registry;
+        activity::declareTopicActivityQuery(registry);
+        operations::Arguments arguments;
+        arguments.add(u"topic"_s, u"orders"_s);
+        for (const bool isTransactional : {false, true}) {
+            const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+            const auto cluster = std::make_shared<tests::ModelOffsets>(nowMs + metrics::kHourMs);
+            cluster->write(u"orders"_s, 0, {nowMs - metrics::kHourMs});
+            cluster->topics[u"orders"_s].isTransactional = isTransactional;
+            const auto backends = std::make_shared<operations::Backends>();
+            backends->provide<activity::Reconstructor>([&]() -> Result<std::shared_ptr<activity::Reconstructor>> {
+                return std::make_shared<activity::Reconstructor>(cluster, nullptr, nullptr);
+            });
+            operations::Context context({}, backends);
+            const auto answer = registry.find(u"topic activity"_s)->query(arguments, context);
+            QVERIFY(answer.has_value());
+            QCOMPARE(answer->sections.last().certainty.isExact(), !isTransactional);
+        }
     }
 
     void optionsChooseThePeriod() {

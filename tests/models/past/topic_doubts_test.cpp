@@ -71,9 +71,30 @@ private slots:
             for (qint64 offset = 10; offset < 20; ++offset)
                 reading.partition().compacted.insert(offset);
             reading.partition().compacted.insert(45); // Without the setting, a sample has to meet a gap.
-            QCOMPARE(reading.read(), u"~20 ? ~10 0 0 ~10 ~10 0"_s);
-            QVERIFY(reading.counts[1].reason.contains(u"compaction"));
+            QCOMPARE(reading.read(), u"? ? ~10 0 0 ~10 ~10 0"_s);
+            QVERIFY(reading.counts[1].reason.contains(u"compaction removes messages from orders"));
         }
+    }
+
+    void compactionGivesNoFalseSpike() {
+        TopicReading reading(8);
+        reading.topic().isCompacted = true;
+        reading.write(0, 8);
+        reading.write(0, 8, 10, 1);
+        for (qint64 offset = 15; offset < 60; ++offset)
+            reading.partition().compacted.insert(offset);
+        QCOMPARE(reading.read(), u"~20 ? ~10 ~10 ~10 ~10 ~20 ~20"_s);
+    }
+
+    void aSpikeOfOldMessagesIsApproximate() {
+        TopicReading reading(8);
+        reading.write(0, 7);
+        QCOMPARE(reading.read(), u"10 10 10 10 10 10 10 0"_s);
+        reading.cluster.write(reading.name, 0, {at(7) + 1});
+        reading.cluster.write(reading.name, 0, tests::ModelOffsets::every(6000, at(1), at(2)));
+        reading.write(8, 9);
+        reading.cluster.nowMs = reading.period.toMs = at(9);
+        QCOMPARE(reading.read(), u"10 10 10 10 10 10 10 ~101 10"_s);
     }
 
     void aFutureTimestampHidesWhatFollows() {
@@ -124,7 +145,7 @@ private slots:
         reading.write(2, 3);
         reading.topic().mayRead = false;
         QCOMPARE(reading.read(), u"~10 ? ~10 0"_s);
-        QVERIFY(reading.counts[1].reason.contains(u"may not read the messages"));
+        QVERIFY(reading.counts[1].reason.contains(u"is not allowed to read the messages"));
         const auto refused = reading.cluster.sampled;
         reading.read();
         QCOMPARE(reading.cluster.sampled, refused);
@@ -134,14 +155,14 @@ private slots:
         QCOMPARE(reading.read(), u"10 0 10 0"_s);
         reading.partition(1).hasLeader = false;
         QCOMPARE(reading.read(), u"? ? ? ?"_s);
-        QCOMPARE(reading.counts[0].reason, u"partition 1 has no leader that answers"_s);
+        QCOMPARE(reading.counts[0].reason, u"partition 1 has no reachable leader"_s);
         QVERIFY(mayKnowMoreLater(reading.log()));
 
         reading.logs.clear();
         reading.topic().mayDescribe = false;
         reading.read();
         QCOMPARE(countsIn(reading.log(), 0, reading.period).first(),
-                 (past::StepCount{-1, u"this login may not describe the topic"_s}));
+                 (past::StepCount{-1, u"this login is not allowed to describe the topic"_s}));
         QVERIFY(!mayKnowMoreLater(reading.log()));
     }
 

@@ -5,6 +5,7 @@
 #include "ui/topics/activity_chart.h"
 
 #include <QAction>
+#include <QLabel>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -71,18 +72,53 @@ private slots:
     void anAmountSaysHowSureItIs() {
         auto activity = steady({5});
         activity.steps[0] = {kStartMs, kStartMs + kStepMs, -1, false, Knowledge::Unknown, u"it was deleted"_s};
+        activity.partitions[0].messages[0] = -1;
         activity.steps[1].messages = 0;
         activity.steps[9].isExact = false;
         activity.steps[9].reason = u"it is compacted"_s;
         QCOMPARE(amountOf(activity, {2, 4}).text(), u"10"_s);
         QCOMPARE(amountOf(activity, {0, 4}).text(), u"at least 10"_s);
         QCOMPARE(amountOf(activity, {8, 10}).text(), u"about 10"_s);
-        QCOMPARE(amountOf(activity, {0, 10}).text(), u"about 40 or more"_s);
+        QCOMPARE(amountOf(activity, {0, 10}).text(), u"about 40 known"_s);
         QCOMPARE(amountOf(activity, {0, 2}).text(), u"unknown"_s);
         QVERIFY(amountOf(activity, {1, 2}).isNone() && !amountOf(activity, {0, 2}).isNone());
         QCOMPARE(doubtsOf(activity, {0, 10}).join(u' '), u"The hatched time is unknown, because it was deleted. "
                                                          "Counts are approximate, because it is compacted."_s);
         QCOMPARE(weekBeforeText(activity, {0, 10}), QString());
+    }
+
+    void theKnownPartitionsOfAnUnknownStepCount() {
+        auto activity = steady({5, 7});
+        activity.steps[9].messages = activity.partitions[1].messages[9] = -1;
+        activity.partitions[0].lastMessageMs = kStartMs;
+        QCOMPARE(amountOf(activity, {8, 10}).text(), u"at least 17"_s);
+        QCOMPARE(newestKnownMessageMs(activity), kStartMs);
+    }
+
+    void aGroupThatKeepsUpHasReadAllButTheNewest() {
+        const auto activity = steady({10});
+        models::session::GroupsSnapshot groups{{groupAt(u"fast"_s, {99}), groupAt(u"slow"_s, {50})}};
+        groups.groups[1].partitions[0].unreadSinceMs = kStartMs + 5 * kStepMs;
+        QCOMPARE(readBy(activity, {0, 10}, groups).text, QString());
+        groups.groups[0].partitions[0].unreadSinceMs = activity.readMs - 2000;
+        QCOMPARE(readBy(activity, {0, 10}, groups).waiting, QStringList{u"slow"_s});
+        QVERIFY(readBy(activity, {0, 10}, groups).exceptsNewest && !readBy(activity, {0, 9}, groups).exceptsNewest);
+    }
+
+    void thePanelWarnsThatTheListMayHaveFewerMessages() {
+        Shown shown;
+        const auto warns = [&shown] {
+            return std::ranges::any_of(shown.card.findChildren<QLabel*>(), [](const QLabel* label) {
+                return label->isVisible() && label->text().contains(u"may have fewer");
+            });
+        };
+        QVERIFY(!warns());
+        auto activity = steady({1, 2});
+        activity.steps[9].isExact = false;
+        shown.card.setActivity(std::make_shared<TopicActivity>(activity), nullptr);
+        QVERIFY(warns());
+        shown.drag(shown.chart->xOf(3), shown.chart->xOf(6));
+        QVERIFY(!warns());
     }
 
     void aPeriodEndsWhereItsFiguresWereRead() {
@@ -119,7 +155,7 @@ private slots:
     void readersAreCountedOnlyWhereThatIsKnown() {
         auto activity = steady({10, 20});
         models::session::GroupsSnapshot groups{{groupAt(u"fast"_s, {100, 200}), groupAt(u"slow"_s, {50, 60})}};
-        QCOMPARE(readBy(activity, {1, 3}, groups).text, u"all 2 groups"_s);
+        QCOMPARE(readBy(activity, {1, 3}, groups).text, u"both groups"_s);
         QCOMPARE(readBy(activity, {1, 4}, groups).waiting, QStringList{u"slow"_s});
         activity.steps[2].isExact = false;
         QCOMPARE(readBy(activity, {1, 3}, groups).text, QString());
