@@ -19,6 +19,7 @@ struct GroupEvent {
     QString title = {};        ///< For a list: "All 3 members were replaced".
     QString detail = {};       ///< A sentence below that, which may be empty.
     QString clause = {};       ///< Of a change, it can follow "after": "its members were replaced".
+    bool isReplacement = false; ///< Other members took the place of those that left, as in a deployment.
     bool operator==(const GroupEvent&) const = default;
 
     [[nodiscard]] bool isChange() const { return kind <= Kind::Skipped; }

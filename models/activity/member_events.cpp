@@ -144,7 +144,8 @@ void describeReplacement(const Burst& burst, GroupEvent& event) {
                        ? Text::tr("The client IDs stayed the same.")
                        : Text::tr("%1 left, and %2 joined.").arg(namesText(burst.left), namesText(burst.joined));
     const bool isWhole = left > 0 && left == burst.membersBefore && joined > 0;
-    if (!isWhole && (left != joined || left == 0)) {
+    event.isReplacement = isWhole || left == joined;
+    if (!event.isReplacement) {
         event.label = Text::tr("Members changed");
         event.title = Text::tr("The members changed");
         event.clause = Text::tr("its members changed");

@@ -1,6 +1,5 @@
 #include "ui/groups/event_lanes.h"
 
-#include "models/activity/text.h"
 #include "ui/charts/time_chart.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
@@ -30,9 +29,7 @@ int rankInMark(const GroupEvent& event) {
         return event.untilMs == 0 ? 2 : 1;
     if (event.kind == GroupEvent::Kind::OffsetsReset || event.kind == GroupEvent::Kind::Skipped)
         return 2;
-    const bool isReplacement = event.label == models::activity::Text::tr("Member replaced") ||
-                               event.label == models::activity::Text::tr("Members replaced");
-    return isReplacement ? 1 : 0;
+    return event.isReplacement ? 1 : 0;
 }
 
 theme::Tone toneOfEvent(const GroupEvent& event) {
