@@ -640,12 +640,16 @@
     <translation>%1 Mitglieder wurden ersetzt</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 Nachricht</numerusform><numerusform>%1 Nachrichten</numerusform></translation></message>
+  <message><source>%1 messages every %2</source>
+    <translation>%1 Nachrichten alle %2</translation></message>
   <message><source>%1 messages in this period.</source>
     <translation>%1 Nachrichten in diesem Zeitraum.</translation></message>
   <message numerus="yes"><source>%1 of %Ln group(s)</source>
     <translation><numerusform>%1 von %Ln Gruppe</numerusform><numerusform>%1 von %Ln Gruppen</numerusform></translation></message>
   <message numerus="yes"><source>%1 of %Ln known group(s)</source>
     <translation><numerusform>%1 von %Ln bekannten Gruppe</numerusform><numerusform>%1 von %Ln bekannten Gruppen</numerusform></translation></message>
+  <message><source>%1 or later</source>
+    <translation>%1 oder später</translation></message>
   <message><source>%1 others</source>
     <translation>%1 weitere</translation></message>
   <message><source>%1 skipped</source>
@@ -668,10 +672,10 @@
     <translation>Ein Mitglied ist bei- und wieder ausgetreten</translation></message>
   <message><source>A part of the period is unknown because %1.</source>
     <translation>Ein Teil des Zeitraums ist unbekannt. Grund: %1.</translation></message>
+  <message numerus="yes"><source>About %1 known message(s)</source>
+    <translation><numerusform>Etwa %1 bekannte Nachricht</numerusform><numerusform>Etwa %1 bekannte Nachrichten</numerusform></translation></message>
   <message numerus="yes"><source>About %1 message(s)</source>
     <translation><numerusform>Etwa %1 Nachricht</numerusform><numerusform>Etwa %1 Nachrichten</numerusform></translation></message>
-  <message numerus="yes"><source>About %1 message(s) or more</source>
-    <translation><numerusform>Etwa %1 Nachricht oder mehr</numerusform><numerusform>Etwa %1 Nachrichten oder mehr</numerusform></translation></message>
   <message><source>About %1 messages in the known part of this period.</source>
     <translation>Etwa %1 Nachrichten im bekannten Teil dieses Zeitraums.</translation></message>
   <message><source>About %1 messages in this period.</source>
@@ -692,8 +696,8 @@
     <translation>Seit %1 wieder normal.</translation></message>
   <message><source>Back to normal since then.</source>
     <translation>Seitdem wieder normal.</translation></message>
-  <message><source>Before that, it got about %1 per %2.</source>
-    <translation>Davor trafen etwa %1 pro %2 ein.</translation></message>
+  <message><source>Before that, it got about %1.</source>
+    <translation>Davor erhielt es etwa %1.</translation></message>
   <message><source>Both members were replaced</source>
     <translation>Beide Mitglieder wurden ersetzt</translation></message>
   <message><source>By default it shows the last 24 hours. It counts offsets by message timestamp, so Samsa need not have been running. A step says why it is approximate or unknown, and an unknown one is null. A terminal shows a chart, and a pipe gets a table.</source>
@@ -740,8 +744,6 @@
     <translation>Nicht bekannt</translation></message>
   <message><source>Nothing is being committed in %1, while messages wait.</source>
     <translation>In %1 wird nichts committet, obwohl Nachrichten warten.</translation></message>
-  <message><source>Nothing is known about this period.</source>
-    <translation>Über diesen Zeitraum ist nichts bekannt.</translation></message>
   <message><source>Nothing was committed in %1 while messages waited.</source>
     <translation>In %1 wurde nichts committet, obwohl Nachrichten warteten.</translation></message>
   <message><source>Offsets reset</source>
@@ -758,6 +760,8 @@
     <translation>Liest die Vergangenheit der Gruppe aus dem Cluster, standardmäßig die letzten 6 Stunden. Jeder Punkt enthält den Lag zu seiner Zeit und die Nachrichten, die im folgenden Schritt geschrieben und gelesen wurden. Ereignisse sind Mitgliederwechsel, zurückgesetzte Offsets und Probleme. Commits und Mitglieder erfordern das Recht, __consumer_offsets zu lesen.</translation></message>
   <message><source>Rebalancing since %1</source>
     <translation>Im Rebalancing seit %1</translation></message>
+  <message><source>Samsa could only count some messages as it saw them arrive</source>
+    <translation>Samsa konnte einige Nachrichten nur bei ihrer Ankunft zählen</translation></message>
   <message><source>Samsa has kept only some of the commits of that time</source>
     <translation>Samsa hat nur einen Teil der Commits aus dieser Zeit aufbewahrt</translation></message>
   <message><source>Show how many messages a topic got over time</source>
@@ -780,12 +784,14 @@
     <translation><numerusform>Hängt in %Ln Partition fest seit %1</numerusform><numerusform>Hängt in %Ln Partitionen fest seit %1</numerusform></translation></message>
   <message><source>That happened at an earlier time, when Samsa was not watching.</source>
     <translation>Das geschah früher, als Samsa den Cluster nicht beobachtete.</translation></message>
+  <message><source>That is because %1.</source>
+    <translation>Grund: %1.</translation></message>
   <message><source>That is far fewer than a week earlier.</source>
     <translation>Das sind weit weniger als in der Vorwoche.</translation></message>
   <message><source>That is far more than a week earlier.</source>
     <translation>Das sind weit mehr als in der Vorwoche.</translation></message>
-  <message><source>The burst roughly made up for the gap: about %1 messages short, then %2 extra.</source>
-    <translation>Der Schub glich die Lücke ungefähr aus: erst etwa %1 Nachrichten weniger, dann %2 mehr.</translation></message>
+  <message><source>The burst roughly made up for the gap: about %1 fewer messages than usual, then %2 more.</source>
+    <translation>Der Schub hat die Lücke ungefähr ausgeglichen: etwa %1 Nachrichten weniger als üblich, dann %2 mehr.</translation></message>
   <message><source>The client IDs stayed the same.</source>
     <translation>Die Client-IDs blieben gleich.</translation></message>
   <message><source>The earlier members are not known.</source>
@@ -806,36 +812,38 @@
     <translation>Der Lag</translation></message>
   <message><source>The lag grew in %1.</source>
     <translation>Der Lag wuchs in %1.</translation></message>
-  <message><source>The last came at %1.</source>
-    <translation>Die letzte traf um %1 ein.</translation></message>
-  <message><source>The last came on %1.</source>
-    <translation>Die letzte traf am %1 ein.</translation></message>
   <message><source>The last member left</source>
     <translation>Das letzte Mitglied ist ausgetreten</translation></message>
+  <message><source>The last message arrived at %1.</source>
+    <translation>Die letzte Nachricht kam um %1 an.</translation></message>
+  <message><source>The last message arrived on %1.</source>
+    <translation>Die letzte Nachricht kam am %1 an.</translation></message>
   <message><source>The length of a step, such as 10m. By default the period has up to 180 round steps.</source>
     <translation>Die Länge eines Schritts, etwa 10m. Standardmäßig hat der Zeitraum bis zu 180 Schritte von runder Länge.</translation></message>
   <message><source>The members changed</source>
     <translation>Die Mitglieder haben gewechselt</translation></message>
+  <message><source>The messages of this period cannot be counted.</source>
+    <translation>Die Nachrichten dieses Zeitraums lassen sich nicht zählen.</translation></message>
   <message><source>The oldest part was left unread to stay within that limit. Ask for a shorter period or a longer step.</source>
     <translation>Der älteste Teil blieb ungelesen, um dieses Limit einzuhalten. Wählen Sie einen kürzeren Zeitraum oder einen längeren Schritt.</translation></message>
-  <message><source>The peak was %1 in the %2 from %3.</source>
-    <translation>Die Spitze lag bei %1 in %2 ab %3.</translation></message>
+  <message><source>The peak was %1 messages in %2, starting at %3.</source>
+    <translation>Die Spitze lag bei %1 Nachrichten in %2, ab %3.</translation></message>
   <message><source>The same period a week earlier had %1.</source>
     <translation>Im selben Zeitraum der Vorwoche waren es %1.</translation></message>
   <message><source>The start of the period, such as '6 h ago' or 'yesterday 14:00'.</source>
     <translation>Der Beginn des Zeitraums, etwa „vor 6 Std.“ oder „gestern 14:00“.</translation></message>
   <message><source>The steps are counted from offsets, by message timestamp.</source>
     <translation>Die Schritte werden anhand der Offsets gezählt, nach dem Zeitstempel der Nachrichten.</translation></message>
-  <message><source>The topic was about %1 messages short, and then got %2 extra.</source>
-    <translation>Das Topic erhielt erst etwa %1 Nachrichten weniger und dann %2 mehr.</translation></message>
+  <message><source>The topic got about %1 fewer messages than usual, then %2 more than usual.</source>
+    <translation>Das Topic erhielt etwa %1 Nachrichten weniger als üblich, dann %2 mehr als üblich.</translation></message>
   <message><source>The topic.</source>
     <translation>Das Topic.</translation></message>
-  <message><source>They came steadily, at about %1 per %2.</source>
-    <translation>Sie trafen gleichmäßig mit etwa %1 pro %2 ein.</translation></message>
+  <message><source>They arrived steadily, at about %1.</source>
+    <translation>Sie kamen gleichmäßig an, etwa %1.</translation></message>
   <message><source>They were deleted from %1 before the group read them.</source>
     <translation>Sie wurden aus %1 gelöscht, bevor die Gruppe sie gelesen hatte.</translation></message>
-  <message><source>This rests on the messages' timestamps.</source>
-    <translation>Dies beruht auf den Zeitstempeln der Nachrichten.</translation></message>
+  <message><source>This is based on message timestamps.</source>
+    <translation>Das beruht auf den Zeitstempeln der Nachrichten.</translation></message>
   <message><source>This took %1 of at most %2 requests, and %3 of at most %4.</source>
     <translation>Das kostete %1 von höchstens %2 Anfragen und %3 von höchstens %4.</translation></message>
   <message><source>Waiting for a broker since %1</source>
@@ -862,18 +870,18 @@
     <translation>ein Schritt muss länger als null sein</translation></message>
   <message><source>about %1</source>
     <translation>etwa %1</translation></message>
-  <message><source>about %1 or more</source>
-    <translation>etwa %1 oder mehr</translation></message>
+  <message><source>about %1</source><comment>a time of day</comment>
+    <translation>etwa %1</translation></message>
+  <message><source>about %1 known</source>
+    <translation>etwa %1 bekannt</translation></message>
   <message><source>all %1 groups</source>
     <translation>allen %1 Gruppen</translation></message>
   <message><source>at least %1</source>
     <translation>mindestens %1</translation></message>
+  <message><source>both groups</source>
+    <translation>beide Gruppen</translation></message>
   <message><source>in the future</source>
     <translation>in der Zukunft</translation></message>
-  <message><source>it was counted as the messages arrived, and their timestamps say otherwise</source>
-    <translation>gezählt wurde beim Eintreffen der Nachrichten, und ihre Zeitstempel weichen davon ab</translation></message>
-  <message><source>it was counted from polls of the offsets</source>
-    <translation>gezählt wurde anhand regelmäßiger Abfragen der Offsets</translation></message>
   <message><source>its last member left</source>
     <translation>dem Austritt des letzten Mitglieds</translation></message>
   <message><source>its member was replaced</source>
@@ -892,18 +900,24 @@
     <translation>dem Beitritt neuer Mitglieder</translation></message>
   <message><source>none a week earlier</source>
     <translation>keine in der Vorwoche</translation></message>
+  <message><source>one message every %1</source>
+    <translation>eine Nachricht alle %1</translation></message>
   <message><source>only a part of the step is known</source>
     <translation>nur ein Teil des Schritts ist bekannt</translation></message>
   <message><source>read the activity of %1</source>
     <translation>die Aktivität von %1 lesen</translation></message>
+  <message><source>reading is known only up to the last commit</source>
+    <translation>das Lesen ist nur bis zum letzten Commit bekannt</translation></message>
   <message><source>some members left</source>
     <translation>dem Austritt einiger Mitglieder</translation></message>
   <message><source>some members were replaced</source>
     <translation>dem Austausch einiger Mitglieder</translation></message>
+  <message><source>some messages arrived at other times than their timestamps say</source>
+    <translation>einige Nachrichten kamen zu anderen Zeiten an, als ihre Zeitstempel angeben</translation></message>
   <message><source>the commits before that time were not found</source>
     <translation>die Commits vor dieser Zeit wurden nicht gefunden</translation></message>
-  <message><source>the commits of that time do not tell how much was read</source>
-    <translation>die Commits dieser Zeit verraten nicht, wie viel gelesen wurde</translation></message>
+  <message><source>the commits from that time do not show how much was read</source>
+    <translation>die Commits aus dieser Zeit zeigen nicht, wie viel gelesen wurde</translation></message>
   <message><source>the group had no committed offsets</source>
     <translation>die Gruppe hatte keine committeten Offsets</translation></message>
   <message><source>the group had not committed in every partition</source>
@@ -914,8 +928,6 @@
     <translation>die Commits der Gruppe aus dieser Zeit wurden nicht gelesen</translation></message>
   <message><source>the messages' timestamps do not fit the commits</source>
     <translation>die Zeitstempel der Nachrichten passen nicht zu den Commits</translation></message>
-  <message><source>the next commit has not come yet</source>
-    <translation>der nächste Commit steht noch aus</translation></message>
   <message><source>the oldest unread message is older than the period</source>
     <translation>die älteste ungelesene Nachricht liegt vor dem Zeitraum</translation></message>
   <message><source>the period must begin in the past, and before its end</source>
@@ -2848,8 +2860,6 @@
     <translation>Weiterlesen</translation></message>
   <message><source>Copy</source>
     <translation>Kopieren</translation></message>
-  <message><source>How it is known</source>
-    <translation>Herkunft</translation></message>
   <message><source>Include tiered storage</source>
     <translation>Tiered Storage einbeziehen</translation></message>
   <message><source>No data for this period.</source>
@@ -2880,22 +2890,24 @@
     <translation>Das fokussierte Diagramm als PNG speichern</translation></message>
   <message><source>Saved %1</source>
     <translation>%1 gespeichert</translation></message>
+  <message><source>Source</source>
+    <translation>Quelle</translation></message>
   <message><source>The others are known only while Samsa watches.</source>
     <translation>Die übrigen sind nur bekannt, während Samsa beobachtet.</translation></message>
   <message><source>There is no chart here.</source>
     <translation>Hier ist kein Diagramm.</translation></message>
-  <message><source>This view may cost the cluster %1. It has cost %2.</source>
-    <translation>Diese Ansicht darf den Cluster %1 kosten. Bisher waren es %2.</translation></message>
+  <message><source>This view may use up to %1. So far it has used %2.</source>
+    <translation>Diese Ansicht darf bis zu %1 verbrauchen. Bisher waren es %2.</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
   <message><source>Unknown</source>
     <translation>Unbekannt</translation></message>
   <message><source>Unknown at times:</source>
     <translation>Zeitweise unbekannt:</translation></message>
-  <message><source>Unknown before %1:</source>
-    <translation>Unbekannt vor %1:</translation></message>
-  <message><source>Unknown from %1 to %2:</source>
-    <translation>Unbekannt von %1 bis %2:</translation></message>
+  <message><source>Unknown before about %1:</source>
+    <translation>Unbekannt vor etwa %1:</translation></message>
+  <message><source>Unknown from about %1 to %2:</source>
+    <translation>Unbekannt von etwa %1 bis %2:</translation></message>
   <message><source>Unknown, because %1.</source>
     <translation>Unbekannt. Grund: %1.</translation></message>
   <message><source>Unknown:</source>
@@ -5539,8 +5551,8 @@
     <translation>Eine offene Transaktion hält die Gruppe in %1 auf.</translation></message>
   <message><source>An open transaction would look the same, and this login cannot show one.</source>
     <translation>Eine offene Transaktion sähe genauso aus, und mit dieser Anmeldung ist sie nicht zu sehen.</translation></message>
-  <message><source>At %1, a consumer joined and left at once without committing. Samsa sees only a few of such short attempts.</source>
-    <translation>Ein Consumer trat bei (%1) und sofort wieder aus, ohne zu committen. Samsa sieht nur wenige solcher kurzen Versuche.</translation></message>
+  <message><source>At %1, a consumer joined and left at once without committing. Samsa sees only some of these brief attempts.</source>
+    <translation>Um %1 trat ein Consumer bei und ging sofort wieder, ohne zu committen. Samsa sieht nur einige dieser kurzen Versuche.</translation></message>
   <message><source>At %1, the offset of %2 went back by %3.</source>
     <translation>Um %1 ging der Offset von %2 um %3 zurück.</translation></message>
   <message><source>At any moment</source>
@@ -5555,6 +5567,10 @@
     <translation>Prüfen Sie die Broker. Die Gruppe macht danach von selbst weiter.</translation></message>
   <message><source>Check the job's schedule and its log.</source>
     <translation>Prüfen Sie den Zeitplan und das Log des Jobs.</translation></message>
+  <message><source>Check the member's log to see what it is waiting for.</source>
+    <translation>Sehen Sie im Log des Mitglieds nach, worauf es wartet.</translation></message>
+  <message><source>Check the members' logs to see what they are waiting for.</source>
+    <translation>Sehen Sie in den Logs der Mitglieder nach, worauf sie warten.</translation></message>
   <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are only left over.</source>
     <translation>Prüfen Sie, was die Mitglieder abonnieren. Brauchen sie das Topic nicht mehr, sind diese Offsets nur Überbleibsel.</translation></message>
   <message><source>Check whether its process is running.</source>
@@ -5651,12 +5667,8 @@
     <translation>Suchen Sie im Log des Consumers nach Arbeit, die länger als max.poll.interval.ms dauert.</translation></message>
   <message><source>Look in the member's log for the failure that makes it seek back.</source>
     <translation>Suchen Sie im Log des Mitglieds nach dem Fehler, der es zurückspringen lässt.</translation></message>
-  <message><source>Look in the member's log for what it waits for.</source>
-    <translation>Sehen Sie im Log des Mitglieds nach, worauf es wartet.</translation></message>
   <message><source>Look in the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
     <translation>Suchen Sie in den Logs der Mitglieder nach Abstürzen und nach Arbeit, die länger als max.poll.interval.ms dauert.</translation></message>
-  <message><source>Look in the members' logs for what they wait for.</source>
-    <translation>Sehen Sie in den Logs der Mitglieder nach, worauf sie warten.</translation></message>
   <message><source>Make the consumers faster, or run more of them.</source>
     <translation>Machen Sie die Consumer schneller, oder starten Sie mehr davon.</translation></message>
   <message><source>Members keep joining and leaving.</source>
@@ -5673,6 +5685,8 @@
     <translation>Sie ist keinem Mitglied zugewiesen, aber vielleicht startet ein Consumer gerade neu oder committet, ohne beizutreten.</translation></message>
   <message><source>No member reads %1.</source>
     <translation>Kein Mitglied liest %1.</translation></message>
+  <message><source>No retention limit applies to %1.</source>
+    <translation>Für %1 gilt keine Retention-Grenze.</translation></message>
   <message><source>None has committed for %1.</source>
     <translation>Seit %1 hat keines committet.</translation></message>
   <message><source>None is running at the moment.</source>
@@ -6425,6 +6439,8 @@
     <translation>%1 verwendet keine Compaction; setzen Sie zuerst cleanup.policy auf compact</translation></message>
   <message><source>%1 is not unique in %2, so a duplicate can hide a loss.</source>
     <translation>%1 ist in %2 nicht eindeutig, daher kann ein Duplikat einen Verlust verdecken.</translation></message>
+  <message><source>%1 is out of service, because this version of Samsa cannot read its record at offset %2. Run the broker that wrote the record on this data. The reason: %3</source>
+    <translation>%1 ist außer Betrieb, weil diese Version von Samsa den Record bei Offset %2 nicht lesen kann. Starten Sie auf diesen Daten den Broker, der den Record geschrieben hat. Grund: %3</translation></message>
   <message><source>%1 is the name of an internal topic</source>
     <translation>%1 ist der Name eines internen Topics</translation></message>
   <message><source>%1 joined</source>
@@ -8318,6 +8334,8 @@
     <translation><numerusform>%n nicht erreichbar</numerusform><numerusform>%n nicht erreichbar</numerusform></translation></message>
   <message><source>A broker saw the client %1 write to the topic.</source>
     <translation>Ein Broker hat gesehen, wie der Client %1 in das Topic schrieb.</translation></message>
+  <message><source>A single check found no problems.</source>
+    <translation>Eine einzelne Prüfung hat keine Probleme gefunden.</translation></message>
   <message><source>Application</source>
     <translation>Anwendung</translation></message>
   <message><source>Connect</source>
@@ -8424,8 +8442,6 @@
     <translation>Nicht beim Schreiben gesehen</translation></message>
   <message><source>One look cannot tell how fast a group reads, or whether it is falling behind. The window and samsa watch can.</source>
     <translation>Ein einzelner Blick zeigt nicht, wie schnell eine Gruppe liest oder ob sie zurückfällt. Das Fenster und samsa watch können das.</translation></message>
-  <message><source>One look found no problem.</source>
-    <translation>Eine einmalige Prüfung hat kein Problem gefunden.</translation></message>
   <message><source>Parts of the flow may be missing or out of date, because %1.</source>
     <translation>Teile des Datenflusses können fehlen oder veraltet sein. Grund: %1.</translation></message>
   <message><source>Paused</source>
@@ -8510,6 +8526,8 @@
     <translation>Transaktionale Producer</translation></message>
   <message><source>Unknown producer</source>
     <translation>Unbekannter Producer</translation></message>
+  <message><source>a single check cannot tell whether a group is stalled, stopped or falling behind, or whether a topic has gone silent</source>
+    <translation>eine einzelne Prüfung zeigt nicht, ob eine Gruppe stockt, gestoppt ist oder zurückfällt oder ob ein Topic still geworden ist</translation></message>
   <message><source>broker %1 has not named its producers</source>
     <translation>Broker %1 hat seine Producer nicht genannt</translation></message>
   <message><source>ksqlDB</source>
@@ -8520,8 +8538,6 @@
     <translation>Laut ksqlDB verwendet die Abfrage das Topic als %1.</translation></message>
   <message><source>ksqlDB uses another Kafka cluster, so it is left out.</source>
     <translation>ksqlDB verwendet einen anderen Kafka-Cluster und wird daher ausgelassen.</translation></message>
-  <message><source>one look cannot tell whether a group is stalled, stopped or falling behind, or whether a topic has gone silent</source>
-    <translation>eine einmalige Prüfung zeigt nicht, ob eine Gruppe stockt, gestoppt ist oder zurückfällt oder ob ein Topic still geworden ist</translation></message>
   <message><source>the groups are not listed yet</source>
     <translation>die Gruppen sind noch nicht aufgelistet</translation></message>
   <message><source>the mirror from %1 is behind</source>
@@ -12437,8 +12453,6 @@
     <translation>Dead Letters</translation></message>
   <message><source>Each is muted until it changes.</source>
     <translation>Jedes ist stummgeschaltet, bis es sich ändert.</translation></message>
-  <message><source>For the rest of the time, it knows only the groups whose past it has read.</source>
-    <translation>Für die übrige Zeit kennt Samsa nur die Gruppen, deren Vergangenheit es gelesen hat.</translation></message>
   <message><source>From</source>
     <translation>Von</translation></message>
   <message><source>It is muted until %1.</source>
@@ -12499,6 +12513,8 @@
     <translation>Labor öffnen</translation></message>
   <message><source>Paused</source>
     <translation>Angehalten</translation></message>
+  <message><source>Problems from other times are listed only for the groups in the chart.</source>
+    <translation>Probleme aus anderen Zeiten werden nur für die Gruppen im Diagramm aufgeführt.</translation></message>
   <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.</source>
     <translation><numerusform>Producer mit acks=all können nicht in %1 Partition schreiben, weil zu wenige Replikate synchron sind.</numerusform><numerusform>Producer mit acks=all können nicht in %1 Partitionen schreiben, weil zu wenige Replikate synchron sind.</numerusform></translation></message>
   <message><source>Production, needs attention</source>
@@ -12686,30 +12702,30 @@
     <translation>Samsa kann einen Record in __consumer_offsets nicht dekodieren</translation></message>
   <message><source>Samsa cannot read __consumer_offsets over this connection (%1)</source>
     <translation>Samsa kann __consumer_offsets über diese Verbindung nicht lesen (%1)</translation></message>
-  <message><source>Samsa has not read that time</source>
-    <translation>Samsa hat diese Zeit nicht gelesen</translation></message>
-  <message><source>Samsa may not read __consumer_offsets</source>
-    <translation>Samsa darf __consumer_offsets nicht lesen</translation></message>
+  <message><source>Samsa has not read that period</source>
+    <translation>Samsa hat diesen Zeitraum nicht gelesen</translation></message>
   <message><source>Samsa stopped at its limit of requests and traffic for one view</source>
     <translation>Samsa hat sein Limit an Anfragen und Traffic für eine Ansicht erreicht</translation></message>
   <message><source>a message with a future timestamp hides when the following ones were written</source>
     <translation>eine Nachricht mit einem Zeitstempel in der Zukunft verdeckt, wann die folgenden geschrieben wurden</translation></message>
   <message><source>cancelled</source>
     <translation>abgebrochen</translation></message>
-  <message><source>compaction removes messages from this topic</source>
-    <translation>die Compaction entfernt Nachrichten aus diesem Topic</translation></message>
+  <message><source>compaction removes messages from %1</source>
+    <translation>die Compaction entfernt Nachrichten aus %1</translation></message>
   <message><source>it has no leader</source>
     <translation>sie hat keinen Leader</translation></message>
-  <message><source>it includes messages with future timestamps</source>
-    <translation>Nachrichten mit Zeitstempeln in der Zukunft sind mitgezählt</translation></message>
   <message><source>no partition is known</source>
     <translation>keine Partition ist bekannt</translation></message>
   <message><source>older messages have been deleted</source>
     <translation>ältere Nachrichten wurden gelöscht</translation></message>
-  <message><source>partition %1 has no leader that answers</source>
-    <translation>Partition %1 hat keinen Leader, der antwortet</translation></message>
+  <message><source>partition %1 has no reachable leader</source>
+    <translation>Partition %1 hat keinen erreichbaren Leader</translation></message>
   <message><source>reading that far back would exceed the limit for one view</source>
     <translation>so weit zurückzulesen würde das Limit für eine Ansicht überschreiten</translation></message>
+  <message><source>some messages arrived later than their timestamps say</source>
+    <translation>einige Nachrichten kamen später an, als ihre Zeitstempel angeben</translation></message>
+  <message><source>some messages have future timestamps</source>
+    <translation>einige Nachrichten haben Zeitstempel in der Zukunft</translation></message>
   <message><source>the broker did not return __consumer_offsets (%1)</source>
     <translation>der Broker hat __consumer_offsets nicht geliefert (%1)</translation></message>
   <message><source>the broker refuses to look up times in partition %1 (%2)</source>
@@ -12742,12 +12758,14 @@
     <translation>dieser Cluster zeigt seinen Clients __consumer_offsets nicht</translation></message>
   <message><source>this cluster does not store groups the way Apache Kafka does</source>
     <translation>dieser Cluster speichert Gruppen anders als Apache Kafka</translation></message>
-  <message><source>this login may not describe the topic</source>
-    <translation>diese Anmeldung darf das Topic nicht beschreiben (Describe)</translation></message>
-  <message><source>this login may not read the messages, so their timestamps were not checked</source>
+  <message><source>this login is not allowed to describe the topic</source>
+    <translation>dieser Anmeldung fehlt Describe für das Topic</translation></message>
+  <message><source>this login is not allowed to read __consumer_offsets</source>
+    <translation>diese Anmeldung darf __consumer_offsets nicht lesen</translation></message>
+  <message><source>this login is not allowed to read the messages, so their timestamps were not checked</source>
     <translation>diese Anmeldung darf die Nachrichten nicht lesen, daher wurden ihre Zeitstempel nicht geprüft</translation></message>
-  <message><source>this login may not read the topic's settings, so it may be compacted</source>
-    <translation>diese Anmeldung darf die Einstellungen des Topics nicht lesen, daher ist Compaction nicht auszuschließen</translation></message>
+  <message><source>this login is not allowed to read the settings of %1, so it may be compacted</source>
+    <translation>diese Anmeldung darf die Einstellungen von %1 nicht lesen, daher ist Compaction möglich</translation></message>
   <message><source>those messages are only in tiered storage</source>
     <translation>diese Nachrichten liegen nur im Tiered Storage</translation></message>
   <message><source>transaction markers and aborted messages count too</source>
@@ -17289,6 +17307,8 @@
   <name>Text</name>
   <message><source> To create it, run: %1</source>
     <translation> Um es zu erstellen, führen Sie aus: %1</translation></message>
+  <message><source>%1 (began earlier)</source>
+    <translation>%1 (begann früher)</translation></message>
   <message><source>%1 (default)</source>
     <translation>%1 (Standard)</translation></message>
   <message><source>%1 contains no messages.</source>
@@ -17303,8 +17323,6 @@
     <translation>%1 ist das Topic mit der ID %2.</translation></message>
   <message><source>%1 was deleted and created again</source>
     <translation>%1 wurde gelöscht und neu erstellt</translation></message>
-  <message><source>%1, and began earlier</source>
-    <translation>%1, begann schon früher</translation></message>
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>%Ln Problem ist stummgeschaltet: %1.</numerusform><numerusform>%Ln Probleme sind stummgeschaltet: %1.</numerusform></translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
@@ -17673,6 +17691,8 @@
     <translation>%1 lesen</translation></message>
   <message><source>some of the cluster could not be read</source>
     <translation>ein Teil des Clusters konnte nicht gelesen werden</translation></message>
+  <message><source>some steps can only be estimated</source>
+    <translation>einige Schritte lassen sich nur schätzen</translation></message>
   <message><source>the broker does not answer</source>
     <translation>der Broker antwortet nicht</translation></message>
   <message><source>the connection is read-only</source>
@@ -26851,6 +26871,8 @@
     <translation>Alle %1 anzeigen</translation></message>
   <message><source>Show fewer</source>
     <translation>Weniger anzeigen</translation></message>
+  <message><source>Still checking for problems…</source>
+    <translation>Suche nach Problemen läuft noch…</translation></message>
   <message><source>Unmute</source>
     <translation>Wieder melden</translation></message>
   <message><source>Until it changes</source>
@@ -29071,6 +29093,8 @@
     <translation>Nachrichten pro %1</translation></message>
   <message><source>No messages for %1</source>
     <translation>%1 lang keine Nachrichten</translation></message>
+  <message><source>No messages for at least %1</source>
+    <translation>Mindestens %1 ohne Nachrichten</translation></message>
   <message><source>No messages in this period</source>
     <translation>Keine Nachrichten in diesem Zeitraum</translation></message>
   <message><source>Reconstructed from the cluster</source>
@@ -29300,6 +29324,8 @@
     <translation>keine</translation></message>
   <message><source>oldest is from %1</source>
     <translation>älteste: %1</translation></message>
+  <message><source>or later</source><comment>last message</comment>
+    <translation>oder später</translation></message>
   <message><source>the topic is empty</source>
     <translation>das Topic ist leer</translation></message>
   <message><source>unknown</source>
@@ -29435,14 +29461,20 @@
     <translation>Aufheben</translation></message>
   <message><source>In partition %1</source>
     <translation>In Partition %1</translation></message>
+  <message><source>Nearly all read by</source>
+    <translation>Fast gelesen von</translation></message>
   <message><source>Selected</source>
     <translation>Auswahl</translation></message>
   <message><source>Selected period</source>
     <translation>Ausgewählter Zeitraum</translation></message>
+  <message><source>These groups have committed all of the messages, except some of the last minute.</source>
+    <translation>Diese Gruppen haben alle Nachrichten committet, bis auf einige der letzten Minute.</translation></message>
   <message><source>These groups have committed offsets past the messages.</source>
     <translation>Diese Gruppen haben Offsets hinter den Nachrichten committet.</translation></message>
   <message><source>These groups have not committed past all of the messages: %1</source>
     <translation>Diese Gruppen haben noch nicht über alle Nachrichten hinaus committet: %1</translation></message>
+  <message><source>This counts arrivals. The list of messages goes by timestamp, and may have fewer.</source>
+    <translation>Hier zählt die Ankunft. Die Liste der Nachrichten richtet sich nach dem Zeitstempel und kann kürzer sein.</translation></message>
   <message><source>This partition got the most messages.</source>
     <translation>Diese Partition erhielt die meisten Nachrichten.</translation></message>
   <message><source>Whole period</source>
@@ -29514,8 +29546,8 @@
     <translation>%1 ist für diese Anmeldung nicht sichtbar</translation></message>
   <message><source>Ask an administrator for an ACL with the Describe operation.</source>
     <translation>Bitten Sie die Administration um eine ACL mit der Operation Describe.</translation></message>
-  <message><source>It does not exist, or this login may not describe it.</source>
-    <translation>Es existiert nicht, oder dieser Anmeldung fehlt dafür das Recht Describe.</translation></message>
+  <message><source>It does not exist, or this login is not allowed to describe it.</source>
+    <translation>Es existiert nicht, oder dieser Anmeldung fehlt Describe dafür.</translation></message>
   <message><source>It may have been deleted, or does not exist yet.</source>
     <translation>Es wurde vielleicht gelöscht oder existiert noch nicht.</translation></message>
   <message><source>Loading the topic from %1</source>
@@ -29670,8 +29702,8 @@
     <translation>Die Nachrichten dieses Topics im Zeitverlauf und die Gruppen anzeigen, die es lesen</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>Der Cluster ist nicht verbunden</translation></message>
-  <message><source>This login may not describe them, so they are not listed or counted.</source>
-    <translation>Dieser Anmeldung fehlt für sie das Recht Describe, daher werden sie weder aufgelistet noch gezählt.</translation></message>
+  <message><source>This login is not allowed to describe them, so they are not listed or counted.</source>
+    <translation>Dieser Anmeldung fehlt Describe für sie, daher werden sie weder aufgeführt noch gezählt.</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
 </context>

@@ -42,10 +42,10 @@
     <translation><numerusform>%Ln member left</numerusform><numerusform>%Ln members left</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) expired unread</source>
     <translation><numerusform>%Ln message expired unread</numerusform><numerusform>%Ln messages expired unread</numerusform></translation></message>
+  <message numerus="yes"><source>About %1 known message(s)</source>
+    <translation><numerusform>About %1 known message</numerusform><numerusform>About %1 known messages</numerusform></translation></message>
   <message numerus="yes"><source>About %1 message(s)</source>
     <translation><numerusform>About %1 message</numerusform><numerusform>About %1 messages</numerusform></translation></message>
-  <message numerus="yes"><source>About %1 message(s) or more</source>
-    <translation><numerusform>About %1 message or more</numerusform><numerusform>About %1 messages or more</numerusform></translation></message>
   <message numerus="yes"><source>At least %1 message(s)</source>
     <translation><numerusform>At least %1 message</numerusform><numerusform>At least %1 messages</numerusform></translation></message>
   <message numerus="yes"><source>Stuck in %Ln partition(s) since %1</source>

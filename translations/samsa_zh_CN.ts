@@ -640,12 +640,16 @@
     <translation>%1 个成员被替换</translation></message>
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 条消息</numerusform></translation></message>
+  <message><source>%1 messages every %2</source>
+    <translation>每 %2 %1 条消息</translation></message>
   <message><source>%1 messages in this period.</source>
     <translation>此时间段内有 %1 条消息。</translation></message>
   <message numerus="yes"><source>%1 of %Ln group(s)</source>
     <translation><numerusform>%Ln 个组中的 %1 个</numerusform></translation></message>
   <message numerus="yes"><source>%1 of %Ln known group(s)</source>
     <translation><numerusform>%Ln 个已知组中的 %1 个</numerusform></translation></message>
+  <message><source>%1 or later</source>
+    <translation>%1 或更晚</translation></message>
   <message><source>%1 others</source>
     <translation>其他 %1 个</translation></message>
   <message><source>%1 skipped</source>
@@ -668,10 +672,10 @@
     <translation>一个成员加入后又离开</translation></message>
   <message><source>A part of the period is unknown because %1.</source>
     <translation>此时间段有一部分未知。原因：%1。</translation></message>
+  <message numerus="yes"><source>About %1 known message(s)</source>
+    <translation><numerusform>已知约 %1 条消息</numerusform></translation></message>
   <message numerus="yes"><source>About %1 message(s)</source>
     <translation><numerusform>约 %1 条消息</numerusform></translation></message>
-  <message numerus="yes"><source>About %1 message(s) or more</source>
-    <translation><numerusform>约 %1 条消息或更多</numerusform></translation></message>
   <message><source>About %1 messages in the known part of this period.</source>
     <translation>此时间段的已知部分约有 %1 条消息。</translation></message>
   <message><source>About %1 messages in this period.</source>
@@ -692,8 +696,8 @@
     <translation>自 %1 起恢复正常。</translation></message>
   <message><source>Back to normal since then.</source>
     <translation>此后恢复正常。</translation></message>
-  <message><source>Before that, it got about %1 per %2.</source>
-    <translation>此前每 %2 约收到 %1 条。</translation></message>
+  <message><source>Before that, it got about %1.</source>
+    <translation>此前约为%1。</translation></message>
   <message><source>Both members were replaced</source>
     <translation>两个成员均被替换</translation></message>
   <message><source>By default it shows the last 24 hours. It counts offsets by message timestamp, so Samsa need not have been running. A step says why it is approximate or unknown, and an unknown one is null. A terminal shows a chart, and a pipe gets a table.</source>
@@ -740,8 +744,6 @@
     <translation>未知</translation></message>
   <message><source>Nothing is being committed in %1, while messages wait.</source>
     <translation>%1 中有消息在等待，但没有任何提交。</translation></message>
-  <message><source>Nothing is known about this period.</source>
-    <translation>此时间段的情况未知。</translation></message>
   <message><source>Nothing was committed in %1 while messages waited.</source>
     <translation>当时 %1 中有消息在等待，但没有任何提交。</translation></message>
   <message><source>Offsets reset</source>
@@ -758,6 +760,8 @@
     <translation>从集群读取组的过往数据，默认为最近 6 小时。每个点包含当时的积压，以及随后一个时段内写入和读取的消息数。事件包括成员变更、重置和问题。获取提交和成员信息需要 __consumer_offsets 的读取权限。</translation></message>
   <message><source>Rebalancing since %1</source>
     <translation>自 %1 起处于再均衡中</translation></message>
+  <message><source>Samsa could only count some messages as it saw them arrive</source>
+    <translation>部分消息只能按 Samsa 观察到的到达时间计数</translation></message>
   <message><source>Samsa has kept only some of the commits of that time</source>
     <translation>Samsa 只保留了当时的部分提交</translation></message>
   <message><source>Show how many messages a topic got over time</source>
@@ -780,12 +784,14 @@
     <translation><numerusform>自 %1 起卡在 %Ln 个分区</numerusform></translation></message>
   <message><source>That happened at an earlier time, when Samsa was not watching.</source>
     <translation>此事发生在更早的时候，当时 Samsa 未在观察。</translation></message>
+  <message><source>That is because %1.</source>
+    <translation>原因：%1。</translation></message>
   <message><source>That is far fewer than a week earlier.</source>
     <translation>远少于一周前。</translation></message>
   <message><source>That is far more than a week earlier.</source>
     <translation>远多于一周前。</translation></message>
-  <message><source>The burst roughly made up for the gap: about %1 messages short, then %2 extra.</source>
-    <translation>突增大致补上了缺口：先少了约 %1 条消息，随后多出 %2 条。</translation></message>
+  <message><source>The burst roughly made up for the gap: about %1 fewer messages than usual, then %2 more.</source>
+    <translation>这次激增大致弥补了缺口：先比平时少约 %1 条消息，随后多出 %2 条。</translation></message>
   <message><source>The client IDs stayed the same.</source>
     <translation>客户端 ID 未变。</translation></message>
   <message><source>The earlier members are not known.</source>
@@ -806,35 +812,37 @@
     <translation>积压</translation></message>
   <message><source>The lag grew in %1.</source>
     <translation>%1 中的积压增加了。</translation></message>
-  <message><source>The last came at %1.</source>
-    <translation>最后一条于 %1 到达。</translation></message>
-  <message><source>The last came on %1.</source>
-    <translation>最后一条于 %1 到达。</translation></message>
   <message><source>The last member left</source>
     <translation>最后一个成员已离开</translation></message>
+  <message><source>The last message arrived at %1.</source>
+    <translation>最后一条消息于 %1 到达。</translation></message>
+  <message><source>The last message arrived on %1.</source>
+    <translation>最后一条消息于 %1 到达。</translation></message>
   <message><source>The length of a step, such as 10m. By default the period has up to 180 round steps.</source>
     <translation>每个时段的长度，例如 10m。默认将时间段分为最多 180 个长度取整的时段。</translation></message>
   <message><source>The members changed</source>
     <translation>成员发生了变更</translation></message>
+  <message><source>The messages of this period cannot be counted.</source>
+    <translation>无法统计此时间段的消息。</translation></message>
   <message><source>The oldest part was left unread to stay within that limit. Ask for a shorter period or a longer step.</source>
     <translation>为了不超出该限额，最早的部分未读取。请缩短时间段或增大步长。</translation></message>
-  <message><source>The peak was %1 in the %2 from %3.</source>
-    <translation>峰值为 %1 条，出现在自 %3 起的 %2 内。</translation></message>
+  <message><source>The peak was %1 messages in %2, starting at %3.</source>
+    <translation>峰值为 %2 内 %1 条消息，始于 %3。</translation></message>
   <message><source>The same period a week earlier had %1.</source>
     <translation>一周前的同一时间段有 %1 条。</translation></message>
   <message><source>The start of the period, such as '6 h ago' or 'yesterday 14:00'.</source>
     <translation>时间段的起点，例如“6小时前”或“昨天 14:00”。</translation></message>
   <message><source>The steps are counted from offsets, by message timestamp.</source>
     <translation>各时段的数量根据偏移量按消息时间戳统计。</translation></message>
-  <message><source>The topic was about %1 messages short, and then got %2 extra.</source>
-    <translation>该主题先少了约 %1 条消息，随后多出 %2 条。</translation></message>
+  <message><source>The topic got about %1 fewer messages than usual, then %2 more than usual.</source>
+    <translation>该主题先比平时少收到约 %1 条消息，随后比平时多 %2 条。</translation></message>
   <message><source>The topic.</source>
     <translation>主题。</translation></message>
-  <message><source>They came steadily, at about %1 per %2.</source>
-    <translation>消息平稳到达，每 %2 约 %1 条。</translation></message>
+  <message><source>They arrived steadily, at about %1.</source>
+    <translation>消息平稳到达，约为%1。</translation></message>
   <message><source>They were deleted from %1 before the group read them.</source>
     <translation>这些消息在该组读取之前已从 %1 中删除。</translation></message>
-  <message><source>This rests on the messages' timestamps.</source>
+  <message><source>This is based on message timestamps.</source>
     <translation>此结论基于消息的时间戳。</translation></message>
   <message><source>This took %1 of at most %2 requests, and %3 of at most %4.</source>
     <translation>本次用了 %1 个请求（上限 %2）和 %3（上限 %4）。</translation></message>
@@ -862,18 +870,18 @@
     <translation>步长必须大于零</translation></message>
   <message><source>about %1</source>
     <translation>约 %1</translation></message>
-  <message><source>about %1 or more</source>
-    <translation>约 %1 或更多</translation></message>
+  <message><source>about %1</source><comment>a time of day</comment>
+    <translation>约 %1</translation></message>
+  <message><source>about %1 known</source>
+    <translation>已知约 %1</translation></message>
   <message><source>all %1 groups</source>
     <translation>全部 %1 个组</translation></message>
   <message><source>at least %1</source>
     <translation>至少 %1</translation></message>
+  <message><source>both groups</source>
+    <translation>两个组</translation></message>
   <message><source>in the future</source>
     <translation>在未来</translation></message>
-  <message><source>it was counted as the messages arrived, and their timestamps say otherwise</source>
-    <translation>这是按消息到达时间统计的，与其时间戳不符</translation></message>
-  <message><source>it was counted from polls of the offsets</source>
-    <translation>这是通过轮询偏移量统计的</translation></message>
   <message><source>its last member left</source>
     <translation>最后一个成员离开</translation></message>
   <message><source>its member was replaced</source>
@@ -892,18 +900,24 @@
     <translation>新成员加入</translation></message>
   <message><source>none a week earlier</source>
     <translation>一周前没有</translation></message>
+  <message><source>one message every %1</source>
+    <translation>每 %1 一条消息</translation></message>
   <message><source>only a part of the step is known</source>
     <translation>该时段只有一部分已知</translation></message>
   <message><source>read the activity of %1</source>
     <translation>读取 %1 的活动</translation></message>
+  <message><source>reading is known only up to the last commit</source>
+    <translation>读取情况只能确定到最后一次提交</translation></message>
   <message><source>some members left</source>
     <translation>部分成员离开</translation></message>
   <message><source>some members were replaced</source>
     <translation>部分成员被替换</translation></message>
+  <message><source>some messages arrived at other times than their timestamps say</source>
+    <translation>部分消息的到达时间与其时间戳不符</translation></message>
   <message><source>the commits before that time were not found</source>
     <translation>未找到该时间之前的提交</translation></message>
-  <message><source>the commits of that time do not tell how much was read</source>
-    <translation>从当时的提交无法得知读取量</translation></message>
+  <message><source>the commits from that time do not show how much was read</source>
+    <translation>该时段的提交无法表明读取了多少</translation></message>
   <message><source>the group had no committed offsets</source>
     <translation>该组当时没有已提交的偏移量</translation></message>
   <message><source>the group had not committed in every partition</source>
@@ -914,8 +928,6 @@
     <translation>尚未读取该组当时的提交</translation></message>
   <message><source>the messages' timestamps do not fit the commits</source>
     <translation>消息的时间戳与提交不符</translation></message>
-  <message><source>the next commit has not come yet</source>
-    <translation>下一次提交尚未到来</translation></message>
   <message><source>the oldest unread message is older than the period</source>
     <translation>最早的未读消息早于此时间段</translation></message>
   <message><source>the period must begin in the past, and before its end</source>
@@ -2848,8 +2860,6 @@
     <translation>继续读取</translation></message>
   <message><source>Copy</source>
     <translation>复制</translation></message>
-  <message><source>How it is known</source>
-    <translation>数据来源</translation></message>
   <message><source>Include tiered storage</source>
     <translation>包含分层存储</translation></message>
   <message><source>No data for this period.</source>
@@ -2880,22 +2890,24 @@
     <translation>将当前图表保存为 PNG</translation></message>
   <message><source>Saved %1</source>
     <translation>已保存 %1</translation></message>
+  <message><source>Source</source>
+    <translation>来源</translation></message>
   <message><source>The others are known only while Samsa watches.</source>
     <translation>其余的仅在 Samsa 观察期间可知。</translation></message>
   <message><source>There is no chart here.</source>
     <translation>此处没有图表。</translation></message>
-  <message><source>This view may cost the cluster %1. It has cost %2.</source>
-    <translation>此视图最多可消耗集群 %1。目前已消耗 %2。</translation></message>
+  <message><source>This view may use up to %1. So far it has used %2.</source>
+    <translation>此视图最多可使用 %1，目前已使用 %2。</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
   <message><source>Unknown</source>
     <translation>未知</translation></message>
   <message><source>Unknown at times:</source>
     <translation>部分时间未知：</translation></message>
-  <message><source>Unknown before %1:</source>
-    <translation>%1 之前未知：</translation></message>
-  <message><source>Unknown from %1 to %2:</source>
-    <translation>%1 至 %2 未知：</translation></message>
+  <message><source>Unknown before about %1:</source>
+    <translation>约 %1 之前未知：</translation></message>
+  <message><source>Unknown from about %1 to %2:</source>
+    <translation>约 %1 至 %2 未知：</translation></message>
   <message><source>Unknown, because %1.</source>
     <translation>未知。原因：%1。</translation></message>
   <message><source>Unknown:</source>
@@ -5539,8 +5551,8 @@
     <translation>一个未结束的事务在 %1 中阻塞了该组。</translation></message>
   <message><source>An open transaction would look the same, and this login cannot show one.</source>
     <translation>未结束的事务也会有同样的表现，而当前登录身份无法查看事务。</translation></message>
-  <message><source>At %1, a consumer joined and left at once without committing. Samsa sees only a few of such short attempts.</source>
-    <translation>%1，一个消费者加入后未提交便立即离开。此类短暂的尝试，Samsa 只能看到少数几次。</translation></message>
+  <message><source>At %1, a consumer joined and left at once without committing. Samsa sees only some of these brief attempts.</source>
+    <translation>%1 时，一个消费者加入后立即离开，没有提交。Samsa 只能看到部分此类短暂的尝试。</translation></message>
   <message><source>At %1, the offset of %2 went back by %3.</source>
     <translation>%2 的偏移量在 %1 回退了 %3。</translation></message>
   <message><source>At any moment</source>
@@ -5555,6 +5567,10 @@
     <translation>请检查 Broker。之后该组会自行继续。</translation></message>
   <message><source>Check the job's schedule and its log.</source>
     <translation>请检查该作业的调度计划和日志。</translation></message>
+  <message><source>Check the member's log to see what it is waiting for.</source>
+    <translation>请查看该成员的日志，了解它在等待什么。</translation></message>
+  <message><source>Check the members' logs to see what they are waiting for.</source>
+    <translation>请查看各成员的日志，了解它们在等待什么。</translation></message>
   <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are only left over.</source>
     <translation>请检查成员订阅的内容。如果成员不再需要该主题，这些偏移量只是残留。</translation></message>
   <message><source>Check whether its process is running.</source>
@@ -5651,12 +5667,8 @@
     <translation>请在消费者的日志中查找耗时超过 max.poll.interval.ms 的操作。</translation></message>
   <message><source>Look in the member's log for the failure that makes it seek back.</source>
     <translation>请在该成员的日志中查找导致其回退消费位置的错误。</translation></message>
-  <message><source>Look in the member's log for what it waits for.</source>
-    <translation>请在该成员的日志中查看其在等待什么。</translation></message>
   <message><source>Look in the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
     <translation>请在成员的日志中查找崩溃，以及耗时超过 max.poll.interval.ms 的处理。</translation></message>
-  <message><source>Look in the members' logs for what they wait for.</source>
-    <translation>请查看成员的日志，了解其在等待什么。</translation></message>
   <message><source>Make the consumers faster, or run more of them.</source>
     <translation>请提高消费者的处理速度，或运行更多消费者。</translation></message>
   <message><source>Members keep joining and leaving.</source>
@@ -5673,6 +5685,8 @@
     <translation>没有成员负责该分区，但可能有消费者正在重启，或只提交而不加入组。</translation></message>
   <message><source>No member reads %1.</source>
     <translation>没有成员读取 %1。</translation></message>
+  <message><source>No retention limit applies to %1.</source>
+    <translation>%1 没有保留限制。</translation></message>
   <message><source>None has committed for %1.</source>
     <translation>已有 %1 没有任何成员提交。</translation></message>
   <message><source>None is running at the moment.</source>
@@ -6425,6 +6439,8 @@
     <translation>%1 未启用压实；请先将其 cleanup.policy 设为 compact</translation></message>
   <message><source>%1 is not unique in %2, so a duplicate can hide a loss.</source>
     <translation>%2的 %1 不唯一，因此重复可能掩盖丢失。</translation></message>
+  <message><source>%1 is out of service, because this version of Samsa cannot read its record at offset %2. Run the broker that wrote the record on this data. The reason: %3</source>
+    <translation>%1 已停止服务，因为此版本的 Samsa 无法读取其偏移量 %2 处的记录。请用写入该记录的 Broker 运行这些数据。原因：%3</translation></message>
   <message><source>%1 is the name of an internal topic</source>
     <translation>%1 是内部主题的名称</translation></message>
   <message><source>%1 joined</source>
@@ -8318,6 +8334,8 @@
     <translation><numerusform>%n 个不可达</numerusform></translation></message>
   <message><source>A broker saw the client %1 write to the topic.</source>
     <translation>有 Broker 观察到客户端 %1 写入该主题。</translation></message>
+  <message><source>A single check found no problems.</source>
+    <translation>单次检查未发现问题。</translation></message>
   <message><source>Application</source>
     <translation>应用</translation></message>
   <message><source>Connect</source>
@@ -8424,8 +8442,6 @@
     <translation>未观察到写入</translation></message>
   <message><source>One look cannot tell how fast a group reads, or whether it is falling behind. The window and samsa watch can.</source>
     <translation>单次查看无法判断组的读取速度或是否越来越落后。窗口和 samsa watch 可以。</translation></message>
-  <message><source>One look found no problem.</source>
-    <translation>单次检查未发现问题。</translation></message>
   <message><source>Parts of the flow may be missing or out of date, because %1.</source>
     <translation>数据流的部分内容可能缺失或已过时。原因：%1。</translation></message>
   <message><source>Paused</source>
@@ -8510,6 +8526,8 @@
     <translation>事务生产者</translation></message>
   <message><source>Unknown producer</source>
     <translation>未知生产者</translation></message>
+  <message><source>a single check cannot tell whether a group is stalled, stopped or falling behind, or whether a topic has gone silent</source>
+    <translation>单次检查无法判断组是否停滞、已停止或越落越远，也无法判断主题是否断流</translation></message>
   <message><source>broker %1 has not named its producers</source>
     <translation>Broker %1 未提供其生产者的名称</translation></message>
   <message><source>ksqlDB</source>
@@ -8520,8 +8538,6 @@
     <translation>ksqlDB 表明该查询将此主题用作 %1。</translation></message>
   <message><source>ksqlDB uses another Kafka cluster, so it is left out.</source>
     <translation>ksqlDB 使用其他 Kafka 集群，因此已略去。</translation></message>
-  <message><source>one look cannot tell whether a group is stalled, stopped or falling behind, or whether a topic has gone silent</source>
-    <translation>单次检查无法判断组是否停滞、已停止或越落越远，也无法判断主题是否断流</translation></message>
   <message><source>the groups are not listed yet</source>
     <translation>尚未列出各组</translation></message>
   <message><source>the mirror from %1 is behind</source>
@@ -12437,8 +12453,6 @@
     <translation>死信</translation></message>
   <message><source>Each is muted until it changes.</source>
     <translation>每个问题都将屏蔽至其发生变化。</translation></message>
-  <message><source>For the rest of the time, it knows only the groups whose past it has read.</source>
-    <translation>对于其余时间，Samsa 只了解已读取过往数据的组。</translation></message>
   <message><source>From</source>
     <translation>从</translation></message>
   <message><source>It is muted until %1.</source>
@@ -12499,6 +12513,8 @@
     <translation>打开实验室</translation></message>
   <message><source>Paused</source>
     <translation>已暂停</translation></message>
+  <message><source>Problems from other times are listed only for the groups in the chart.</source>
+    <translation>其他时段的问题仅针对图表中的组列出。</translation></message>
   <message numerus="yes"><source>Producers with acks=all cannot write to %1 partition(s), because too few replicas are in sync.</source>
     <translation><numerusform>使用 acks=all 的生产者无法写入 %1 个分区，因为已同步的副本太少。</numerusform></translation></message>
   <message><source>Production, needs attention</source>
@@ -12686,30 +12702,30 @@
     <translation>Samsa 无法解码 __consumer_offsets 中的一条记录</translation></message>
   <message><source>Samsa cannot read __consumer_offsets over this connection (%1)</source>
     <translation>Samsa 无法通过此连接读取 __consumer_offsets（%1）</translation></message>
-  <message><source>Samsa has not read that time</source>
-    <translation>Samsa 尚未读取该时间的数据</translation></message>
-  <message><source>Samsa may not read __consumer_offsets</source>
-    <translation>Samsa 无权读取 __consumer_offsets</translation></message>
+  <message><source>Samsa has not read that period</source>
+    <translation>Samsa 尚未读取该时间段</translation></message>
   <message><source>Samsa stopped at its limit of requests and traffic for one view</source>
     <translation>Samsa 已达到单个视图的请求和流量限额</translation></message>
   <message><source>a message with a future timestamp hides when the following ones were written</source>
     <translation>一条时间戳在未来的消息掩盖了后续消息的写入时间</translation></message>
   <message><source>cancelled</source>
     <translation>已取消</translation></message>
-  <message><source>compaction removes messages from this topic</source>
-    <translation>压实会删除此主题中的消息</translation></message>
+  <message><source>compaction removes messages from %1</source>
+    <translation>压实会从 %1 中移除消息</translation></message>
   <message><source>it has no leader</source>
     <translation>该分区没有 Leader</translation></message>
-  <message><source>it includes messages with future timestamps</source>
-    <translation>其中包含时间戳在未来的消息</translation></message>
   <message><source>no partition is known</source>
     <translation>没有已知的分区</translation></message>
   <message><source>older messages have been deleted</source>
     <translation>更早的消息已被删除</translation></message>
-  <message><source>partition %1 has no leader that answers</source>
-    <translation>分区 %1 没有可响应的 Leader</translation></message>
+  <message><source>partition %1 has no reachable leader</source>
+    <translation>分区 %1 没有可访问的 Leader</translation></message>
   <message><source>reading that far back would exceed the limit for one view</source>
     <translation>读取那么早的数据会超出单个视图的限额</translation></message>
+  <message><source>some messages arrived later than their timestamps say</source>
+    <translation>部分消息的到达时间晚于其时间戳</translation></message>
+  <message><source>some messages have future timestamps</source>
+    <translation>部分消息的时间戳位于未来</translation></message>
   <message><source>the broker did not return __consumer_offsets (%1)</source>
     <translation>Broker 未返回 __consumer_offsets（%1）</translation></message>
   <message><source>the broker refuses to look up times in partition %1 (%2)</source>
@@ -12742,12 +12758,14 @@
     <translation>此集群不向客户端公开 __consumer_offsets</translation></message>
   <message><source>this cluster does not store groups the way Apache Kafka does</source>
     <translation>此集群存储组的方式与 Apache Kafka 不同</translation></message>
-  <message><source>this login may not describe the topic</source>
+  <message><source>this login is not allowed to describe the topic</source>
     <translation>此登录身份没有该主题的 Describe 权限</translation></message>
-  <message><source>this login may not read the messages, so their timestamps were not checked</source>
+  <message><source>this login is not allowed to read __consumer_offsets</source>
+    <translation>此登录身份无权读取 __consumer_offsets</translation></message>
+  <message><source>this login is not allowed to read the messages, so their timestamps were not checked</source>
     <translation>此登录身份无权读取消息，因此未检查其时间戳</translation></message>
-  <message><source>this login may not read the topic's settings, so it may be compacted</source>
-    <translation>此登录身份无权读取该主题的配置，因此无法排除压实</translation></message>
+  <message><source>this login is not allowed to read the settings of %1, so it may be compacted</source>
+    <translation>此登录身份无权读取 %1 的配置，因此它可能启用了压实</translation></message>
   <message><source>those messages are only in tiered storage</source>
     <translation>这些消息仅存于分层存储</translation></message>
   <message><source>transaction markers and aborted messages count too</source>
@@ -17289,6 +17307,8 @@
   <name>Text</name>
   <message><source> To create it, run: %1</source>
     <translation>要创建该主题，请运行：%1</translation></message>
+  <message><source>%1 (began earlier)</source>
+    <translation>%1（更早开始）</translation></message>
   <message><source>%1 (default)</source>
     <translation>%1（默认）</translation></message>
   <message><source>%1 contains no messages.</source>
@@ -17303,8 +17323,6 @@
     <translation>%1 是 ID 为 %2 的主题。</translation></message>
   <message><source>%1 was deleted and created again</source>
     <translation>%1 已被删除并重新创建</translation></message>
-  <message><source>%1, and began earlier</source>
-    <translation>%1，且开始得更早</translation></message>
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>已屏蔽 %Ln 个问题：%1。</numerusform></translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
@@ -17673,6 +17691,8 @@
     <translation>读取 %1</translation></message>
   <message><source>some of the cluster could not be read</source>
     <translation>集群的部分内容无法读取</translation></message>
+  <message><source>some steps can only be estimated</source>
+    <translation>部分区间只能估算</translation></message>
   <message><source>the broker does not answer</source>
     <translation>Broker 没有响应</translation></message>
   <message><source>the connection is read-only</source>
@@ -26851,6 +26871,8 @@
     <translation>显示全部 %1 个</translation></message>
   <message><source>Show fewer</source>
     <translation>收起</translation></message>
+  <message><source>Still checking for problems…</source>
+    <translation>仍在检查问题…</translation></message>
   <message><source>Unmute</source>
     <translation>取消屏蔽</translation></message>
   <message><source>Until it changes</source>
@@ -29071,6 +29093,8 @@
     <translation>每 %1 的消息数</translation></message>
   <message><source>No messages for %1</source>
     <translation>%1 内没有消息</translation></message>
+  <message><source>No messages for at least %1</source>
+    <translation>至少 %1 没有消息</translation></message>
   <message><source>No messages in this period</source>
     <translation>此时间段内没有消息</translation></message>
   <message><source>Reconstructed from the cluster</source>
@@ -29300,6 +29324,8 @@
     <translation>无</translation></message>
   <message><source>oldest is from %1</source>
     <translation>最早一条：%1</translation></message>
+  <message><source>or later</source><comment>last message</comment>
+    <translation>或更晚</translation></message>
   <message><source>the topic is empty</source>
     <translation>主题为空</translation></message>
   <message><source>unknown</source>
@@ -29435,14 +29461,20 @@
     <translation>清除</translation></message>
   <message><source>In partition %1</source>
     <translation>分区 %1 中</translation></message>
+  <message><source>Nearly all read by</source>
+    <translation>几乎已读完</translation></message>
   <message><source>Selected</source>
     <translation>已选择</translation></message>
   <message><source>Selected period</source>
     <translation>所选时间段</translation></message>
+  <message><source>These groups have committed all of the messages, except some of the last minute.</source>
+    <translation>这些组已提交所有消息，最近一分钟的部分消息除外。</translation></message>
   <message><source>These groups have committed offsets past the messages.</source>
     <translation>这些组已提交的偏移量越过了这些消息。</translation></message>
   <message><source>These groups have not committed past all of the messages: %1</source>
     <translation>这些组的提交尚未越过全部消息：%1</translation></message>
+  <message><source>This counts arrivals. The list of messages goes by timestamp, and may have fewer.</source>
+    <translation>此处按到达时间计数。消息列表按时间戳筛选，数量可能更少。</translation></message>
   <message><source>This partition got the most messages.</source>
     <translation>此分区收到的消息最多。</translation></message>
   <message><source>Whole period</source>
@@ -29514,8 +29546,8 @@
     <translation>%1 对此登录身份不可见</translation></message>
   <message><source>Ask an administrator for an ACL with the Describe operation.</source>
     <translation>请向管理员申请带有 Describe 操作的 ACL。</translation></message>
-  <message><source>It does not exist, or this login may not describe it.</source>
-    <translation>它不存在，或此登录身份对它没有 Describe 权限。</translation></message>
+  <message><source>It does not exist, or this login is not allowed to describe it.</source>
+    <translation>它不存在，或此登录身份没有它的 Describe 权限。</translation></message>
   <message><source>It may have been deleted, or does not exist yet.</source>
     <translation>它可能已被删除，或尚未创建。</translation></message>
   <message><source>Loading the topic from %1</source>
@@ -29670,8 +29702,8 @@
     <translation>显示此主题各时段的消息，以及读取它的组</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>集群未连接</translation></message>
-  <message><source>This login may not describe them, so they are not listed or counted.</source>
-    <translation>此登录身份对它们没有 Describe 权限，因此不会列出或计入。</translation></message>
+  <message><source>This login is not allowed to describe them, so they are not listed or counted.</source>
+    <translation>此登录身份没有它们的 Describe 权限，因此未列出也未计入。</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
 </context>

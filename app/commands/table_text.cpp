@@ -73,7 +73,7 @@ QString sectionText(const Section& section, const std::optional<Screen>& screen)
         text = Text::tr("Nothing was seen.") + u'\n';
     else
         text = safeText(section.emptyText.isEmpty() ? Text::tr("None.") : section.emptyText) + u'\n';
-    if (!section.certainty.isExact())
+    if (!section.certainty.isExact() && section.plots.isEmpty()) // Each point of a plot says how exact it is.
         text += safeText(certaintyText(section)) + u'\n';
     return text;
 }

@@ -16,6 +16,10 @@ std::span<const EngineTemplate> noticeTemplates() {
          {QT_TRANSLATE_NOOP("Engine", "the records of %1 and %2 more are lost: the only replica was on this broker")},
          {Word, Number}},
         {Notice,
+         {QT_TRANSLATE_NOOP("Engine", "%1 is out of service, because this version of Samsa cannot read its record at "
+                                      "offset %2. Run the broker that wrote the record on this data. The reason: %3")},
+         {Word, Number, Name}},
+        {Notice,
          {QT_TRANSLATE_NOOP("Engine", "the records of %1 are lost: the only replica was on this broker")},
          {Word}},
         {Notice,
