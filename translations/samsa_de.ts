@@ -24465,7 +24465,7 @@
   <message><source>Writes unknown</source>
     <translation>Schreibrate unbekannt</translation></message>
   <message><source>Written and read</source>
-    <translation>Geschrieben und gelesen</translation></message>
+    <translation>Geschrieben, gelesen</translation></message>
   <message><source>lag</source>
     <translation>Lag</translation></message>
   <message><source>lag in all topics</source>

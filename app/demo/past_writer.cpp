@@ -124,7 +124,7 @@ private:
             return protocol::code(isTooNew ? LeaderNotAvailable : error); // The router repeats the request then.
         };
         const QString topic = QString::fromStdString(partition.topic);
-        const auto answer = answerIn(
+        auto answer = answerIn(
             TRY(m_router.found<Response>(leader, request, topic, versions, RequestRouter::Kind::Change, codeOf)));
         if (answer.errorCode != 0)
             return std::unexpected(models::wire::kafkaError(topic, answer.errorCode));

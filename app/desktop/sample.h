@@ -55,9 +55,9 @@ private:
     ui::shell::MainWindow& m_main;
     ui::shell::WindowState& m_state;
     double m_rate = kRate;
-    QString m_clusterId;       ///< Of the cluster in which the load was started.
-    bool m_hasStories = false; ///< Whether the load was started with them.
-    bool m_isNew = false;      ///< Whether the cluster was created for this start.
+    QString m_clusterId;                   ///< Of the cluster in which the load was started.
+    bool m_hasStories = false;             ///< Whether the load was started with them.
+    bool m_isNew = false;                  ///< Whether the cluster was created for this start.
     std::unique_ptr<QObject> m_awaitsPast; ///< It keeps the session disconnected while the load fills the cluster.
     QAction* m_stories;
     QList<QAction*> m_storyActions;

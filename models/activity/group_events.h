@@ -13,12 +13,12 @@ struct GroupEvent {
     enum class Kind { MembersChanged, OffsetsReset, Skipped, Expired, Stalled, Stopped, Behind, Rebalancing };
     Kind kind = Kind::MembersChanged;
     qint64 timeMs = 0;
-    qint64 untilMs = 0;        ///< When it ended. It is 0 for a problem that is open.
-    bool beganEarlier = false; ///< Its start lies in a time that is not known.
-    QString label = {};        ///< For a lane: "Members replaced", "1,200 expired unread".
-    QString title = {};        ///< For a list: "All 3 members were replaced".
-    QString detail = {};       ///< A sentence below that, which may be empty.
-    QString clause = {};       ///< Of a change, it can follow "after": "its members were replaced".
+    qint64 untilMs = 0;         ///< When it ended. It is 0 for a problem that is open.
+    bool beganEarlier = false;  ///< Its start lies in a time that is not known.
+    QString label = {};         ///< For a lane: "Members replaced", "1,200 expired unread".
+    QString title = {};         ///< For a list: "All 3 members were replaced".
+    QString detail = {};        ///< A sentence below that, which may be empty.
+    QString clause = {};        ///< Of a change, it can follow "after": "its members were replaced".
     bool isReplacement = false; ///< Other members took the place of those that left, as in a deployment.
     bool operator==(const GroupEvent&) const = default;
 

@@ -203,7 +203,7 @@ struct PastRequest::Private {
 
     /// Runs `work(job)` on a worker, and `take(job, result)` here unless the job was abandoned.
     template <class Work, class Take>
-    void run(const PastJob& started, Work work, Take take) {
+    void run(const PastJob& started, const Work& work, const Take& take) {
         isBusy = true;
         const auto job = std::make_shared<PastJob>(started);
         const auto finish = [this, job, take, number = ++jobNumber](const auto& result) {

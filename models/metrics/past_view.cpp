@@ -282,7 +282,7 @@ QList<Doubt> PastView::doubts(const SeriesKey& key, qint64 fromMs, qint64 toMs) 
     const auto all = replaced({}, fromMs, toMs, {.doubts = m_store->reconstruction(key).doubts}).doubts;
     if (all.isEmpty())
         return {};
-    const auto unwatched = partsOutside(all, watchedOrReconstructed(piecesOf(key, fromMs, toMs, toMs - fromMs), {}));
+    auto unwatched = partsOutside(all, watchedOrReconstructed(piecesOf(key, fromMs, toMs, toMs - fromMs), {}));
     if (!m_outsideKeys.contains(key))
         return unwatched;
     return partsOutside(unwatched, timesOfTrace(m_outside->traces(), key.entity, outsideUntilMs()));

@@ -58,7 +58,7 @@ struct GroupLog {
     /// not stored.
     QString whyUnknown = {};
     bool mayKnowMoreLater = false; ///< The group's coordinator did not answer the last time. It is not stored.
-    QString source = {}; ///< The cluster, topic and partition from which the spans were read.
+    QString source = {};           ///< The cluster, topic and partition from which the spans were read.
     /// Before this time, storing may have dropped commits between two that are at most kThinnedStepMs apart.
     qint64 thinnedToMs = 0;
     bool operator==(const GroupLog&) const = default;

@@ -32,7 +32,7 @@ struct Budget {
     Cost limit = {};
     Cost spent = {};
     bool allowsTieredStorage = false;
-    bool hasRunOut = false;           ///< Something was left unread because of the limit.
+    bool hasRunOut = false;            ///< Something was left unread because of the limit.
     bool hasLeftTieredStorage = false; ///< Something was left unread because it is only in tiered storage.
     /// Whoever needs only ends turns this off, and is spared the samples that look for gaps and transactions.
     bool checksCounts = true;

@@ -26,7 +26,7 @@ struct GroupPartition {
     Assessment judgement;
     qint64 begin = -1; ///< The first offset that the partition still has.
     Certainty lagCertainty = {};
-    int leaderEpoch = -1; ///< Of the commit. Consumers name it, and tools that reset offsets do not.
+    int leaderEpoch = -1; ///< Of the commit. Consumers name it, and most tools that reset offsets do not.
     bool operator==(const GroupPartition&) const = default;
 
     /// The offset that the group reads next: its commit, or the first offset if it has none or that one was deleted.

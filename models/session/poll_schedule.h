@@ -95,7 +95,7 @@ private:
         int readings = 0;
         qint64 readMs = 0;
         qint64 busyUntilMs = 0;
-        qint64 activeUntilMs = 0; ///< After this time it counts as abandoned.
+        qint64 activeUntilMs = 0;    ///< After this time it counts as abandoned.
         qint64 unsettledUntilMs = 0; ///< Until then, a member that has left may return.
     };
     struct List {

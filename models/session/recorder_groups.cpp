@@ -18,7 +18,7 @@ struct Recorder::Visit : Presence {
     qint64 nowMs = 0;
     bool isAfterBreak = false;
     bool isUnread = false;
-    qint64 stillSinceMs = 0;     ///< When an offset had last moved before.
+    qint64 stillSinceMs = 0; ///< When an offset had last moved before.
     qint64 lagBefore = 0;
     bool hasAdvanced = false;
     bool hasGoneBack = false;

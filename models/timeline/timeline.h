@@ -72,7 +72,7 @@ struct Progress {
     int resets = 0;          ///< and how often it did so in quick succession.
     /// The offsets that were read and are not yet in the group's series, spread over the time before their commits.
     Trail reading = {};
-    /// Where the partition ended before Samsa watched, by message timestamps, as far back as `commits` is reconstructed.
+    /// Where the partition ended before Samsa watched, by message timestamps.
     Trail pastEnds = {};
     bool operator==(const Progress&) const = default;
 };

@@ -123,7 +123,7 @@ struct OffsetClient::Private {
     }
 
     template <class Response, class Sent, class Convert>
-    auto askLeader(int leader, Sent request, const QString& what, Versions allowed, Convert convert) {
+    auto askLeader(int leader, Sent request, const QString& what, Versions allowed, const Convert& convert) {
         return answered<MeteredResponse<Response>>(
             *router.runtime(), brokers.value(leader), MeteredRequest<Sent>{std::move(request), meter}, what,
             RequestRouter::kWaitTimeout, allowed,

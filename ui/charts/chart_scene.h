@@ -14,18 +14,18 @@ struct ChartScene {
     Unit unit = Unit::Messages;
     ValueScale scale{0, 0};
     QVector<ChartPlot::Line> lines;
-    QStringList names;      ///< Of the lines.
+    QStringList names;            ///< Of the lines.
     QList<LineCoverage> coverage; ///< Of the lines.
-    QList<Stretch> known;   ///< Where a line is drawn.
-    QList<Stretch> watched; ///< The part of that which Samsa measured itself.
+    QList<Stretch> known;         ///< Where a line is drawn.
+    QList<Stretch> watched;       ///< The part of that which Samsa measured itself.
     QList<Stretch> reconstructed;
     bool hasTimeAxis = true;
     QList<UnknownStretch> unknown;
     QList<models::metrics::Mark> marks;
     QList<models::metrics::Mark> ownMarks; ///< They get a line, but no label.
-    QString emptyText;  ///< It stands in the middle if nothing is known.
-    QString pausedText; ///< It is empty while the axis is live.
-    QString note;       ///< It stands in the lower left corner.
+    QString emptyText;                     ///< It stands in the middle if nothing is known.
+    QString pausedText;                    ///< It is empty while the axis is live.
+    QString note;                          ///< It stands in the lower left corner.
     bool isNoteTrouble = false;
 
     /// The pixels above the lines that the labels of the marks and `pausedText` need.

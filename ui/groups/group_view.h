@@ -118,7 +118,7 @@ private:
     QScrollArea* m_scroll = nullptr;
     QBoxLayout* m_row = nullptr;
     QBoxLayout* m_column = nullptr; ///< The charts and the partitions, at the start of the row.
-    QWidget* m_side = nullptr; ///< The evidence and what happened.
+    QWidget* m_side = nullptr;      ///< The evidence and what happened.
     QBoxLayout* m_sideLayout = nullptr;
     DiagnosisCard* m_diagnosisCard = nullptr;
     TimelineCard* m_timelineCard = nullptr;

@@ -21,7 +21,7 @@ namespace {
 constexpr int kHeadHeight = 38;
 constexpr int kAxisDrop = 4; ///< The time axis lies below zero, so that low bars do not hide it.
 constexpr int kTimeLabelDistance = 96;
-constexpr int kSampleWidth = 16; ///< Of a line in the legend.
+constexpr int kSampleWidth = 16;         ///< Of a line in the legend.
 constexpr qsizetype kSmoothingReach = 5; ///< In steps, to each side.
 constexpr QSize kHandle(7, 16);
 

@@ -90,7 +90,7 @@ bool readsTopic(const models::session::Group& group, const QString& topic);
 
 struct ReadBy {
     QString text; ///< "all 4 groups". It is empty if that is not known, or if there is no group or no message.
-    QStringList waiting = {}; ///< The groups that have not committed past these messages.
+    QStringList waiting = {};   ///< The groups that have not committed past these messages.
     bool exceptsNewest = false; ///< A group that counts as done has yet to read some messages of the last minute.
 };
 ReadBy readBy(const TopicActivity& activity, const Steps& steps, const models::session::GroupsSnapshot& groups);

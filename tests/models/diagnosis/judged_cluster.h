@@ -25,7 +25,7 @@ struct JudgedCluster {
         bool isHeldByTransaction = false;
         bool isLeaderDown = false;
         bool mayHaveHiddenTopics = false; ///< Its backlog is also being counted all the time.
-        QString formerTopic = {}; ///< Its group has an old offset there. The name must sort after the group's.
+        QString formerTopic = {};         ///< Its group has an old offset there. The name must sort after the group's.
     };
 
     JudgedCluster() {
