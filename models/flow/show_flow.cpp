@@ -74,7 +74,12 @@ Result<Inputs> readInputs(operations::Context& context) {
     if (countsWrites)
         readAll({Source::Writes}, inputs, context);
     auto* observer = TRY(context.backend<session::Observer>());
-    const auto seen = TRY(observer->observeGroups());
+    auto seen = TRY(observer->observeGroups());
+    if (seen.brokers->quorum.state == session::QuorumState::InDoubt) { // A look at the groups does not wait for it.
+        const auto settled = TRY(observer->observeHealth());
+        seen.brokers = settled.brokers;
+        seen.topics = settled.topics;
+    }
     inputs.topics = std::make_shared<session::TopicsSnapshot>(TRY(withOffsets(*seen.topics, context)));
     inputs.groups = seen.groups;
     inputs.clusterId = seen.brokers->clusterId;

@@ -34,7 +34,7 @@ static const QString kWholeFiles =
 static const QString kOtherFiles =
     u"inspect/delivery_ledger faults/* cluster/wire lab/client_gate groups/rebalance_cause metadata/controller_* "
     "raft/raft_driver share/share_partition replication/* storage/* protocol/record_* protocol/frame_walker node/node "
-    "node/format "
+    "node/format node/coordinator_log "
     "node/lost_replicas node/quorum_repair"_s;
 
 class EngineSentencesTest : public QObject {
