@@ -114,7 +114,7 @@ Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
         const Reconstructor::GroupQuestion question{
             .group = gaps.group,
             .period = period,
-            .onsetWithinMs = period.toMs == job.watchedSinceMs ? gaps.onsetWithinMs : 0,
+            .onsetWithinMs = period.toMs == job.watchedSinceMs ? gaps.onsetWithinMs : kRhythmShowsMs,
             .takePart = [&gaps](const GroupPast& part) { gaps.take(part, false); }};
         const GroupPast past = TRY(job.reconstructor->readGroup(question, job.budget));
         job.mayKnowMoreLater = job.mayKnowMoreLater || past.mayKnowMoreLater;

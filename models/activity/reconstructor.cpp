@@ -38,7 +38,6 @@ bool hasOffsetSince(const QList<past::Commit>& commits, qint64 timeMs) {
 
 /// Whether reading further back may change what is said about the group's problems.
 bool needsEarlierPart(const GroupPast& past, qint64 fromMs) {
-    constexpr qint64 kRhythmShowsMs = 6 * kHourMs;
     if (past.replayed.isEmpty() || past.replayed.last().first > fromMs)
         return false;
     return std::ranges::any_of(past.problems, [&](const Problem& problem) {

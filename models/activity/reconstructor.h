@@ -14,6 +14,9 @@ class History;
 
 namespace models::activity {
 
+/// So much of a group's past tells a job between its runs from a group that has stopped.
+inline constexpr qint64 kRhythmShowsMs = 6 * metrics::kHourMs;
+
 class Reconstructor {
 public:
     /// `history` may be null. Nothing is then kept beyond this object.

@@ -61,7 +61,9 @@ qint64 usualPauseMs(const Examination& examination) {
             continue;
         const qint64 pauseMs = i > 0 ? std::max(runs[i].pauseMs, runs[i].fromMs - runs[i - 1].toMs) : runs[i].pauseMs;
         const bool endedLongRun = i > 0 && !isShortEnough(runs[i - 1], pauseMs);
-        const bool fallsBehind = !runs[i].caughtUp && i == runs.size() - 2 && !runs.last().caughtUp;
+        // A break in Samsa's watching cuts one run in two, and neither half is seen to catch up.
+        const bool fallsBehind =
+            !runs[i].caughtUp && i == runs.size() - 2 && !runs.last().caughtUp && runs.last().pauseMs > 0;
         if (endedLongRun || fallsBehind)
             break;
         const bool isOnPurpose = !hadMemberAt(history, runs[i].fromMs - pauseMs / 4) ||

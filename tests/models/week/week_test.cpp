@@ -1,11 +1,12 @@
 // Samsa watches a model of a cluster for a week of virtual time, and must never contradict it. SAMSA_SEEDS=20 tries
-// more weeks, and SAMSA_FIRST_SEED others.
+// more weeks, beginning with SAMSA_FIRST_SEED.
 #include "models/metrics/past_view.h"
 #include "tests/models/week/watcher.h"
 #include "tests/support/test_registry.h"
 
 #include <QTemporaryDir>
 #include <map>
+#include <numeric>
 #include <set>
 
 namespace tests::week {
@@ -473,9 +474,12 @@ class WeekTest : public QObject {
 private slots:
     void samsaNeverContradictsTheModel_data() {
         QTest::addColumn<int>("seed");
-        const int first = std::max(1, qEnvironmentVariableIntValue("SAMSA_FIRST_SEED"));
-        const int count = qEnvironmentVariableIsSet("SAMSA_SEEDS") ? qEnvironmentVariableIntValue("SAMSA_SEEDS") : 3;
-        for (int seed = first; seed < first + count; ++seed)
+        QList<int> seeds{2, 4, 9}; // In the last two, breaks fall into a pause and a run of the hourly job.
+        if (qEnvironmentVariableIsSet("SAMSA_SEEDS")) {
+            seeds.resize(qEnvironmentVariableIntValue("SAMSA_SEEDS"));
+            std::iota(seeds.begin(), seeds.end(), std::max(1, qEnvironmentVariableIntValue("SAMSA_FIRST_SEED")));
+        }
+        for (const int seed : std::as_const(seeds))
             QTest::addRow("seed %d", seed) << seed;
     }
     void samsaNeverContradictsTheModel() {
