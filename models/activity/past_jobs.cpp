@@ -3,6 +3,7 @@
 #include "models/timeline/problem_log.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace models::activity {
 
