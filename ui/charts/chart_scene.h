@@ -23,9 +23,9 @@ struct ChartScene {
     QList<UnknownStretch> unknown;
     QList<models::metrics::Mark> marks;
     QList<models::metrics::Mark> ownMarks; ///< They get a line, but no label.
-    QString emptyText;                     ///< It stands in the middle if nothing is known.
+    QString emptyText;                     ///< It is centered if nothing is known.
     QString pausedText;                    ///< It is empty while the axis is live.
-    QString note;                          ///< It stands in the lower left corner.
+    QString note;                          ///< It is drawn in the lower left corner.
     bool isNoteTrouble = false;
 
     /// The pixels above the lines that the labels of the marks and `pausedText` need.

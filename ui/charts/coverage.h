@@ -31,8 +31,8 @@ struct LineCoverage {
 /// A stretch in which at least one line is unknown.
 struct UnknownStretch {
     Stretch time;
-    QString label;          ///< Two or three words that stand in the stretch.
-    QString sentence = {};  ///< It stands beside the cursor if no line has a reason of its own.
+    QString label;          ///< Two or three words that are drawn on the stretch.
+    QString sentence = {};  ///< It is shown at the cursor if no line has a reason of its own.
     bool isPartial = false; ///< Other lines are drawn there.
     bool operator==(const UnknownStretch&) const = default;
 };

@@ -64,7 +64,7 @@ public:
     /// The lines with their values, which are the newest or those under the cursor. Place it once, below the chart. It
     /// keeps the height of `linesReserved` lines. Without a legend, the values stand beside the cursor.
     [[nodiscard]] QWidget* legend(int linesReserved = 1);
-    /// The lines with their newest values in one row, for the head of a card. Other values stand beside the cursor.
+    /// The lines with their newest values in one row, for the head of a card. Other values appear at the cursor.
     [[nodiscard]] QWidget* inlineLegend();
     /// "Full names: prod.eu-west-1.*.v1", or nothing if the legend shows whole names.
     [[nodiscard]] QString namesNote() const;

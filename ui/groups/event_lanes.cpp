@@ -47,7 +47,7 @@ QString cutText(const EventLanes::Mark& mark, const QFont& font) {
     return theme::elided(font, name, Qt::ElideRight, mark.label.width() - theme::textWidth(font, others)) + others;
 }
 
-/// A label stands to the right of its sign, or else to the left, and is cut if neither side has room.
+/// A label goes to the right of its mark, or else to the left, and is cut if neither side has room.
 void placeLaneLabels(QList<EventLanes::Mark>& marks, const QFont& font, const QRect& lane) {
     int takenUntil = lane.left();
     for (qsizetype i = 0; i < marks.size(); ++i) {

@@ -225,7 +225,7 @@ void GroupView::resizeEvent(QResizeEvent* event) {
     arrange();
 }
 
-/// The side cards stand to the right of the charts and the partitions, or in a row between them.
+/// The side cards go to the right of the charts and the partitions, or in a row between them.
 void GroupView::arrange() {
     const bool isWide = width() >= theme::scaled(this, kSideColumnViewWidthMin);
     const int sideWidth =

@@ -27,8 +27,8 @@ using models::activity::PastRequest;
 namespace {
 
 constexpr QStringView kFirstPeriod = u"1d";
-/// The page is at least this wide while the period is a row of choices, the panel stands beside the chart, and the
-/// figures stand beside the headline.
+/// The minimum page widths for showing the period as a row of choices, the panel next to the chart, and the figures
+/// next to the headline.
 constexpr int kWidthForPeriodRow = 1010; ///< Besides the title.
 constexpr int kWidthForSidePanel = 900;
 constexpr int kWidthForSideFigures = 760;
