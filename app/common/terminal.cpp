@@ -38,6 +38,14 @@ QString ask(const QString& question) {
     return QString::fromStdString(platform::readAnswer(models::serdes::safeText(question).toStdString() + ' '));
 }
 
+bool continuesAfterWarnings() {
+    const auto answer = platform::readTerminalAnswer(Text::tr("Continue? [y/N]").toStdString() + ' ');
+    if (!answer)
+        return true;
+    const QString word = QString::fromStdString(*answer).trimmed().toLower();
+    return word == u"y" || word == u"yes";
+}
+
 models::Result<QByteArray> askSecret(const QString& question) {
     const auto secret = platform::readSecretAnswer(models::serdes::safeText(question).toStdString() + ' ');
     if (!secret)

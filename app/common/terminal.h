@@ -14,6 +14,9 @@ void printToStderr(const QString& text);
 bool canAsk();
 /// Asks on standard error and returns the line that was typed. It is empty at the end of input.
 QString ask(const QString& question);
+/// Asks on the controlling terminal whether to continue after warnings, even if standard input is a pipe. A script has
+/// no terminal and has had its warnings, so the answer is then yes.
+bool continuesAfterWarnings();
 /// Asks on the controlling terminal without echo. Locked if there is no terminal.
 models::Result<QByteArray> askSecret(const QString& question);
 

@@ -26,6 +26,11 @@ std::string readLine(int terminal) {
     return line;
 }
 
+/// The result is invalid unless a person can see standard error.
+Descriptor openTerminal() {
+    return isTerminal(kStandardError) ? openFile("/dev/tty", Open::ReadWrite) : Descriptor();
+}
+
 void discard(int stream) {
     ::dup2(duplicate(openFile("/dev/null", Open::ReadWrite).get()).get(), stream);
 }
@@ -42,8 +47,18 @@ std::string readAnswer(const std::string& question) {
     return readLine(kStandardInput);
 }
 
+std::optional<std::string> readTerminalAnswer(const std::string& question) {
+    const Descriptor terminal = openTerminal();
+    // A job in the background would be stopped by reading the terminal.
+    if (!terminal || ::tcgetpgrp(terminal.get()) != ::getpgrp())
+        return std::nullopt;
+    ::tcflush(terminal.get(), TCIFLUSH);
+    writeAll(terminal.get(), question);
+    return readLine(terminal.get());
+}
+
 std::optional<std::string> readSecretAnswer(const std::string& question) {
-    const Descriptor terminal = isTerminal(kStandardError) ? openFile("/dev/tty", Open::ReadWrite) : Descriptor();
+    const Descriptor terminal = openTerminal();
     std::unique_lock lock(silencedMutex);
     if (!terminal || ::tcgetattr(terminal.get(), &settingsBefore) != 0)
         return std::nullopt;

@@ -25,6 +25,11 @@ std::string readLine(HANDLE console) {
     return narrow(line);
 }
 
+/// The result is invalid unless a person can see standard error.
+Descriptor openConsole() {
+    return isTerminal(kStandardError) ? openFile("//./CONIN$", Open::ReadWrite) : Descriptor();
+}
+
 void discard(DWORD stream, std::FILE* file) {
     std::freopen("NUL", file == stdin ? "r" : "w", file);
     ::SetStdHandle(stream, handleOf(openFile("//./NUL", Open::ReadWrite).release()));
@@ -43,8 +48,17 @@ std::string readAnswer(const std::string& question) {
     return readLine(handleOf(kStandardInput));
 }
 
+std::optional<std::string> readTerminalAnswer(const std::string& question) {
+    const Descriptor input = openConsole();
+    if (!input)
+        return std::nullopt;
+    ::FlushConsoleInputBuffer(handleOf(input.get()));
+    writeAll(kStandardError, question);
+    return readLine(handleOf(input.get()));
+}
+
 std::optional<std::string> readSecretAnswer(const std::string& question) {
-    const Descriptor input = isTerminal(kStandardError) ? openFile("//./CONIN$", Open::ReadWrite) : Descriptor();
+    const Descriptor input = openConsole();
     const HANDLE console = handleOf(input.get());
     if (!input || !::GetConsoleMode(console, &modeBefore))
         return std::nullopt;

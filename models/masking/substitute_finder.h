@@ -1,0 +1,31 @@
+#pragma once
+// Recognizes Samsa's own substitutes in messages that are about to be sent. A pipe such as `consume | jq | produce`
+// loses the mark of a masked export, so only the values themselves can show that they are not real.
+
+#include "models/client/kafka_types.h"
+#include "models/operations/context.h"
+
+namespace models::masking {
+
+/// One thread uses it. It may wait for the schema registry.
+class SubstituteFinder {
+public:
+    /// `topic` is where the messages go, on the cluster of `context`.
+    static Result<std::unique_ptr<SubstituteFinder>> open(const operations::Context& context, const QString& topic);
+    ~SubstituteFinder();
+
+    /// False if find() can never find anything, so that a caller may skip it.
+    [[nodiscard]] bool isActive() const;
+    /// Names the fields of the message that hold a substitute, such as "value.email". It is empty if none is known.
+    QStringList find(const client::Record& record);
+    /// Whether a message so far had a field that the topic's rules mask, with a value that Samsa can neither recognize
+    /// nor rule out as a substitute.
+    [[nodiscard]] bool isInDoubt() const;
+
+private:
+    struct Private;
+    explicit SubstituteFinder(std::unique_ptr<Private> state);
+    std::unique_ptr<Private> m_private;
+};
+
+} // namespace models::masking
