@@ -87,7 +87,7 @@ endif()
 
 if(SAMSA_BUILD_DESKTOP)
   samsa_qt_library(app_common
-    SOURCES common/apply_plan.cpp common/current_cluster.cpp common/decoding_options.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp
+    SOURCES common/apply_plan.cpp common/current_cluster.cpp common/decoding_options.cpp common/empty_values.cpp common/interrupts.cpp common/open_cluster.cpp common/progress_line.cpp common/quit_signals.cpp common/terminal.cpp
     LINKS models_serdes models_workbench Qt6::Core)
 
   samsa_qt_library(app_demo_workbench

@@ -125,6 +125,19 @@ std::string usageProblem(const CLI::App& app, const CLI::ParseError& error) {
     return fmt::format("{}; see 'samsa cluster {} --help'", problem, app.get_subcommands().front()->get_name());
 }
 
+/// Makes sure that the verb does no more than what was typed.
+broker::Result<void> checkScope(const CLI::App& verb, const Options& options) {
+    for (const CLI::Option* option : verb.get_options())
+        if (option->get_expected_min() > 0 && std::ranges::any_of(option->results(), &std::string::empty))
+            TRY(checkEmptyValue(verb.get_name(), option->get_name()));
+    const CLI::Option* name = verb.get_option_no_throw("NAME");
+    if (name != nullptr && name->empty())
+        return checkDefaultCluster(verb.get_name(), options);
+    if (options.all && options.remove)
+        return broker::fail(broker::ErrorCode::InvalidArgument, "--all deletes every cluster, so it takes no name");
+    return {};
+}
+
 std::function<std::string(const std::string&)> between(int least, int most) {
     return [least, most](const std::string& value) {
         return CLI::Range(least, most)(value).empty() ? ""
@@ -395,6 +408,10 @@ int runCluster(int argc, char** argv) {
             code = name->count() > 0 ? serveRunning(options) : serveNew(options);
     });
     addLabVerbs(app, options, code);
+    app.parse_complete_callback([&app, &options] { // It runs before the verb does.
+        if (const auto checked = checkScope(*app.get_subcommands().front(), options); !checked)
+            throw CLI::ValidationError(checked.error().message);
+    });
 
     try {
         app.parse(own, argv);

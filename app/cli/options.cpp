@@ -3,8 +3,11 @@
 #include "app/cli/output.h"
 #include "app/cli/topic_option.h"
 #include "app/common/exit_code.h"
+#include "embedded-broker/cluster/files.h"
 #include "embedded-broker/platform/terminal.h"
 
+#include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -16,6 +19,56 @@ using namespace broker::cluster;
 using broker::ErrorCode;
 using broker::fail;
 using broker::Result;
+
+namespace {
+
+bool isOneOf(std::string_view word, std::initializer_list<std::string_view> words) {
+    return std::ranges::count(words, word) > 0;
+}
+
+struct CurrentCluster {
+    std::string name;
+    const char* source;
+};
+
+/// It reads what app/common/current_cluster.h writes, which needs Qt.
+CurrentCluster currentCluster() {
+    constexpr std::size_t kBytesMax = 4096;
+    if (const char* name = std::getenv("SAMSA_CLUSTER"))
+        return {name, "SAMSA_CLUSTER"};
+    const std::string stored = readFile(stateDirectory() + "/current-cluster", kBytesMax).value_or(std::string());
+    return {stored.substr(0, stored.find('\n')), "samsa use"};
+}
+
+} // namespace
+
+Result<void> checkEmptyValue(std::string_view verb, std::string_view option) {
+    const bool onlyReads =
+        isOneOf(verb, {"status", "env", "logs", "faults", "timeline", "clients", "snapshots", "checkup"});
+    const bool takesDefault = isOneOf(verb, {"up", "run", "serve"}) &&
+                              !isOneOf(option, {"NAME", "--listen", "--from-backup", "--point", "--until"});
+    if (!onlyReads && !takesDefault)
+        return fail(ErrorCode::InvalidArgument, fmt::format("{} needs a value, but it is empty", option));
+    if (!isOneOf(option, {"--unlock", "--advertise"}))
+        fmt::print(stderr, "samsa: {} is empty\n", option);
+    return {};
+}
+
+Result<void> checkDefaultCluster(std::string_view verb, const Options& options) {
+    const bool isFinal = options.remove || isOneOf(verb, {"reset", "upgrade"});
+    if (options.all || (!isFinal && !isOneOf(verb, {"down", "add"})))
+        return {};
+    const auto [current, source] = currentCluster();
+    if (current.empty() || current == options.name || current == "local:" + options.name)
+        return {};
+    const std::string mismatch =
+        fmt::format("without a name, this command takes the cluster '{}', but the current cluster is '{}' (from {})",
+                    options.name, printable(current), source);
+    if (isFinal)
+        return fail(ErrorCode::InvalidArgument, mismatch + "; name the cluster that you mean");
+    fmt::print(stderr, "samsa: {}\n", mismatch);
+    return {};
+}
 
 Result<ClusterSpec> specOf(const Options& options) {
     TRY(checkTopics(options));

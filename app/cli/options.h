@@ -63,6 +63,14 @@ struct Options {
 
 broker::Result<broker::cluster::ClusterSpec> specOf(const Options& options);
 
+/// For an option or an argument whose value is empty, which is usually a shell variable that was not set. It fails
+/// where that could widen a change, and otherwise warns.
+broker::Result<void> checkEmptyValue(std::string_view verb, std::string_view option);
+
+/// For a verb that was given no NAME, and so takes the cluster "local". If another cluster is current, it fails for
+/// what cannot be undone, and warns for the other changes.
+broker::Result<void> checkDefaultCluster(std::string_view verb, const Options& options);
+
 /// A cluster without passwords listens beyond this machine only if an option allows it or the user confirms it on the
 /// terminal. Returns kOk if the cluster may start, and otherwise the exit code.
 int confirmOpenAccess(broker::cluster::ClusterSpec& spec);

@@ -5,8 +5,10 @@
 #include "app/commands/help.h"
 #include "app/commands/operation_command.h"
 #include "app/commands/printing.h"
+#include "app/common/empty_values.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
+#include "app/common/terminal.h"
 #include "app/common/text.h"
 #include "app/mcp/server.h"
 #include "models/changes/cluster_reads.h"
@@ -36,6 +38,15 @@ models::Result<int> runMcp(const Parsed& parsed) {
     return mcp::serve({.address = parsed.address(),
                        .allowChanges = parsed.own.flag(u"allow-changes"_s),
                        .vaultPassword = common::vaultPasswordFromFile});
+}
+
+/// The parser has refused these for a change. What a reader prints may still be piped into one.
+void warnOfEmptyValues(const Syntax& syntax, const Parsed& parsed) {
+    for (const auto& option : syntax.options)
+        if (const QString& name = option.parameter.name; !option.parameter.required &&
+                                                         parsed.own.texts(name).contains(QString()) &&
+                                                         !common::mayBeEmpty(syntax.command, name))
+            common::printToStderr(Text::tr("%1 is empty, so it may not narrow the result").arg(option.displayName()));
 }
 
 } // namespace
@@ -78,6 +89,7 @@ int runWords(const Syntax& syntax, const QByteArrayList& words,
     if (!parsed.problem.isEmpty())
         return print(
             {ErrorCode::Invalid, {}, Text::tr("%1; see 'samsa %2 --help'").arg(parsed.problem, syntax.command)}, {});
+    warnOfEmptyValues(syntax, parsed);
     const auto ended = run(parsed);
     if (ended)
         return *ended;

@@ -82,10 +82,7 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         arguments.addBytes(QStringLiteral("@value"), QJsonDocument(value.toJson()).toJson());
     }
     const QString output = parsed.builtIn.text(QStringLiteral("output"));
-    if (parsed.builtIn.has(QStringLiteral("output")) && output.isEmpty())
-        return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--output needs a value"));
-    if (const QString out = parsed.builtIn.text(QStringLiteral("out"));
-        parsed.builtIn.has(QStringLiteral("out")) && (out.isEmpty() || out == u"-"))
+    if (parsed.builtIn.text(QStringLiteral("out")) == u"-")
         return models::fail(models::ErrorCode::Invalid, {}, Text::tr("--output needs the name of a file"));
     for (const auto& name : arguments.names()) // A name with @ holds the path of an input.
         for (const auto& written : {output, parsed.builtIn.text(QStringLiteral("out"))})

@@ -1,4 +1,5 @@
 #include "app/commands/syntax.h"
+#include "app/common/empty_values.h"
 #include "app/common/text.h"
 #include "models/base/moment.h"
 
@@ -106,6 +107,12 @@ QString adviceForOption(const QString& name, const QString& command) {
     return name == u"--zookeeper" ? Text::tr("name a broker with -b HOST:PORT") : QString();
 }
 
+/// `state plan` counts, because `state apply --saved` carries out its plan.
+bool leadsToChange(const Syntax& syntax) {
+    const auto* plan = syntax.named(u"--plan"_s);
+    return (plan != nullptr && !plan->isHidden) || syntax.command == u"state plan";
+}
+
 class WordParser {
 public:
     explicit WordParser(const Syntax& syntax)
@@ -179,15 +186,25 @@ private:
                        : Text::tr("%1 needs a value").arg(option->displayName()));
     }
 
+    /// A command that only reads takes an empty value, and runWords() warns about it.
+    [[nodiscard]] bool isRefusedAsEmpty(const Option& option, const QByteArray& value) const {
+        const bool hasParts = option.valueName.contains(u' '); // Only the last part of PLACE TEXT WITH may be empty.
+        if (!common::isEmptyValue(QString::fromUtf8(value), option.parameter.repeated && !hasParts))
+            return false;
+        if (common::mayBeEmpty(m_syntax.command, option.parameter.name))
+            return hasParts && m_valuesLeft > 1;
+        return option.isBuiltIn || leadsToChange(m_syntax);
+    }
+
     void store(const Option& option, const QByteArray& word) {
         const QString& name = option.parameter.name;
         const bool isList = option.isList || (option.parameter.repeated && !option.parameter.choices.isEmpty());
         for (const auto& value : isList ? valuesOfList(word) : QByteArrayList{word}) {
             const auto checked = checkedValue(option, value);
-            if (!checked)
+            if (isRefusedAsEmpty(option, value))
+                report(Text::tr("%1 needs a value, but it is empty").arg(option.displayName()));
+            else if (!checked)
                 report(checked.error());
-            else if (option.isBuiltIn && value.isEmpty() && name != u"unlock" && name != u"registry")
-                report(Text::tr("%1 needs a value").arg(option.displayName()));
             else if (option.parameter.repeated || !isGiven(option))
                 (option.isBuiltIn ? m_parsed.builtIn : m_parsed.own).addBytes(name, *checked);
             else if (option.takesValue())

@@ -15,7 +15,7 @@ Syntax useSyntax() {
     Syntax syntax{.command = u"use"_s,
                   .summary = Text::tr("Show or choose the current cluster, which commands use if they need a cluster "
                                       "and name none. SAMSA_CLUSTER overrides it. A change to a production cluster "
-                                      "always needs -c."),
+                                      "always needs -c, and 'samsa cluster' takes the name itself."),
                   .examples = {{u"dev"_s}, {}, {u"--clear"_s}},
                   .needsCluster = false};
     syntax.add("CLUSTER", "A saved connection or a local cluster.").alias("-c,--cluster");

@@ -84,7 +84,7 @@ openCurrentCluster(models::workbench::Workbench& workbench, models::workbench::C
     const QString advice = Text::tr("specify a cluster with -c NAME, or a broker with -b HOST:PORT");
     if (current.name.isEmpty())
         return models::fail(models::ErrorCode::Invalid, {},
-                            Text::tr("%1; 'samsa use NAME' chooses one for all commands").arg(advice));
+                            Text::tr("%1; 'samsa use NAME' chooses one for later commands").arg(advice));
     // The cluster's login must not go to a server that was meant for another one.
     if (!address.registryUrl.isEmpty() || !address.properties.isEmpty())
         return models::fail(

@@ -1,5 +1,6 @@
 #include "app/mcp/tool_schema.h"
 
+#include "app/common/empty_values.h"
 #include "models/masking/saved_masks.h"
 
 #include <QJsonArray>
@@ -89,7 +90,15 @@ models::Result<models::operations::Arguments> argumentsOf(const models::operatio
         const QJsonValue value = given.value();
         if (value.isNull() || (parameter->type == Parameter::Type::Flag && value == false))
             continue;
-        for (const QJsonValue each : value.isArray() ? value.toArray() : QJsonArray{value}) {
+        const QJsonArray values = value.isArray() ? value.toArray() : QJsonArray{value};
+        const auto isEmpty = [&parameter](const QJsonValue& each) {
+            return each.isString() && common::isEmptyValue(each.toString(), parameter->repeated);
+        };
+        if (operation.query == nullptr && (values.isEmpty() || std::ranges::any_of(values, isEmpty)) &&
+            !common::mayBeEmpty(operation.id, parameter->name))
+            return models::fail(models::ErrorCode::Invalid, given.key(),
+                                u"it is empty; give it a value, or leave it out"_s);
+        for (const QJsonValue each : values) {
             const auto text = scalarText(each, *parameter);
             if (!text)
                 return models::fail(models::ErrorCode::Invalid, given.key(),

@@ -10,6 +10,7 @@ import sys
 import tempfile
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from unittest import mock
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent.parent / "app/install"))
@@ -18,6 +19,14 @@ import help_pages  # noqa: E402
 SAMSA = os.path.abspath(sys.argv.pop(1))
 OTHER_PROGRAMS = ("cluster", "demo", "self-test")
 COMMANDS = {}
+SERVICES = "--connect-url --ksql-url --prometheus-url --prometheus-selector"
+MAY_BE_EMPTY = {
+    "send": "VALUE --key", "message send": "VALUE --key", "topic send": "VALUE --key", "produce": "--key --null-marker",
+    "replay": "--replace",
+    "connection add": f"{SERVICES} --registry-url --route", "connection edit": f"{SERVICES} --registry-url",
+    "connection set-services": SERVICES, "backup open": "--name", "provider connect": "--name",
+    "kubernetes connect": "--name --context --namespace",
+}
 
 
 def samsa(words, stdin=""):
@@ -112,6 +121,50 @@ class GrammarTest(unittest.TestCase):
                 lines += [(name, words + (common[index % len(common)] if " " in name else [])) for words in tries(options)]
         self.assert_accepted(lines)
 
+    def test_a_change_refuses_an_empty_value(self):
+        cases = []
+        for name, command in COMMANDS.items():
+            if name == "state plan" or "--plan" in spellings(command):
+                allowed = ["--unlock", "--confirm", "--registry", *MAY_BE_EMPTY.get(name, "").split()]
+                for option in command.options:
+                    if option.argument and option.names[-1] not in allowed:
+                        cases.append([*command.path, option.names[-1], ""])
+                if command.path[0] not in ("cluster", "undo"):  # Their positionals cannot be written as options.
+                    cases += [[*command.path, f"--{each.lower()}", ""] for each, _ in command.positionals
+                              if each not in allowed]
+        cases += [["replay", "a", "--replace", "key", "", "x"], ["state", "apply", "1", "--prefix", ","],
+                  ["cluster", "restart", "dev", ""], ["cluster", "heal", "dev", ""], ["cluster", "reset", ""],
+                  ["cluster", "down", "", "--delete"], ["cluster", "upgrade", "dev", "--feature", ""],
+                  ["cluster", "up", "dev", "--from-backup", "1", "--point", ""], ["undo", ""]]
+        self.assertGreater(len(cases), 500)
+        with ThreadPoolExecutor(4) as pool:
+            for words, outcome in zip(cases, pool.map(samsa, cases), strict=True):
+                with self.subTest(words=words):
+                    self.assertEqual(outcome.returncode, 2)
+                    self.assertIn("needs a value, but it is empty", outcome.stderr)
+
+    def test_an_empty_value_is_accepted_where_it_has_a_meaning(self):
+        lines = [(name, [word for each in options.split() for word in ([each, ""] if each[0] == "-" else [""])])
+                 for name, options in MAY_BE_EMPTY.items() if name != "replay"]
+        self.assert_accepted([*lines, ("replay", ["--replace", "key", "x", "", "--unlock", "", "--registry", ""])])
+
+    def test_no_other_cluster_than_the_current_one_is_deleted_by_default(self):
+        def refuses(line):
+            outcome = samsa(line)
+            return outcome.returncode == 2 and "the current cluster is 'other'" in outcome.stderr
+
+        lines = ("cluster reset --yes", "cluster down --delete", "cluster upgrade")
+        with mock.patch.dict(os.environ, SAMSA_CLUSTER="other"):
+            self.assertTrue(all(map(refuses, lines)))
+            self.assertFalse(refuses("cluster down local --delete"))
+        self.assertEqual(samsa("connection add other --servers 127.0.0.1:1 --secrets none -y").returncode, 0)
+        self.addCleanup(samsa, "use --clear")
+        self.assertEqual(samsa("use other").returncode, 0)
+        self.assertTrue(all(map(refuses, lines)))
+        with mock.patch.dict(os.environ, SAMSA_CLUSTER="local"):
+            self.assertFalse(any(map(refuses, lines)))
+        self.assertIn("takes no name", samsa("cluster down local --all --delete").stderr)
+
     def test_wrong_usage_is_explained(self):
         for line, advice in {
             "search a --text a --regex b": "--text cannot be combined with --regex",
@@ -155,6 +208,20 @@ class OnAClusterTest(unittest.TestCase):
         self.assertIn("3600000", self.out("topic describe -t orders --json"))
         self.assertIn("orders", self.out("topic describe orders --config 1"))
         self.assertIn("Nothing to change", self.out("topic create orders --if-not-exists"))
+
+    def test_a_reader_warns_about_an_empty_value(self):
+        outcome = samsa(["topic", "list", "", "-c", "dev"])
+        self.assertEqual((outcome.returncode, "orders" in outcome.stdout), (0, True))
+        self.assertIn("PATTERN is empty", outcome.stderr)
+
+    def test_an_assistant_cannot_widen_a_change_with_an_empty_value(self):
+        for topic in ("", [], [""], ["orders", ""]):
+            arguments = {"operation": "group reset", "arguments": {"group": "g", "to-latest": True, "topic": topic}}
+            calls = [("initialize", {"protocolVersion": "2025-06-18"}),
+                     ("tools/call", {"name": "plan_change", "arguments": arguments})]
+            lines = [json.dumps({"jsonrpc": "2.0", "id": index, "method": method, "params": parameters}) + "\n"
+                     for index, (method, parameters) in enumerate(calls)]
+            self.assertIn("topic: it is empty", self.out("mcp --allow-changes", "".join(lines)))
 
     def test_an_answer_that_lacks_a_broker_is_no_success(self):
         start_cluster("three", 3, self.addCleanup)
