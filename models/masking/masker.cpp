@@ -5,6 +5,7 @@
 #include "models/masking/text.h"
 #include "models/serdes/framing.h"
 
+#include <QHash>
 #include <algorithm>
 #include <ranges>
 
@@ -39,6 +40,7 @@ struct Masker::Private {
     std::expected<client::Record, QString> applyRules(const client::Record& record);
     void maskHeaders(const client::Record& original, client::Record& masked, QStringList& repeating);
     std::shared_ptr<const client::MaskNote> noteOfMessage(const QStringList& repeating);
+    void noteMaskedFields(const QStringList& fields);
 
     const QList<Rule> rules;
     const bool hidesConnectSecrets;
@@ -51,6 +53,8 @@ struct Masker::Private {
     QList<qint64> hits;
     std::vector<serdes::HeaderView> headers;
     std::vector<char> lastApplied;
+    QString unopenedFile; ///< The first message opens Masks::substitutesFile, because many maskers never get one.
+    QHash<QString, std::string> plainPaths;
     std::shared_ptr<const client::MaskNote> lastNote; ///< Most messages of a topic can share their note.
 };
 
@@ -116,10 +120,24 @@ std::shared_ptr<const client::MaskNote> Masker::Private::noteOfMessage(const QSt
     return std::make_shared<const client::MaskNote>(client::MaskNote{fields});
 }
 
+void Masker::Private::noteMaskedFields(const QStringList& fields) {
+    constexpr qsizetype kPathsMax = 1000; // Fields that repeat a masked value may have any name.
+    for (const auto& field : fields) {
+        auto path = plainPaths.constFind(field);
+        if (path == plainPaths.constEnd()) {
+            if (plainPaths.size() == kPathsMax)
+                plainPaths.clear();
+            path = plainPaths.insert(field, plainPathOf(field));
+        }
+        substitutes.handedOut->add(HandedOut::Kind::Field, *path);
+    }
+}
+
 Masker::Masker(const Masks& masks, const QString& topic, std::shared_ptr<const serdes::Decoder> key,
                std::shared_ptr<const serdes::Decoder> value)
     : m_private(std::make_unique<Private>(masks, topic, std::move(key), std::move(value))) {
     auto& d = *m_private;
+    d.unopenedFile = masks.substitutesFile;
     QString problem = masks.problem;
     for (int i = 0; i < d.rules.size(); ++i) {
         const auto path = serdes::parseFieldName(d.rules[i].field);
@@ -168,6 +186,8 @@ std::expected<client::Record, QString> Masker::Private::applyRules(const client:
         return std::unexpected(problem);
     if (rules.isEmpty())
         return record;
+    if (!unopenedFile.isEmpty())
+        substitutes.handedOut = HandedOut::open(std::exchange(unopenedFile, {}), true);
     substitutes.beginMessage();
     headers.clear();
     for (const auto& header : record.headers)
@@ -205,6 +225,8 @@ std::expected<client::Record, QString> Masker::Private::applyRules(const client:
             return std::unexpected(done.error());
     if (auto note = noteOfMessage(repeating))
         masked.mask = std::move(note);
+    if (masked.mask && substitutes.handedOut)
+        noteMaskedFields(masked.mask->fields);
     return masked;
 }
 

@@ -53,12 +53,16 @@ struct Masks {
     /// Whether the secrets in Kafka Connect's own topics are masked. A cluster's masks have this set, and those of a
     /// copy do not, because a copy of such a topic has to work.
     bool hidesConnectSecrets = false;
+    /// Where a Masker notes its substitutes, so that a SubstituteFinder recognizes them later. It may be empty.
+    QString substitutesFile = {};
     /// Dead-letter and retry topics also get the rules of the topic that they are named after. If several rules name
     /// one field, the last of the topic's own counts.
     [[nodiscard]] QList<Rule> rulesFor(const QString& topic) const;
     [[nodiscard]] bool hidesConnectSecretsIn(const QString& topic) const;
-    /// Whether the topic's messages must go through a Masker.
+    /// Whether the topic is masked whatever it holds. Labels, plans and notes ask this.
     [[nodiscard]] bool appliesTo(const QString& topic) const;
+    /// Whether the topic's messages must go through a Masker. Any topic may hold a masked topic's dead letters.
+    [[nodiscard]] bool mayApplyTo(const QString& topic) const { return !rules.isEmpty() || appliesTo(topic); }
     bool operator==(const Masks&) const = default;
 };
 

@@ -1,6 +1,7 @@
 #include "models/masking/saved_masks.h"
 
 #include "models/masking/fork_rules.h"
+#include "models/masking/handed_out.h"
 #include "models/masking/text.h"
 #include "models/store/database.h"
 
@@ -98,6 +99,8 @@ Masks loadMasks(store::Database& database, const QString& clusterKey, const Same
     }
     if (owners.isEmpty() && !needsKey)
         return masks;
+    if (!owners.isEmpty())
+        masks.substitutesFile = HandedOut::fileBeside(database.path());
     const auto secret = secretOf(database, owners.isEmpty() ? QStringList{clusterKey} : owners);
     if (secret)
         masks.key = *secret;

@@ -93,6 +93,14 @@ void Substitutes::beginMessage() {
     m_textCount = m_momentCount = 0;
 }
 
+void Substitutes::handOut(Method method, std::string_view original, std::string_view substitute, Sort sort) {
+    if (handedOut && !replacesOnlyRepeats && !substitute.empty() && substitute != original) {
+        const bool isRandom = method == Method::Pseudonym && sort == Sort::Plain;
+        handedOut->add(isRandom ? HandedOut::Kind::Pseudonym : HandedOut::Kind::Common, substitute);
+    }
+    remember(method, original, substitute, sort == Sort::Moment);
+}
+
 void Substitutes::remember(Method method, std::string_view original, std::string_view substitute, bool isMoment) {
     if (replacesOnlyRepeats || original.size() < kRepeatedSizeMin ||
         (isMoment ? m_momentCount : m_textCount - m_momentCount) == kRepeatedTextsMax)
@@ -203,7 +211,7 @@ std::string_view Substitutes::text(Method method, std::string_view original) {
         appendLastFour(original, m_result);
     else if (method == Method::Hide)
         m_result = kHiddenText;
-    remember(method, original, m_result);
+    handOut(method, original, m_result);
     return m_result;
 }
 
@@ -214,7 +222,7 @@ std::string_view Substitutes::uuid(Method method, std::string_view original) {
     if (method == Method::LastFour && isUuid(original))
         m_result.replace(m_result.size() - kKeptCharacters, kKeptCharacters,
                          original.substr(original.size() - kKeptCharacters));
-    remember(method, original, m_result);
+    handOut(method, original, m_result);
     return m_result;
 }
 
@@ -231,7 +239,7 @@ std::string_view Substitutes::number(Method method, std::string_view original) {
     }
     if (m_result.empty())
         m_result = "0";
-    remember(method, original, m_result);
+    handOut(method, original, m_result);
     return m_result;
 }
 
@@ -241,7 +249,7 @@ std::int64_t Substitutes::integer(Method method, std::int64_t original) {
         made = m_pseudonyms.integer(original);
     else if (method == Method::LastFour && original / 10'000 != 0)
         made = std::abs(original % 10'000);
-    remember(method, std::to_string(original), std::to_string(made));
+    handOut(method, std::to_string(original), std::to_string(made));
     return made;
 }
 
@@ -271,7 +279,7 @@ std::string_view Substitutes::bytes(Method method, std::string_view original, bo
         m_pseudonyms.bytes(original, m_result);
     else if (keepSize)
         m_result.assign(original.size(), '\0');
-    remember(method, original, m_result);
+    handOut(method, original, m_result);
     return m_result;
 }
 
@@ -280,7 +288,7 @@ std::int64_t Substitutes::moment(Method method, Moment kind, std::int64_t units,
     const auto originals = spellingsOf(kind, units, digits);
     const auto substitutes = spellingsOf(kind, made, digits);
     for (std::size_t i = 0; i < originals.size(); ++i)
-        remember(method, originals[i], substitutes[i], true);
+        handOut(method, originals[i], substitutes[i], Sort::Moment);
     return made;
 }
 
@@ -288,7 +296,7 @@ std::string_view Substitutes::symbol(Method method, const std::vector<std::strin
                                      std::string_view original) {
     const auto made = method == Method::Pseudonym ? m_pseudonyms.symbol(symbols, original) : symbols.front();
     if (made != original)
-        remember(method, original, made);
+        handOut(method, original, made, Sort::Symbol);
     return made;
 }
 

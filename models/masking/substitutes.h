@@ -2,6 +2,7 @@
 // Inside models/masking: what each method makes of each kind of value. All formats use it, so they agree. It also notes
 // what was masked in the current message. One thread.
 
+#include "models/masking/handed_out.h"
 #include "models/masking/pseudonyms.h"
 #include "models/masking/rule_tree.h"
 
@@ -21,6 +22,8 @@ public:
     static constexpr int kFirstUncountedRule = 1 << 20;
     /// While it is set, a text that repeats an original keeps its other characters, and no original is remembered.
     bool replacesOnlyRepeats = false;
+    /// If it is set, it gets every substitute.
+    std::shared_ptr<HandedOut> handedOut;
 
     void beginMessage();
     /// Notes that the message has the group or the single value of `node`.
@@ -60,6 +63,8 @@ private:
                 m_applied[static_cast<std::size_t>(rule)] = 1;
     }
     [[nodiscard]] std::optional<Method> methodOfPlainRepeat(std::string_view field, Place place) const;
+    enum class Sort { Plain, Moment, Symbol };
+    void handOut(Method method, std::string_view original, std::string_view substitute, Sort sort = Sort::Plain);
     void remember(Method method, std::string_view original, std::string_view substitute, bool isMoment = false);
 
     Pseudonyms m_pseudonyms;
