@@ -124,7 +124,8 @@ Result<QMap<int, TopicScan::Span>> BorrowedScan::spans(const QString& topic, con
         }
         return {};
     };
-    auto done = take(ask(OffsetAt::Earliest, 0), [](Span& span, qint64 offset) { span.begin = std::max<qint64>(0, offset); });
+    auto done = take(ask(OffsetAt::Earliest, 0),
+                     [](Span& span, qint64 offset) { span.logBegin = span.begin = std::max<qint64>(0, offset); });
     if (done)
         done =
             take(ask(OffsetAt::Latest, 0), [](Span& span, qint64 offset) { span.end = std::max(span.begin, offset); });

@@ -183,7 +183,7 @@ Result<QMap<int, TopicScan::Span>> NativeScan::spans(const QString& topic, const
                     span.error = (*ends)[partition].second;
                 if (!span.error && query.fromMs)
                     span.error = (*froms)[partition].second;
-                span.begin = std::max<qint64>(0, (*begins)[partition].first);
+                span.logBegin = span.begin = std::max<qint64>(0, (*begins)[partition].first);
                 span.end = std::max(span.begin, (*ends)[partition].first);
                 const qint64 end = span.end;
                 if (locals && locals->contains(partition) && !locals->at(partition).second)

@@ -45,6 +45,13 @@ private:
         500; ///< Kafka's own choice: shorter waits end before a broker has fetched old segments from remote storage
     static constexpr int kWaitMsMax = 8000;
 
+    /// A broker names aborted transactions only to a reader of committed messages, which it serves up to the last
+    /// stable offset. So a lane that marks transactions passes through these stages.
+    enum class Stage {
+        Stable,    ///< It fetches as such a reader.
+        Surveying, ///< It fetches the rest of its range only to collect the markers.
+        Unstable,  ///< It fetches the rest again, and scans it.
+    };
     /// One partition. Its owner is whoever holds it: a queue, or the worker that has its fetch in flight.
     struct PartitionScan {
         int partition = 0;
@@ -60,6 +67,8 @@ private:
         Clock::time_point sentAt;
         Error lastError;
         bool over = false;
+        Stage stage = Stage::Stable;
+        std::map<std::pair<qint64, qint64>, TransactionState> markers; ///< By producer and offset; after Stable.
     };
     /// What the metadata says of the topic.
     struct Layout {
@@ -89,6 +98,10 @@ private:
     /// listens to nothing now.
     bool readHeads(Worker& worker, PartitionScan* part, const Result<protocol::FetchResponse>& response,
                    std::chrono::milliseconds quiet);
+    /// Takes the markers of an answer that readHeads() has read, and moves the lane to its next stage.
+    void followTransactions(Worker& worker, PartitionScan* part, bool isAtStableEnd) const;
+    static TransactionState transactionOf(const Worker& worker, const PartitionScan& part,
+                                          const protocol::RecordBatchView& batch);
     void scanBatches(Worker& worker, PartitionScan* part);
     void scanBatch(Worker& worker, PartitionScan* part, const protocol::RecordBatchView& batch);
     /// Fits the size and number of fetches to how long the last one took.

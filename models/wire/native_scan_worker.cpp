@@ -154,7 +154,8 @@ Result<std::vector<std::byte>> NativeScan::Fetch::frame(const BrokerVersions& ve
     request.maxWaitMs = m_partitionScan->waitMs;
     request.minBytes = 1;
     request.maxBytes = m_partitionScan->fetchBytes;
-    request.isolationLevel = m_scan.m_options.readCommitted ? 1 : 0;
+    const bool asksForAborted = m_scan.m_options.marksTransactions && m_partitionScan->stage == Stage::Stable;
+    request.isolationLevel = m_scan.m_options.readCommitted || asksForAborted ? 1 : 0;
     auto& topic = request.topics.emplace_back();
     topic.topic = m_scan.m_topic.toStdString();
     auto& partition = topic.partitions.emplace_back();
@@ -328,7 +329,7 @@ bool NativeScan::readHeads(Worker& worker, PartitionScan* part, const Result<pro
             strike(part, error);
         return false;
     }
-    if (m_options.readCommitted && data->abortedTransactions) {
+    if ((m_options.readCommitted || m_options.marksTransactions) && data->abortedTransactions) {
         for (const auto& transaction : *data->abortedTransactions)
             worker.aborted.emplace_back(transaction.firstOffset, transaction.producerId);
         std::sort(worker.aborted.begin(), worker.aborted.end());
@@ -401,7 +402,44 @@ bool NativeScan::readHeads(Worker& worker, PartitionScan* part, const Result<pro
         part->waitMs = kWaitMsMin;
     }
     part->fetchNext = next;
+    worker.isUnstable = part->stage != Stage::Stable;
+    if (m_options.marksTransactions && !m_options.readCommitted) {
+        const qint64 stableEnd = data->lastStableOffset;
+        followTransactions(worker, part, stableEnd >= 0 && stableEnd <= next && stableEnd < data->highWatermark);
+    }
     return true;
+}
+
+void NativeScan::followTransactions(Worker& worker, PartitionScan* part, bool isAtStableEnd) const {
+    if (part->stage == Stage::Stable) {
+        if (isAtStableEnd)
+            part->stage = m_options.bytesMax > 0 ? Stage::Unstable : Stage::Surveying;
+        return;
+    }
+    for (const auto& batch : worker.batches)
+        if (batch.isControl())
+            part->markers[{batch.producerId(), batch.baseOffset()}] =
+                isAbortMarker(batch) ? TransactionState::Aborted : TransactionState::Settled;
+    if (part->stage != Stage::Surveying)
+        return;
+    worker.batches.clear();
+    worker.hole.reset();
+    if (part->fetchNext >= part->to) {
+        part->stage = Stage::Unstable;
+        part->fetchNext = part->scanned.load();
+    }
+}
+
+TransactionState NativeScan::transactionOf(const Worker& worker, const PartitionScan& part,
+                                           const protocol::RecordBatchView& batch) {
+    if (!batch.isTransactional())
+        return TransactionState::Settled;
+    if (!worker.isUnstable)
+        return std::ranges::count(worker.aborting, batch.producerId()) > 0 ? TransactionState::Aborted
+                                                                           : TransactionState::Settled;
+    const auto marker = part.markers.lower_bound({batch.producerId(), batch.baseOffset()});
+    const bool hasEnded = marker != part.markers.end() && marker->first.first == batch.producerId();
+    return hasEnded ? marker->second : TransactionState::Open;
 }
 
 void NativeScan::scanBatches(Worker& worker, PartitionScan* part) {
@@ -435,13 +473,14 @@ void NativeScan::scanBatch(Worker& worker, PartitionScan* part, const protocol::
         m_sink->marker(worker.id, part->partition, batch.baseOffset(), batch.lastOffset());
         return;
     }
-    if (batch.isTransactional() &&
-        std::find(worker.aborting.begin(), worker.aborting.end(), batch.producerId()) != worker.aborting.end()) {
+    const TransactionState transaction = transactionOf(worker, *part, batch);
+    if (transaction == TransactionState::Aborted && m_options.readCommitted) {
         // Like a marker, an aborted batch takes offsets that hold no message and that compaction has not removed.
         m_sink->marker(worker.id, part->partition, batch.baseOffset(), batch.lastOffset());
         return;
     }
     auto piece = scanBatchOf(batch, part->partition, part->scanned.load(std::memory_order_relaxed), part->to);
+    piece.transaction = transaction;
     const qint64 from = std::max(piece.first, piece.baseOffset);
     const auto problem = [&](const QString& why) {
         m_sink->problem({part->partition, from, std::min<qint64>(batch.nextOffset(), part->to),

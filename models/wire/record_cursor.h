@@ -80,6 +80,13 @@ struct RawRecord {
     [[nodiscard]] bool hasValue() const { return value.data() != nullptr; }
 };
 
+/// What became of the transaction that a message was written in.
+enum class TransactionState : std::uint8_t {
+    Settled, ///< It was committed, there was none, or the reader did not ask.
+    Aborted,
+    Open,
+};
+
 /// A batch of some partition, its records as they were before compression.
 struct ScanBatch {
     int partition = 0;
@@ -89,6 +96,7 @@ struct ScanBatch {
     qint64 baseTimestampMs = -1;
     qint64 maxTimestampMs = -1;
     bool logAppendTime = false;
+    TransactionState transaction = TransactionState::Settled; ///< See ScanOptions::marksTransactions.
     int leaderEpoch = -1;
     qint64 producerId = -1;
     qint64 deleteHorizonMs = -1; ///< after it tombstones of this batch may go; -1 = no compaction has met one, or librdkafka read

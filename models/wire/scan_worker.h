@@ -29,6 +29,7 @@ struct NativeScan::Worker {
     /// Of the answer, by first offset: producers whose records up to their abort marker do not count.
     std::vector<std::pair<qint64, qint64>> aborted; ///< (first offset, producer id)
     std::vector<qint64> aborting;
+    bool isUnstable = false; ///< The answer is from after the last stable offset, so `aborted` says nothing.
     /// A stretch of the answer that could not be made out.
     std::optional<ScanProblem> hole;
 };

@@ -40,6 +40,10 @@ struct ScanOptions {
     std::chrono::milliseconds patience{30'000}; ///< a partition that brings nothing for so long is given up
     bool keepsConnections = false;              ///< Another run follows at once, and need not connect and log in again.
     bool leavesCompressed = false; ///< The sink reads ScanBatch::wire, so `records` is unpacked only by librdkafka.
+    /// Without readCommitted, it sets ScanBatch::transaction, except where librdkafka reads. A transaction is open if
+    /// the range has no marker for it. To find the markers, the offsets after the first open transaction are fetched
+    /// twice. With bytesMax they are not, and only the markers that have been fetched so far count.
+    bool marksTransactions = false;
 };
 
 struct ScanProblem {
@@ -75,6 +79,7 @@ public:
         qint64 end = 0;
         std::optional<Error> error; ///< this partition cannot be read
         qint64 localBegin = 0;      ///< With findsLocalBegin: earlier offsets are only in remote storage.
+        qint64 logBegin = 0;        ///< Earlier offsets have been deleted. Unlike `begin`, it ignores fromMs.
     };
     struct SpanQuery {
         /// A span begins at the first record at or after this time. No time can end one: see base/time_range.h.
