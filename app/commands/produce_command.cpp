@@ -78,7 +78,7 @@ models::Result<SendMessages> linesChange(const Parsed& parsed, LineFeed::Options
                   .partitioner = models::client::partitionerFromId(parsed.text("partitioner"))},
         .allowsMasked = parsed.has("allow-masked")};
     Draft& draft = change.draft;
-    const auto profile = TRY(models::replay::profileTopic(cluster.config, draft.topic));
+    const auto profile = TRY(models::sending::profileTopic(cluster.config, draft.topic));
     if (options.key || !options.keySeparator.isEmpty())
         draft.key.format = PartFormat::Text;
     for (const bool ofKey : {false, true})

@@ -236,7 +236,7 @@ private:
     std::string m_rename; ///< What the last unknown field was probably meant to be.
 };
 
-QList<Problem> checkOptions(const Draft& draft, const replay::TopicProfile& profile) {
+QList<Problem> checkOptions(const Draft& draft, const sending::TopicProfile& profile) {
     QList<Problem> problems;
     const auto refuse = [&problems](bool isWrong, const QString& why, Problem::Place place = Problem::Place::Options) {
         if (isWrong)

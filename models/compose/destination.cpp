@@ -68,14 +68,14 @@ PartWriter editedWriter(const client::ClientConfig& config, const Draft& draft, 
     return writer;
 }
 
-PartWriter loadWriter(const client::ClientConfig& config, const Draft& draft, const replay::TopicProfile& profile,
+PartWriter loadWriter(const client::ClientConfig& config, const Draft& draft, const sending::TopicProfile& profile,
                       bool ofKey) {
     const DraftPart& part = draft.part(ofKey);
     if (part.format == PartFormat::Edited)
         return editedWriter(config, draft, ofKey);
     if (part.format != PartFormat::Schema)
         return {};
-    const auto loaded = replay::loadSchema(config, profile, part.schema, ofKey);
+    const auto loaded = sending::loadSchema(config, profile, part.schema, ofKey);
     if (!loaded)
         return {.error = loaded.error()};
     return {
@@ -83,7 +83,7 @@ PartWriter loadWriter(const client::ClientConfig& config, const Draft& draft, co
 }
 
 DestinationPointer makeDestination(const client::ClientConfig& config, const Draft& draft,
-                                   const replay::TopicProfile& profile, const Destination* previous) {
+                                   const sending::TopicProfile& profile, const Destination* previous) {
     constexpr qint64 kMillisecondsPerDay = 86'400'000;
     auto made = std::make_shared<Destination>();
     made->profile = profile;
@@ -112,11 +112,11 @@ Result<DestinationPointer> loadDestination(const client::ClientConfig& config, c
     if (previous && previous->profile.topic == draft.topic && !previous->profile.registryError &&
         !previous->profile.readError)
         return makeDestination(config, draft, previous->profile, previous.get());
-    return makeDestination(config, draft, TRY(replay::profileTopic(config, draft.topic)), nullptr);
+    return makeDestination(config, draft, TRY(sending::profileTopic(config, draft.topic)), nullptr);
 }
 
 DestinationPointer loadDestination(const client::ClientConfig& config, const Draft& draft,
-                                   const replay::TopicProfile& profile) {
+                                   const sending::TopicProfile& profile) {
     return makeDestination(config, draft, profile, nullptr);
 }
 
@@ -145,7 +145,7 @@ void chooseKey(Draft& draft, const Destination& destination, const QString& gene
 }
 
 Result<StartedDraft> startDraft(const client::ClientConfig& config, const QString& topic) {
-    const auto profile = TRY(replay::profileTopic(config, topic));
+    const auto profile = TRY(sending::profileTopic(config, topic));
     Draft draft{.topic = topic, .seed = newSeed()};
     for (const bool ofKey : {false, true})
         if (const QString& subject = profile.part(ofKey).subject; !subject.isEmpty())

@@ -7,7 +7,7 @@
 //     const auto problems = checkDraft(draft, *destination);
 
 #include "models/compose/draft.h"
-#include "models/replay/topic_profile.h"
+#include "models/sending/topic_profile.h"
 
 namespace models::serdes {
 class Editable;
@@ -18,7 +18,7 @@ namespace models::compose {
 
 /// How the key, or the value, is written.
 struct PartWriter {
-    std::optional<replay::LoadedSchema> schema = {};       ///< For PartFormat::Schema.
+    std::optional<sending::LoadedSchema> schema = {};      ///< For PartFormat::Schema.
     std::shared_ptr<const serdes::Editable> editable = {}; ///< For PartFormat::Edited.
     std::optional<Error> error = {};                       ///< Why it could not be loaded. checkDraft() reports it.
     QString title = {}; ///< "Avro, schema ID 14". It is empty for the formats that need nothing.
@@ -29,7 +29,7 @@ struct PartWriter {
 
 /// Immutable; any thread.
 struct Destination {
-    replay::TopicProfile profile = {};
+    sending::TopicProfile profile = {};
     PartWriter key = {}, value = {};
     /// The connection's own setting, or else the one that the topic's keys show, or else murmur2. It is empty if the
     /// connection asks for random placement.
@@ -49,7 +49,7 @@ Result<DestinationPointer> loadDestination(const client::ClientConfig& config, c
                                            const DestinationPointer& previous = {});
 /// The same with a profile that is known already.
 DestinationPointer loadDestination(const client::ClientConfig& config, const Draft& draft,
-                                   const replay::TopicProfile& profile);
+                                   const sending::TopicProfile& profile);
 
 /// Gives a draft without a key the likeliest one: the value's ID field, or else `generated` if the key has a schema,
 /// or else a UUID if the topic is compacted.

@@ -32,8 +32,8 @@ PartFormat formatOfId(const QJsonValue& id, PartFormat otherwise) {
 
 QJsonObject partToJson(const DraftPart& part) {
     QJsonObject json{{u"format"_s, idOfFormat(part.format)}, {u"text"_s, part.text}};
-    if (part.schema != replay::SchemaChoice())
-        json.insert(u"schema", replay::toJson(part.schema));
+    if (part.schema != sending::SchemaChoice())
+        json.insert(u"schema", sending::toJson(part.schema));
     if (!part.field.isEmpty())
         json.insert(u"field", part.field);
     if (!part.original.isEmpty())
@@ -46,7 +46,7 @@ QJsonObject partToJson(const DraftPart& part) {
 DraftPart partFromJson(const QJsonObject& json, PartFormat otherwise) {
     return {formatOfId(json[u"format"], otherwise),
             json[u"text"].toString(),
-            replay::schemaChoiceFromJson(json[u"schema"].toObject()),
+            sending::schemaChoiceFromJson(json[u"schema"].toObject()),
             json[u"field"].toString(),
             QByteArray::fromBase64(json[u"original"].toString().toLatin1()),
             serdes::Choice::fromJson(json[u"reading"].toObject())};

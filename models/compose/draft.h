@@ -3,7 +3,7 @@
 
 #include "models/client/kafka_types.h"
 #include "models/client/partitioner.h"
-#include "models/replay/schema_choice.h"
+#include "models/sending/schema_choice.h"
 #include "models/serdes/decoder.h"
 
 #include <QJsonObject>
@@ -26,7 +26,7 @@ enum class PartFormat {
 struct DraftPart {
     PartFormat format = PartFormat::Text;
     QString text = {};                ///< With placeholders. It is kept, but not used, if the format is Null.
-    replay::SchemaChoice schema = {}; ///< For PartFormat::Schema.
+    sending::SchemaChoice schema = {}; ///< For PartFormat::Schema.
     /// Only for a key of the format Text or Schema. If set, the key is this field of the value, such as
     /// "value.orderId" or "items[0].sku", and `text` is not used.
     QString field = {};

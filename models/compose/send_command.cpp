@@ -167,7 +167,7 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
     }
 
     const auto& config = context.cluster().config;
-    const auto profile = TRY(replay::profileTopic(config, draft.topic));
+    const auto profile = TRY(sending::profileTopic(config, draft.topic));
     TRY(readFormat(arguments, profile, false, isValueNew, draft.value));
     TRY(readFormat(arguments, profile, true, isKeyNew, draft.key));
     if (generatesValue && draft.value.format != PartFormat::Schema)
@@ -202,7 +202,7 @@ QStringList formatOptions(const Draft& draft, const Destination* destination, bo
         choice = destination->part(ofKey).schema->choice;
         choice.placement = part.schema.placement;
     }
-    return choice == replay::SchemaChoice() ? QStringList{option, u"schema"_s} : replay::toOptions(choice, ofKey);
+    return choice == sending::SchemaChoice() ? QStringList{option, u"schema"_s} : sending::toOptions(choice, ofKey);
 }
 
 } // namespace
@@ -236,7 +236,7 @@ QList<operations::Parameter> schemaParameters(bool ofKey) {
          .choices = {u"schema"_s, u"text"_s, u"base64"_s}}};
 }
 
-Result<void> readFormat(const Arguments& arguments, const replay::TopicProfile& profile, bool ofKey, bool isNew,
+Result<void> readFormat(const Arguments& arguments, const sending::TopicProfile& profile, bool ofKey, bool isNew,
                         DraftPart& part) {
     const QString prefix = ofKey ? u"key-"_s : QString();
     const auto option = [&](QStringView name) { return QString(prefix).append(name); };

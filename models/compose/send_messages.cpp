@@ -8,7 +8,7 @@
 #include "models/compose/line_feed.h"
 #include "models/compose/send_run.h"
 #include "models/compose/text.h"
-#include "models/replay/consumer_check.h"
+#include "models/sending/consumer_check.h"
 #include "models/store/database.h"
 #include "models/topics/topic_plans.h"
 
@@ -37,7 +37,7 @@ QString placedSentence(const Problem& problem, const Draft& draft) {
 struct MessageSample {
     client::Record first;
     QString key, value; ///< Those of the first message, for people.
-    replay::MessageSummary summary;
+    sending::MessageSummary summary;
     qint64 bytes = 0, largestBytes = 0;
     QString unchecked;
 };
@@ -132,14 +132,14 @@ void addTopicFindings(const SendMessages& change, const MessageSample& sample, c
                       operations::Plan& plan) {
     const Draft& draft = change.draft;
     const auto partitioner = partitionerFor(change);
-    const replay::Transfer transfer{.target = partitioner ? client::withPartitioner(config, *partitioner) : config,
-                                    .topic = draft.topic,
-                                    .partitionCount = change.destination->profile.partitionCount,
-                                    .byKey = draft.partition < 0,
-                                    .messages = sample.summary,
-                                    .key = draft.count == 1 ? sample.first.key : std::nullopt};
-    for (const auto& finding : replay::checkConsumers(transfer))
-        (finding.level == replay::Finding::Level::Note ? plan.consequences : plan.warnings).append(finding.text);
+    const sending::Transfer transfer{.target = partitioner ? client::withPartitioner(config, *partitioner) : config,
+                                     .topic = draft.topic,
+                                     .partitionCount = change.destination->profile.partitionCount,
+                                     .byKey = draft.partition < 0,
+                                     .messages = sample.summary,
+                                     .key = draft.count == 1 ? sample.first.key : std::nullopt};
+    for (const auto& finding : sending::checkConsumers(transfer))
+        (finding.level == sending::Finding::Level::Note ? plan.consequences : plan.warnings).append(finding.text);
 }
 
 Result<void> planDraft(const SendMessages& change, const QString& what, operations::Context& context,

@@ -51,7 +51,7 @@ SendMessages verbatimMessage(const QString& topic, int partition, const std::opt
 /// The options --format, --subject and their kin, for the value or for the key.
 QList<operations::Parameter> schemaParameters(bool ofKey);
 /// Applies those options. If `isNew`, the part has no format yet and gets the topic's.
-Result<void> readFormat(const operations::Arguments& arguments, const replay::TopicProfile& profile, bool ofKey,
+Result<void> readFormat(const operations::Arguments& arguments, const sending::TopicProfile& profile, bool ofKey,
                         bool isNew, DraftPart& part);
 /// Reads --header and --headers-file.
 Result<QList<client::Header>> headersOf(const operations::Arguments& arguments);

@@ -23,7 +23,7 @@ bool isAtOrBelow(const QString& path, const QString& field) {
 }
 
 /// Whether the partitioner agrees with every key, however few there are.
-bool explainsAll(const PartitionerDetection& detection, client::Partitioner partitioner) {
+bool explainsAll(const sending::PartitionerDetection& detection, client::Partitioner partitioner) {
     return detection.partitionCount < 2 || detection.matches.value(partitioner) == detection.keys;
 }
 
@@ -166,10 +166,11 @@ QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
     return findings;
 }
 
-void decidePartitioner(Prepared& prepared, const KeySample& sourceKeys, const Result<KeySample>& targetKeys) {
+void decidePartitioner(Prepared& prepared, const sending::KeySample& sourceKeys,
+                       const Result<sending::KeySample>& targetKeys) {
     Order& order = prepared.order;
     const auto ofSource = detectPartitioner(sourceKeys);
-    const auto ofTarget = targetKeys ? detectPartitioner(*targetKeys) : PartitionerDetection();
+    const auto ofTarget = targetKeys ? detectPartitioner(*targetKeys) : sending::PartitionerDetection();
     // A few keys cannot show a partitioner, but they can contradict the source's.
     const bool followsSource = !ofTarget.partitioner && (ofTarget.keys == 0 || !ofSource.partitioner ||
                                                          explainsAll(ofTarget, *ofSource.partitioner));

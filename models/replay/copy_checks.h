@@ -1,8 +1,9 @@
 #pragma once
 // The parts of a plan that concern masking and the partitioner. Only workers call them.
 
-#include "models/replay/consumer_check.h"
+#include "models/replay/facts.h"
 #include "models/replay/rewriter.h"
+#include "models/sending/consumer_check.h"
 
 namespace models::replay {
 
@@ -38,7 +39,8 @@ private:
 
 /// Decides how keys are placed: as the order says, else as the target's client properties say, else as the target's
 /// keys show, else as the source's do.
-void decidePartitioner(Prepared& prepared, const KeySample& sourceKeys, const Result<KeySample>& targetKeys);
+void decidePartitioner(Prepared& prepared, const sending::KeySample& sourceKeys,
+                       const Result<sending::KeySample>& targetKeys);
 /// The target's settings with the partitioner that was decided.
 client::ClientConfig producerConfig(const Order& order);
 

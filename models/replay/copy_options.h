@@ -3,6 +3,7 @@
 
 #include "models/client/partitioner.h"
 #include "models/masking/masks.h"
+#include "models/sending/schema_choice.h"
 #include "models/serdes/decoder.h"
 
 namespace models::replay {
@@ -13,12 +14,7 @@ struct MessageFilter {
     bool operator==(const MessageFilter&) const = default;
 };
 
-/// What happens to the schema IDs in the messages.
-enum class SchemaIds {
-    Check, ///< They stay, and the plan is refused if one means another schema on the target.
-    Keep,  ///< They stay in any case.
-    Copy,  ///< Their schemas are registered on the target, and they are replaced by the IDs there.
-};
+using sending::SchemaIds;
 
 /// What the user asked for. The defaults are a plain replay.
 struct CopyOptions {

@@ -13,9 +13,9 @@
 #include "models/replay/replay_position.h"
 #include "models/replay/replay_ranges.h"
 #include "models/replay/resume.h"
-#include "models/replay/sampling.h"
 #include "models/replay/target_topic.h"
 #include "models/replay/text.h"
+#include "models/sending/sampling.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/fetch_reader.h"
 #include "models/wire/short_transaction.h"
@@ -103,16 +103,6 @@ qint64 Prepared::bytesGuess() const {
                         static_cast<double>(source.sample.messages));
 }
 
-QList<Range> leftOf(const QList<Range>& ranges, const QMap<int, qint64>& positions) {
-    QList<Range> left;
-    for (const auto& range : ranges) {
-        const qint64 first = std::max(range.first, positions.value(range.partition, range.first));
-        if (first < range.until)
-            left.append({range.partition, first, range.until});
-    }
-    return left;
-}
-
 QString newReplayId() { return QStringLiteral("r-%1").arg(QRandomGenerator::system()->generate(), 8, 16, QLatin1Char('0')); }
 
 namespace {
@@ -125,16 +115,18 @@ SchemaIds schemaIdsOf(const Prepared& prepared) {
 
 /// It reads the target while the caller reads the source, and the future's destructor waits for that. So a target
 /// that lacks a leader is only read if the caller asks for it.
-std::future<TargetSample> sampleOfTarget(const Prepared& prepared, const PlanMemory& memory, const QString& topic,
-                                         const TargetFacts& target, bool mayReadAhead = true) {
+std::future<sending::TargetSample> sampleOfTarget(const Prepared& prepared, const PlanMemory& memory,
+                                                  const QString& topic, const TargetFacts& target,
+                                                  bool mayReadAhead = true) {
     if (memory.samples.contains(topic))
         return std::async(std::launch::deferred, [known = memory.samples.value(topic)] { return known; });
     if (prepared.newTopic)
-        return std::async(std::launch::deferred,
-                          [count = target.partitions] { return TargetSample{MessageSummary(), KeySample{count}}; });
+        return std::async(std::launch::deferred, [count = target.partitions] {
+            return sending::TargetSample{sending::MessageSummary(), sending::KeySample{count}};
+        });
     const bool readsAhead = mayReadAhead && target.exists && target.withoutLeader == 0 && !prepared.done();
     return wire::sideBySide([config = prepared.order.target, topic,
-                             count = target.partitions] { return sampleTarget(config, topic, count); },
+                             count = target.partitions] { return sending::sampleTarget(config, topic, count); },
                             readsAhead ? std::launch::async : std::launch::deferred);
 }
 
@@ -144,14 +136,14 @@ Result<QList<Finding>> checkFileConsumers(Prepared& prepared, const PlanMemory& 
     const auto& file = prepared.source.file;
     const auto newest = sampleOfTarget(prepared, memory, order.targetTopic, prepared.target).get();
     decidePartitioner(prepared, {}, newest.keys);
-    Transfer transfer{.target = producerConfig(order),
-                      .topic = order.targetTopic,
-                      .partitionCount = prepared.target.partitions,
-                      .byKey = order.placement == Placement::ByKey || file.placed < file.messages,
-                      // What Samsa encodes has the target's own IDs.
-                      .origin =
-                          file.encoder && file.alreadyEncoded == 0 ? Transfer::Origin::Form : Transfer::Origin::File,
-                      .schemaIds = schemaIdsOf(prepared)};
+    sending::Transfer transfer{.target = producerConfig(order),
+                               .topic = order.targetTopic,
+                               .partitionCount = prepared.target.partitions,
+                               .byKey = order.placement == Placement::ByKey || file.placed < file.messages,
+                               // What Samsa encodes has the target's own IDs.
+                               .origin = file.encoder && file.alreadyEncoded == 0 ? sending::Transfer::Origin::Form
+                                                                                  : sending::Transfer::Origin::File,
+                               .schemaIds = schemaIdsOf(prepared)};
     const auto source = TRY(FileSource::open(order.file, file));
     TRY(source->assign({{0, 1}}));
     bool lacksSecrets = false;
@@ -243,7 +235,7 @@ QList<Finding> checkEdits(const EditPreview& editPreview, const Edits& edits) {
 }
 
 using ConfigQuestions = std::map<QString, std::future<QMap<QString, QString>>>;
-using SampleQuestions = std::map<QString, std::future<TargetSample>>;
+using SampleQuestions = std::map<QString, std::future<sending::TargetSample>>;
 
 void askConfigs(ConfigQuestions& asked, wire::AdminClient& cluster, const QStringList& topics) {
     for (const auto& topic : topics)
@@ -326,8 +318,8 @@ QList<Finding> checkOriginals(const Prepared& prepared, wire::AdminClient& clust
 struct TopicSample {
     Sample sample;
     bool complete = false; ///< the sample has every message
-    KeySample keys;
-    QMap<QString, MessageSummary> byTarget;
+    sending::KeySample keys;
+    QMap<QString, sending::MessageSummary> byTarget;
     QList<Finding> findings; ///< About masking and about copying schemas.
 };
 
@@ -366,24 +358,25 @@ Result<TopicSample> sampleTopic(client::RecordReader& reader, Prepared& prepared
     if (order.options.schemaIds == SchemaIds::Copy)
         copier.emplace(order, nullptr);
     Result<void> noted;
-    MessageSummary originals;
+    sending::MessageSummary originals;
     TopicSample found;
     found.keys.partitionCount = prepared.source.partitions;
     if (!order.edits || !order.edits->toOriginal)
         found.byTarget.insert(order.targetTopic, {});
     const bool isCertain = !order.needsSelection || !ranges.isEmpty();
-    const bool sawAll = sampleBothEnds(reader, isCertain ? ranges : order.ranges, [&](const client::Record& record) {
-        found.keys.add(record);
-        originals.add(record);
-        const auto masked = trial->mask(record);
-        const auto made = masked ? rewriter->rewrite(*masked) : std::unexpected(QString());
-        if (!made)
-            return;
-        addToSample(found.sample, made->record);
-        found.byTarget[made->topic.isEmpty() ? order.targetTopic : made->topic].add(made->record);
-        if (copier && noted)
-            noted = copier->note(made->record);
-    });
+    const bool sawAll =
+        sending::sampleBothEnds(reader, isCertain ? ranges : order.ranges, [&](const client::Record& record) {
+            found.keys.add(record);
+            originals.add(record);
+            const auto masked = trial->mask(record);
+            const auto made = masked ? rewriter->rewrite(*masked) : std::unexpected(QString());
+            if (!made)
+                return;
+            addToSample(found.sample, made->record);
+            found.byTarget[made->topic.isEmpty() ? order.targetTopic : made->topic].add(made->record);
+            if (copier && noted)
+                noted = copier->note(made->record);
+        });
     found.complete = sawAll && !order.needsSelection;
     prepared.hasSchemaIds = originals.keys.mostlyNamesSchemas() || originals.values.mostlyNamesSchemas();
     found.findings = trial->finish(prepared, isCertain);
@@ -393,23 +386,24 @@ Result<TopicSample> sampleTopic(client::RecordReader& reader, Prepared& prepared
 }
 
 /// If the chosen messages are too few to show a partitioner, and the target shows none, the source's newest keys may.
-KeySample sourceKeysToFollow(const Order& order, const KeySample& chosen, const TargetSample& target) {
-    const auto isEnough = [](const KeySample& keys) {
+sending::KeySample sourceKeysToFollow(const Order& order, const sending::KeySample& chosen,
+                                      const sending::TargetSample& target) {
+    const auto isEnough = [](const sending::KeySample& keys) {
         const auto found = detectPartitioner(keys);
         return found.partitioner || isCustom(found);
     };
     if (order.planned || chosen.keys.isEmpty() || chosen.partitionCount < 2 || isEnough(chosen) ||
         (target.keys && isEnough(*target.keys)))
         return chosen;
-    KeySample more = chosen;
-    const auto read = sampleNewest(order.source, order.sourceTopic, chosen.partitionCount,
-                                   [&more](const client::Record& record) { more.add(record); });
+    sending::KeySample more = chosen;
+    const auto read = sending::sampleNewest(order.source, order.sourceTopic, chosen.partitionCount,
+                                            [&more](const client::Record& record) { more.add(record); });
     const auto found = detectPartitioner(more).partitioner;
     return read && found && detectPartitioner(chosen).matches.value(*found) == chosen.keys.size() ? more : chosen;
 }
 
 QList<Finding> checkTopicConsumers(Prepared& prepared, const TopicSample& sampled,
-                                   const QMap<QString, TargetSample>& newest) {
+                                   const QMap<QString, sending::TargetSample>& newest) {
     const Order& order = prepared.order;
     const bool back = prepared.goesBack();
     const bool sameCluster = prepared.source.clusterId.isEmpty()
@@ -419,18 +413,18 @@ QList<Finding> checkTopicConsumers(Prepared& prepared, const TopicSample& sample
         decidePartitioner(prepared, sourceKeysToFollow(order, sampled.keys, target), target.keys);
     QList<Finding> all;
     for (auto it = sampled.byTarget.cbegin(); it != sampled.byTarget.cend(); ++it) {
-        const Transfer transfer{.target = producerConfig(order),
-                                .topic = it.key(),
-                                .partitionCount =
-                                    back ? prepared.originals.value(it.key()).partitions : prepared.target.partitions,
-                                .byKey = !back && order.placement == Placement::ByKey && !order.decided.keepsPartitions,
-                                .messages = it.value(),
-                                .isSample = !sampled.complete,
-                                .origin = sameCluster ? Transfer::Origin::SameCluster : Transfer::Origin::OtherCluster,
-                                .source = readingConfig(order),
-                                .sourceTopic = order.sourceTopic,
-                                .sourceKeys = sampled.keys,
-                                .schemaIds = schemaIdsOf(prepared)};
+        const sending::Transfer transfer{
+            .target = producerConfig(order),
+            .topic = it.key(),
+            .partitionCount = back ? prepared.originals.value(it.key()).partitions : prepared.target.partitions,
+            .byKey = !back && order.placement == Placement::ByKey && !order.decided.keepsPartitions,
+            .messages = it.value(),
+            .isSample = !sampled.complete,
+            .origin = sameCluster ? sending::Transfer::Origin::SameCluster : sending::Transfer::Origin::OtherCluster,
+            .source = readingConfig(order),
+            .sourceTopic = order.sourceTopic,
+            .sourceKeys = sampled.keys,
+            .schemaIds = schemaIdsOf(prepared)};
         for (const auto& finding :
              newest.contains(it.key()) ? checkConsumers(transfer, newest[it.key()]) : checkConsumers(transfer))
             if (!all.contains(finding))

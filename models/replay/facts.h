@@ -7,9 +7,10 @@
 #include "models/providers/provider_admin_types.h"
 #include "models/replay/file_source.h"
 #include "models/replay/order.h"
-#include "models/replay/partitioner_detection.h"
 #include "models/replay/replay_store.h"
 #include "models/replay/schema_copy.h"
+#include "models/sending/finding.h"
+#include "models/sending/partitioner_detection.h"
 
 #include <QMap>
 #include <optional>
@@ -53,12 +54,7 @@ struct TargetFacts {
     bool deniesTransactions = false;  ///< The login may not use the transactional ID. Only an import asks.
 };
 
-struct Finding {
-    enum class Level { Note, Warning, Blocker } level = Level::Note; ///< Blocker: it would fail, so it is not begun
-    QString text;                                                     ///< translated
-    bool isUnchecked = false; ///< This note says that something could not be checked, so it is never folded away.
-    bool operator==(const Finding&) const = default;
-};
+using sending::Finding;
 
 /// A sampled message in which something is masked.
 struct MaskExample {
@@ -96,7 +92,7 @@ struct Prepared {
     std::optional<qint64> messagesGuess;            ///< Set if planning filtered only the first messages.
     bool withinCluster = false;
     std::optional<client::NewTopic> newTopic; ///< The run creates it, and `target` describes it as it will be.
-    PartitionerDetection detection;
+    sending::PartitionerDetection detection;
     SchemaCopyPlan schemas;
     MaskingFacts masking;
     bool hasSchemaIds = false;            ///< Sampled messages name schemas.
@@ -129,8 +125,5 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
 
 /// "r-" and 8 hexadecimal digits.
 QString newReplayId();
-
-/// What is left of `ranges` when all before the positions has arrived.
-QList<Range> leftOf(const QList<Range>& ranges, const QMap<int, qint64>& positions);
 
 } // namespace models::replay

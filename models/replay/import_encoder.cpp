@@ -61,7 +61,7 @@ QString encodingWord(const ImportOptions& options) {
 void readEncodingWord(const QString& word, ImportOptions& options) {
     const auto json = QJsonDocument::fromJson(QByteArray::fromBase64(word.toLatin1(), kEncodingWordAlphabet)).object();
     const auto choice = [&json](QStringView part) {
-        return json.contains(part) ? std::optional(schemaChoiceFromJson(json[part].toObject())) : std::nullopt;
+        return json.contains(part) ? std::optional(sending::schemaChoiceFromJson(json[part].toObject())) : std::nullopt;
     };
     options.encode = json[u"encode"].toBool();
     options.valueSchema = choice(u"value");
@@ -83,19 +83,20 @@ QStringList encodingOptions(const ImportOptions& options) {
 Result<std::shared_ptr<const ImportEncoder>>
 ImportEncoder::open(const ImportTarget& target, const ImportOptions& options, const ImportFormat& format) {
     const QString what = Text::tr("encode messages for %1").arg(target.topic);
-    const auto profile = TRY(profileTopic(target.config, target.topic, true)); // The plan reports a missing topic.
+    const auto profile =
+        TRY(sending::profileTopic(target.config, target.topic, true)); // The plan reports a missing topic.
     if (options.encode && profile.registryError)
         return fail(profile.registryError->code, what, profile.registryError->why);
-    const auto load = [&](bool ofKey) -> Result<std::optional<LoadedSchema>> {
+    const auto load = [&](bool ofKey) -> Result<std::optional<sending::LoadedSchema>> {
         const auto& choice = ofKey ? options.keySchema : options.valueSchema;
         if (!choice && (!options.encode || profile.part(ofKey).subject.isEmpty()))
             return std::nullopt;
-        return TRY(loadSchema(target.config, profile, choice.value_or(SchemaChoice()), ofKey));
+        return TRY(sending::loadSchema(target.config, profile, choice.value_or(SchemaChoice()), ofKey));
     };
     auto key = TRY(load(true));
     auto value = TRY(load(false));
     if (!key && !value) // This fails, and says whether the registry or the subject is missing.
-        value = TRY(loadSchema(target.config, profile, {}, false));
+        value = TRY(sending::loadSchema(target.config, profile, {}, false));
     return std::make_shared<const ImportEncoder>(std::move(key), std::move(value),
                                                  format.content == ImportFormat::Content::Cells);
 }

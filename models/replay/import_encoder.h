@@ -2,7 +2,7 @@
 // Encodes the messages of a file with the target's schemas. Immutable; any thread.
 
 #include "models/replay/file_source.h"
-#include "models/replay/topic_profile.h"
+#include "models/sending/topic_profile.h"
 
 namespace models::replay {
 
@@ -11,7 +11,7 @@ public:
     /// Loads the schemas that the options ask for. It blocks.
     static Result<std::shared_ptr<const ImportEncoder>> open(const ImportTarget& target, const ImportOptions& options,
                                                              const ImportFormat& format);
-    ImportEncoder(std::optional<LoadedSchema> key, std::optional<LoadedSchema> value, bool hasCells)
+    ImportEncoder(std::optional<sending::LoadedSchema> key, std::optional<sending::LoadedSchema> value, bool hasCells)
         : m_key(std::move(key))
         , m_value(std::move(value))
         , m_hasCells(hasCells) {}
@@ -25,7 +25,7 @@ public:
 private:
     std::expected<bool, QString> encodePart(client::Record& record, bool ofKey, QStringList& caveats) const;
 
-    std::optional<LoadedSchema> m_key, m_value;
+    std::optional<sending::LoadedSchema> m_key, m_value;
     bool m_hasCells; ///< The values are rows of a table, in which every cell is text.
 };
 

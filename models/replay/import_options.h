@@ -1,9 +1,11 @@
 #pragma once
 // How the messages of a file are to be read and encoded. Value.
 
-#include "models/replay/schema_choice.h"
+#include "models/sending/schema_choice.h"
 
 namespace models::replay {
+
+using sending::SchemaChoice;
 
 struct ImportOptions {
     QString keyField;        ///< "customer.id": a message without a key takes it from this field of its value

@@ -4,10 +4,10 @@
 #include "models/replay/duplicates.h"
 #include "models/replay/replay_control.h"
 #include "models/replay/rewriter.h"
-#include "models/replay/sampling.h"
 #include "models/replay/text.h"
 #include "models/replay/topic_source.h"
 #include "models/search/pattern.h"
+#include "models/sending/sampling.h"
 
 #include <algorithm>
 
@@ -205,7 +205,7 @@ Result<MessageSelection> selectMessages(const Order& order, ReplayControl& contr
                 continue;
             const QString why = it.key() < 0 ? it->why : Text::tr("partition %1: %2").arg(it.key()).arg(it->why);
             lastError = {it->code, what, why, it->kafkaCode};
-            if (!isTemporary(*it))
+            if (!sending::isTemporary(*it))
                 return std::unexpected(lastError);
         }
         const auto now = std::chrono::steady_clock::now();

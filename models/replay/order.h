@@ -4,6 +4,7 @@
 #include "models/client/client_config.h"
 #include "models/replay/copy_options.h"
 #include "models/replay/import_options.h"
+#include "models/sending/offset_range.h"
 
 #include <QList>
 #include <QString>
@@ -13,14 +14,7 @@ namespace models::replay {
 
 struct Edits;
 
-/// Messages [first, until) of one partition.
-struct Range {
-    int partition = 0;
-    qint64 first = 0;
-    qint64 until = 0;
-    bool operator==(const Range&) const = default;
-    bool operator<(const Range& other) const { return partition != other.partition ? partition < other.partition : first < other.first; }
-};
+using sending::Range;
 
 /// Where a range begins or ends, the same for all partitions.
 struct Bound {

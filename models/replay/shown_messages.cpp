@@ -2,8 +2,8 @@
 
 #include "models/deadletters/letter_reader.h"
 #include "models/replay/rewriter.h"
-#include "models/replay/sampling.h"
 #include "models/replay/text.h"
+#include "models/sending/sampling.h"
 #include "models/serdes/decode.h"
 #include "models/wire/fetch_reader.h"
 
@@ -20,7 +20,7 @@ Result<QList<ShownMessage>> shownMessages(const Order& order, int count) {
     const auto reader = TRY(wire::openReader(order.source, order.sourceTopic, true));
 
     std::map<std::pair<int, qint64>, client::Record> records;
-    const bool sawAll = sampleBothEnds(*reader, order.ranges, [&records](const client::Record& record) {
+    const bool sawAll = sending::sampleBothEnds(*reader, order.ranges, [&records](const client::Record& record) {
         records[{record.partition, record.offset}] = record;
     });
     if (records.empty() && !sawAll)

@@ -169,7 +169,7 @@ QString Composer::timestampProblem() const {
     return moment ? tr("Enter the timestamp again.") : moment.error().why;
 }
 
-void Composer::chooseSchema(bool ofKey, const models::replay::SchemaChoice& choice) {
+void Composer::chooseSchema(bool ofKey, const models::sending::SchemaChoice& choice) {
     const QString text = draft().part(ofKey).text;
     const auto known = destination();
     if (text.trimmed().isEmpty() || (known && text == models::compose::sampleText(known->part(ofKey))))
@@ -358,7 +358,8 @@ void Composer::loadSubjects() {
         m_subjects = *subjects;
         emit changed();
     };
-    models::task::run(this, [config = config()] { return models::replay::listSubjects(config); }, take, Lane::Blocking);
+    models::task::run(
+        this, [config = config()] { return models::sending::listSubjects(config); }, take, Lane::Blocking);
 }
 
 void Composer::startCheck() {

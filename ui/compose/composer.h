@@ -62,7 +62,7 @@ public:
     void editOpen(const std::function<void(OpenDraft&)>& change);
     void setTimestamp(const QString& text);
     /// Replaces the part's text with a sample once the schema has arrived, unless the user wrote that text.
-    void chooseSchema(bool ofKey, const models::replay::SchemaChoice& choice);
+    void chooseSchema(bool ofKey, const models::sending::SchemaChoice& choice);
     /// Records that `sent` was handed over for sending. Its sequences continue after it.
     void noteSending(const Draft& sent);
     /// Records that only `arrived` of those messages arrived.

@@ -221,13 +221,13 @@ void PartitionerField::applyTo(models::replay::Order& order) const {
 }
 
 void PartitionerField::showPlanned(const QList<models::replay::Prepared>& parts) {
-    const auto detection = parts.size() == 1 ? parts.first().detection : models::replay::PartitionerDetection();
+    const auto detection = parts.size() == 1 ? parts.first().detection : models::sending::PartitionerDetection();
     m_detected->setText(detection.partitioner ? tr("Detected %1").arg(models::client::nameOf(*detection.partitioner))
                                               : QString());
     m_detected->setVisible(detection.partitioner.has_value());
     m_evidence->setText(parts.size() > 1                ? tr("Each topic is looked at separately.")
                         : detection.partitionCount == 0 ? QString()
-                                                        : models::replay::describe(detection));
+                                                        : models::sending::describe(detection));
 }
 
 } // namespace ui::replay

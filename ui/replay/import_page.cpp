@@ -2,7 +2,7 @@
 
 #include "models/base/task.h"
 #include "models/client/registry_settings.h"
-#include "models/replay/topic_profile.h"
+#include "models/sending/topic_profile.h"
 #include "ui/replay/file_preview.h"
 #include "ui/replay/form_parts.h"
 #include "ui/shell/error_text.h"
@@ -30,9 +30,9 @@ struct TopicSubjects {
 };
 
 TopicSubjects readSubjects(const models::client::ClientConfig& config, const QString& topic, bool exists) {
-    const auto all = models::replay::listSubjects(config);
+    const auto all = models::sending::listSubjects(config);
     TopicSubjects found{all.value_or(QStringList()), {}, {}, all ? QString() : shell::whatFailed(all.error())};
-    if (const auto profile = exists ? models::replay::profileTopic(config, topic) : models::replay::TopicProfile()) {
+    if (const auto profile = exists ? models::sending::profileTopic(config, topic) : models::sending::TopicProfile()) {
         found.value = profile->value.subject;
         found.key = profile->key.subject;
     }
@@ -260,7 +260,7 @@ void ImportPage::loadSubjects() {
              {std::tuple(u"value"_s, m_value, found.value), std::tuple(u"key"_s, m_key, found.key)}) {
             const auto choice =
                 m_restored.contains(name)
-                    ? models::replay::schemaChoiceFromJson(QJsonObject::fromVariantMap(m_restored[name].toMap()))
+                    ? models::sending::schemaChoiceFromJson(QJsonObject::fromVariantMap(m_restored[name].toMap()))
                     : models::replay::SchemaChoice{own};
             QStringList choices = QStringList(encoding.subject->itemText(0)) + found.all;
             if (!choice.subject.isEmpty() && !choices.contains(choice.subject))

@@ -46,7 +46,7 @@ inline models::compose::Destination destinationWith(const models::serdes::Schema
                                              .todayMs = 1'764'115'200'000};
     if (schema) {
         const auto encoder = models::serdes::Encoder::make(schema, options).value();
-        destination.value = {.schema = models::replay::LoadedSchema{.encoder = encoder},
+        destination.value = {.schema = models::sending::LoadedSchema{.encoder = encoder},
                              .outline = encoder->outline(),
                              .encoder = encoder};
         destination.profile.value.subject = QStringLiteral("orders-value");

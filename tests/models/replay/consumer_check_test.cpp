@@ -1,5 +1,5 @@
 // What a plan says when messages do not fit the target's schemas or partitioner, and when it cannot tell.
-#include "models/replay/consumer_check.h"
+#include "models/sending/consumer_check.h"
 
 #include "models/client/partitioner.h"
 #include "tests/support/http_server.h"
@@ -10,7 +10,7 @@
 #include <QTest>
 
 using namespace models;
-using namespace models::replay;
+using namespace models::sending;
 using namespace Qt::StringLiterals;
 
 namespace {

@@ -168,14 +168,14 @@ private slots:
     void theTargetsKeysDecideThePartitioner() {
         using client::Partitioner;
         const auto keysOf = [](std::optional<Partitioner> partitioner, int count) {
-            KeySample sample{6};
+            sending::KeySample sample{6};
             for (int i = 0; i < count; ++i) {
                 const QByteArray key = "user-" + QByteArray::number(i);
                 sample.keys.insert({key, partitioner ? client::partitionOfKey(*partitioner, key, 6) : i % 6});
             }
             return sample;
         };
-        const auto decide = [](const KeySample& source, const KeySample& target) {
+        const auto decide = [](const sending::KeySample& source, const sending::KeySample& target) {
             auto prepared = copyOfOrders();
             prepared.source.partitions = prepared.target.partitions = 6;
             prepared.order.options.schemaIds = SchemaIds::Copy;
@@ -183,11 +183,11 @@ private slots:
             return prepared.order.decided;
         };
         const auto crc = keysOf(Partitioner::Crc32, 40);
-        QVERIFY(decide(crc, KeySample{6}).partitioner == Partitioner::Crc32);
+        QVERIFY(decide(crc, sending::KeySample{6}).partitioner == Partitioner::Crc32);
         QVERIFY(decide(crc, keysOf(Partitioner::Crc32, 3)).partitioner == Partitioner::Crc32);
         QVERIFY(decide(crc, keysOf(Partitioner::Fnv1a, 40)).partitioner == Partitioner::Fnv1a);
         QVERIFY(!decide(crc, keysOf(Partitioner::Murmur2, 7)).partitioner);
-        QVERIFY(decide(keysOf(std::nullopt, 40), KeySample{6}).keepsPartitions);
+        QVERIFY(decide(keysOf(std::nullopt, 40), sending::KeySample{6}).keepsPartitions);
     }
 };
 

@@ -245,7 +245,8 @@ private slots:
                 {"name":"at","type":{"type":"long","logicalType":"timestamp-millis"}}]})");
         const auto problemOf = [&schema](const QByteArray& row, bool hasCells) {
             const ImportEncoder encoder(
-                std::nullopt, LoadedSchema{.encoder = serdes::Encoder::make(schema, {.ids = {7}}).value()}, hasCells);
+                std::nullopt, sending::LoadedSchema{.encoder = serdes::Encoder::make(schema, {.ids = {7}}).value()},
+                hasCells);
             client::Record record;
             record.value = row;
             QStringList caveats;

@@ -1,13 +1,12 @@
-#include "models/replay/sampling.h"
+#include "models/sending/sampling.h"
 
-#include "models/replay/facts.h"
-#include "models/replay/text.h"
+#include "models/sending/text.h"
 #include "models/wire/fetch_reader.h"
 
 #include <algorithm>
 #include <numeric>
 
-namespace models::replay {
+namespace models::sending {
 namespace {
 
 constexpr qint64 kSampledPerEnd = 1000;
@@ -100,6 +99,16 @@ QList<Range> lastOffsets(const QList<Range>& ranges, qint64 count) {
 
 } // namespace
 
+QList<Range> leftOf(const QList<Range>& ranges, const QMap<int, qint64>& positions) {
+    QList<Range> left;
+    for (const auto& range : ranges) {
+        const qint64 first = std::max(range.first, positions.value(range.partition, range.first));
+        if (first < range.until)
+            left.append({range.partition, first, range.until});
+    }
+    return left;
+}
+
 bool isTemporary(const Error& error) {
     return error.code == ErrorCode::Unreachable || error.code == ErrorCode::TimedOut || error.code == ErrorCode::Busy;
 }
@@ -141,8 +150,9 @@ Result<void> sampleNewest(const client::ClientConfig& config, const QString& top
         else if (answer.offset > begins.value(partition, answer.offset) && ranges.size() < kSampledPartitionsMax)
             ranges.append({partition, begins.value(partition), answer.offset});
     }
+    std::sort(ranges.begin(), ranges.end());
     const qint64 each = kSampledNewest / std::max<qint64>(1, ranges.size());
-    const auto read = visitFirst(*reader, lastOffsets(joined(ranges), each), each, visit);
+    const auto read = visitFirst(*reader, lastOffsets(ranges, each), each, visit);
     if (read.error)
         error = read.error;
     if (read.visited == 0 && error)
@@ -150,4 +160,4 @@ Result<void> sampleNewest(const client::ClientConfig& config, const QString& top
     return {};
 }
 
-} // namespace models::replay
+} // namespace models::sending

@@ -1,13 +1,13 @@
-#include "models/replay/partitioner_detection.h"
+#include "models/sending/partitioner_detection.h"
 
 #include "models/base/format.h"
-#include "models/replay/consumer_check.h"
-#include "models/replay/sampling.h"
-#include "models/replay/text.h"
+#include "models/sending/consumer_check.h"
+#include "models/sending/sampling.h"
+#include "models/sending/text.h"
 
 #include <algorithm>
 
-namespace models::replay {
+namespace models::sending {
 namespace {
 constexpr qint64 kKeysToNamePartitioner = 8; ///< Fewer keys fit a partitioner by chance too often.
 }
@@ -63,4 +63,4 @@ QString describe(const PartitionerDetection& detection) {
                      .arg(format::count(matches), keys, client::nameOf(*next), share);
 }
 
-} // namespace models::replay
+} // namespace models::sending

@@ -10,7 +10,7 @@
 
 #include <QMap>
 
-namespace models::replay {
+namespace models::sending {
 
 struct KeySample;
 
@@ -35,4 +35,4 @@ bool isCustom(const PartitionerDetection& detection);
 /// A translated sentence, such as "Matches all 2,000 sampled keys; CRC32 matches 17 %."
 QString describe(const PartitionerDetection& detection);
 
-} // namespace models::replay
+} // namespace models::sending

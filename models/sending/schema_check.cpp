@@ -4,13 +4,13 @@
 #include "models/messages/topic_decoding.h"
 #include "models/registry/registry.h"
 #include "models/registry/subject_client.h"
-#include "models/replay/consumer_check.h"
-#include "models/replay/text.h"
+#include "models/sending/consumer_check.h"
+#include "models/sending/text.h"
 
 #include <QJsonDocument>
 #include <algorithm>
 
-namespace models::replay {
+namespace models::sending {
 namespace {
 
 using serdes::SchemaId;
@@ -322,4 +322,4 @@ QList<Finding> checkSchemas(const Transfer& transfer, const Result<MessageSummar
     return SchemaCheck(transfer, newest).run();
 }
 
-} // namespace models::replay
+} // namespace models::sending

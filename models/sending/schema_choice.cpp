@@ -1,10 +1,10 @@
-#include "models/replay/schema_choice.h"
+#include "models/sending/schema_choice.h"
 
 #include <QJsonObject>
 
 using namespace Qt::StringLiterals;
 
-namespace models::replay {
+namespace models::sending {
 
 QJsonObject toJson(const SchemaChoice& choice) {
     QJsonObject json;
@@ -37,4 +37,4 @@ QStringList toOptions(const SchemaChoice& choice, bool ofKey) {
     return words;
 }
 
-} // namespace models::replay
+} // namespace models::sending

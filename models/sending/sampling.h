@@ -2,11 +2,11 @@
 // Reads a few messages of a topic for a plan. Each function blocks for some seconds at most, so only workers call them.
 
 #include "models/client/record_reader.h"
-#include "models/replay/order.h"
+#include "models/sending/offset_range.h"
 
 #include <functional>
 
-namespace models::replay {
+namespace models::sending {
 
 using RecordVisitor = std::function<void(const client::Record&)>;
 
@@ -21,4 +21,4 @@ Result<void> sampleNewest(const client::ClientConfig& config, const QString& top
 /// Whether a reader may recover from this error of a partition by trying again.
 bool isTemporary(const Error& error);
 
-} // namespace models::replay
+} // namespace models::sending

@@ -1,18 +1,18 @@
-#include "models/replay/topic_profile.h"
+#include "models/sending/topic_profile.h"
 
 #include "models/changes/cluster_reads.h"
 #include "models/messages/topic_decoding.h"
 #include "models/providers/provider_admin.h"
 #include "models/registry/registry.h"
 #include "models/registry/subject_client.h"
-#include "models/replay/consumer_check.h"
-#include "models/replay/sampling.h"
-#include "models/replay/text.h"
+#include "models/sending/consumer_check.h"
+#include "models/sending/sampling.h"
+#include "models/sending/text.h"
 #include "models/wire/admin_client.h"
 
 using namespace Qt::StringLiterals;
 
-namespace models::replay {
+namespace models::sending {
 namespace {
 
 constexpr std::chrono::seconds kProfileRegistryTimeout{5};
@@ -211,4 +211,4 @@ Result<LoadedSchema> loadSchema(const client::ClientConfig& config, const TopicP
     return loaded;
 }
 
-} // namespace models::replay
+} // namespace models::sending

@@ -1,14 +1,15 @@
-#include "models/replay/consumer_check.h"
+#include "models/sending/consumer_check.h"
 
 #include "models/base/format.h"
 #include "models/client/partitioner.h"
 #include "models/messages/topic_decoding.h"
-#include "models/replay/sampling.h"
-#include "models/replay/text.h"
+#include "models/sending/partitioner_detection.h"
+#include "models/sending/sampling.h"
+#include "models/sending/text.h"
 
 #include <algorithm>
 
-namespace models::replay {
+namespace models::sending {
 namespace {
 
 using client::Partitioner;
@@ -150,4 +151,4 @@ QList<Finding> checkConsumers(const Transfer& transfer) {
                                         : sampleTarget(transfer.target, transfer.topic, transfer.partitionCount));
 }
 
-} // namespace models::replay
+} // namespace models::sending

@@ -1,5 +1,5 @@
 #pragma once
-// The schema with which keys or values are to be written. Value.
+// The schema with which keys or values are to be written, and what becomes of the IDs that they have. Values.
 
 #include "models/serdes/id_placement.h"
 
@@ -7,7 +7,7 @@
 
 class QJsonObject;
 
-namespace models::replay {
+namespace models::sending {
 
 struct SchemaChoice {
     QString subject = {}; ///< Empty for the topic's own subject.
@@ -17,9 +17,16 @@ struct SchemaChoice {
     bool operator==(const SchemaChoice&) const = default;
 };
 
+/// What happens to the schema IDs in the messages.
+enum class SchemaIds {
+    Check, ///< They stay, and the plan is refused if one means another schema on the target.
+    Keep,  ///< They stay in any case.
+    Copy,  ///< Their schemas are registered on the target, and they are replaced by the IDs there.
+};
+
 QJsonObject toJson(const SchemaChoice& choice);
 SchemaChoice schemaChoiceFromJson(const QJsonObject& json);
 /// The options of `samsa send` and `samsa import` that say the same, such as {"--key-subject", "orders-key"}.
 QStringList toOptions(const SchemaChoice& choice, bool ofKey);
 
-} // namespace models::replay
+} // namespace models::sending

@@ -6,12 +6,16 @@
 //     transfer.messages.add(record);
 //     const auto findings = checkConsumers(transfer);
 
-#include "models/replay/facts.h"
+#include "models/client/client_config.h"
+#include "models/client/kafka_types.h"
+#include "models/sending/finding.h"
+#include "models/sending/schema_choice.h"
 #include "models/serdes/framing.h"
 
+#include <QSet>
 #include <map>
 
-namespace models::replay {
+namespace models::sending {
 
 /// How the keys, or the values, of some messages name their schemas.
 struct SchemaUse {
@@ -82,4 +86,4 @@ QList<Finding> checkSchemas(const Transfer& transfer, const Result<MessageSummar
 /// The part that is about partitions. It is pure.
 QList<Finding> checkPartitioner(const Transfer& transfer, const Result<KeySample>& targetKeys);
 
-} // namespace models::replay
+} // namespace models::sending

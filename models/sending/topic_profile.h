@@ -3,8 +3,8 @@
 // schema registry, so only workers call them.
 
 #include "models/client/client_config.h"
-#include "models/replay/partitioner_detection.h"
-#include "models/replay/schema_choice.h"
+#include "models/sending/partitioner_detection.h"
+#include "models/sending/schema_choice.h"
 
 #include <memory>
 
@@ -12,7 +12,7 @@ namespace models::serdes {
 class Encoder;
 }
 
-namespace models::replay {
+namespace models::sending {
 
 /// What the keys, or the values, of a topic use.
 struct PartProfile {
@@ -63,4 +63,4 @@ struct LoadedSchema {
 Result<LoadedSchema> loadSchema(const client::ClientConfig& config, const TopicProfile& profile,
                                 const SchemaChoice& choice, bool ofKey);
 
-} // namespace models::replay
+} // namespace models::sending
