@@ -10,6 +10,9 @@ namespace models::wire {
 Result<std::unique_ptr<client::RecordReader>>
 openReader(const client::ClientConfig& config, const QString& topic, bool committed = false, bool strict = false,
            client::RecordReader::Wait wait = client::RecordReader::Wait::Short);
+/// The same for a caller that can do without any batch. One that unpacks to more than 64 MB fails its partition.
+Result<std::unique_ptr<client::RecordReader>> openSampleReader(const client::ClientConfig& config,
+                                                               const QString& topic);
 
 struct PartitionEnds {
     Result<QList<client::OffsetResult>> firsts, ends;

@@ -24,8 +24,7 @@ bool FetchedRecords::hasBatch() const {
     return batch || batch.error().code != broker::ErrorCode::OutOfRange;
 }
 
-Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool checkCrc) {
-    constexpr std::size_t kUnpackedMax = 512 << 20;
+Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool checkCrc, std::size_t unpackedBytesMax) {
     const auto unreadable = [](const QString& why, ErrorCode code = ErrorCode::Corrupt) { return fail(code, {}, why); };
     const auto bytes = std::exchange(m_bytes, {}); // nothing is read past a damaged batch
     const auto batch = protocol::RecordBatchView::parse(bytes.bytes());
@@ -47,7 +46,7 @@ Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool c
         std::vector<std::byte> unpacked;
         if (batch->codec() != protocol::Codec::None) {
             if (const auto done =
-                    protocol::decompress(batch->codec(), batch->compressedRecords(), kUnpackedMax, unpacked);
+                    protocol::decompress(batch->codec(), batch->compressedRecords(), unpackedBytesMax, unpacked);
                 !done)
                 return unreadable(translatedLibraryMessage(done.error().message));
             piece.records = broker::asText(broker::Bytes(unpacked));

@@ -471,7 +471,8 @@ void NativeScan::scanBatch(Worker& worker, PartitionScan* part, const protocol::
         if (isAbortMarker(batch))
             std::erase(worker.aborting, batch.producerId());
         m_sink->marker(worker.id, part->partition, batch.baseOffset(), batch.lastOffset());
-        return;
+        if (!m_options.takesMarkers)
+            return;
     }
     const TransactionState transaction = transactionOf(worker, *part, batch);
     if (transaction == TransactionState::Aborted && m_options.readCommitted) {

@@ -44,6 +44,7 @@ struct ScanOptions {
     /// the range has no marker for it. To find the markers, the offsets after the first open transaction are fetched
     /// twice. With bytesMax they are not, and only the markers that have been fetched so far count.
     bool marksTransactions = false;
+    bool takesMarkers = false; ///< ScanSink::take gets the batches of markers too, except where librdkafka reads.
 };
 
 struct ScanProblem {
