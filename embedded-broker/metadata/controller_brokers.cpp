@@ -238,9 +238,11 @@ void QuorumController::Impl::heartbeat(const protocol::BrokerHeartbeatRequest& r
         }
     }
     const std::string cause = records.empty() ? std::string() : causeOf(request.brokerId);
+    ++session.unansweredHeartbeats;
     write(
         std::move(records),
-        [caughtUp, fenced, shouldShutDown, reply = std::move(reply)](bool committed) {
+        [this, id = request.brokerId, caughtUp, fenced, shouldShutDown, reply = std::move(reply)](bool committed) {
+            heartbeatAnswered(id);
             if (!committed)
                 return reply(withError<Response>(KafkaError::NotController));
             Response response;
@@ -250,6 +252,14 @@ void QuorumController::Impl::heartbeat(const protocol::BrokerHeartbeatRequest& r
             reply(response);
         },
         cause);
+}
+
+void QuorumController::Impl::heartbeatAnswered(NodeId id) {
+    const auto session = m_sessions.find(id);
+    if (session == m_sessions.end() || session->second.unansweredHeartbeats == 0)
+        return; // The broker has registered again, or this node is no longer the controller.
+    --session->second.unansweredHeartbeats;
+    session->second.lastContact = m_seams.scheduler.now();
 }
 
 void QuorumController::Impl::addFencing(const BrokerImage& broker, Records& out, bool controlledShutdown) {
@@ -331,21 +341,28 @@ void QuorumController::Impl::brokerConnectionDied(NodeId id) {
     m_seams.scheduler.after(kDyingTime, guarded([this, id] { probeAndFence(id); }));
 }
 
-void QuorumController::Impl::checkSessions() {
+void QuorumController::Impl::checkSessions(Instant due) {
     const Instant now = m_seams.scheduler.now();
+    const Duration stalledFor = now - due; // This node could not hear a heartbeat in that time.
     std::vector<NodeId> expired;
-    for (const auto& [id, broker] : state().brokers())
-        if (!broker->fenced && now - m_sessions[id].lastContact >= sessionTimeout())
+    for (const auto& [id, broker] : state().brokers()) {
+        Session& session = m_sessions[id];
+        session.lastContact = std::min(session.lastContact + stalledFor, now);
+        const bool isSilent = session.unansweredHeartbeats == 0 && now - session.lastContact >= sessionTimeout();
+        const bool isWholeCluster = id == m_options.nodeId && state().brokers().size() == 1;
+        if (!broker->fenced && isSilent && !isWholeCluster)
             expired.push_back(id);
+    }
     for (const NodeId id : expired) {
         noteCause(id, fmt::format("sent no heartbeat for {:g} s", static_cast<double>(toMs(sessionTimeout())) / 1000));
         fence(id, "no heartbeat within its session timeout");
     }
-    m_sessionTimer = m_seams.scheduler.after(m_options.brokerSessionTimeout / 8, guarded([this] {
-        m_sessionTimer = 0;
-        if (active())
-            checkSessions();
-    }));
+    const Instant next = now + m_options.brokerSessionTimeout / 8;
+    m_sessionTimer = m_seams.scheduler.at(next, guarded([this, next] {
+                                              m_sessionTimer = 0;
+                                              if (active())
+                                                  checkSessions(next);
+                                          }));
 }
 
 void QuorumController::Impl::unregisterBroker(const protocol::UnregisterBrokerRequest& request,

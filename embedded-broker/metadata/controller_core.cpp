@@ -135,7 +135,7 @@ void QuorumController::Impl::activate(QuorumEpoch epoch) {
         probeAndFence(id);
     }
     sweepPartitionsSoon(); // the last controller may have ended in the middle of it
-    checkSessions();
+    checkSessions(now);
     scheduleBalance(m_options.leaderImbalanceCheck);
     scheduleTokenSweep();
 }

@@ -62,6 +62,7 @@ public:
         Offset metadataOffset = -1;
         Offset shutdownOffset = -1; ///< when its controlled shutdown was written; -1 = none asked for
         bool dead = false;          ///< its socket was refused: this incarnation will not come back
+        int unansweredHeartbeats = 0; ///< They wait for a commit, and the broker sends no other meanwhile.
     };
     void registerBroker(const protocol::BrokerRegistrationRequest& request, Reply<protocol::BrokerRegistrationResponse> reply);
     void acceptRegistration(const protocol::BrokerRegistrationRequest& request, Reply<protocol::BrokerRegistrationResponse> reply);
@@ -80,7 +81,9 @@ public:
     /// For a request that has to change more partitions than fit into a turn before it is answered: fences the broker,
     /// writes `portion`, and calls `again` in a later turn.
     void fenceAndRetry(const BrokerImage& broker, Records portion, Task again);
-    void checkSessions();
+    /// `due`: when this check should have run. The sessions are extended by the delay.
+    void checkSessions(Instant due);
+    void heartbeatAnswered(NodeId id);
     [[nodiscard]] Duration sessionTimeout() const;
     /// Remembers what happened to a broker ("was fenced") as the cause of the changes that follow from it.
     void noteCause(NodeId id, std::string_view what);

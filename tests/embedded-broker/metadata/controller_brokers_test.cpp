@@ -175,6 +175,38 @@ private slots:
         QVERIFY(!sim.image().broker(2)->fenced && !sim.image().broker(3)->fenced);
     }
 
+    void theControllersOwnStallDoesNotCount() {
+        SimController sim;
+        sim.join(1);
+        sim.scheduler().pause();
+        sim.run(seconds(10));
+        sim.scheduler().resume();
+        sim.run(seconds(1));
+        QVERIFY(!sim.image().broker(1)->fenced);
+        sim.run(seconds(1));
+        QVERIFY(sim.image().broker(1)->fenced);
+    }
+
+    void aHeartbeatThatWaitsForTheDiskDoesNotCount() {
+        SimController sim({}, milliseconds(1500), {}, {seconds(3), seconds(3)});
+        sim.run(seconds(20));
+        sim.join(1); // The heartbeat that unfences it is answered after three seconds.
+        sim.run(seconds(1));
+        QVERIFY(!sim.controller().state()->broker(1)->fenced);
+        sim.run(seconds(1));
+        QVERIFY(sim.controller().state()->broker(1)->fenced);
+    }
+
+    void aNodeThatIsTheOnlyBrokerIsNotFencedForSilence() {
+        SimController sim;
+        sim.join(SimController::kNode);
+        sim.run(seconds(10));
+        QVERIFY(!sim.image().broker(SimController::kNode)->fenced);
+        sim.join(1);
+        sim.run(seconds(1));
+        QVERIFY(sim.image().broker(SimController::kNode)->fenced);
+    }
+
     void aRefusedConnectFencesAtOnce() {
         SimController sim;
         for (const NodeId id : {1, 2})

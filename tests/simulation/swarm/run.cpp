@@ -87,8 +87,8 @@ public:
         : m_nodes(plan.seed(), optionsOf(plan.cluster))
         , m_stage{plan, m_nodes, tracing}
         , m_steps(m_stage) {
-        if (tracing) {
-            broker::log::divert([this](std::string_view line) { m_stage.print(m_nodes.world().process, line); });
+        if (tracing || m_nodes.nodeCount() == 1) {
+            broker::log::divert([this](std::string_view line) { readLogLine(line); });
             broker::log::setLevel(broker::log::Level::Info);
         }
         m_nodes.onFailure = [this](int node, const broker::Error& error) {
@@ -118,7 +118,7 @@ public:
     }
     ~Run() {
         broker::log::onNotice({});
-        if (m_stage.tracing)
+        if (m_stage.tracing || m_nodes.nodeCount() == 1)
             broker::log::setLevel(broker::log::Level::Off);
         broker::log::divert({});
     }
@@ -149,6 +149,12 @@ public:
     }
 
 private:
+    void readLogLine(std::string_view line) {
+        m_stage.print(m_nodes.world().process, line);
+        if (m_nodes.nodeCount() == 1 && line.contains("is fenced: no heartbeat"))
+            m_stage.fail("fenced", "the only broker has fenced itself");
+    }
+
     /// Notices are what `samsa cluster status` shows.
     void hear(std::string_view sentence) {
         // The jobs of snapshots have no status, and a machine without power says nothing.

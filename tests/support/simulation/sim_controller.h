@@ -20,11 +20,11 @@ class SimController {
 public:
     explicit SimController(const broker::metadata::ConfigMap& staticConfig = {},
                            broker::Duration session = broker::milliseconds(1500),
-                           broker::metadata::ControllerOptions options = {})
+                           broker::metadata::ControllerOptions options = {}, SimDiskSpeed logSpeed = {})
         : m_world(7)
         , m_scheduler(m_world)
         , m_random(broker::makeSeededRandom(7))
-        , m_log(m_scheduler, m_world, m_disk, {})
+        , m_log(m_scheduler, m_world, m_disk, logSpeed)
         , m_store(m_scheduler, m_world, m_disk, {}) {
         broker::raft::RaftOptions raftOptions;
         raftOptions.nodeId = kNode;
@@ -112,6 +112,7 @@ public:
     [[nodiscard]] const broker::metadata::MetadataImage& image() const { return *m_loader.image(); }
     [[nodiscard]] broker::metadata::QuorumController& controller() { return *m_controller; }
     [[nodiscard]] broker::raft::RaftDriver& raft() { return *m_raft; }
+    [[nodiscard]] SimScheduler& scheduler() { return m_scheduler; }
     [[nodiscard]] SimDiskState& disk() { return m_disk; }
 
     std::set<std::uint16_t> dead;                        ///< ports that refuse
