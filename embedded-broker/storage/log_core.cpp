@@ -187,6 +187,11 @@ void LogCore::noteInIndex(Segment& segment, const BatchHeader& header, std::uint
 }
 
 void LogCore::store(const BatchHeader& header, Slice head, Slice rest, const std::optional<EndMarker>& marker) {
+    // Compacted segments were lost. What the journal or the leader brings in their place may not be compacted.
+    if (cleanOffset > logEnd) {
+        cleanOffset = logEnd;
+        pending.emplace_back(CleanOffsetOp{tp, logEnd, gone});
+    }
     auto& segment = active();
     const auto position = segment.size;
     epochs.assign(header.leaderEpoch, header.baseOffset);

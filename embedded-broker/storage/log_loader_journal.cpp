@@ -71,10 +71,6 @@ Result<void> replay(LogCore& core, const LoadInput& input, Offset recoveryPoint,
                 report.seenEnd = std::max(report.seenEnd, header->nextOffset());
                 return {};
             }
-            if (core.cleanOffset > core.logEnd) { // Compacted segments were lost, and these batches are not compacted.
-                core.cleanOffset = core.logEnd;
-                core.pending.emplace_back(CleanOffsetOp{core.tp, core.logEnd, core.gone});
-            }
             if (core.mustRoll(header->size(), header->lastOffset(), header->maxTimestamp,
                               core.context.scheduler.wallNow()))
                 core.rollSegment();

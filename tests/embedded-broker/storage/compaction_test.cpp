@@ -179,6 +179,36 @@ private slots:
         COMPARE_LINES(*log, {"0-1[]: 1=b:1", "5-5[]: 5=x:3"});
     }
 
+    /// The leader has not compacted what this replica had, so a tombstone would go and leave its value behind.
+    void whatReplacesLostSegmentsIsCompactedAgain() {
+        CompactionRig rig;
+        const auto fill = [&rig](Log& log) {
+            rig.append(log, {.records = {{"a", "1"}}});
+            rig.append(log, {.records = {{"a", {}}}});
+            rig.roll(log);
+        };
+        const auto appendAndCompact = [&rig](Log& log) {
+            rig.append(log, {.records = {{"x", "1"}}});
+            rig.roll(log);
+            rig.compact();
+            rig.advance(seconds(2));
+        };
+        QVERIFY(rig.open());
+        fill(*rig.create());
+        rig.compact();
+        COMPARE_LINES(*rig.log(), {"1-1[H]: 1=a:-"});
+        QVERIFY(rig.manager->shutdown(1));
+        rig.manager.reset();
+        for (const auto& path : rig.disk.files())
+            if (path.contains("/orders-0/0"))
+                QVERIFY(rig.disk.remove(path));
+        QVERIFY(rig.open());
+        fill(*rig.log());
+        appendAndCompact(*rig.log());
+        appendAndCompact(*rig.log());
+        COMPARE_LINES(*rig.log(), {"3-3[]: 3=x:1"});
+    }
+
     void theLargestDeleteRetentionKeepsTombstones() {
         CompactionRig rig;
         rig.config.deleteRetentionMs = std::numeric_limits<std::int64_t>::max();
