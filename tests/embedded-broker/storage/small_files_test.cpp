@@ -125,6 +125,17 @@ private slots:
         QVERIFY(OffsetIndex::decode(asBytes(padded), 10000).entries() == offsets.entries());
         QCOMPARE(OffsetIndex::decode(asBytes(padded), 9000).entries().size(), std::size_t{1});
     }
+    void offsetAndTransactionIndexesOfKafka39() {
+        OffsetIndex offsets;
+        offsets.append(10, 4096);
+        offsets.append(20, 9000);
+        QVERIFY(offsets.encode() == fromHex("0000000a000010000000001400002328"));
+        const auto bytes = fromHex("000000000000000000070000000000000067000000000000006d0000000000000065");
+        QVERIFY(encodeAborted({.producerId = 7, .firstOffset = 103, .lastOffset = 109, .lastStableOffset = 101}) ==
+                bytes);
+        const auto aborted = decodeAborted(bytes);
+        QVERIFY(aborted.size() == 1 && encodeAborted(aborted.front()) == bytes);
+    }
     void metaProperties() {
         FakeDiskFixture fixture;
         fixture.disk.setContent("/d/meta.properties",
