@@ -1,4 +1,5 @@
-// AddPartitionsToTxn (24): from clients one transaction (versions 0-3); from brokers several, to be added to or only looked at (KIP-890).
+// AddPartitionsToTxn (24). Versions 0-3 name one transaction. Later ones name several, to be added to or only verified
+// (KIP-890). Those are meant for brokers, but some clients take the highest version on offer.
 #include "embedded-broker/handlers/access.h"
 #include "embedded-broker/handlers/broker_context.h"
 #include "embedded-broker/handlers/injected_errors.h"
@@ -20,7 +21,7 @@ using Response = protocol::AddPartitionsToTxnResponse;
 using Topics = std::vector<protocol::AddPartitionsToTxnRequest::AddPartitionsToTxnTopic>;
 using TopicResults = std::vector<Response::AddPartitionsToTxnTopicResult>;
 
-constexpr std::int16_t kBrokersFrom = 4;
+constexpr std::int16_t kBatchesFrom = 4;
 constexpr std::int16_t kKnowsFencedFrom = 2;
 /// How long the metadata of this broker may be behind those of a leader that asks.
 constexpr Duration kImageTimeout = milliseconds(100);
@@ -49,24 +50,19 @@ TopicResults results(const Topics& topics, const std::vector<KafkaError>& codes)
     return all;
 }
 
-void fromClient(BrokerContext& broker, const Request<protocol::AddPartitionsToTxnRequest>& request) {
-    const Access access(broker, request.origin());
-    const auto& topics = request->v3AndBelowTopics;
-    const auto partitions = flatten(topics);
-    std::vector<KafkaError> codes(partitions.size(), KafkaError::OperationNotAttempted);
-    const auto answer = [request](const std::vector<KafkaError>& each) {
-        Response response;
-        response.resultsByTopicV3AndBelow = results(request->v3AndBelowTopics, each);
-        request.reply(response);
-    };
-    if (!access.may(Operation::Write, security::ResourceType::TransactionalId, request->v3AndBelowTransactionalId))
-        return answer(std::vector(partitions.size(), KafkaError::TransactionalIdAuthorizationFailed));
+/// Returns a code for each partition if any is refused, because a client adds all of them or none. `mayWrite` takes a
+/// topic's name.
+template <class MayWrite>
+std::optional<std::vector<KafkaError>> refusalsForClient(const BrokerContext& broker, const RequestContext& request,
+                                                         const std::vector<TopicPartition>& partitions,
+                                                         MayWrite mayWrite) {
     if (const auto error = errorInstead(request); error != KafkaError::None && !concernsSinglePartitions(error))
-        return answer(std::vector(partitions.size(), error));
+        return std::vector(partitions.size(), error);
+    std::vector<KafkaError> codes(partitions.size(), KafkaError::OperationNotAttempted);
     bool refused = false;
     for (std::size_t i = 0; i < partitions.size(); ++i) {
         const auto& tp = partitions[i];
-        if ((isInternalTopic(tp.topic) && request.clientId() != "__admin_client") || !access.topic(Operation::Write, tp.topic))
+        if (!mayWrite(tp.topic))
             codes[i] = KafkaError::TopicAuthorizationFailed;
         else if (broker.image->partition(tp.topic, tp.partition) == nullptr)
             codes[i] = KafkaError::UnknownTopicOrPartition;
@@ -76,8 +72,25 @@ void fromClient(BrokerContext& broker, const Request<protocol::AddPartitionsToTx
             continue;
         refused = true;
     }
-    if (refused) // all or nothing: the others were not attempted
-        return answer(codes);
+    return refused ? std::optional(std::move(codes)) : std::nullopt;
+}
+
+void handleSingle(BrokerContext& broker, const Request<protocol::AddPartitionsToTxnRequest>& request) {
+    const Access access(broker, request.origin());
+    const auto partitions = flatten(request->v3AndBelowTopics);
+    const auto answer = [request](const std::vector<KafkaError>& each) {
+        Response response;
+        response.resultsByTopicV3AndBelow = results(request->v3AndBelowTopics, each);
+        request.reply(response);
+    };
+    if (!access.may(Operation::Write, security::ResourceType::TransactionalId, request->v3AndBelowTransactionalId))
+        return answer(std::vector(partitions.size(), KafkaError::TransactionalIdAuthorizationFailed));
+    const auto mayWrite = [&](const std::string& topic) {
+        return (!isInternalTopic(topic) || request.clientId() == "__admin_client") &&
+               access.topic(Operation::Write, topic);
+    };
+    if (const auto refusals = refusalsForClient(broker, request, partitions, mayWrite))
+        return answer(*refusals);
     broker.transactions->addPartitions(request->v3AndBelowTransactionalId, {request->v3AndBelowProducerId, request->v3AndBelowProducerEpoch},
                                        {partitions.begin(), partitions.end()}, 0,
                                        [request, answer, count = partitions.size()](transactions::TransactionError error) {
@@ -92,8 +105,15 @@ struct PendingResults {
     std::size_t missing = 0;
 };
 
-void fromBroker(BrokerContext& broker, const Request<protocol::AddPartitionsToTxnRequest>& request) {
-    if (!Access(broker, request.origin()).cluster(Operation::ClusterAction)) {
+/// Unlike Kafka, we keep a client's markers out of the other coordinators' logs, where Kafka could not load them.
+bool takesMarkers(const std::string& topic) {
+    return !isInternalTopic(topic) || topic == "__consumer_offsets";
+}
+
+void handleBatch(BrokerContext& broker, const Request<protocol::AddPartitionsToTxnRequest>& request) {
+    // As in Kafka, everybody has ClusterAction here if there is no authorizer.
+    const Access access(broker, request.origin());
+    if (broker.authorizer && !access.cluster(Operation::ClusterAction)) {
         Response response;
         response.errorCode = protocol::code(KafkaError::ClusterAuthorizationFailed);
         return request.reply(response);
@@ -113,6 +133,11 @@ void fromBroker(BrokerContext& broker, const Request<protocol::AddPartitionsToTx
             if (--gathering->missing == 0)
                 gathering->request.reply(gathering->response);
         };
+        if (!access.isPeer())
+            if (const auto refusals = refusalsForClient(broker, request, partitions, takesMarkers)) {
+                take(*refusals);
+                continue;
+            }
         const transactions::Producer producer{transaction.producerId, transaction.producerEpoch};
         if (transaction.verifyOnly) {
             std::vector<KafkaError> codes;
@@ -144,9 +169,9 @@ void fromBroker(BrokerContext& broker, const Request<protocol::AddPartitionsToTx
 }
 
 void handle(BrokerContext& broker, Request<protocol::AddPartitionsToTxnRequest> request) {
-    if (request.version() < kBrokersFrom)
-        return fromClient(broker, request);
-    fromBroker(broker, request);
+    if (request.version() < kBatchesFrom)
+        return handleSingle(broker, request);
+    handleBatch(broker, request);
 }
 
 } // namespace

@@ -108,12 +108,14 @@ void ConnectionObservations::noteRequest(protocol::ApiKey api, const protocol::F
     using enum protocol::ApiKey;
     inspect::Observation seen{.kind = ObservationKind::Requested, .api = static_cast<std::int16_t>(api)};
     if (isOfTransaction(api)) {
-        const std::string prefix = api == AddPartitionsToTxn ? "v3_and_below_" : "";
-        seen.inTransaction = !fields[prefix + "transactional_id"].text().empty();
+        const auto& batch = fields["transactions"].fields; // AddPartitionsToTxn from version 4 on
+        const auto& transaction = batch.empty() ? fields : batch.front();
+        const std::string prefix = api == AddPartitionsToTxn && batch.empty() ? "v3_and_below_" : "";
+        seen.inTransaction = !transaction[prefix + "transactional_id"].text().empty();
         seen.aborts = api == EndTxn && fields["committed"].number == 0;
-        if (const auto* id = fields.find(prefix + "producer_id")) {
+        if (const auto* id = transaction.find(prefix + "producer_id")) {
             seen.producerId = id->number;
-            seen.producerEpoch = static_cast<ProducerEpoch>(fields[prefix + "producer_epoch"].number);
+            seen.producerEpoch = static_cast<ProducerEpoch>(transaction[prefix + "producer_epoch"].number);
         }
     } else if (api == OffsetFetch) {
         noteResuming(fields);

@@ -128,6 +128,10 @@ private:
         for (const auto& topic : request.v3AndBelowTopics)
             for (const PartitionIndex index : topic.partitions)
                 addPartition(topic.name, {}, index);
+        for (const auto& transaction : request.transactions)
+            for (const auto& topic : transaction.topics)
+                for (const PartitionIndex index : topic.partitions)
+                    addPartition(topic.name, {}, index);
     }
 
     void add(const protocol::ShareFetchRequest& request) {

@@ -172,6 +172,19 @@ private slots:
         rig.storage.settle();
         QCOMPARE(errorOf(patient), code(KafkaError::None));
         QCOMPARE(coordinator.describe("tx")->partitions.size(), std::size_t{1});
+
+        // Without an authorizer, a client may send this version too.
+        const auto errorForClient = [&](const char* topic) {
+            transaction.topics.back().name = topic;
+            const auto pending = rig.ask<protocol::AddPartitionsToTxnResponse>(request, 5, "app", false);
+            rig.storage.settle();
+            return errorOf(pending);
+        };
+        rig.createTopic("other");
+        QCOMPARE(errorForClient("missing"), code(KafkaError::UnknownTopicOrPartition));
+        QCOMPARE(errorForClient("__transaction_state"), code(KafkaError::TopicAuthorizationFailed));
+        QCOMPARE(errorForClient("other"), code(KafkaError::None));
+        QCOMPARE(coordinator.describe("tx")->partitions.size(), std::size_t{2});
     }
 
     void noListIsGivenWhileALogCannotBeRead() {
