@@ -60,6 +60,7 @@ private slots:
             {"app@host (github.com/segmentio/kafka-go)", "", "Set Writer.RequiredAcks = kafka.RequireAll"},
             {"kafkajs", "", "Pass acks: -1 to send()"},
             {"a", "kafka-python", "Pass acks='all'"},
+            {"aiokafka-producer-1", "", "Pass acks='all'"},
             {"a", "homemade", "Set acks=all (in Java's spelling; this client's library is unknown)"}};
         for (const auto& [name, software, fix] : cases) {
             Rig rig;
