@@ -188,8 +188,7 @@ TransactionCoordinator::Listing TransactionCoordinator::list() const {
     Listing listing;
     for (const auto& [partition, slot] : m_slots) {
         if (!slot.loaded) {
-            if (slot.shard)
-                listing.error = TransactionError::CoordinatorLoadInProgress;
+            listing.error = TransactionError::CoordinatorLoadInProgress; // also between two attempts
             continue;
         }
         auto some = slot.shard->list();

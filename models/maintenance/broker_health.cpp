@@ -3,6 +3,7 @@
 #include "models/operations/operation.h"
 #include "models/session/cluster_health.h"
 #include "models/session/observer.h"
+#include "models/wire/coordinator_check.h"
 
 namespace models::maintenance {
 
@@ -108,6 +109,25 @@ operations::Section troubledTopicSection(const session::TopicsSnapshot& topics, 
             false,       certainty.isExact() ? Text::tr("All replicas are in sync.") : Text::tr("None was found.")};
 }
 
+/// Raises `level` for coordinators that are out of service or could not be checked, and returns a note about each.
+QStringList judgeCoordinators(const client::ClientConfig& config, const session::BrokersSnapshot& brokers,
+                              session::HealthLevel& level) {
+    QList<client::Node> answering;
+    for (const auto& broker : brokers.brokers)
+        if (broker.state == session::BrokerState::Up)
+            answering.append({broker.id, broker.host, broker.port, broker.rack});
+    QStringList notes;
+    for (const auto& problem : wire::checkCoordinators(config, answering)) {
+        level = std::max(level, problem.isOutOfService ? session::HealthLevel::Bad : session::HealthLevel::Unknown);
+        const QString sentence =
+            problem.isOutOfService
+                ? Text::tr("A coordinator on broker %1 is out of service (%2). The broker's log says why.")
+                : Text::tr("A coordinator on broker %1 could not be checked (%2).");
+        notes.append(sentence.arg(QString::number(problem.broker), problem.error.toString()));
+    }
+    return notes;
+}
+
 Result<operations::Answer> checkBrokerHealth(const operations::Arguments&, operations::Context& context) {
     auto* observer = TRY(context.backend<session::Observer>());
     const auto seen = TRY(observer->observeHealth());
@@ -120,6 +140,7 @@ Result<operations::Answer> checkBrokerHealth(const operations::Arguments&, opera
                 *count = session::problemCount(static_cast<int>(count->value), partial);
         health.level = std::max(health.level, session::HealthLevel::Unknown);
     }
+    const auto coordinatorNotes = judgeCoordinators(context.cluster().config, *seen.brokers, health.level);
     const int leader = seen.brokers->quorumLeader;
     const PlainTable summary{
         {{u"health"_s, Text::tr("Health")},
@@ -147,6 +168,7 @@ Result<operations::Answer> checkBrokerHealth(const operations::Arguments&, opera
             Text::tr("More partitions may be under min ISR, because %1.").arg(health.underMinIsr.certainty.reason));
     if (health.underMinIsr.value > 0)
         answer.notes.append(Text::tr("Partitions under min ISR refuse writes with acks=all."));
+    answer.notes += coordinatorNotes;
     answer.ok = health.level == session::HealthLevel::Good;
     return answer;
 }
@@ -158,9 +180,9 @@ void declareBrokerHealth(operations::Registry& registry) {
         .id = u"broker health"_s,
         .title = Text::tr("Check the cluster's health"),
         .description =
-            Text::tr("Checks that every broker answers, that the quorum has a leader and that all replicas are in "
-                     "sync. The check "
-                     "also fails if that cannot be found out, for example because the login may not see every topic."),
+            Text::tr("Checks that every broker answers and serves its groups and transactions, that the quorum has a "
+                     "leader and that all replicas are in sync. The check also fails if that cannot be found out, for "
+                     "example because the login may not see every topic."),
         .examples = {{}},
         .query = checkBrokerHealth,
     });

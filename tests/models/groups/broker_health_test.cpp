@@ -51,6 +51,40 @@ private slots:
         observer->cancel();
         QVERIFY(rig.query("broker health").error().code == ErrorCode::Cancelled);
     }
+
+    void aCoordinatorThatCannotReadItsLogIsFoundThroughAnyBroker_data() {
+        QTest::addColumn<QString>("topic");
+        QTest::addColumn<QByteArray>("key");
+        QTest::newRow("transactions") << "__transaction_state" << QByteArray("0000000178");
+        QTest::newRow("groups") << "__consumer_offsets" << QByteArray("0002000178");
+        QTest::newRow("share groups") << "__share_group_state" << "0000000178" + QByteArray(40, '0');
+    }
+    void aCoordinatorThatCannotReadItsLogIsFoundThroughAnyBroker() {
+        QFETCH(QString, topic);
+        QFETCH(QByteArray, key);
+        tests::ProcessCluster cluster(2, 1);
+        QVERIFY(cluster.start());
+        const client::ClientConfig config{u"127.0.0.1:%1"_s.arg(cluster.port(1)), {}, {}};
+        tests::OperationRig rig(config);
+        rig.registry = workbench::allOperations();
+        rig.provide(std::make_shared<session::Observer>(config));
+        // One of its two partitions is on each broker, and only broker 2 loads its partition again.
+        QVERIFY(rig.run(topics::CreateTopic{{topic, 2, 1, {}}}));
+        const auto record = QByteArray::fromHex(key) + '|' + QByteArray::fromHex("0063"); // a version of the future
+        for (const char* partition : {"0", "1"})
+            QCOMPARE(tests::ProcessCluster::run({"kcat", "-P", "-b", cluster.bootstrap(), "-t", topic.toStdString(),
+                                                 "-p", partition, "-K|", "-X", "client.id=__admin_client"},
+                                                record.toStdString())
+                         .exitCode,
+                     0);
+        cluster.killNode(2);
+        QVERIFY(cluster.startNode(2));
+        const auto isFound = [&rig] {
+            const auto answer = rig.query("broker health");
+            return answer && !answer->ok && answer->notes.join(u' ').contains(u"on broker 2 is out of service");
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(isFound(), 60'000);
+    }
 };
 
 SAMSA_TEST(BrokerHealthTest)
