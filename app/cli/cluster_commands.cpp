@@ -207,7 +207,8 @@ void addShape(CLI::App* command, Options& options) {
                       "print the passwords of a secure cluster's users instead of only naming the file");
     command->add_option("--port", options.port,
                         "port of the first broker; the others follow, controllers start 10 higher (default: free "
-                        "ports, chosen once and kept)");
+                        "ports, chosen once and kept). A stopped cluster moves there with its data; 0 moves it to free "
+                        "ports if its own are taken");
 }
 
 void addFromBackup(CLI::App* command, Options& options) {

@@ -27,6 +27,11 @@ void printEvent(const Event& event) {
         fmt::print(stderr, "samsa: node {}: {}\n", event.node, printable(event.logTail));
 }
 
+/// A broker that the user or the lab has killed or stopped is in another state.
+bool haveAllCrashed(const ClusterStatus& cluster) {
+    return std::ranges::all_of(cluster.nodes, [](const NodeStatus& node) { return node.state == NodeState::Crashed; });
+}
+
 } // namespace
 
 // A second signal ends this process at once. The supervisor then stops the cluster, because the lease has ended.
@@ -40,6 +45,7 @@ int Foreground::stay(ClusterClient& client) const {
     std::fflush(stdout);
     fmt::print(stderr, "samsa: {} is ready; press Ctrl+C to stop it\n", cluster->name);
     platform::Awaited awaited[] = {{client.fd()}, {m_signals.descriptor()}};
+    bool hasCrashed = haveAllCrashed(*cluster);
     for (bool isStopping = false; !isStopping;) {
         const auto messages = client.receive();
         if (!messages)
@@ -48,14 +54,20 @@ int Foreground::stay(ClusterClient& client) const {
             if (const auto* event = std::get_if<Event>(&message)) {
                 printEvent(*event);
                 isStopping = isStopping || event->kind == EventKind::ClusterStopping;
+                if (!isStopping)
+                    hasCrashed = haveAllCrashed(event->status);
             }
-        if (!isStopping && m_signals.take())
+        if (!isStopping && (hasCrashed || m_signals.take()))
             isStopping = client.send({.action = Action::Stop}).has_value();
         if (!isStopping)
             platform::waitFor(awaited, platform::kForever);
     }
     if (const auto ended = client.waitForEnd(kStopTimeout); !ended)
         return report(ended.error());
+    if (hasCrashed)
+        return report(
+            {broker::ErrorCode::Unavailable,
+             fmt::format("{} has stopped because all its brokers have died; its data is kept", cluster->name)});
     fmt::print(stderr, "samsa: {} has stopped, and its data is kept\n", cluster->name);
     return kOk;
 }

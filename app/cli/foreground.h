@@ -12,7 +12,8 @@ public:
     Foreground();
 
     /// Takes the connection that holds the cluster's lease. Returns an exit code once the cluster has stopped: after
-    /// SIGTERM, SIGINT or SIGHUP, or because another command or the window has stopped it.
+    /// SIGTERM, SIGINT or SIGHUP, or because another command or the window has stopped it. If all its brokers
+    /// have died by themselves, it stops the cluster and fails, so that a service manager starts it again.
     int stay(broker::cluster::ClusterClient& client) const;
 
 private:

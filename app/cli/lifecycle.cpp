@@ -158,6 +158,12 @@ int resetNow(const Options& options) {
     return show(options, startAll(spec));
 }
 
+void reportMove(const ClusterStatus& before) {
+    if (const auto after = recordedStatus(before.name); after && after->bootstrapServers != before.bootstrapServers)
+        fmt::print(stderr, "samsa: {} has moved from {} to {}, with its data\n", before.name, before.bootstrapServers,
+                   after->bootstrapServers);
+}
+
 int upgradeNow(const Options& options) {
     const auto raised = upgradeFeatures(options.name, options.features);
     if (!raised)
@@ -208,8 +214,12 @@ int up(const Options& options) {
             print(describeExposure(*status));
         return started;
     };
-    const bool configures = !options.settings.empty() || !options.listen.empty() || !options.topics.empty();
+    const auto before = recordedStatus(options.name);
+    const bool mayMove = before && options.port && *options.port != before->nodes.front().port;
+    const bool configures = mayMove || !options.settings.empty() || !options.listen.empty() || !options.topics.empty();
     int code = configures ? changeCluster(options, "ConfigureCluster", {}, commandLine(options.words), start) : start();
+    if (mayMove)
+        reportMove(*before);
     if (code == kOk)
         code = state.apply(options.name, options.json);
     if (!lease)

@@ -8,6 +8,8 @@
 #include "models/localcluster/configure_cluster.h"
 #include "models/localcluster/delete_cluster.h"
 #include "models/localcluster/logins.h"
+#include "models/localcluster/taken_port.h"
+#include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
 #include "ui/localcluster/close_dialog.h"
 #include "ui/localcluster/start_cluster_dialog.h"
@@ -240,8 +242,22 @@ void LocalClusterActions::promptForNewCluster(const StartOptions& proposal) {
 void LocalClusterActions::start(const LocalCluster& cluster) {
     StartOptions options;
     options.name = cluster.name;
+    startWith(cluster, options);
+}
+
+void LocalClusterActions::startWith(const LocalCluster& cluster, const StartOptions& options) {
     m_main.notify({tr("Starting the local cluster %1").arg(cluster.name), Tone::Info});
-    m_services.local.start(options, reportResult(cluster, tr("%1 is running").arg(cluster.name)));
+    m_services.local.start(options, [this, cluster, options](const Outcome& problem) {
+        const QString key = Services::localKey(cluster.name);
+        const auto* session = m_services.session(key);
+        const bool isLocked = session != nullptr && session->isReadOnly(); // A lock may know it by its address.
+        const auto offer = problem && !isLocked ? localcluster::offerOtherPorts(options, *problem) : std::nullopt;
+        if (offer)
+            m_main.notify({offer->text, Tone::Bad, offer->actionText,
+                           [this, cluster, offer] { startWith(cluster, offer->options); }, key});
+        else
+            reportResult(cluster, tr("%1 is running").arg(cluster.name))(problem);
+    });
 }
 
 void LocalClusterActions::stop(const LocalCluster& cluster) {

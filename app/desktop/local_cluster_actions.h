@@ -47,6 +47,7 @@ private:
     void makeCommands();
     void refresh();
     void start(const LocalCluster& cluster);
+    void startWith(const LocalCluster& cluster, const models::localcluster::StartOptions& options);
     void stop(const LocalCluster& cluster);
     void keep(const LocalCluster& cluster);
     void addBroker(const LocalCluster& cluster);

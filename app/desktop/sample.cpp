@@ -1,6 +1,7 @@
 #include "app/desktop/sample.h"
 
 #include "models/localcluster/logins.h"
+#include "models/localcluster/taken_port.h"
 #include "models/session/cluster_session.h"
 #include "models/timeline/timeline.h"
 #include "ui/theme/icons.h"
@@ -123,12 +124,14 @@ void Sample::startIn(const QString& cluster) {
 
 void Sample::startCluster(const StartOptions& options) {
     m_main.notify({tr("Starting the local cluster %1").arg(options.name), Tone::Info});
-    m_services.local.start(options, [this, name = options.name](const auto& problem) {
-        if (problem)
+    m_services.local.start(options, [this, options, name = options.name](const auto& problem) {
+        if (!problem)
+            startLoad(name);
+        else if (const auto offer = models::localcluster::offerOtherPorts(options, *problem))
+            m_main.notify({offer->text, Tone::Bad, offer->actionText, [this, offer] { startCluster(offer->options); }});
+        else
             m_main.notify({tr("Could not start the local cluster %1: %2").arg(name, *problem), Tone::Bad,
                            tr("Try again"), [this, name] { startIn(name); }});
-        else
-            startLoad(name);
     });
 }
 

@@ -7,6 +7,7 @@
 #include "embedded-broker/cluster/files.h"
 #include "embedded-broker/cluster/home.h"
 #include "embedded-broker/cluster/listeners.h"
+#include "embedded-broker/cluster/port_move.h"
 #include "embedded-broker/cluster/secrets.h"
 #include "embedded-broker/cluster/settings_check.h"
 #include "embedded-broker/platform/socket.h"
@@ -118,6 +119,25 @@ Result<void> checkConfirmed(const ClusterSpec& spec, const ClusterFile& file, co
                             fmt::join(addresses, " and ")));
 }
 
+Result<ClusterFile> planMove(const ClusterFile& file, const ClusterPaths& paths, std::uint16_t firstPort,
+                             PortReservations& reservations) {
+    auto claimed = claimedPorts();
+    const auto claim = [&claimed](std::uint16_t first) {
+        for (const auto port : portsOfBlock(first))
+            claimed.insert(port);
+    };
+    if (firstPort != kAnyPort) {
+        TRY(planCluster({}, firstPort, {})); // It checks that the block fits.
+        claim(firstPort);
+    }
+    return withOtherPorts(file, paths, firstPort, [&](const std::string& address) {
+        const auto first = choosePorts(claimed, false, reservations, address);
+        if (first)
+            claim(*first);
+        return first;
+    });
+}
+
 } // namespace
 
 std::optional<Descriptor> reservePorts(std::uint16_t first) {
@@ -129,9 +149,9 @@ std::optional<Descriptor> reservePorts(std::uint16_t first) {
 
 Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& paths, PortReservations& reservations) {
     TRY(checkEngine(spec.engine.value_or(Engine::Samsa), spec.kafkaHome));
-    std::uint16_t first = 0;
-    if (spec.firstPort) {
-        first = *spec.firstPort;
+    std::uint16_t first = spec.firstPort.value_or(kAnyPort);
+    const bool isGiven = first != kAnyPort;
+    if (isGiven) {
         reservations.push_back(reservePorts(first).value_or(Descriptor()));
     } else {
         const auto chosen = TRY(choosePorts(claimedPorts(), spec.ephemeral || !spec.from.empty(), reservations));
@@ -139,7 +159,7 @@ Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& 
     }
     const auto random = makeSystemRandom();
     auto file = TRY(planCluster(spec, first, Uuid::random(*random).toString()));
-    if (spec.firstPort) {
+    if (isGiven) {
         for (const auto& node : file.nodes)
             if (auto free = checkPortFree(node.port); !free)
                 return fail(free.error().code,
@@ -170,8 +190,12 @@ Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, Clust
                                                           "'samsa cluster add {0}' adds one, 'samsa cluster down "
                                                           "{0} --delete' removes the cluster",
                                                           spec.name, file.nodes.size(), *spec.brokers));
-    if (spec.firstPort && *spec.firstPort != file.nodes.front().port)
-        return differs(fmt::format("its first port is {}", file.nodes.front().port));
+    const bool wantsOtherPorts = spec.firstPort && *spec.firstPort != file.nodes.front().port;
+    if (wantsOtherPorts && running && *spec.firstPort != kAnyPort)
+        return fail(ErrorCode::AlreadyExists,
+                    fmt::format("the cluster '{0}' is running, and its first port is {1}; to move it, run 'samsa "
+                                "cluster down {0}' first, which keeps its data",
+                                spec.name, file.nodes.front().port));
     if (spec.engine && *spec.engine != file.engine)
         return differs(fmt::format("its engine is {}", toString(file.engine)));
     if (spec.secure && !file.secure)
@@ -205,6 +229,10 @@ Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, Clust
         auto wanted = TRY(parseListen(*spec.listen));
         TRY(placeListeners(std::move(wanted), file, false, reservations));
         changed = changed || file.listeners != before.listeners;
+    }
+    if (wantsOtherPorts && !running) {
+        file = TRY(planMove(file, paths, *spec.firstPort, reservations));
+        changed = true;
     }
     // The supervisor of a running cluster does this itself, and leaves the brokers alone.
     if (spec.registry && !running) {

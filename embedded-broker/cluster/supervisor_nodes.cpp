@@ -59,8 +59,8 @@ Result<void> Supervisor::startNode(Node& one) {
             return fail(
                 free.error().code,
                 fmt::format(
-                    "node {} cannot start: {}. Stop that program (find it with 'ss -ltnp sport = :{}'), or recreate "
-                    "the cluster on different ports: 'samsa cluster down {} --delete', then 'up' with --port",
+                    "node {} cannot start: {}. Stop that program (find it with 'ss -ltnp sport = :{}'), or move "
+                    "the stopped cluster to free ports with 'samsa cluster up {} --port 0', which keeps its data",
                     one.plan.id, free.error().message, listener.port, m_file.name));
     }
     TRY(makePrivateDirectory(paths.node(one.plan.id)));

@@ -80,12 +80,26 @@ std::span<const MessageTemplate> clusterMessageTemplates() {
              "models::Reason",
              "the cluster '%1' exists and %2; remove it with 'samsa cluster down %1 --delete', or choose another name"),
          "2"},
-        {QT_TRANSLATE_NOOP("models::Reason", "its first port is %1")},
         {QT_TRANSLATE_NOOP("models::Reason", "its engine is %1")},
         {QT_TRANSLATE_NOOP("models::Reason", "is not secure")},
         {QT_TRANSLATE_NOOP("models::Reason", "has no racks")},
         {QT_TRANSLATE_NOOP("models::Reason", "was created with --log-dirs %1")},
         {QT_TRANSLATE_NOOP("models::Reason", "was created with --racks %1")},
+
+        // A move to other ports.
+        {QT_TRANSLATE_NOOP("models::Reason", "the cluster '%1' is running, and its first port is %2; to move it, run "
+                                             "'samsa cluster down %1' first, which keeps its data")},
+        {QT_TRANSLATE_NOOP("models::Reason", "the cluster '%1' cannot move to other ports, because it sets %2; change "
+                                             "the ports in that setting instead")},
+        {QT_TRANSLATE_NOOP("models::Reason", "the cluster '%1' cannot move to other ports, because its dynamic quorum "
+                                             "stores the controllers' addresses")},
+        {QT_TRANSLATE_NOOP("models::Reason",
+                           "the cluster '%1' cannot move to other ports, because its snapshot '%2' has a dynamic "
+                           "quorum, which stores the controllers' addresses; delete that snapshot first")},
+        {QT_TRANSLATE_NOOP("models::Reason", "port %1 belongs to the cluster's schema registry")},
+        {QT_TRANSLATE_NOOP("models::Reason", "%1; the cluster keeps its ports"), "1"},
+        {QT_TRANSLATE_NOOP("models::Reason", "the listener %1 cannot move, because port %2 is forwarded to its port "
+                                             "%3; give it other ports with --listen")},
 
         // Access from other machines, as forWindow() words it.
         {QT_TRANSLATE_NOOP("models::Reason", "%1 is not an address of this machine")},
@@ -131,8 +145,8 @@ std::span<const MessageTemplate> clusterMessageTemplates() {
          "2"},
         {QT_TRANSLATE_NOOP(
              "models::Reason",
-             "node %1 cannot start: %2. Stop that program (find it with 'ss -ltnp sport = :%3'), or recreate the "
-             "cluster on different ports: 'samsa cluster down %4 --delete', then 'up' with --port"),
+             "node %1 cannot start: %2. Stop that program (find it with 'ss -ltnp sport = :%3'), or move the "
+             "stopped cluster to free ports with 'samsa cluster up %4 --port 0', which keeps its data"),
          "2"},
         {QT_TRANSLATE_NOOP("models::Reason", "node %1 %2 before it was ready; it printed nothing"), "2"},
         {QT_TRANSLATE_NOOP("models::Reason", "node %1 %2 before it was ready. The end of its log:"), "2"},

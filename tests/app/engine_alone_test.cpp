@@ -1,5 +1,7 @@
 // The programs of the engine's packages, in a folder without the others. tests/compatibility/delivery/packages installs
 // them.
+#include "embedded-broker/platform/process.h"
+#include "embedded-broker/platform/socket.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
 #include "tests/support/test_registry.h"
@@ -156,8 +158,43 @@ private slots:
         QVERIFY(endsWith(0));
         QCOMPARE(typed(u"cluster status dev --json"_s).json()[u"nodes"][0][u"state"].toString(), u"stopped"_s);
         QVERIFY(start(u"orders:1"_s).contains("keeps its 3 partitions"));
+        QCOMPARE(typed(u"cluster kill dev 1"_s).code, 0);
         QCOMPARE(typed(u"cluster down dev"_s).code, 0);
         QVERIFY(endsWith(0));
+
+        QVERIFY(start(u"orders"_s).contains("is ready"));
+        const int pid = typed(u"cluster status dev --json"_s).json()[u"nodes"][0][u"pid"].toInt();
+        QVERIFY(pid > 0);
+        platform::signalProcess(pid, platform::Signal::Kill);
+        QVERIFY(endsWith(1));
+        QVERIFY(front.readAll().contains("all its brokers have died"));
+    }
+
+    void aStoppedClusterMovesToOtherPortsWithItsData() {
+        const int first = tests::ClusterHome::freePorts();
+        const auto portNow = [&] { return typed(u"cluster status dev --json"_s).json()[u"nodes"][0][u"port"].toInt(); };
+        const auto hasItsTopic = [&](const QString& options = {}) {
+            const auto up = typed(u"cluster up dev --topic orders:1 "_s + options);
+            return up.code == 0 && up.err.contains("keeps its 3 partitions");
+        };
+        QCOMPARE(typed(u"cluster up dev --registry --topic orders:3 --port %1"_s.arg(first)).code, 0);
+        QCOMPARE(typed(u"cluster snapshot dev old"_s).code, 0);
+        QVERIFY(typed(u"cluster up dev --port %1"_s.arg(first + 1)).err.contains("is running"));
+        QCOMPARE(typed(u"cluster down dev"_s).code, 0);
+
+        const auto other = platform::listenOn({platform::IpAddress::loopback(), static_cast<std::uint16_t>(first)}, 16);
+        QVERIFY(other);
+        QVERIFY(typed(u"cluster up dev"_s).err.contains("samsa cluster up dev --port 0"));
+        QVERIFY(typed(u"cluster up dev --port %1"_s.arg(first - 1)).err.contains("keeps its ports"));
+        QCOMPARE(portNow(), first);
+
+        // Each broker takes the port of the next.
+        QVERIFY(hasItsTopic(u"--port %1"_s.arg(first + 1)));
+        QCOMPARE(portNow(), first + 1);
+        QVERIFY(printed(u"cluster env dev"_s).contains("http://localhost:" + QByteArray::number(first + 10)));
+        QCOMPARE(typed(u"cluster rewind dev old"_s).code, 0);
+        QVERIFY(hasItsTopic());
+        QCOMPARE(portNow(), first + 1);
     }
 
     void twoListenersOnOneAddressShareARegistry() {

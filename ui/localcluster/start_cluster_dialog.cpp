@@ -94,8 +94,7 @@ void StartClusterDialog::make(const StartOptions& now) {
     m_port->setRange(kPortMin - 1, kPortMax);
     m_port->setSpecialValueText(tr("automatic"));
     m_port->setValue(now.firstPort.value_or(kPortMin - 1));
-    m_port->setToolTip(
-        tr("The other brokers use the next ports. Ports stay the same for as long as the cluster exists."));
+    m_port->setToolTip(tr("The other brokers use the next ports. The cluster keeps its ports unless you move it."));
     m_racks = add(tr("Racks"), new widgets::NumberBox(this));
     m_racks->setRange(0, kBrokersMax);
     m_racks->setSpecialValueText(tr("none"));

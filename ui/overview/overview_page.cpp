@@ -4,6 +4,7 @@
 #include "models/changes/change_service.h"
 #include "models/localcluster/broker_action.h"
 #include "models/localcluster/local_cluster_service.h"
+#include "models/localcluster/taken_port.h"
 #include "models/maintenance/throttle_cleaner.h"
 #include "models/metrics/metrics_store.h"
 #include "models/session/cluster_session.h"
@@ -214,17 +215,31 @@ void OverviewPage::makeActions() {
         if (problem)
             context().notify({*problem, theme::Tone::Bad});
     };
+    const auto start = [this, told] {
+        models::localcluster::StartOptions options;
+        options.name = m_localName;
+        m_local->start(options, [this, page = QPointer(this), told, options](const auto& problem) {
+            if (!page || !problem)
+                return;
+            const auto offer = models::localcluster::offerOtherPorts(options, *problem);
+            if (!offer)
+                return told(problem);
+            // The notice may outlive this page.
+            const auto move = [page, told, local = m_local, offer] {
+                local->start(offer->options, [page, told](const auto& failure) {
+                    if (page)
+                        told(failure);
+                });
+            };
+            context().notify({offer->text, theme::Tone::Bad, offer->actionText, move});
+        });
+    };
     m_start = actions.add({.id = QStringLiteral("overview.startCluster"),
                            .text = tr("Start cluster"),
                            .context = here,
                            .safety = shell::Safety::Changes,
                            .explanation = tr("Start this cluster's brokers with their existing data"),
-                           .run =
-                               [this, told] {
-                                   models::localcluster::StartOptions options;
-                                   options.name = m_localName;
-                                   m_local->start(options, told);
-                               }},
+                           .run = start},
                           this);
     m_stop = actions.add(
         {.id = QStringLiteral("overview.stopCluster"),

@@ -1,4 +1,5 @@
 // The supervisor with real processes: only the broker is a fake one.
+#include "embedded-broker/cluster/port_move.h"
 #include "embedded-broker/platform/process.h"
 #include "embedded-broker/platform/socket.h"
 #include "tests/support/cluster_home.h"
@@ -366,6 +367,37 @@ private slots:
         QVERIFY(client.error().code == ErrorCode::Busy);
         QVERIFY(client.error().message.find(std::to_string(*spec.firstPort + 1)) != std::string::npos);
         QVERIFY(clusterNames().empty());
+    }
+
+    void anyPortMovesOnlyWhatIsTaken() {
+        ClusterHome home;
+        auto spec = specOf("c", 1);
+        spec.listen.emplace().push_back({"SECOND://localhost", {}});
+        auto client = ClusterClient::start(spec);
+        QVERIFY(client && client->call({.action = Action::Stop}, kLimit) && client->waitForEnd(kLimit));
+        const auto portOf = [](int listener) { return recordedStatus("c")->listeners.at(listener).port; };
+        const auto take = [](int port) {
+            return platform::listenOn({platform::IpAddress::loopback(), static_cast<std::uint16_t>(port)}, 16);
+        };
+        const auto first = portOf(0);
+        const auto second = portOf(1);
+        spec.listen.reset();
+        spec.firstPort = kAnyPort;
+
+        const Descriptor ofSecond = take(second);
+        QVERIFY(changeCluster(spec));
+        QVERIFY(portOf(0) == first && portOf(1) != second);
+
+        const Descriptor ofController = take(first + kControllerPortOffset);
+        QFile quorum(
+            QString::fromStdString(recordedStatus("c")->nodes[0].logDirectory + "/__cluster_metadata-0/quorum-state"));
+        QVERIFY(QDir().mkpath(QFileInfo(quorum).path()) && quorum.open(QFile::WriteOnly));
+        quorum.write(R"({"leaderId":1,"leaderEpoch":1,"data_version":1})");
+        quorum.close();
+        const auto dynamic = changeCluster(spec);
+        QVERIFY(!dynamic && dynamic.error().message.contains("dynamic quorum") && portOf(0) == first);
+        QVERIFY(quorum.remove() && changeCluster(spec));
+        QVERIFY(portOf(0) != first && portOf(0) != portOf(1));
     }
 
     void resetKeepsNameAndPortsAndRemoveNothing() {

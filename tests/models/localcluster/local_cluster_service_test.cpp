@@ -1,10 +1,12 @@
 #include "models/localcluster/local_cluster_service.h"
 
 #include "embedded-broker/cluster/lab_client.h"
+#include "embedded-broker/platform/socket.h"
 #include "models/changes/change_service.h"
 #include "models/localcluster/configure_cluster.h"
 #include "models/localcluster/delete_cluster.h"
 #include "models/localcluster/local_control.h"
+#include "models/localcluster/taken_port.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/loopback.h"
 #include "tests/support/test_registry.h"
@@ -299,6 +301,31 @@ private slots:
         QVERIFY(broker::cluster::clusterStatus("c")->serving());
         LocalClusterService next;
         QTRY_VERIFY(next.cluster(u"c"_s) && next.cluster(u"c"_s)->serving());
+    }
+
+    void otherPortsAreOfferedWhenOneIsTaken() {
+        ClusterHome home;
+        LocalClusterService service;
+        const tests::WideReasons language;
+        auto wanted = options(u"c"_s, 1);
+        const quint16 port = ClusterHome::freePorts();
+        wanted.firstPort = port;
+        Answer started;
+        service.start(wanted, started.done());
+        VERIFY_DONE(started);
+        service.stop(u"c"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(!service.cluster(u"c"_s)->up, 30'000);
+
+        const auto other = platform::listenOn({platform::IpAddress::loopback(), port}, 16);
+        Answer busy;
+        service.start(wanted, busy.done());
+        QTRY_VERIFY_WITH_TIMEOUT(busy.came, 30'000);
+        const auto offer = offerOtherPorts(wanted, busy.outcome.value_or(QString()));
+        QVERIFY(offer && offer->text.contains(QString::number(port)));
+        Answer moved;
+        service.start(offer->options, moved.done());
+        VERIFY_DONE(moved);
+        QVERIFY(service.cluster(u"c"_s)->nodes[0].port != port);
     }
 
     void settingsAreChangedWhileItRunsAndRefusedWhereTheyCannotBe() {
