@@ -18,6 +18,14 @@ QString differenceText(const models::operations::PlanLine& line) {
                                 : u"%1 -> %2"_s.arg(line.before, line.after);
 }
 
+/// One line for each sentence, below an empty one.
+QString paragraphOf(const QStringList& sentences) {
+    QString text;
+    for (const auto& sentence : sentences)
+        text += u'\n' + safeText(sentence);
+    return sentences.isEmpty() ? text : QString(text + u'\n');
+}
+
 } // namespace
 
 QString planText(const models::operations::Plan& plan, const models::operations::ClusterInfo& cluster) {
@@ -34,22 +42,25 @@ QString planText(const models::operations::Plan& plan, const models::operations:
         text += u'\n' + alignedRows(rows, {}, u"  "_s);
 
     QStringList sentences = plan.consequences + plan.details;
-    if (!plan.headline.isEmpty() && !(sentences + plan.losses).contains(plan.headline))
+    if (!plan.headline.isEmpty() && !(sentences + plan.losses).contains(plan.headline)) {
+        sentences.removeIf([&plan](const QString& sentence) { return plan.headline.contains(sentence); });
         sentences.prepend(plan.headline);
+    }
     for (const auto& each : plan.affected)
         if (!plan.warnings.contains(each.effect))
             sentences.append(Text::tr("Affects %1: %2").arg(each.name, each.effect));
     for (const auto& assumption : plan.assumptions)
         if (!assumption.statement.isEmpty())
             sentences.append(Text::tr("Assumes: %1").arg(assumption.statement));
+    QStringList warnings;
     for (const auto& warning : plan.warnings)
-        sentences.append(Text::tr("Warning: %1").arg(warning));
+        warnings.append(Text::tr("Warning: %1").arg(warning));
     for (const auto& loss : plan.losses)
-        sentences.append(Text::tr("DATA LOSS: %1").arg(loss));
-    sentences.append(plan.undoText);
-    text += u'\n';
-    for (const auto& sentence : std::as_const(sentences))
-        text += safeText(sentence) + u'\n';
+        warnings.append(Text::tr("DATA LOSS: %1").arg(loss));
+    if (warnings.isEmpty())
+        text += paragraphOf(sentences << plan.undoText);
+    else
+        text += paragraphOf(sentences) + paragraphOf(warnings) + paragraphOf({plan.undoText});
     if (models::changes::isKubectlCommand(plan.command)) // It is not indented, so that it can be pasted.
         text += u'\n' + Text::tr("To make the change last, run this instead:") + u"\n\n"_s +
                 safeText(plan.command, true) + u"\n\n"_s;

@@ -1,11 +1,14 @@
 // `samsa replay` and `samsa import`: copies a range of messages, or those of a file, with its plan first and its
-// progress on standard error. After a crash, the same command resumes where it stopped.
+// progress on standard error. After a crash, the same command resumes where it stopped; for a pipe, see
+// unfinished_import.h.
 #include "app/commands/change_command.h"
 #include "app/commands/command_table.h"
 #include "app/commands/commands.h"
 #include "app/commands/option_groups.h"
+#include "app/commands/plan_text.h"
 #include "app/commands/printing.h"
 #include "app/commands/standard_input.h"
+#include "app/commands/unfinished_import.h"
 #include "app/common/apply_plan.h"
 #include "app/common/exit_code.h"
 #include "app/common/interrupts.h"
@@ -13,10 +16,10 @@
 #include "app/common/progress_line.h"
 #include "app/common/terminal.h"
 #include "embedded-broker/platform/program_end.h"
-#include "embedded-broker/platform/terminal.h"
 #include "models/base/format.h"
 #include "models/replay/duplicates.h"
 #include "models/replay/edits.h"
+#include "models/replay/piped_input.h"
 #include "models/replay/replay_messages.h"
 
 #include <QDeadlineTimer>
@@ -70,6 +73,8 @@ Result<replay::CopyOptions> copyOptionsOf(const Parsed& parsed) {
     if (!options.distinct.isEmpty())
         TRY(replay::parseDistinctField(options.distinct));
     options.limit = parsed.number("limit");
+    options.cause = parsed.text("cause");
+    options.onlyOpen = parsed.has("open");
     options.keepTimestamps = !parsed.has("drop-timestamps");
     options.keepHeaders = !parsed.has("drop-headers");
     if (parsed.has("copy-schemas"))
@@ -135,10 +140,6 @@ Result<replay::Order> withSending(replay::Order order, const Parsed& parsed) {
 }
 
 Result<replay::Order> replayOrderOf(const Parsed& parsed) {
-    // An empty value is usually a shell variable that was not set, and must not come to mean all messages.
-    for (const char* name : {"where", "text", "regex", "offsets"})
-        if (parsed.has(name) && parsed.text(name).isEmpty())
-            return fail(ErrorCode::Invalid, {}, u"--%1 needs a value"_s.arg(QLatin1String(name)));
     replay::Order order;
     order.options = TRY(copyOptionsOf(parsed));
     order = TRY(withSending(order, parsed));
@@ -151,6 +152,8 @@ Result<replay::Order> replayOrderOf(const Parsed& parsed) {
         return fail(ErrorCode::Invalid, u"--to-original"_s,
                     u"each message has its own destination: omit --to, --to-cluster, --to-topic, --to-config and "
                     "--keep-partitions"_s);
+    if (!parsed.has("to-original") && (parsed.has("open") || parsed.has("cause")))
+        return fail(ErrorCode::Invalid, {}, u"--open and --cause choose dead letters, so they need --to-original"_s);
     if (parsed.texts("topic").size() > 1 && (!namesCluster || namesTopic || order.chosen))
         return fail(ErrorCode::Invalid, u"--topic"_s,
                     u"several topics go to the topics of the same names on another cluster: give --to-cluster or --to, "
@@ -172,10 +175,7 @@ Result<replay::Order> importOrderOf(const Parsed& parsed) {
     if (order.file.isEmpty() || order.targetTopic.isEmpty())
         return fail(ErrorCode::Invalid, {}, u"FILE and --topic need a value"_s);
     if (order.file == u"-") {
-        const auto input = keepStandardInput();
-        if (!input.problem.isEmpty())
-            return fail(ErrorCode::Storage, u"cannot store standard input"_s, input.problem);
-        order.file = input.path;
+        order.file = TRY(spoolStandardInput());
         order.sourceTopic = u"standard input"_s;
     }
     order.reading.encode = parsed.has("encode");
@@ -185,6 +185,7 @@ Result<replay::Order> importOrderOf(const Parsed& parsed) {
     order.reading.valuesOnly = parsed.has("values");
     order.reading.lines = parsed.has("lines");
     order.reading.hasHeader = parsed.has("header-row");
+    order.reading.usesDecoded = parsed.has("use-decoded");
     return withSending(order, parsed);
 }
 
@@ -202,29 +203,6 @@ QString progressLine(const replay::Progress& progress) {
     return line;
 }
 
-void printPlan(const models::operations::Plan& plan) {
-    printLines(plan.title);
-    for (const auto& line : plan.lines)
-        printLines(line.before.isEmpty()  ? u"  %1: %2"_qs.arg(line.what, line.after)
-                   : line.after.isEmpty() ? u"  %1: %2 is removed"_qs.arg(line.what, line.before)
-                                          : u"  %1: %2 -> %3"_qs.arg(line.what, line.before, line.after));
-    for (const auto& text : plan.consequences + plan.details)
-        printLines(u"  "_qs + text);
-    for (const auto& each : plan.affected)
-        printLines(u"  %1: %2"_s.arg(each.name, each.effect));
-    for (const auto& text : plan.warnings)
-        printLines(u"  Warning: "_qs + text);
-}
-
-/// Asks on the terminal if the plan has warnings. Without a terminal, the answer is yes.
-bool agreed(const Parsed& parsed, const models::operations::Plan& plan) {
-    if (parsed.builtIn.flag(u"yes"_s) || plan.warnings.isEmpty() || !platform::isTerminal(platform::kStandardInput))
-        return true;
-    std::fputs("samsa: continue? [y/N] ", stderr);
-    char answer[16] = "";
-    return std::fgets(answer, sizeof answer, stdin) != nullptr && (answer[0] == 'y' || answer[0] == 'Y');
-}
-
 /// Prints a line every two seconds while the result exists. A terminal gets whole lines too, because the reason for a
 /// wait may be wider than it.
 common::ProgressLine printProgress(const Parsed& parsed, const std::function<QString()>& line) {
@@ -238,7 +216,7 @@ common::ProgressLine printProgress(const Parsed& parsed, const std::function<QSt
     });
 }
 
-int printReport(const replay::Report& report) {
+void printReport(const replay::Report& report) {
     for (const auto& note : report.notes)
         printLines(note);
     const double seconds = static_cast<double>(std::max<qint64>(1, report.elapsedMs)) / 1000;
@@ -246,13 +224,12 @@ int printReport(const replay::Report& report) {
         report.tally.sent == 1 ? u"1 message"_qs : u"%1 messages"_qs.arg(format::count(report.tally.sent)),
         format::bytes(report.tally.bytes), format::count(report.sentNow), format::duration(report.elapsedMs),
         format::rate(static_cast<double>(report.sentNow) / seconds)));
+    if (!report.finished && report.tally.repeatedMax == 0)
+        return;
     printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived once in this replay"_qs
                : report.tally.repeatedMax > 0
                    ? u"none is missing; up to %1 may have arrived twice"_qs.arg(format::count(report.tally.repeatedMax))
                    : u"none is missing, none was sent twice"_qs);
-    if (!report.finished)
-        printLines(u"stopped; run the same command to continue"_qs);
-    return report.finished ? kOk : kInterrupted;
 }
 
 /// One replay, from its plan to its report.
@@ -280,14 +257,24 @@ public:
         // The target keeps its back ends alive, so the pointer need not own the database.
         const std::shared_ptr<store::Database> database(m_target, TRY(m_target->backend<store::Database>()));
         m_context = std::make_shared<replay::ReplayContext>(database);
+        replay::removeOldInputs(m_context->store);
+        if (!order.file.isEmpty())
+            TRY(replay::continueKeptInput(order, m_context->store));
 
         const auto pipeline = TRY(m_target->pipeline());
         const auto change = TRY(changeOf(order));
-        const auto plan = TRY([&] {
+        const auto planned = [&] {
             // Planning may have to read a large file, or check the timestamps of a large topic.
             const auto lines = printProgress(m_parsed, [this] { return m_context->control.progress().waitingFor; });
             return pipeline.plan(change);
-        }());
+        }();
+        if (!planned && planned.error().code == ErrorCode::NotFound && findsNothingOpen()) {
+            const QString nothing = u"no dead letter in that range of %1 is open"_s.arg(order.sourceTopic);
+            printLines(nothing);
+            m_outcome = {{u"nothingToDo"_s, nothing}, {u"sent"_s, 0}, {u"repeatedMax"_s, 0}};
+            return kOk;
+        }
+        const auto plan = TRY(planned);
         if (std::ranges::all_of(m_context->parts, &replay::Prepared::done)) {
             qint64 sent = 0, repeatedMax = 0;
             for (const auto& part : std::as_const(m_context->parts)) {
@@ -302,19 +289,40 @@ public:
                 printLines(u"up to %1 may have arrived twice"_qs.arg(format::count(repeatedMax)));
             return kOk;
         }
-        printPlan(plan);
+        std::fprintf(stderr, "%s\n", qUtf8Printable(planText(plan, pipeline.setup().cluster)));
         m_outcome.insert(u"plan"_s, operations::toJson(plan));
         if (m_parsed.builtIn.flag(u"plan"_s))
             return kOk;
         QStringList unlock = m_parsed.builtIn.texts(u"unlock"_s);
         unlock.removeAll(QString());
         TRY(common::refuseIfLocked(*m_target, pipeline, plan, unlock));
-        if (!agreed(m_parsed, plan))
+        if (!plan.warnings.isEmpty() && !m_parsed.builtIn.flag(u"yes"_s) && !common::continuesAfterWarnings())
             return fail(ErrorCode::Refused, {}, u"not confirmed; nothing was sent"_s);
+        keepPipedInput(*m_context, m_parsed.has("quiet"));
         return send(plan, unlock);
     }
 
 private:
+    [[nodiscard]] bool findsNothingOpen() const {
+        return m_parsed.has("open") && !m_context->parts.isEmpty() && m_context->parts.first().offsetsLeft() == 0;
+    }
+
+    /// Says which lines of an import have arrived, and how to continue. `failure` is null if the user has stopped it.
+    QStringList adviceToContinue(const QStringList& unlock, const Error* failure) {
+        const auto unfinished = settleImport(*m_context, m_target->info(), unlock, failure);
+        for (const auto& key : unfinished.json.keys())
+            m_outcome.insert(key, unfinished.json.value(key));
+        const bool hasBegun = !m_context->control.progress().replayId.isEmpty();
+        QStringList lines{unfinished.arrived, unfinished.advice};
+        if (unfinished.advice.isEmpty() && failure == nullptr)
+            lines << u"stopped; run the same command to continue"_s;
+        else if (unfinished.advice.isEmpty() && hasBegun && common::exitCodeOf(*failure) == kFailure &&
+                 failure->code != ErrorCode::Corrupt)
+            lines << u"nothing is lost: run the same command to continue"_s;
+        lines.removeAll(QString());
+        return lines;
+    }
+
     Result<replay::ReplayMessages> changeOf(const replay::Order& order) {
         replay::ReplayMessages change{order, m_context};
         if (!order.file.isEmpty())
@@ -354,11 +362,10 @@ private:
         }();
         if (!applied) {
             Error error = applied.error();
-            const bool hasBegun = !m_context->control.progress().replayId.isEmpty();
-            if (hasBegun)
+            if (!m_context->control.progress().replayId.isEmpty())
                 m_outcome.insert(u"maybeApplied"_s, true);
-            if (hasBegun && common::exitCodeOf(error) == kFailure && error.code != ErrorCode::Corrupt)
-                error.why += u"\nnothing is lost: run the same command to continue"_s;
+            for (const auto& line : adviceToContinue(unlock, &applied.error()))
+                error.why += u'\n' + line;
             return std::unexpected(error);
         }
         const auto& report = *m_context->report;
@@ -371,7 +378,11 @@ private:
                      {u"sent"_s, report.tally.sent},
                      {u"sentNow"_s, report.sentNow},
                      {u"repeatedMax"_s, report.tally.repeatedMax}};
-        return printReport(report);
+        printReport(report);
+        if (report.finished)
+            return kOk;
+        printLines(adviceToContinue(unlock, nullptr).join(u'\n'));
+        return kInterrupted;
     }
 
     QJsonObject m_outcome;

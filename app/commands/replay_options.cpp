@@ -49,7 +49,7 @@ Syntax replaySyntax() {
                    "options -c, -b and -F name the source. After a crash or an interruption, run the same "
                    "command to continue."_s,
         .examples = {{u"orders"_s, u"--to-topic"_s, u"orders-again"_s, u"--from"_s, u"yesterday"_s, u"--plan"_s},
-                     {u"orders.DLT"_s, u"--to-original"_s, u"--set"_s, u"value.currency=EUR"_s}}};
+                     {u"orders.DLT"_s, u"--to-original"_s, u"--open"_s, u"--set"_s, u"value.currency=EUR"_s}}};
     // A second word is refused, because it might be meant as the target.
     addTopic(syntax, "The topic to read, or a comma-separated list for another cluster.", true).takesMany = false;
     syntax.add("--to-topic TOPIC", "The topic to write to. On another cluster, the default is the same name.");
@@ -57,8 +57,11 @@ Syntax replaySyntax() {
     syntax.add("--to HOST:PORT", "The target's brokers.");
     syntax.add("--to-config PATH",
                "A client.properties file for the target. Without --to, the default is the source's.");
-    syntax.add("--to-original",
-               "Send dead letters back to the topic and partition they failed in, without their error headers.");
+    syntax.add("--to-original", "Send dead letters back to the topic and partition they failed in, without their error "
+                                "headers. Each original is sent once.");
+    syntax.add("--open", "With --to-original, only dead letters that were not sent back from this computer before.");
+    syntax.add("--cause TEXT", "With --to-original, only dead letters with this cause, as samsa topic dead-letters "
+                               "lists it. A part of its name is enough.");
 
     syntax.add("--where CONDITION", "Only messages that meet a condition: value.total > 500").excludes("text,regex");
     syntax.add("--text TEXT", "Only messages with this text in the key, the value or a header.").excludes("regex");
@@ -96,14 +99,15 @@ Syntax replaySyntax() {
 }
 
 Syntax importSyntax() {
-    Syntax syntax{.command = u"import"_s,
-                  .summary =
-                      u"Send the messages in a file to a topic. JSON (one value per line, an array, or "
-                      "pretty-printed), CSV, and the exports of samsa search, kcat, Redpanda Console, kafka-ui, "
-                      "AKHQ, rpk, kaf, kafkactl and Kafka's console consumer are recognized, including in "
-                      "UTF-16, gzip or zstd. After a crash or an interruption, run the same command to continue."_s,
-                  .examples = {{u"orders.jsonl"_s, u"-t"_s, u"orders"_s},
-                               {u"customers.csv"_s, u"-t"_s, u"customers"_s, u"--key-field"_s, u"id"_s, u"--plan"_s}}};
+    Syntax syntax{
+        .command = u"import"_s,
+        .summary =
+            u"Send the messages in a file to a topic. JSON (one value per line, an array, or "
+            "pretty-printed), CSV, and the exports of samsa search, kcat, Redpanda Console, kafka-ui, "
+            "AKHQ, rpk, kaf, kafkactl and Kafka's console consumer are recognized, including in "
+            "UTF-16, gzip or zstd. After a crash or an interruption, run the same command to continue. The input of a pipe is kept in a file for that."_s,
+        .examples = {{u"orders.jsonl"_s, u"-t"_s, u"orders"_s},
+                     {u"customers.csv"_s, u"-t"_s, u"customers"_s, u"--key-field"_s, u"id"_s, u"--plan"_s}}};
     syntax.add("FILE", "The file, or - for standard input.").alias("-f,--file").required();
     syntax.add("-t,--topic TOPIC", "The topic to write to.").required();
     syntax.add("--key-field FIELD", "For messages without a key, take the key from this column, or from this field of "
@@ -112,6 +116,10 @@ Syntax importSyntax() {
     syntax.add("--lines", "Send each line as a message value, whatever the file looks like.").excludes("values");
     syntax.add("--header-row", "The file is a table with a header row, even if that row could be data.")
         .excludes("lines");
+    syntax
+        .add("--use-decoded", "Send the edits of decodedKey and decodedValue in Samsa's exports, encoded with each "
+                              "message's own schema.")
+        .excludes("values,lines");
     addSending(syntax);
     addEncoding(syntax);
     return withCommonOptions(syntax, true);

@@ -1,7 +1,10 @@
 #include "app/commands/standard_input.h"
 
+#include "app/common/exit_code.h"
 #include "app/common/interrupts.h"
+#include "app/common/terminal.h"
 #include "embedded-broker/platform/files.h"
+#include "embedded-broker/platform/program_end.h"
 
 #include <QDir>
 #include <QFile>
@@ -11,8 +14,17 @@
 
 namespace app::commands {
 
-SpooledInput keepStandardInput() {
-    const auto failed = [] { return SpooledInput{{}, QString::fromLocal8Bit(std::strerror(errno))}; };
+using namespace Qt::StringLiterals;
+
+models::Result<QString> spoolStandardInput() {
+    const auto failed = [] {
+        const QString why = QString::fromLocal8Bit(std::strerror(errno));
+        return models::fail(models::ErrorCode::Storage, u"cannot store standard input"_s, why);
+    };
+    const common::InterruptScope interrupts([] {
+        common::printToStderr(u"interrupted before the input was complete; nothing was sent"_s);
+        platform::ProgramEnd::abandon(kInterrupted);
+    });
     auto [file, path] = platform::scratchFile(QFile::encodeName(QDir::tempPath()).toStdString());
     if (!file)
         return failed();
@@ -22,7 +34,7 @@ SpooledInput keepStandardInput() {
             return failed();
     common::handleInterrupts();
     file.release(); // It stays open as long as the process lives.
-    return {QFile::decodeName(path.c_str()), {}};
+    return QFile::decodeName(path.c_str());
 }
 
 } // namespace app::commands

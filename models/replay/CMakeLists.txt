@@ -3,7 +3,8 @@ pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 find_package(simdjson REQUIRED)
 samsa_qt_library(models_replay
   OPERATIONS replay_messages.cpp
-  SOURCES computed_value.cpp duplicates.cpp copy_checks.cpp copy_options.cpp copy_text.cpp edit_preview.cpp
+  SOURCES decoded_edits.cpp export_findings.cpp letter_selection.cpp piped_input.cpp
+          computed_value.cpp duplicates.cpp copy_checks.cpp copy_options.cpp copy_text.cpp edit_preview.cpp
           edits.cpp facts.cpp
           file_source.cpp import_console.cpp import_encoder.cpp import_format.cpp import_table.cpp import_text.cpp
           import_tools.cpp import_units.cpp json_message.cpp judge.cpp message_fetch.cpp message_selection.cpp order.cpp

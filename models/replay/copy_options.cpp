@@ -57,6 +57,10 @@ QString CopyOptions::identity() const {
         json.insert(u"distinct"_s, distinct);
     if (limit > 0)
         json.insert(u"limit"_s, limit);
+    if (!cause.isEmpty())
+        json.insert(u"cause"_s, cause);
+    if (onlyOpen)
+        json.insert(u"open"_s, true);
     if (!masks.isEmpty() || !filter.text.isEmpty() || !distinct.isEmpty())
         addChoices(*this, json);
     return compactText(json);
@@ -85,6 +89,8 @@ QString toStored(const CopyOptions& options, const CopyDecisions& decided) {
         json.insert(u"group"_s, decided.group);
     if (!decided.sourceTopicId.isEmpty())
         json.insert(u"sourceTopicId"_s, decided.sourceTopicId);
+    if (!decided.repeatedLetters.isEmpty())
+        json.insert(u"repeatedLetters"_s, decided.repeatedLetters);
     if (json.isEmpty())
         return {};
     if (!options.registry.isEmpty() && !options.registry.contains(u'@')) // An address may contain a password.
@@ -129,6 +135,7 @@ Result<StoredOptions> fromStored(const QString& text) {
     decided.schemaIds = json[u"provenSchemaIds"].toVariant().toStringList();
     decided.group = json[u"group"].toString();
     decided.sourceTopicId = json[u"sourceTopicId"].toString();
+    decided.repeatedLetters = json[u"repeatedLetters"].toString();
     return stored;
 }
 

@@ -18,11 +18,13 @@ using sending::SchemaIds;
 
 /// What the user asked for. The defaults are a plain replay.
 struct CopyOptions {
-    // These four are turned into offsets before a replay is stored, so samsa.db never holds the text of a filter.
+    // These six are turned into offsets before a replay is stored, so samsa.db never holds the text of a filter.
     QList<int> partitions = {}; ///< Sorted. If it is empty, all partitions are read.
     MessageFilter filter = {};
     QString distinct = {}; ///< A field. Of the messages with the same value in it, only the oldest is sent.
     qint64 limit = 0;      ///< The most messages to send, or 0 for all.
+    QString cause = {};    ///< Of dead letters that go back: their exception, or a part of its name.
+    bool onlyOpen = false; ///< Of dead letters that go back: only those whose original was not sent back before.
 
     bool createTopic = false; ///< A missing target topic is created like the source.
     SchemaIds schemaIds = SchemaIds::Check;
@@ -50,6 +52,8 @@ struct CopyDecisions {
     QStringList schemaIds = {};   ///< The source's IDs that the samples have proven, such as "key:7".
     QString group = {};           ///< Replays of several topics that were started together share it.
     QString sourceTopicId = {};   ///< The topic that the offsets belong to. Empty if the brokers do not report it.
+    /// Dead letters that are left out, because another one brings their original back. See offsetsText().
+    QString repeatedLetters = {};
     bool operator==(const CopyDecisions&) const = default;
 };
 

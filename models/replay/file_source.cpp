@@ -3,7 +3,10 @@
 #include "models/base/format.h"
 #include "models/base/task.h"
 #include "models/client/bulk_producer.h"
+#include "models/registry/registry.h"
+#include "models/replay/decoded_edits.h"
 #include "models/replay/import_encoder.h"
+#include "models/replay/piped_input.h"
 #include "models/replay/text.h"
 #include "models/serdes/decode.h"
 
@@ -44,9 +47,50 @@ void count(const client::Record& record, FileFacts& facts) {
     }
 }
 
+/// Makes the messages that are to be sent of a file's units. The plan and the run use it alike.
+class UnitReader {
+public:
+    UnitReader(const FileFacts& facts, bool looksAtDecoded)
+        : m_format(facts.format)
+        , m_options(facts.options) {
+        if (looksAtDecoded)
+            m_decoded.emplace(registry::Registry::of(facts.target.config), facts.target.topic, m_options.usesDecoded);
+    }
+
+    /// It returns no message for one whose transaction was not committed.
+    MessageRead read(const ImportUnit& unit, ExportCounts& counts, QStringList& caveats) {
+        ExportNotes notes;
+        auto message = messageOf(unit, m_format, caveats, notes);
+        if (!message || !*message)
+            return message;
+        if (notes.transaction != TransactionState::Committed) {
+            (notes.transaction == TransactionState::Aborted ? counts.aborted : counts.open).add(unit.line);
+            return std::nullopt;
+        }
+        if (m_decoded)
+            TRY(m_decoded->apply(**message, notes, unit.line, counts, caveats));
+        takeKeyFromValue(**message, m_options, caveats);
+        return message;
+    }
+
+private:
+    const ImportFormat m_format;
+    const ImportOptions m_options;
+    std::optional<DecodedEdits> m_decoded;
+};
+
+/// A program that is killed leaves whole buffers of its output behind. Unlike JSON, text does not show the cut.
+bool mayBeCutShort(const FileFacts& facts, char lastByte) {
+    using Content = ImportFormat::Content;
+    constexpr qint64 kBufferBytes = 4096;
+    const bool isText = facts.format.framing == Framing::Rows || facts.format.content == Content::Text ||
+                        facts.format.content == Content::Console;
+    return isText && lastByte != '\n' && facts.sizeBytes >= kBufferBytes;
+}
+
 /// Empty = the unit is a message that can be sent, or nothing at all.
-QString judge(const ImportUnit& unit, FileFacts& facts, std::set<QString>& maskedFields) {
-    auto message = messageOf(unit, facts.format, facts.options, facts.caveats);
+QString judge(const ImportUnit& unit, UnitReader& reader, FileFacts& facts, std::set<QString>& maskedFields) {
+    auto message = reader.read(unit, facts.exported, facts.caveats);
     if (!message)
         return message.error();
     if (!*message)
@@ -79,6 +123,7 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     FileFacts facts;
     facts.format = std::move(*format);
     facts.options = options;
+    facts.target = target;
     if (options.encodes()) {
         facts.encoder = TRY(ImportEncoder::open(target, options, facts.format));
         facts.encoder->describe(facts);
@@ -89,7 +134,12 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     if (!units.open())
         return unreadable(path, units.error());
     QCryptographicHash hash(QCryptographicHash::Sha256);
-    units.text().onBytes = [&hash](const char* bytes, qsizetype size) { hash.addData(QByteArrayView(bytes, size)); };
+    char lastByte = '\n';
+    units.text().onBytes = [&](const char* bytes, qsizetype size) {
+        hash.addData(QByteArrayView(bytes, size));
+        lastByte = size > 0 ? bytes[size - 1] : lastByte;
+    };
+    UnitReader reader(facts, !target.topic.isEmpty());
     std::set<QString> maskedFields;
     ImportUnit unit;
     while (units.next(unit)) {
@@ -104,7 +154,7 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
                              facts.sizeBytes > 0 ? double(units.text().bytesRead()) / double(facts.sizeBytes) : 1));
             control.tell(progress);
         }
-        if (const QString problem = judge(unit, facts, maskedFields); !problem.isEmpty()) {
+        if (const QString problem = judge(unit, reader, facts, maskedFields); !problem.isEmpty()) {
             ++facts.problemCount;
             if (facts.problems.size() < FileFacts::kProblemsMax)
                 facts.problems.append({unit.line, problem});
@@ -112,6 +162,9 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     }
     if (!units.error().isEmpty())
         return unreadable(path, units.error());
+    if (isPipedInput(path) && units.text().form().isEmpty() && mayBeCutShort(facts, lastByte))
+        facts.caveats.append(Text::tr("The input ends in the middle of a line. If the program that wrote it was "
+                                      "stopped early, the last message is cut and others are missing."));
     facts.isMasked = !maskedFields.empty();
     if (facts.isMasked)
         facts.caveats.append(Text::tr("The file was exported with masks, so these fields have substitutes in place of "
@@ -153,7 +206,7 @@ QString describe(const client::Record& record) {
 struct FileSource::Private {
     QString path;
     ImportFormat format;
-    ImportOptions options;
+    std::optional<UnitReader> reader;
     std::shared_ptr<const ImportEncoder> encoder;
     qint64 last = 0;
     std::unique_ptr<ImportUnits> units;
@@ -173,7 +226,7 @@ Result<std::unique_ptr<Source>> FileSource::open(const QString& path, const File
     auto made = std::make_unique<Private>();
     made->path = path;
     made->format = facts.format;
-    made->options = facts.options;
+    made->reader.emplace(facts, facts.options.usesDecoded);
     made->encoder = facts.encoder;
     made->last = facts.lines;
     return std::unique_ptr<Source>(new FileSource(std::move(made)));
@@ -194,6 +247,7 @@ Result<Source::Batch> FileSource::poll(int recordsMax, qint64 bytesMax, std::chr
     qint64 bytes = 0;
     ImportUnit unit;
     QStringList caveats; // the plan has shown them
+    ExportCounts counts;
     while (batch.records.size() < recordsMax && bytes < bytesMax) {
         if (!d->units->next(unit)) {
             if (!d->units->error().isEmpty())
@@ -206,7 +260,7 @@ Result<Source::Batch> FileSource::poll(int recordsMax, qint64 bytesMax, std::chr
         }
         if (unit.number < d->skipBefore)
             continue;
-        auto message = messageOf(unit, d->format, d->options, caveats);
+        auto message = d->reader->read(unit, counts, caveats);
         if (!message)
             return fail(ErrorCode::Invalid, Text::tr("line %1 of %2").arg(unit.line).arg(d->path), message.error());
         if (!*message)

@@ -17,7 +17,7 @@ namespace models::replay {
 
 class ImportEncoder;
 
-/// The topic whose schemas encode the messages. It is needed only if ImportOptions::encodes().
+/// The topic whose schemas encode and decode the messages. Without it, decoded keys and values are not looked at.
 struct ImportTarget {
     client::ClientConfig config = {};
     QString topic = {};
@@ -28,6 +28,8 @@ struct ImportTarget {
 struct FileFacts {
     ImportFormat format;
     ImportOptions options;
+    ImportTarget target;
+    ExportCounts exported;
     QList<client::Record> first; ///< at most kFirstMax
     qint64 lines = 0;            ///< number of the last line, or message
     qint64 messages = 0;

@@ -48,9 +48,11 @@ const serdes::JsonValue* serialDateIn(const serdes::JsonValue& row, const serdes
 } // namespace
 
 QString encodingWord(const ImportOptions& options) {
-    if (!options.encodes())
+    if (!options.encodes() && !options.usesDecoded)
         return {};
     QJsonObject json{{u"encode"_s, options.encode}};
+    if (options.usesDecoded)
+        json.insert(u"decoded", true);
     if (options.valueSchema)
         json.insert(u"value", toJson(*options.valueSchema));
     if (options.keySchema)
@@ -64,6 +66,7 @@ void readEncodingWord(const QString& word, ImportOptions& options) {
         return json.contains(part) ? std::optional(sending::schemaChoiceFromJson(json[part].toObject())) : std::nullopt;
     };
     options.encode = json[u"encode"].toBool();
+    options.usesDecoded = json[u"decoded"].toBool();
     options.valueSchema = choice(u"value");
     options.keySchema = choice(u"key");
 }
@@ -77,6 +80,8 @@ QStringList encodingOptions(const ImportOptions& options) {
             needsFlag = needsFlag || *choice == SchemaChoice();
         }
     }
+    if (options.usesDecoded)
+        words << u"--use-decoded"_s;
     return needsFlag ? QStringList{u"--encode"_s} + words : words;
 }
 

@@ -177,14 +177,15 @@ Detection detect(const QString& path, std::string_view seen, const ImportOptions
     return table ? orLines(std::move(*table)) : plainLines();
 }
 
-MessageRead messageAsItIs(const ImportUnit& unit, const ImportFormat& format, QStringList& caveats) {
+MessageRead messageAsItIs(const ImportUnit& unit, const ImportFormat& format, QStringList& caveats,
+                          ExportNotes& notes) {
     if (unit.tooLong)
         return std::unexpected(Text::tr("It is longer than %1.").arg(format::bytes(kLineBytesMax)));
     const auto text = withoutBlanks(unit.text);
     if (text.empty() || (format.content != Content::Text && text.starts_with("```"))) // the end of a Markdown block
         return std::nullopt;
     if (format.framing == Framing::Rows)
-        return messageOfRow(unit, format, caveats);
+        return messageOfRow(unit, format, caveats, notes);
     client::Record record;
     record.partition = -1;
     switch (format.content) {
@@ -199,8 +200,11 @@ MessageRead messageAsItIs(const ImportUnit& unit, const ImportFormat& format, QS
     case Content::Tool:
         return TRY(parseToolMessage(unit.text, format.shape, caveats));
     default:
-        return TRY(parseJsonMessage(unit.text)).record;
+        break;
     }
+    auto message = TRY(parseJsonMessage(unit.text));
+    notes = std::move(message.notes);
+    return std::move(message.record);
 }
 
 /// Whether only common names made it a message, as in a series of readings with "timestamp" and "value".
@@ -248,9 +252,8 @@ static void noteMaskMark(client::Record& record, const ImportUnit& unit, const I
         record.mask = std::make_shared<const client::MaskNote>(client::MaskNote{fields});
 }
 
-MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, const ImportOptions& options,
-                      QStringList& caveats) {
-    auto message = messageAsItIs(unit, format, caveats);
+MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, QStringList& caveats, ExportNotes& notes) {
+    auto message = messageAsItIs(unit, format, caveats, notes);
     if (message && *message && !(*message)->mask && format.framing != Framing::Rows)
         noteMaskMark(**message, unit, format);
     if (message && *message && mayBeOrdinaryData(**message, format)) {
@@ -260,15 +263,20 @@ MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, const 
         if (!caveats.contains(onlyValue))
             caveats.append(onlyValue);
     }
-    if (message && *message && !options.keyField.isEmpty() && !(*message)->key && (*message)->value) {
-        (*message)->key = fieldOfJson(viewOfBytes(*(*message)->value), options.keyField);
-        if (!(*message)->key)
-            caveats.append(Text::tr("Messages without the field “%1” are sent without a key. Check its spelling.")
-                               .arg(options.keyField));
-    }
     if (caveats.size() > 1)
         caveats.removeDuplicates();
     return message;
+}
+
+void takeKeyFromValue(client::Record& record, const ImportOptions& options, QStringList& caveats) {
+    if (options.keyField.isEmpty() || record.key || !record.value)
+        return;
+    record.key = fieldOfJson(viewOfBytes(*record.value), options.keyField);
+    if (record.key)
+        return;
+    caveats.append(
+        Text::tr("Messages without the field “%1” are sent without a key. Check its spelling.").arg(options.keyField));
+    caveats.removeDuplicates();
 }
 
 } // namespace models::replay

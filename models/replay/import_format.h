@@ -28,7 +28,19 @@ enum class JsonShape {
 
 /// A column of a table, or an unlabelled part of a line from Kafka's console consumer.
 struct ImportColumn {
-    enum class Role { Other, Key, Value, Headers, Time, Partition, Offset, KeyEncoding, ValueEncoding, Ignored };
+    enum class Role {
+        Other,
+        Key,
+        Value,
+        Headers,
+        Time,
+        Partition,
+        Offset,
+        KeyEncoding,
+        ValueEncoding,
+        Transaction,
+        Ignored
+    };
     QString name; ///< unique within the table
     Role role = Role::Other;
     bool unnamed = false; ///< its header cell is empty, and `name` is its position
@@ -58,7 +70,9 @@ Result<ImportFormat> recognise(const QString& path, const ImportOptions& options
 
 /// Reads one unit of the file. The message's partition is -1 unless the file names one. Where the file is ambiguous, a
 /// sentence that says how it was read is added to `caveats`, once.
-MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, const ImportOptions& options,
-                      QStringList& caveats);
+MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, QStringList& caveats, ExportNotes& notes);
+
+/// Gives a message without a key the one in ImportOptions::keyField.
+void takeKeyFromValue(client::Record& record, const ImportOptions& options, QStringList& caveats);
 
 } // namespace models::replay

@@ -16,12 +16,13 @@ struct ImportOptions {
     std::optional<SchemaChoice> valueSchema = {}; ///< If set, values are encoded, even without `encode`.
     std::optional<SchemaChoice> keySchema = {};
     bool hasHeader = false; ///< The file is a table with a header row, even if that row could be data.
+    bool usesDecoded = false; ///< Where an export's decoded key or value differs from its bytes, it is what gets sent.
 
     [[nodiscard]] bool encodes() const { return encode || valueSchema || keySchema; }
     bool operator==(const ImportOptions&) const = default;
 };
 
-/// The options about encoding as one word without spaces, for storage. It is empty if nothing is encoded.
+/// The options about encoding as one word without spaces, for storage. It is empty if none is set.
 QString encodingWord(const ImportOptions& options);
 /// Sets those options from such a word.
 void readEncodingWord(const QString& word, ImportOptions& options);

@@ -120,6 +120,10 @@ ColumnRole roleOfColumn(const QString& column) {
     return roles.value(QString(column).remove(u' ').remove(u'_').toLower(), ColumnRole::Other);
 }
 
+qsizetype countRole(const QList<ImportColumn>& columns, ColumnRole role) {
+    return std::ranges::count(columns, role, &ImportColumn::role);
+}
+
 /// Columns without a name are called by their position, and a repeated name gets a number: name, name_2.
 QList<ImportColumn> columnsOf(const QStringList& header) {
     QSet<QString> written, used;
@@ -137,11 +141,12 @@ QList<ImportColumn> columnsOf(const QStringList& header) {
         used.insert(name);
         columns.append({name, roleOfColumn(base), unnamed});
     }
+    // Ordinary tables have a column of this name, too.
+    const bool isExport = countRole(columns, ColumnRole::Offset) + countRole(columns, ColumnRole::ValueEncoding) > 0;
+    for (auto& column : columns)
+        if (isExport && column.name.compare(u"transaction", Qt::CaseInsensitive) == 0)
+            column.role = ColumnRole::Transaction;
     return columns;
-}
-
-qsizetype countRole(const QList<ImportColumn>& columns, ColumnRole role) {
-    return std::ranges::count(columns, role, &ImportColumn::role);
 }
 
 /// Whether every named column is a different part of a message, and one of them is the value.
@@ -375,7 +380,8 @@ std::shared_ptr<const client::MaskNote> maskNoteOfRow(const QStringList& cells, 
                : std::make_shared<const client::MaskNote>(client::MaskNote{cell.split(QStringLiteral(", "))});
 }
 
-MessageRead messageOfCells(const QStringList& cells, const QList<ImportColumn>& columns, QStringList& caveats) {
+MessageRead messageOfCells(const QStringList& cells, const QList<ImportColumn>& columns, QStringList& caveats,
+                           ExportNotes& notes) {
     QHash<ColumnRole, QString> given;
     for (qsizetype i = 0; i < columns.size(); ++i) {
         if (i > 0 && columns[i].unnamed && !cells.value(i).isEmpty()) // the first one is pandas' index
@@ -384,6 +390,7 @@ MessageRead messageOfCells(const QStringList& cells, const QList<ImportColumn>& 
                     .arg(i + 1));
         given.insert(columns[i].role, cells.value(i));
     }
+    notes.transaction = TRY(transactionStateOf(given.value(ColumnRole::Transaction).trimmed()));
     const bool own = given.contains(ColumnRole::ValueEncoding);
     client::Record record;
     record.partition = -1;
@@ -443,7 +450,7 @@ std::optional<Detection> detectTable(std::string_view seen, bool named, const Im
     return format;
 }
 
-MessageRead messageOfRow(const ImportUnit& unit, const ImportFormat& format, QStringList& caveats) {
+MessageRead messageOfRow(const ImportUnit& unit, const ImportFormat& format, QStringList& caveats, ExportNotes& notes) {
     auto text = unit.text;
     auto row = takeRow(text, format.separator);
     if (unit.number == format.headerRow && countsColumns(row.cells))
@@ -475,7 +482,7 @@ MessageRead messageOfRow(const ImportUnit& unit, const ImportFormat& format, QSt
         caveats.append(Text::tr("An apostrophe before a number or a formula, as in '01067, only keeps it as text in a "
                                 "spreadsheet. It is not sent."));
     if (messages)
-        return messageOfCells(row.cells, format.columns, caveats);
+        return messageOfCells(row.cells, format.columns, caveats, notes);
     if (countRole(format.columns, ColumnRole::Key) > 0 && countRole(format.columns, ColumnRole::Value) > 0 &&
         !holdsMessages(format.columns))
         caveats.append(Text::tr(

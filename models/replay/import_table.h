@@ -9,6 +9,6 @@ namespace models::replay {
 /// never is. With `valuesOnly` each row becomes a JSON object, whatever its columns are called.
 std::optional<Detection> detectTable(std::string_view seen, bool named, const ImportOptions& options);
 
-MessageRead messageOfRow(const ImportUnit& unit, const ImportFormat& format, QStringList& caveats);
+MessageRead messageOfRow(const ImportUnit& unit, const ImportFormat& format, QStringList& caveats, ExportNotes& notes);
 
 } // namespace models::replay

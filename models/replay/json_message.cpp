@@ -81,6 +81,19 @@ Read<Bytes> field(simdjson::ondemand::value value, const QString& name) {
     return line;
 }
 
+/// Like field(), but a string keeps its quotes. jq writes null for a field that is missing, so null counts as that.
+Read<Bytes> jsonAsWritten(simdjson::ondemand::value value, const QString& name) {
+    json_type type;
+    if (!value.type().get(type) && type == json_type::string)
+        return bytesOf(withoutBlanks(value.raw_json_token()));
+    return field(value, name);
+}
+
+Read<TransactionState> transactionOf(simdjson::ondemand::value value, const QString& name) {
+    const Bytes text = TRY(field(value, name));
+    return transactionStateOf(QString::fromUtf8(text.value_or(QByteArray())));
+}
+
 Read<QString> word(simdjson::ondemand::value value, const QString& name) {
     std::string_view text;
     if (value.get_string().get(text))
@@ -223,6 +236,9 @@ enum class Role {
     Offset,
     Masked,
     Withheld,
+    Transaction,
+    DecodedKey,
+    DecodedValue,
     OfTrace,
     PassedOver
 };
@@ -237,8 +253,9 @@ Role roleOf(const QString& name) {
                                           {QStringLiteral("valueEncoding"), Role::ValueEncoding},
                                           {QStringLiteral("topic"), Role::Topic},
                                           {QStringLiteral("offset"), Role::Offset},
-                                          {QStringLiteral("decodedKey"), Role::PassedOver},
-                                          {QStringLiteral("decodedValue"), Role::PassedOver},
+                                          {QStringLiteral("decodedKey"), Role::DecodedKey},
+                                          {QStringLiteral("decodedValue"), Role::DecodedValue},
+                                          {QStringLiteral("transaction"), Role::Transaction},
                                           {QStringLiteral("masked"), Role::Masked},
                                           {masking::kMaskColumn, Role::Masked},
                                           {QStringLiteral("withheld"), Role::Withheld},
@@ -252,8 +269,9 @@ Role roleOf(const QString& name) {
 }
 
 /// One field of the line into the message; empty = fine.
-QString take(client::Record& record, QString& keyEncoding, QString& valueEncoding, const QString& name, Role role,
+QString take(JsonMessage& message, QString& keyEncoding, QString& valueEncoding, const QString& name, Role role,
              simdjson::ondemand::value value) {
+    auto& [record, notes] = message;
     const auto put = [](auto read, auto& into) {
         if (!read)
             return read.error();
@@ -282,10 +300,14 @@ QString take(client::Record& record, QString& keyEncoding, QString& valueEncodin
         record.partition = static_cast<int>(*requested);
         return {};
     }
-    case Role::Topic: {
-        const auto read = word(value, name);
-        return read ? QString() : read.error();
-    }
+    case Role::Topic:
+        return put(word(value, name), notes.topic);
+    case Role::Transaction:
+        return put(transactionOf(value, name), notes.transaction);
+    case Role::DecodedKey:
+        return put(jsonAsWritten(value, name), notes.decodedKey);
+    case Role::DecodedValue:
+        return put(jsonAsWritten(value, name), notes.decodedValue);
     case Role::Offset: {
         const auto read = number(value, name);
         return read ? QString() : read.error();
@@ -328,6 +350,16 @@ bool appendField(JsonFields& fields, QByteArray name, simdjson::ondemand::value 
 }
 
 } // namespace
+
+std::expected<TransactionState, QString> transactionStateOf(const QString& word) {
+    if (word.isEmpty() || word == u"committed")
+        return TransactionState::Committed;
+    if (word == u"aborted")
+        return TransactionState::Aborted;
+    if (word == u"open")
+        return TransactionState::Open;
+    return std::unexpected(Text::tr("“transaction” must be committed, aborted or open."));
+}
 
 std::string_view withoutBlanks(std::string_view text) {
     const auto first = text.find_first_not_of(" \t\r\n");
@@ -384,6 +416,11 @@ bool hasOwnFields(const JsonFields& fields) {
         return std::ranges::any_of(
             fields, [role](const JsonField& each) { return roleOf(QString::fromUtf8(each.name)) == role; });
     };
+    const bool hasOtherTransaction = std::ranges::any_of(fields, [](const JsonField& each) {
+        return each.name == "transaction" && !transactionStateOf(QString::fromUtf8(each.bytes.value_or(QByteArray())));
+    });
+    if (hasOtherTransaction || (has(Role::Transaction) && !has(Role::Key) && !has(Role::Offset)))
+        return false; // Ordinary data has a "transaction", too.
     return (has(Role::Value) || (has(Role::Withheld) && has(Role::Offset))) && !has(Role::Unknown) &&
            (!has(Role::OfTrace) || (has(Role::Topic) && has(Role::Offset))); // Ordinary data has a "step", too.
 }
@@ -460,7 +497,7 @@ std::expected<JsonMessage, QString> parseJsonMessage(std::string_view line) {
             return std::unexpected(Text::tr("It has “%1” twice.").arg(name));
         seen.insert(name);
         const Role role = roleOf(name);
-        if (const QString problem = take(record, keyEncoding, valueEncoding, name, role, value); !problem.isEmpty())
+        if (const QString problem = take(message, keyEncoding, valueEncoding, name, role, value); !problem.isEmpty())
             return std::unexpected(problem);
         hasValue = hasValue || role == Role::Value;
     }

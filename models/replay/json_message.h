@@ -6,11 +6,13 @@
 //     {"key": "o-1", "value": null}
 //
 // "value" must be there; null is a tombstone. What is not a text is taken as it is written: {"n": 1}. "keyEncoding",
-// "valueEncoding" and, in a header, "keyEncoding" and "encoding" may say "base64". "topic", "offset" and what
-// `samsa search --decode` and `samsa trace` add are ignored. Any other name is refused, because it may be misspelt.
+// "valueEncoding" and, in a header, "keyEncoding" and "encoding" may say "base64". "topic", "transaction",
+// "decodedKey" and "decodedValue" become notes. "offset" and what `samsa trace` adds are ignored. Any other name is
+// refused, because it may be misspelt.
 // import_tools.h reads the JSON of other tools.
 
 #include "models/client/kafka_types.h"
+#include "models/replay/export_notes.h"
 
 #include <expected>
 #include <optional>
@@ -20,6 +22,7 @@ namespace models::replay {
 
 struct JsonMessage {
     client::Record record; ///< partition as wished; -1 = none
+    ExportNotes notes;
 };
 
 /// The error is a sentence without the number of the line: "\"valeu\" is not a field of a message."

@@ -150,50 +150,34 @@ bool selectsByContent(const Order& order) {
            !order.options.distinct.isEmpty() || order.options.limit > 0;
 }
 
-Result<MessageSelection> selectMessages(const Order& order, ReplayControl& control, qint64 offsetsMax) {
-    std::unique_ptr<FilterMatcher> filter;
-    if (!order.options.filter.text.isEmpty())
-        filter = TRY(FilterMatcher::open(order));
-    std::optional<Duplicates> duplicates;
-    if (!order.options.distinct.isEmpty()) {
-        const auto field = TRY(parseDistinctField(order.options.distinct));
-        duplicates.emplace(field,
-                           messages::ExportedTopic{.name = order.sourceTopic, .decoders = TRY(sourceDecoders(order))});
-    }
-    Order reading = order;
-    if (offsetsMax > 0 && order.offsetCount() > offsetsMax)
-        reading.ranges = headsOf(order.ranges, offsetsMax);
-    const qint64 total = reading.offsetCount();
+Result<void> readRanges(const Order& order, ReplayControl& control, const QString& progressText, bool scans,
+                        const std::function<Result<bool>(const client::Record&)>& take) {
     QList<Source::Start> starts;
     QHash<int, qint64> ends; // of the partitions that are still being read
-    for (const auto& range : std::as_const(reading.ranges)) {
+    for (const auto& range : order.ranges) {
         if (!ends.contains(range.partition))
             starts.append({range.partition, range.first});
         ends.insert(range.partition, range.until);
     }
     if (starts.isEmpty())
-        return MessageSelection();
-    const auto source = TRY(TopicSource::open(reading));
+        return {};
+    const auto source = TRY(TopicSource::open(order, {}, scans));
     TRY(source->assign(starts));
 
     const QString what = Text::tr("read %1").arg(order.sourceTopic);
-    const TimeRange times = timeRangeOf(order);
-    RunCollector runs;
-    const auto isFull = [&] { return order.options.limit > 0 && runs.count() >= order.options.limit; };
+    const qint64 total = order.offsetCount();
     qint64 checked = 0;
     Error lastError{ErrorCode::TimedOut, what, Text::tr("the source returns no messages, although more are expected")};
     auto lastRead = std::chrono::steady_clock::now();
-    while (!ends.isEmpty() && !isFull()) {
+    while (!ends.isEmpty()) {
         if (control.stopping())
             return fail(ErrorCode::Cancelled, what, Text::tr("stopped"));
         const auto batch = TRY(source->poll(10'000, 4 << 20, std::chrono::milliseconds(100)));
         for (const auto& record : batch.records) {
-            const bool isSelected = !isFull() && covers(reading.ranges, record.partition, record.offset) &&
-                                    times.contains(record.timestampMs) && (!filter || filter->matches(record));
-            if (duplicates)
-                TRY(duplicates->note(record, isSelected));
-            else
-                runs.take(record, isSelected);
+            if (const bool wantsMore = TRY(take(record)); !wantsMore) {
+                ends.clear();
+                break;
+            }
             if (record.offset + 1 >= ends.value(record.partition))
                 ends.remove(record.partition);
         }
@@ -215,12 +199,44 @@ Result<MessageSelection> selectMessages(const Order& order, ReplayControl& contr
             return std::unexpected(lastError);
         checked += batch.records.size();
         Progress progress;
-        progress.waitingFor = (filter || duplicates ? Text::tr("Searching: %1 of at most %2")
-                                                    : Text::tr("Checking timestamps: %1 of at most %2"))
-                                  .arg(format::count(checked), format::count(total));
+        progress.waitingFor = progressText.arg(format::count(checked), format::count(total));
         control.tell(progress);
     }
     control.tell({});
+    return {};
+}
+
+Result<MessageSelection> selectMessages(const Order& order, ReplayControl& control, qint64 offsetsMax) {
+    std::unique_ptr<FilterMatcher> filter;
+    if (!order.options.filter.text.isEmpty())
+        filter = TRY(FilterMatcher::open(order));
+    std::optional<Duplicates> duplicates;
+    if (!order.options.distinct.isEmpty()) {
+        const auto field = TRY(parseDistinctField(order.options.distinct));
+        duplicates.emplace(field,
+                           messages::ExportedTopic{.name = order.sourceTopic, .decoders = TRY(sourceDecoders(order))});
+    }
+    Order reading = order;
+    if (offsetsMax > 0 && order.offsetCount() > offsetsMax)
+        reading.ranges = headsOf(order.ranges, offsetsMax);
+    const qint64 total = reading.offsetCount();
+    if (total == 0)
+        return MessageSelection();
+
+    const TimeRange times = timeRangeOf(order);
+    RunCollector runs;
+    const auto isFull = [&] { return order.options.limit > 0 && runs.count() >= order.options.limit; };
+    const QString progressText = filter || duplicates ? Text::tr("Searching: %1 of at most %2")
+                                                      : Text::tr("Checking timestamps: %1 of at most %2");
+    TRY(readRanges(reading, control, progressText, true, [&](const client::Record& record) -> Result<bool> {
+        const bool isSelected = covers(reading.ranges, record.partition, record.offset) &&
+                                times.contains(record.timestampMs) && (!filter || filter->matches(record));
+        if (duplicates)
+            TRY(duplicates->note(record, isSelected));
+        else
+            runs.take(record, isSelected);
+        return !isFull();
+    }));
     const bool complete = isFull() || total == order.offsetCount();
     if (duplicates)
         duplicates->visit([&](const client::Record& place, bool stays) {

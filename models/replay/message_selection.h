@@ -5,7 +5,10 @@
 // therefore deal with offsets only.
 
 #include "models/base/time_range.h"
+#include "models/client/kafka_types.h"
 #include "models/replay/order.h"
+
+#include <functional>
 
 namespace models::replay {
 
@@ -26,6 +29,12 @@ struct MessageSelection {
     qint64 newestMs = -1;
     QStringList warnings; ///< Sentences about messages that the filter could not read.
 };
+
+/// Gives `take` the committed messages of `order.ranges`, and some around them, until it returns false. It blocks, and
+/// fails if `control` is stopped or a message cannot be read. `progressText` gets the count so far and the total.
+/// `scans` is for TopicSource.
+Result<void> readRanges(const Order& order, ReplayControl& control, const QString& progressText, bool scans,
+                        const std::function<Result<bool>(const client::Record&)>& take);
 
 /// Reads `order.ranges` and keeps the messages that the order wants. It blocks, reports progress to `control`, and
 /// fails if that is stopped or a message cannot be read. With `offsetsMax`, it reads about that many offsets, from the

@@ -57,10 +57,11 @@ QList<operations::Affected> readersOf(const QList<Prepared>& parts, const wire::
     QList<operations::Affected> affected;
     for (const auto& group : readers.failed)
         affected.append({Kind::Group, group,
-                         isOne                        ? Text::tr("Failed on it, and gets it again.")
-                         : readers.failed.size() == 1 ? Text::tr("Failed on them, and gets them again.")
-                                                      : Text::tr("Failed on some of them, and gets all that are in its "
-                                                                 "topics again."),
+                         isOne ? Text::tr("Failed on it, and gets it again.")
+                         : readers.failed.size() == 1
+                             ? Text::tr("Failed on them, and gets them again.")
+                             : Text::tr("Failed on some of these messages. It also gets the others "
+                                        "again, if it reads their topics."),
                          !isOne && readers.failed.size() > 1});
     for (const auto& [group, topics] : readers.others.asKeyValueRange()) {
         const QString effect = !readers.isAgain ? (isOne ? Text::tr("Reads %1, and gets this message.")

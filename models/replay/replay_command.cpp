@@ -53,6 +53,10 @@ QStringList selectionWords(const Order& order, Literals literals) {
                   : options.filter.kind == MessageFilter::Kind::Regex ? u"--regex"_s
                                                                       : u"--where"_s)
               << (literals == Literals::Shown ? options.filter.text : shownFilter(order));
+    if (!options.cause.isEmpty())
+        words << u"--cause"_s << options.cause;
+    if (options.onlyOpen)
+        words << u"--open"_s;
     if (!options.distinct.isEmpty())
         words << u"--distinct"_s << options.distinct;
     if (options.limit > 0)

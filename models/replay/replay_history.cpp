@@ -15,28 +15,20 @@ namespace {
 constexpr int kExaminedMax = 200;
 const QString kForgotten = QStringLiteral("forgotten");
 
-bool isWorkedAt(const ReplayStore& store, const QString& id) {
-    // Looked at, not taken: who begins at this moment must get it.
-    qint64 pid = 0;
-    QString host, program;
-    return QLockFile(store.lockPath(id)).getLockInfo(&pid, &host, &program) &&
-           platform::isRunning(static_cast<platform::Pid>(pid));
+/// What a replay has sent, in order. Once it is finished, that includes the dead letters that it left out as repeats.
+QList<Range> sentRangesOf(const StoredReplay& replay) {
+    if (replay.state != ReplayState::Done || replay.detail == kForgotten)
+        return without(replay.ranges, leftOf(replay.ranges, replay.positions));
+    const auto stored = fromStored(replay.options);
+    if (!stored || stored->decided.repeatedLetters.isEmpty())
+        return replay.ranges;
+    return joined(replay.ranges + parseOffsets(stored->decided.repeatedLetters).value_or(QList<Range>()));
 }
 
 qint64 overlap(const StoredReplay& earlier, const Order& order) {
-    const bool whole = earlier.state == ReplayState::Done && earlier.detail != kForgotten;
-    qint64 offsets = 0;
-    // Both lists are sorted, and a selection by time may have very many ranges.
-    auto next = order.ranges.cbegin();
-    const auto end = order.ranges.cend();
-    for (const auto& sent : earlier.ranges) {
-        const qint64 until =
-            whole ? sent.until : std::min(sent.until, earlier.positions.value(sent.partition, sent.first));
-        while (next != end && std::pair(next->partition, next->until) <= std::pair(sent.partition, sent.first))
-            ++next;
-        for (auto range = next; range != end && range->partition == sent.partition && range->first < until; ++range)
-            offsets += std::max<qint64>(0, std::min(range->until, until) - std::max(range->first, sent.first));
-    }
+    qint64 offsets = order.offsetCount();
+    for (const auto& range : without(order.ranges, sentRangesOf(earlier)))
+        offsets -= range.until - range.first;
     return offsets;
 }
 
@@ -51,6 +43,14 @@ bool isSimilar(const StoredReplay& earlier, const Order& order) {
 }
 
 } // namespace
+
+bool isWorkedAt(const ReplayStore& store, const QString& id) {
+    // Looked at, not taken: who begins at this moment must get it.
+    qint64 pid = 0;
+    QString host, program;
+    return QLockFile(store.lockPath(id)).getLockInfo(&pid, &host, &program) &&
+           platform::isRunning(static_cast<platform::Pid>(pid));
+}
 
 QString copyOf(const StoredReplay& replay) {
     const auto stored = fromStored(replay.options);
@@ -123,20 +123,17 @@ bool isFromEarlierTopic(const StoredReplay& replay, const QString& topicId) {
 
 Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const client::ClientConfig& config, const QString& topic) {
     const auto metadata = TRY(wire::AdminClient(config).metadata());
-    const auto replays = TRY(store.sentBack(metadata.clusterId, topic));
-    const QString topicId = topicIdIn(metadata, topic);
+    return sentBackFrom(store, metadata.clusterId, topic, topicIdIn(metadata, topic));
+}
+
+Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const QString& clusterId, const QString& topic,
+                                     const QString& topicId) {
+    const auto replays = TRY(store.sentBack(clusterId, topic));
     QList<SentBack> all;
-    for (const auto& replay : replays) {
-        if (isFromEarlierTopic(replay, topicId))
-            continue;
-        const bool whole = replay.state == ReplayState::Done && replay.detail != kForgotten;
-        for (auto range : replay.ranges) {
-            if (!whole)
-                range.until = std::min(range.until, replay.positions.value(range.partition, range.first));
-            if (range.first < range.until)
+    for (const auto& replay : replays)
+        if (!isFromEarlierTopic(replay, topicId))
+            for (const auto& range : sentRangesOf(replay))
                 all.append({range, replay.updatedMs, replay.id});
-        }
-    }
     return all;
 }
 

@@ -9,6 +9,8 @@ namespace models::replay {
 /// Those that can be gone on with and that nobody works at, newest first: interrupted by a crash (Running), stopped or
 /// failed.
 Result<QList<StoredReplay>> interrupted(ReplayStore& store);
+/// Whether a process is running the replay now.
+bool isWorkedAt(const ReplayStore& store, const QString& id);
 /// The replays of several topics that were copied together have the same result. For any other, it is its ID.
 QString copyOf(const StoredReplay& replay);
 /// It is not offered any more. What has arrived stays, and stays known.
@@ -35,6 +37,9 @@ struct SentBack {
 };
 /// All of a topic, the newest first. Asks the cluster who it is: an address may be another one's by now.
 Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const client::ClientConfig& config, const QString& topic);
+/// The same for a caller that knows both IDs. `topicId` is empty if the brokers do not report it.
+Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const QString& clusterId, const QString& topic,
+                                     const QString& topicId);
 /// One that was sent back by itself, as a message that was edited.
 Result<void> noteSentBack(ReplayStore& store, const client::ClientConfig& config, const QString& topic, int partition,
                           qint64 offset);

@@ -199,9 +199,16 @@ Result<void> ReplayStore::setRate(const QString& id, qint64 messagesPerSecond) {
 }
 
 Result<void> ReplayStore::setState(const QString& id, ReplayState state, const QString& detail) {
-    return wait(m_database->run<bool>([=](Connection& connection) {
+    TRY(wait(m_database->run<bool>([=](Connection& connection) {
         return asBool(connection.execute("UPDATE replay SET state = ?, detail = ?, updated_ms = ? WHERE id = ?", {toString(state), detail, QDateTime::currentMSecsSinceEpoch(), id}));
-    }));
+    })));
+    if (state == ReplayState::Done)
+        QFile::remove(inputPath(id));
+    return {};
+}
+
+QString ReplayStore::inputPath(const QString& id) const {
+    return QFileInfo(m_database->path()).absolutePath() + QStringLiteral("/piped/import-%1.input").arg(id);
 }
 
 QString ReplayStore::lockPath(const QString& id) const { return QFileInfo(m_database->path()).absolutePath() + QStringLiteral("/replay-%1.lock").arg(id); }

@@ -73,6 +73,8 @@ public:
     [[nodiscard]] store::Database& database() const { return *m_database; }
     /// Beside the database; held by who works at it.
     [[nodiscard]] QString lockPath(const QString& id) const;
+    /// Where an import from a pipe keeps its input. setState() removes the file when the import is done.
+    [[nodiscard]] QString inputPath(const QString& id) const;
 
 private:
     std::shared_ptr<store::Database> m_database;

@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/replay/edits.h"
 #include "models/replay/message_selection.h"
+#include "models/replay/piped_input.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/request_text.h"
 #include "models/replay/text.h"
@@ -66,6 +67,25 @@ QString whyOther(const Order& order, const StoredReplay& earlier) {
     return Text::tr("it was started for another cluster or with other settings: start a new one");
 }
 
+/// Says why an order cannot have the name of a stored replay whose request differs.
+QString whyNameIsTaken(const Order& order, const StoredReplay& earlier, const ReplayStore& store) {
+    if (earlier.edits && earlier.edits->toOriginal)
+        return Text::tr("this name belongs to another replay, which sends the dead letters in %1 back to their "
+                        "original topics: choose a new name")
+            .arg(earlier.sourceTopic);
+    if (!isPipedInput(earlier.sourceServers) || !isPipedInput(order.file) || earlier.targetTopic != order.targetTopic)
+        return Text::tr("this name belongs to another replay, from %1 to %2: choose a new name")
+            .arg(earlier.sourceTopic, earlier.targetTopic);
+    QStringList sentences{Text::tr("this name belongs to an import with other input or options.")};
+    if (earlier.state != ReplayState::Done) {
+        const bool isSameCluster = earlier.targetServers == order.target.bootstrapServers;
+        sentences << adviceForPiped(earlier,
+                                    isSameCluster ? arrivedLines(earlier, order.target) : arrivedLines(earlier), store);
+    }
+    sentences << Text::tr("If you choose a new name, all of this input is sent, including what has arrived before.");
+    return sentences.join(u' ');
+}
+
 } // namespace
 
 Result<void> restoreOptions(Order& order) {
@@ -77,6 +97,8 @@ Result<void> restoreOptions(Order& order) {
     options.filter = order.options.filter;
     options.distinct = order.options.distinct;
     options.limit = order.options.limit;
+    options.cause = order.options.cause;
+    options.onlyOpen = order.options.onlyOpen;
     options.createTopic = order.options.createTopic;
     if (decided.rules.isEmpty()) {
         options.key = order.options.key;
@@ -126,8 +148,7 @@ Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString
         (!order.edits || order.edits->toJson() == prepared.earlier->edits->toJson());
     if (order.named && !same && !hasItsOffsets)
         return fail(ErrorCode::Invalid, Text::tr("replay %1").arg(order.id),
-                    Text::tr("this name belongs to another replay, from %1 to %2: choose a new name")
-                        .arg(prepared.earlier->sourceTopic, prepared.earlier->targetTopic));
+                    whyNameIsTaken(order, *prepared.earlier, store));
     if (!order.file.isEmpty() && !same)
         return fail(ErrorCode::ChangedMeanwhile, Text::tr("replay %1").arg(order.id),
                     whyOther(order, *prepared.earlier));
@@ -170,6 +191,7 @@ void warnOfEarlierRuns(Prepared& prepared, ReplayStore& store) {
     }
     if (prepared.earlier || prepared.newTopic)
         return;
+    prepared.findings += checkUnfinishedPipes(prepared, store);
     const auto before = sentBefore(store, prepared.order);
     if (before && *before && prepared.order.edits && prepared.order.edits->toOriginal)
         prepared.findings.prepend(

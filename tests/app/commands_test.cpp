@@ -204,7 +204,7 @@ private slots:
 
     void aSearchThatEndsAtAnOpenTransactionIsIncomplete() {
         QVERIFY(succeeds(u"topic create held --partitions 1 -c dev -y"_s));
-        QVERIFY(succeeds(u"import - -t held -c dev --without-transactions"_s, "{\"n\":1}\n"));
+        QVERIFY(succeeds(u"import - -t held -c dev --without-transactions -y"_s, "{\"n\":1}\n"));
         auto* settings = rd_kafka_conf_new();
         rd_kafka_conf_set(settings, "bootstrap.servers", qPrintable(m_servers), nullptr, 0);
         rd_kafka_conf_set(settings, "transactional.id", "open", nullptr, 0);

@@ -159,7 +159,7 @@ private slots:
         const auto replay =
             tests::samsa(QStringList{u"replay"_s, u"--to-topic"_s, u"to"_s, u"--partition"_s, u"keep"_s} + range);
         QVERIFY2(replay.code == 0, replay.err);
-        QVERIFY2(replay.err.contains("messages: at most 300\n"), replay.err);
+        QVERIFY2(replay.err.simplified().contains("messages at most 300 "), replay.err);
         const ClientConfig config{servers, {}, {}};
         const auto wanted = contentOf(config, u"wanted"_s);
         QCOMPARE(wanted.size(), 300);

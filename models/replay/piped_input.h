@@ -1,0 +1,44 @@
+#pragma once
+// Imports from a pipe. An import is known by its bytes, and a pipe rarely gives the same bytes twice. So the input is
+// kept in the profile while it is being sent, and importing that file continues the import. ReplayStore removes the
+// file when the import is done or forgotten. All functions block.
+
+#include "models/replay/facts.h"
+
+namespace models::replay {
+
+/// An unfinished import's input is removed after this time. The target forgets the position by then, too.
+inline constexpr int kInputKeptDays = 7;
+
+/// Whether the file is this process's copy of its standard input, or was that of an earlier process.
+bool isPipedInput(const QString& file);
+
+/// Copies the input of a planned import to ReplayStore::inputPath(), which only the user can read.
+Result<void> keepInput(const Prepared& prepared, ReplayStore& store);
+/// Removes the inputs that have expired, and those that belong to no unfinished import.
+void removeOldInputs(ReplayStore& store);
+/// If the order's file is a kept input, this makes the order continue its import, with the options that it began with.
+Result<void> continueKeptInput(Order& order, ReplayStore& store);
+
+/// How far an import has come, in lines or whatever else its file consists of.
+struct ArrivedLines {
+    qint64 count = 0;     ///< So many have arrived, from the first one on.
+    bool isExact = false; ///< Otherwise some of the following ones may have arrived, too.
+    bool isFromTarget = false;
+
+    [[nodiscard]] bool isNothing() const { return count == 0 && isExact; }
+};
+/// What this computer has noted, which may be behind after a crash or a failure.
+ArrivedLines arrivedLines(const StoredReplay& stored);
+/// Asks the target, which knows exactly how far a transactional import has come.
+ArrivedLines arrivedLines(const StoredReplay& stored, const client::ClientConfig& target);
+/// "Lines 1 to 212 arrived, and no others."
+QString describe(const ArrivedLines& arrived, Framing framing);
+
+/// Says how far an unfinished import from a pipe has come, and how to continue it.
+QString adviceForPiped(const StoredReplay& stored, const ArrivedLines& arrived, const ReplayStore& store);
+/// Warns a new import from a pipe of unfinished ones into the same topic. Unless it has a name of its own, it is
+/// refused if it repeats messages that they have sent.
+QList<Finding> checkUnfinishedPipes(const Prepared& prepared, ReplayStore& store);
+
+} // namespace models::replay
