@@ -7,6 +7,8 @@
 #include "models/providers/provider_admin.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edit_preview.h"
+#include "models/replay/export_findings.h"
+#include "models/replay/letter_selection.h"
 #include "models/replay/message_selection.h"
 #include "models/replay/plan_memory.h"
 #include "models/replay/replay_history.h"
@@ -206,6 +208,7 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
     prepared.findings = judge(order, source, prepared.target, prepared.transactional, QDateTime::currentMSecsSinceEpoch());
     if (!prepared.blocked() && !prepared.done())
         prepared.findings += TRY(checkFileConsumers(prepared, memory));
+    prepared.findings += exportFindings(prepared);
     order.planned = true;
     warnOfEarlierRuns(prepared, store);
     return prepared;
@@ -558,7 +561,8 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
         resumes || order.planned || !order.ranges.isEmpty() ? QString() : whyCutByTransaction(order, cluster, *topic);
     std::optional<MessageSelection> selection;
     if (!resumes) {
-        selection = TRY(chooseMessages(prepared, cluster, *reader, *topic, control));
+        selection = TRY(back && !order.planned ? chooseLetters(prepared, cluster, *reader, *topic, store, control)
+                                               : chooseMessages(prepared, cluster, *reader, *topic, control));
         prepared.transactional = !order.withoutTransactions && prepared.target.transactions.value_or(true);
     }
     if (order.id.isEmpty())

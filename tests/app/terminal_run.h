@@ -12,12 +12,12 @@ namespace tests {
 
 class TerminalRun {
 public:
-    explicit TerminalRun(const QStringList& arguments) {
+    explicit TerminalRun(const QStringList& arguments, const QString& program = QStringLiteral(SAMSA_TEST_PROGRAM)) {
         ::openpty(&m_keyboard, &m_terminal, nullptr, nullptr, nullptr);
         ::fcntl(m_keyboard, F_SETFL, O_NONBLOCK);
         ::fcntl(m_keyboard, F_SETFD, FD_CLOEXEC);
         m_process.setChildProcessModifier([terminal = m_terminal] { ::login_tty(terminal); });
-        m_process.start(QStringLiteral(SAMSA_TEST_PROGRAM), arguments);
+        m_process.start(program, arguments);
     }
     ~TerminalRun() {
         ::close(m_keyboard);
