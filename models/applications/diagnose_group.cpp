@@ -166,7 +166,9 @@ Result<operations::Section> messageSection(const operations::Context& context, c
             chosen = *message;
             finding.next.text = Text::tr("The first uncommitted message is unusual. Skip it if the consumer cannot "
                                          "handle it.");
-            finding.next.command = diagnosis::skipCommand(history.group, stalled);
+            auto atMessage = stalled; // Markers may lie between the group's offset and the message.
+            atMessage.position = message->record.offset;
+            finding.next.command = diagnosis::skipCommand(history.group, atMessage);
             break;
         }
     }

@@ -47,8 +47,42 @@ Result<void> checkStoppedForSkip(const QString& name, operations::Context& conte
 struct NextMessage {
     client::Record record;
     qint64 position = 0; ///< Where the group continues reading.
-    bool isCommitted = false;
+    bool hasGroupOffset = false;
+    bool isCommitted = false; ///< The message is in no aborted or open transaction.
+    /// The first message that a consumer with read_uncommitted gets. If it is an earlier one, that one is aborted.
+    qint64 firstStored = 0;
 };
+
+/// The group may read with either isolation level, so the message must be the next one under at least one of them.
+Result<NextMessage> readNamedMessage(const SkipMessage& skip, qint64 position, messages::PartitionSample& committed,
+                                     const client::ClientConfig& config) {
+    const QString what = skipAttempt(skip.group);
+    const QString name = client::partitionName(skip.partition);
+    auto stored = TRY(messages::PartitionSample::open(config, skip.partition.topic, skip.partition.partition, false));
+    const auto first = TRY(stored.from(position, 1));
+    if (first.isEmpty())
+        return fail(ErrorCode::NotFound, what, SkipText::tr("no message waits for the group in %1").arg(name));
+    const qint64 firstStored = first.first().offset;
+    const auto next = TRY(committed.from(position, 1));
+    if (!next.isEmpty() && next.first().offset == skip.offset)
+        return NextMessage{.record = next.first(), .isCommitted = true, .firstStored = firstStored};
+    if (firstStored == skip.offset)
+        return NextMessage{.record = first.first(), .firstStored = firstStored};
+    if (firstStored > skip.offset)
+        return fail(ErrorCode::Refused, what,
+                    SkipText::tr("%1 has no message at offset %2, which is a transaction marker or was removed by "
+                                 "compaction. The group's next message is at offset %3")
+                        .arg(name, format::count(skip.offset), format::count(firstStored)));
+    if (!next.isEmpty() && next.first().offset != firstStored)
+        return fail(ErrorCode::Refused, what,
+                    SkipText::tr("the group's next message in %1 is at offset %2, or at offset %3 if it reads only "
+                                 "committed messages")
+                        .arg(name, format::count(firstStored), format::count(next.first().offset)));
+    return fail(ErrorCode::Refused, what,
+                SkipText::tr("the group's next message in %1 is at offset %2; to skip several messages, reset its "
+                             "offsets instead")
+                    .arg(name, format::count(firstStored)));
+}
 
 /// Reads the message that the group would read next, and makes sure that it is the one that the change names.
 Result<NextMessage> messageToSkip(const SkipMessage& skip, operations::Context& context) {
@@ -67,7 +101,7 @@ Result<NextMessage> messageToSkip(const SkipMessage& skip, operations::Context& 
     auto sample =
         TRY(messages::PartitionSample::open(context.cluster().config, skip.partition.topic, skip.partition.partition));
     if (committed > skip.offset)
-        return fail(ErrorCode::AlreadyExists, what,
+        return fail(ErrorCode::NothingToDo, what,
                     SkipText::tr("the group has already passed offset %1 of %2, and is at %3")
                         .arg(format::count(skip.offset), name, format::count(committed)));
     if (skip.offset < sample.begin())
@@ -75,16 +109,33 @@ Result<NextMessage> messageToSkip(const SkipMessage& skip, operations::Context& 
                     SkipText::tr("the message at offset %1 was deleted, and %2 now begins at %3")
                         .arg(format::count(skip.offset), name, format::count(sample.begin())));
     const qint64 position = std::max(committed, sample.begin());
-    const auto next = TRY(sample.from(position, 1));
-    if (next.isEmpty())
-        return fail(ErrorCode::NotFound, what,
-                    SkipText::tr("no committed message waits for the group in %1").arg(name));
-    if (next.first().offset < skip.offset)
+    auto next = TRY(readNamedMessage(skip, position, sample, context.cluster().config));
+    next.position = position;
+    next.hasGroupOffset = committed >= 0;
+    if (!next.isCommitted && !skip.deadLetterTopic.isEmpty())
         return fail(ErrorCode::Refused, what,
-                    SkipText::tr("the group's next message in %1 is at offset %2; to skip several messages, reset its "
-                                 "offsets instead")
-                        .arg(name, format::count(next.first().offset)));
-    return NextMessage{next.first(), position, committed >= 0};
+                    SkipText::tr("the message belongs to an aborted or open transaction, and a copy would count as "
+                                 "committed; skip it without a copy"));
+    return next;
+}
+
+/// Says what else the group passes, and what depends on its isolation level.
+void explainPassedOffsets(const NextMessage& next, operations::Plan& plan) {
+    if (!next.isCommitted)
+        plan.warnings.append(SkipText::tr("The message belongs to an aborted or open transaction, so only a consumer "
+                                          "with read_uncommitted can be stuck on it."));
+    if (next.firstStored < next.record.offset)
+        plan.warnings.append(
+            SkipText::tr("The aborted messages from offset %1 on are passed too. A consumer with read_uncommitted, "
+                         "which is Java's default, receives them, and may be stuck on offset %1 instead.")
+                .arg(format::count(next.firstStored)));
+    else if (next.position < next.record.offset)
+        plan.consequences.append(
+            SkipText::tr("The offsets from %1 up to the message hold no committed message, and are passed too.")
+                .arg(format::count(next.position)));
+    if (!next.hasGroupOffset)
+        plan.warnings.append(SkipText::tr("The group has no offset in this partition yet. It will read every later "
+                                          "message, whatever its auto.offset.reset says."));
 }
 
 groups::ResetOffsets resetPast(const SkipMessage& skip) {
@@ -138,13 +189,11 @@ QList<QStringList> SkipMessage::commands() const {
 Result<operations::Plan> SkipMessage::plan(operations::Context& context) const {
     TRY(checkStoppedForSkip(group, context));
     const auto next = TRY(messageToSkip(*this, context));
-    SkipMessage decided = *this;
-    decided.offset = next.record.offset;
-    const QString at = format::count(decided.offset);
+    const QString at = format::count(offset);
 
     // The reset provides the assumptions, the undo, and the warning about consumers that commit without being members.
-    auto plan = TRY(resetPast(decided).plan(context));
-    plan.change = decided;
+    auto plan = TRY(resetPast(*this).plan(context));
+    plan.change = *this;
     plan.title = SkipText::tr("Skip a message for %1").arg(group);
     plan.action = SkipText::tr("Skip message");
     plan.doneText = SkipText::tr("Skipped a message for %1").arg(group);
@@ -152,15 +201,9 @@ Result<operations::Plan> SkipMessage::plan(operations::Context& context) const {
                         .arg(group, at, QString::number(partition.partition), partition.topic);
     plan.lines.first().note = SkipText::tr("1 skipped");
     plan.consequences = {SkipText::tr("The message stays in %1, and other groups still read it.").arg(partition.topic)};
-    if (next.position < decided.offset)
-        plan.consequences.append(
-            SkipText::tr("The offsets from %1 up to the message hold no committed message, and are passed too.")
-                .arg(format::count(next.position)));
-    if (!next.isCommitted)
-        plan.warnings.append(SkipText::tr("The group has no offset in this partition yet. It will read every later "
-                                          "message, whatever its auto.offset.reset says."));
+    explainPassedOffsets(next, plan);
     if (!deadLetterTopic.isEmpty()) {
-        TRY(planSkippedCopy(decided, next.record, context, plan));
+        TRY(planSkippedCopy(*this, next.record, context, plan));
         plan.command.clear(); // Kafka's tools would only move the offset.
     }
     return plan;
@@ -170,9 +213,6 @@ Result<QString> SkipMessage::apply(const client::ApprovedPlan& approved, operati
     if (deadLetterTopic.isEmpty())
         return resetPast(*this).apply(approved, context);
     const auto next = TRY(messageToSkip(*this, context));
-    if (next.record.offset != offset)
-        return fail(ErrorCode::ChangedMeanwhile, skipAttempt(group),
-                    SkipText::tr("the message at offset %1 no longer exists").arg(format::count(offset)));
     auto copy = makeSkippedCopy(*this, next.record, approved, context);
     if (!copy)
         return std::unexpected(

@@ -10,7 +10,7 @@ namespace models::deadletters {
 struct SkipMessage {
     QString group;
     client::TopicPartition partition;
-    qint64 offset = 0; ///< The message's offset, or the group's if only markers and aborted messages lie between them.
+    qint64 offset = 0; ///< The message's own offset. A marker's offset, or one that was compacted away, is refused.
     /// If this is set, the message is copied there before the offset moves, unless it is there already. A missing topic
     /// is created.
     QString deadLetterTopic = {};

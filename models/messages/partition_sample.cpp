@@ -15,9 +15,10 @@ constexpr std::chrono::seconds kSamplePatience{10};
 
 } // namespace
 
-Result<PartitionSample> PartitionSample::open(const client::ClientConfig& config, const QString& topic, int partition) {
+Result<PartitionSample> PartitionSample::open(const client::ClientConfig& config, const QString& topic, int partition,
+                                              bool committed) {
     PartitionSample sample;
-    sample.m_reader = TRY(wire::openReader(config, topic, true, true));
+    sample.m_reader = TRY(wire::openReader(config, topic, committed, true));
     sample.m_topic = topic;
     sample.m_partition = partition;
     const auto extent = TRY(sample.m_reader->extent(partition, kSamplePatience));

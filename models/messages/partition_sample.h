@@ -10,7 +10,9 @@ public:
     /// One call never returns much more than this.
     static constexpr qint64 kBytesMax = 16 << 20;
 
-    static Result<PartitionSample> open(const client::ClientConfig& config, const QString& topic, int partition);
+    /// Unless it reads only `committed` messages, it also returns those of aborted and open transactions.
+    static Result<PartitionSample> open(const client::ClientConfig& config, const QString& topic, int partition,
+                                        bool committed = true);
 
     [[nodiscard]] qint64 begin() const { return m_begin; }
     /// The end of the committed messages, which is before the first open transaction.

@@ -14,6 +14,7 @@
 
 #include <QProcess>
 #include <QTest>
+#include <librdkafka/rdkafka.h>
 
 using namespace models;
 using namespace Qt::StringLiterals;
@@ -39,6 +40,24 @@ class SkipClusterTest : public QObject {
         command.insert(command.end(), options.begin(), options.end());
         const auto output = tests::ProcessCluster::run(command, lines);
         QVERIFY2(output.exitCode == 0, output.err.c_str());
+    }
+    void produceAborted(const char* topic) const {
+        constexpr int kTimeoutMs = 60'000;
+        auto* settings = rd_kafka_conf_new();
+        rd_kafka_conf_set(settings, "bootstrap.servers", qPrintable(m_config.bootstrapServers), nullptr, 0);
+        rd_kafka_conf_set(settings, "transactional.id", "aborting", nullptr, 0);
+        const std::unique_ptr<rd_kafka_t, void (*)(rd_kafka_t*)> producer(
+            rd_kafka_new(RD_KAFKA_PRODUCER, settings, nullptr, 0), rd_kafka_destroy);
+        const std::unique_ptr<rd_kafka_topic_t, void (*)(rd_kafka_topic_t*)> target(
+            rd_kafka_topic_new(producer.get(), topic, nullptr), rd_kafka_topic_destroy);
+        QVERIFY(rd_kafka_init_transactions(producer.get(), kTimeoutMs) == nullptr);
+        QVERIFY(rd_kafka_begin_transaction(producer.get()) == nullptr);
+        QCOMPARE(rd_kafka_produce(target.get(), 0, 0, nullptr, 0, "a", 1, nullptr), 0);
+        QVERIFY(rd_kafka_flush(producer.get(), kTimeoutMs) == RD_KAFKA_RESP_ERR_NO_ERROR);
+        QVERIFY(rd_kafka_abort_transaction(producer.get(), kTimeoutMs) == nullptr);
+    }
+    qint64 committedEnd(const QString& topic) const {
+        return messages::PartitionSample::open(m_config, topic, 0).value().end();
     }
     void moveTo(const QString& group, const QString& topic, qint64 offset) {
         // The first attempts fail while the broker creates the topic for offsets.
@@ -70,7 +89,7 @@ private slots:
         m_rig = std::make_unique<tests::OperationRig>(m_config);
         m_rig->registry.addChange<groups::ResetOffsets>();
         m_rig->provide(std::make_shared<masking::MaskSource>(masking::MaskSource{[this](bool) { return m_masks; }}));
-        for (const auto& name : {u"orders"_s, u"ledger"_s})
+        for (const auto& name : {u"orders"_s, u"ledger"_s, u"payments"_s})
             VERIFY_OK(m_rig->run(topics::CreateTopic{{name, 1, 1, {{u"max.message.bytes"_s, u"3000000"_s}}}}));
         std::string lines;
         for (int i = 0; i < 20; ++i)
@@ -137,11 +156,27 @@ private slots:
 
     void passesAMarkerAndCopiesALargeMessage() {
         produce("ledger", "a|1\n", {"-X", "transactional.id=ledger"});
+        QTRY_COMPARE_WITH_TIMEOUT(committedEnd(u"ledger"_s), 2, 30'000);
         produce("ledger", "b|" + std::string(1'500'000, 'x') + '\n', {"-X", "message.max.bytes=3000000"});
         moveTo(u"books"_s, u"ledger"_s, 1);
-        VERIFY_OK(m_rig->run(SkipMessage{u"books"_s, {u"ledger"_s, 0}, 1, u"ledger.DLT"_s}));
+        QVERIFY(refusalOf({u"books"_s, {u"ledger"_s, 0}, 1}).contains(u"next message is at offset 2"));
+        VERIFY_OK(m_rig->run(SkipMessage{u"books"_s, {u"ledger"_s, 0}, 2, u"ledger.DLT"_s}));
         QCOMPARE(committed(u"books"_s), messagesOf(u"ledger"_s).last().offset + 1);
         QCOMPARE(messagesOf(u"ledger.DLT"_s).value(0).key, "b");
+    }
+
+    void skipsAnAbortedMessageAndNotTheNextOne() {
+        produceAborted("payments");
+        QTRY_COMPARE_WITH_TIMEOUT(committedEnd(u"payments"_s), 2, 30'000);
+        produce("payments", "b|good\n");
+        moveTo(u"bank"_s, u"payments"_s, 0);
+        const client::TopicPartition payments{u"payments"_s, 0};
+        const auto pastBoth = m_rig->plan(SkipMessage{u"bank"_s, payments, 2}).value();
+        QVERIFY(pastBoth.warnings.join(u' ').contains(u"may be stuck on offset 0 instead"));
+        QVERIFY(refusalOf({u"bank"_s, payments, 1}).contains(u"is at offset 0, or at offset 2"));
+        QVERIFY(refusalOf({u"bank"_s, payments, 0, u"payments.DLT"_s}).contains(u"would count as committed"));
+        VERIFY_OK(m_rig->run(SkipMessage{u"bank"_s, payments, 0}));
+        QCOMPARE(committed(u"bank"_s), 1);
     }
 
     void refusesWhatWouldDoHarm() {
