@@ -11,6 +11,7 @@
 #include "embedded-broker/platform/program_end.h"
 #include "embedded-broker/platform/terminal.h"
 #include "embedded-broker/platform/thread.h"
+#include "models/changes/interrupt_gate.h"
 #include "models/changes/outcome_text.h"
 #include "models/operations/shell_text.h"
 #include "models/serdes/decode.h"
@@ -24,6 +25,7 @@ namespace app::commands {
 namespace {
 
 using models::ErrorCode;
+using models::changes::InterruptGate;
 using models::operations::Plan;
 using namespace Qt::StringLiterals;
 
@@ -46,18 +48,22 @@ models::Result<void> askUser(const Plan& plan, const QString& unseenText) {
     return models::fail(ErrorCode::Refused, {}, Text::tr("not confirmed; nothing was changed"));
 }
 
-void stopApplying(models::workbench::Cluster& cluster, const Plan& plan) {
-    if (plan.change && plan.change->isLongRunning()) {
-        common::printToStderr(Text::tr("stopping after the current step; interrupt again to exit at once"));
-        plan.change->stop();
-        return;
-    }
+void cancelApplying(models::workbench::Cluster& cluster) {
     common::printToStderr(Text::tr("interrupted; the change may have been applied, see 'samsa audit list'"));
     platform::startThread("deadline", [] {
         std::this_thread::sleep_for(std::chrono::seconds(kInterruptGraceSeconds));
         platform::ProgramEnd::abandon(kInterrupted);
     });
     cluster.cancel();
+}
+
+void stopApplying(models::workbench::Cluster& cluster, const Plan& plan, InterruptGate& gate) {
+    if (plan.change && plan.change->isLongRunning()) {
+        common::printToStderr(Text::tr("stopping after the current step; interrupt again to exit at once"));
+        plan.change->stop();
+    } else if (!gate.interrupt([&cluster] { cancelApplying(cluster); })) {
+        common::printToStderr(Text::tr("restoring the settings first; interrupt again to exit at once"));
+    }
 }
 
 /// A backup or a restore notes its progress for the window, and the command reads the same note. Null for other
@@ -124,11 +130,13 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
     if (!allowed)
         return printError(allowed.error(), json, document);
 
+    const auto gate = std::make_shared<InterruptGate>();
+    pipeline.setup().backends->provide<InterruptGate>([gate] { return gate; });
     std::atomic<bool> interrupted = false;
     const auto applied = [&] {
         const common::InterruptScope interrupts([&] {
             interrupted = true;
-            stopApplying(cluster, plan);
+            stopApplying(cluster, plan, *gate);
         });
         std::optional<common::ProgressLine> progress;
         if (const auto line = progressOf(plan, pipeline.setup().cluster.key))

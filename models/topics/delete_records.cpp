@@ -231,10 +231,10 @@ Result<operations::Verified> DeleteRecords::verify(const operations::Plan&, oper
     bool seen = true;
     QStringList offsets;
     for (const auto& answer : answers) {
-        offsets.append(u"%1: %2"_s.arg(answer.partition.partition).arg(answer.offset));
+        offsets.append(Text::tr("offset %1 in partition %2").arg(answer.offset).arg(answer.partition.partition));
         seen = seen && answer.offset >= wanted.value(answer.partition.partition);
     }
-    return operations::Verified{Text::tr("first offsets now %1").arg(changes::someOf(offsets)), seen};
+    return operations::Verified{Text::tr("it now begins at %1").arg(changes::someOf(offsets)), seen};
 }
 
 void declareDeleteRecords(operations::Registry& registry) {

@@ -1,6 +1,7 @@
 #include "models/topics/purge_settings.h"
 
 #include "models/changes/cluster_reads.h"
+#include "models/changes/interrupt_gate.h"
 #include "models/changes/outcome_text.h"
 #include "models/client/config_scope.h"
 #include "models/topics/alter_config.h"
@@ -76,8 +77,9 @@ void PurgeSettings::describe(const operations::Context& context, operations::Pla
     plan.consequences.append(
         Text::tr("Kafka does not purge a topic that is only compacted, so Samsa changes its policy "
                  "for a moment and then restores it. Retention deletes nothing meanwhile."));
-    plan.details.append(Text::tr("The login needs the AlterConfigs operation on the topic. If Samsa is interrupted, "
-                                 "the topic may keep the settings of the purge; they delete nothing."));
+    plan.details.append(
+        Text::tr("The login needs the AlterConfigs operation on the topic. If Samsa is closed or "
+                 "killed meanwhile, the topic may keep the settings of the purge; they delete nothing."));
     plan.hasSteps = true;
     QStringList commands{kafkaConfigsCommand({m_topic, m_during}, context), plan.command,
                          kafkaConfigsCommand({m_topic, m_after.first(1)}, context)};
@@ -115,6 +117,19 @@ Result<void> PurgeSettings::restore(const client::ApprovedPlan& approved, operat
 
 Result<void> PurgeSettings::around(const client::ApprovedPlan& approved, operations::Context& context,
                                    const std::function<Result<void>()>& purge) const {
+    auto* gate = context.backend<changes::InterruptGate>().value_or(nullptr);
+    if (gate == nullptr)
+        return purgeAndRestore(approved, context, purge);
+    const auto purgeUnlessInterrupted = [&]() -> Result<void> {
+        if (gate->isInterrupted())
+            return fail(ErrorCode::Cancelled, {}, Text::tr("it was interrupted"));
+        return purge();
+    };
+    return gate->protect([&] { return purgeAndRestore(approved, context, purgeUnlessInterrupted); });
+}
+
+Result<void> PurgeSettings::purgeAndRestore(const client::ApprovedPlan& approved, operations::Context& context,
+                                            const std::function<Result<void>()>& purge) const {
     auto* admin = TRY(context.backend<wire::AdminClient>());
     Result<void> purged = admin->alterConfigs(approved, m_topic, m_during);
     const bool isSwitched = purged.has_value();

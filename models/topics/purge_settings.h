@@ -16,12 +16,15 @@ public:
     [[nodiscard]] operations::Assumption assumption() const;
     /// Adds the settings to the plan, and puts the commands that change them around the plan's command.
     void describe(const operations::Context& context, operations::Plan& plan) const;
-    /// Changes the settings, calls `purge`, and restores them, also if `purge` fails. An error says what is left.
+    /// Changes the settings, calls `purge`, and restores them, also if `purge` fails or the user interrupts it. An
+    /// error says what is left.
     Result<void> around(const client::ApprovedPlan& approved, operations::Context& context,
                         const std::function<Result<void>()>& purge) const;
 
 private:
     using Changes = QList<client::ConfigChange>;
+    Result<void> purgeAndRestore(const client::ApprovedPlan& approved, operations::Context& context,
+                                 const std::function<Result<void>()>& purge) const;
     Result<void> restore(const client::ApprovedPlan& approved, operations::Context& context) const;
 
     client::ConfigResource m_topic;

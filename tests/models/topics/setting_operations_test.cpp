@@ -1,4 +1,5 @@
 // Changing settings: units, undo, secrets, and what retention and compaction will remove.
+#include "models/changes/interrupt_gate.h"
 #include "models/topics/alter_config.h"
 #include "models/topics/delete_topic.h"
 #include "tests/models/topics/topic_rig.h"
@@ -46,6 +47,7 @@ public:
     bool delaysSwitch = false; ///< The first change gets no answer, and is applied after the second.
     QList<client::ConfigChange> delayed;
     QHash<QString, QString> duringDeletion;
+    std::function<void()> afterSwitch;
 
     Result<void> alterConfigs(const client::ApprovedPlan& plan, const client::ConfigResource& resource,
                               const QList<client::ConfigChange>& changes) override {
@@ -56,6 +58,8 @@ public:
             return fail(ErrorCode::TimedOut, {}, u"no answer"_s);
         }
         TRY(AdminClient::alterConfigs(plan, resource, changes));
+        if (afterSwitch)
+            std::exchange(afterSwitch, nullptr)();
         return delayed.isEmpty() ? Result<void>()
                                  : AdminClient::alterConfigs(plan, resource, std::exchange(delayed, {}));
     }
@@ -302,6 +306,26 @@ private slots:
         QCOMPARE(outcome.error().changedNothing, firstRefusedAlter == 1);
         QTRY_COMPARE_WITH_TIMEOUT(ownSettings(), settings, 30'000);
         QCOMPARE(described()[u"topic"][u"messages"][u"value"].toInt(-1), messages);
+    }
+
+    void anInterruptedPurgePutsTheSettingsBack() {
+        const auto admin = compactedWithOldMessages();
+        QVERIFY(admin);
+        const auto gate = std::make_shared<changes::InterruptGate>();
+        m_rig->provide(gate);
+        bool isStopped = false;
+        admin->afterSwitch = [&] {
+            gate->interrupt([&] {
+                isStopped = true;
+                admin->cancel();
+            });
+        };
+        const auto outcome = m_rig->run(u"topic purge", {{"topic", m_topic}});
+        m_rig->provide(std::make_shared<wire::AdminClient>(m_rig->cluster.config)); // The cleanup needs a live one.
+        QVERIFY(!outcome && isStopped);
+        VERIFY_SAYS(outcome.error().why, u"the topic has its settings back");
+        QVERIFY(admin->duringDeletion.isEmpty());
+        QTRY_COMPARE_WITH_TIMEOUT(ownSettings(), u"cleanup.policy=compact retention.ms=3600000"_s, 30'000);
     }
 
     void aSwitchThatArrivesLateNeverMeetsTheRetention() {
