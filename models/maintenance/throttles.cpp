@@ -161,7 +161,7 @@ Result<void> throttleAndStart(const client::ApprovedPlan& approved, operations::
     // The rates come first, because they are what the Brokers page notices if the rest fails.
     for (const auto& [id, changes] : std::as_const(rates).asKeyValueRange())
         TRY(asStep(id == rates.firstKey(), admin->alterConfigs(approved, {client::ResourceKind::Broker, id}, changes)));
-    TRY(admin->maintenance().alterTopics(approved, lists));
+    TRY(asSteps(rates.isEmpty(), admin->maintenance().alterTopics(approved, lists)));
     awaitThrottle(context, own);
     return asSteps(false, start());
 }

@@ -148,10 +148,14 @@ Result<void> MaintenanceClient::alterTopics(const Approved&,
                 config.value = change.value.toStdString();
             }
         }
-        const auto answer = TRY(m_router.any<protocol::IncrementalAlterConfigsResponse>(
-            request, Attempt::tr("configure topics"), {}, RequestRouter::Kind::Change));
+        const auto answer =
+            TRY(asStep(first == 0, m_router.any<protocol::IncrementalAlterConfigsResponse>(
+                                       request, Attempt::tr("configure topics"), {}, RequestRouter::Kind::Change)));
+        const bool allRefused = std::ranges::all_of(answer.responses, [](const auto& each) {
+            return each.errorCode != 0 && wasTurnedDown(kafkaError({}, each.errorCode));
+        });
         for (const auto& each : answer.responses)
-            TRY(errorIn(QString::fromStdString(each.resourceName), each));
+            TRY(asStep(first == 0 && allRefused, errorIn(QString::fromStdString(each.resourceName), each)));
     }
     return {};
 }
