@@ -113,9 +113,11 @@ int dispatch(int argc, char** argv) {
     if (!translation.isForeign && (words.isEmpty() || words.first() == "help" || isHelpOption(words.first())))
         return printOutput(words.value(1) == "commands" ? commandsHelp(registry) : overviewHelp(registry));
     if (const QString advice = adviceFor(registry, typed, translation); !advice.isEmpty())
-        return usageError(words, advice);
+        return usageError(words, (QStringList{advice} + translation.notes).join(u'\n'));
     if (translation.isForeign)
         common::printToStderr(Text::tr("running %1").arg(commandText(words)));
+    for (const auto& note : translation.notes)
+        common::printToStderr(note);
     const auto* command = findCommand(QString::fromUtf8(words.first()));
     return command != nullptr ? runCommand(*command, words.mid(1)) : runNoun(registry, words);
 }

@@ -9,6 +9,7 @@ struct Translation {
     QByteArrayList words;
     bool isForeign = false;  ///< The words are another tool's, so their meaning may differ in details.
     QString difference = {}; ///< What the user must know before running the command.
+    QStringList notes = {};  ///< Smaller differences, which do not keep the command from running.
 };
 
 /// Words that are Samsa's own, or that no habit explains, come back unchanged.

@@ -115,8 +115,8 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
     if (operation.change) {
         const auto pipeline = TRY(cluster->pipeline());
         auto context = cluster->context();
-        const auto change = TRY(operation.change(arguments, context));
-        const auto plan = pipeline.plan(change);
+        const auto change = operation.change(arguments, context);
+        const auto plan = change ? pipeline.plan(*change) : std::unexpected(change.error());
         const bool mayExist = parsed.builtIn.flag(QStringLiteral("if-not-exists"));
         if (!plan && (plan.error().code == models::ErrorCode::NothingToDo ||
                       (mayExist && plan.error().code == models::ErrorCode::AlreadyExists)))

@@ -197,7 +197,7 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
         for (qsizetype i = operation.parameters.size(); i < syntax.options.size(); ++i)
             syntax.options[i].isBuiltIn = true;
     }
-    if (operation.id == kExportOperation)
+    if (operation.id == kExportOperation || operation.id == u"group export")
         syntax.add("-o,--output FILE", "Write to this file instead of standard output.").alias("--out").isBuiltIn =
             true;
     if (operation.id == u"state plan") {

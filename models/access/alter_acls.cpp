@@ -387,7 +387,7 @@ Result<Plan> planAcls(const AlterAcls& change, operations::Context& context, boo
         if (!before.contains(rule))
             return fail(ErrorCode::NotFound, title, Text::tr("it no longer exists: %1").arg(sentenceOf(rule)));
     if (decision.add.isEmpty() && decision.remove.isEmpty())
-        return fail(ErrorCode::AlreadyExists, title,
+        return fail(ErrorCode::NothingToDo, title,
                     asked.add.size() == 1 ? Text::tr("this ACL already exists")
                                           : Text::tr("all these ACLs already exist"));
     const AlterAcls decided{decision.add.native, decision.remove.native, decision.add.simple, decision.remove.simple};

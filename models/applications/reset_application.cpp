@@ -47,7 +47,7 @@ Result<std::optional<Plan>> planRewind(const Application& application, const cli
     if (reset.partitions.isEmpty())
         return std::nullopt;
     auto plan = reset.plan(context);
-    if (!plan && plan.error().code == ErrorCode::AlreadyExists)
+    if (!plan && plan.error().code == ErrorCode::NothingToDo)
         return std::nullopt;
     return TRY(std::move(plan));
 }
@@ -162,7 +162,7 @@ Result<Plan> ResetApplication::plan(operations::Context& context) const {
         }
     }
     if (!rewindPlan && doomed.isEmpty())
-        return fail(ErrorCode::AlreadyExists, what,
+        return fail(spared.isEmpty() ? ErrorCode::NothingToDo : ErrorCode::AlreadyExists, what,
                     spared.isEmpty() ? Text::tr("it has no internal topics, and no input to rewind")
                                      : Text::tr("only topics that may belong to another application are left; include "
                                                 "those that are its own: %1")

@@ -264,17 +264,34 @@ QList<QStringList> Batch::commands() const {
     return all;
 }
 
+/// Returns the plans of the changes that are needed. One that is not needed must not make the others count as done.
+Result<QList<Plan>> neededPlans(const Batch& batch, Context& context) {
+    std::vector<Result<Plan>> results(static_cast<std::size_t>(batch.changes.size()));
+    TRY(forEachChange(batch, context, [&](qsizetype i, Context& own) -> Result<void> {
+        auto& plan = results[static_cast<std::size_t>(i)];
+        plan = batch.changes[i]->plan(own);
+        if (plan && !plan->change)
+            plan->change = batch.changes[i];
+        if (!plan && plan.error().code != ErrorCode::NothingToDo)
+            return std::unexpected(plan.error());
+        return {};
+    }));
+    QList<Plan> needed;
+    for (auto& plan : results) {
+        if (plan)
+            needed.append(std::move(*plan));
+        else if (batch.runner) // Its feature has found each change to be needed, and shows them all.
+            return fail(ErrorCode::Refused, plan.error().what, plan.error().why);
+    }
+    if (needed.isEmpty())
+        return std::unexpected(results.front().error());
+    return needed;
+}
+
 Result<Plan> Batch::plan(Context& context) const {
     if (changes.isEmpty())
         return fail(ErrorCode::Invalid, {}, Text::tr("there is nothing to change"));
-    Batch planned{{}, QList<Plan>(changes.size()), runner, command};
-    Plan* const results = planned.plans.data();
-    TRY(forEachChange(*this, context, [&](qsizetype i, Context& own) -> Result<void> {
-        results[i] = TRY(changes[i]->plan(own));
-        if (!results[i].change)
-            results[i].change = changes[i];
-        return {};
-    }));
+    Batch planned{{}, TRY(neededPlans(*this, context)), runner, command};
     Plan batch;
     QStringList targets;
     QStringList subjects;

@@ -49,8 +49,7 @@ Result<operations::Plan> SetConnectionAccess::plan(operations::Context& context)
     const auto profiles = TRY(savedConnections(context));
     const auto profile = TRY(findConnection(profiles, id));
     if (profile.access() == access)
-        return fail(ErrorCode::AlreadyExists, profile.name,
-                    Text::tr("it is already marked %1").arg(accessText(access)));
+        return fail(ErrorCode::NothingToDo, profile.name, Text::tr("it is already marked %1").arg(accessText(access)));
     const bool weakens = access < profile.access();
     if (weakens && !confirmed)
         return std::unexpected(confirmationNeeded(profile));

@@ -2,6 +2,7 @@
 #include "models/base/moment.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/offset_plans.h"
+#include "models/groups/offsets_file.h"
 #include "models/groups/text.h"
 #include "models/operations/operation.h"
 
@@ -61,31 +62,45 @@ Result<void> selectPartitions(const QStringList& selectors, operations::Context&
         change.topic = selectors.first();
         return {};
     }
-    static const QRegularExpression pattern(uR"(^([^:]+)(?::(\d{1,9}(?:,\d{1,9})*))?$)"_s);
-    for (const auto& selector : selectors) {
-        const auto match = pattern.match(selector);
-        if (!match.hasMatch())
-            return badReset(Text::tr("--topic takes a name, or a name with partitions such as orders:0,2, but got '%1'")
-                                .arg(selector));
-        const QString name = match.captured(1);
-        for (const auto& number : match.captured(2).split(u',', Qt::SkipEmptyParts))
-            change.partitions.append({name, number.toInt()});
-        if (match.captured(2).isEmpty())
-            TRY(addWholeTopic(name, context, change));
+    for (const auto& text : selectors) {
+        const TopicSelector selector = TRY(parseTopicSelector(text));
+        for (const int partition : selector.partitions)
+            change.partitions.append({selector.topic, partition});
+        if (selector.partitions.isEmpty())
+            TRY(addWholeTopic(selector.topic, context, change));
     }
     return {};
 }
 
+/// The reset for --from-file or --from-group.
+Result<operations::Change> makeCopy(const operations::Arguments& arguments, operations::Context& context) {
+    ResetOffsets change{.group = arguments.text(u"group"_s),
+                        .to = ResetOffsets::To::Given,
+                        .share = arguments.flag(u"share"_s),
+                        .isCopied = true};
+    const QString source = arguments.text(u"from-group"_s);
+    const auto offsets =
+        TRY(arguments.has(u"from-file"_s) ? parseOffsetsFile(arguments.fileText(u"from-file"_s), change.group)
+                                          : currentOffsets(context, source));
+    change.targets = TRY(selectedOffsets(offsets, arguments.texts(u"topic"_s)));
+    if (!arguments.has(u"topic"_s))
+        change.sourceGroup = source;
+    return change;
+}
+
 Result<operations::Change> makeReset(const operations::Arguments& arguments, operations::Context& context) {
     using To = ResetOffsets::To;
-    QStringList given = positionOptions();
+    const QStringList all = positionOptions() + QStringList{u"from-file"_s, u"from-group"_s};
+    QStringList given = all;
     given.removeIf([&](const QString& name) {
         const bool isFlag = name == u"to-earliest" || name == u"to-latest";
         return isFlag ? !arguments.flag(name) : !arguments.has(name);
     });
     if (given.size() != 1)
-        return badReset(Text::tr("choose exactly one of %1").arg(u"--"_s + positionOptions().join(u", --"_s)));
+        return badReset(Text::tr("choose exactly one of %1").arg(u"--"_s + all.join(u", --"_s)));
     const QString option = given.first();
+    if (!positionOptions().contains(option))
+        return makeCopy(arguments, context);
     ResetOffsets change{arguments.text(u"group"_s), static_cast<To>(positionOptions().indexOf(option))};
     change.share = arguments.flag(u"share"_s);
     if (change.to == To::Given) {
@@ -134,6 +149,8 @@ QJsonObject ResetOffsets::toJson() const {
                                    {u"metadata"_s, target.metadata}});
     QJsonObject json{
         {u"kind"_s, share ? u"ResetShareOffsets"_s : u"ResetOffsets"_s}, {u"group"_s, group}, {u"offsets"_s, offsets}};
+    if (isCopied)
+        json.insert(u"copiedFrom"_s, sourceGroup);
     if (to == To::Given)
         return json;
     QJsonArray selected;
@@ -151,6 +168,8 @@ Result<ResetOffsets> ResetOffsets::fromJson(const QJsonObject& json) {
     ResetOffsets change{json[u"group"].toString(), To::Given, json[u"value"].toString().toLongLong(),
                         json[u"topic"].toString()};
     change.share = json[u"kind"].toString() == u"ResetShareOffsets";
+    change.isCopied = json.contains(u"copiedFrom");
+    change.sourceGroup = json[u"copiedFrom"].toString();
     for (const QJsonValue each : json[u"partitions"].toArray())
         change.partitions.append({each[0].toString(), each[1].toInt()});
     bool readable = position >= 0;
@@ -200,11 +219,12 @@ void declareGroupReset(operations::Registry& registry) {
         .id = u"group reset"_s,
         .title = Text::tr("Reset a group's offsets"),
         .description = Text::tr("Changes where the group continues reading. Its consumers must be stopped. Without "
-                                "--topic, it covers every partition in which the group has an offset."),
+                                "--topic, it covers the topics in which the group has an offset."),
         .parameters =
             {
                 {.name = u"group"_s,
-                 .help = Text::tr("The group. It is created if --topic is given and it does not exist."),
+                 .help = Text::tr(
+                     "The group. If it does not exist, it is created with offsets in the topics that you name."),
                  .positional = true,
                  .required = true,
                  .completion = Names::Groups},
@@ -224,13 +244,21 @@ void declareGroupReset(operations::Registry& registry) {
                      "Set one partition's offset: orders:0=42. The offset \"none\" deletes it, and orders=none deletes "
                      "all in the topic. A running group can delete those of a topic that it no longer reads."),
                  .repeated = true},
+                {.name = u"from-file"_s,
+                 .type = Type::File,
+                 .help = Text::tr("Take the offsets from a CSV file, as samsa group export and "
+                                  "kafka-consumer-groups.sh write it.")},
+                {.name = u"from-group"_s,
+                 .help = Text::tr("Take the offsets that this other group has now."),
+                 .completion = Names::Groups},
                 {.name = u"share"_s,
                  .type = Type::Flag,
                  .help = Text::tr("If the group does not exist, create it as a share group.")},
             },
         .examples = {{u"billing"_s, u"--topic"_s, u"orders"_s, u"--to-earliest"_s},
                      {u"billing"_s, u"--topic"_s, u"orders:0,2"_s, u"--shift-by"_s, u"-10"_s},
-                     {u"billing"_s, u"--to-time"_s, u"yesterday"_s}},
+                     {u"billing"_s, u"--to-time"_s, u"yesterday"_s},
+                     {u"billing-v2"_s, u"--from-group"_s, u"billing"_s}},
         .change = makeReset,
     });
 }

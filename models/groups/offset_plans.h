@@ -1,5 +1,5 @@
 #pragma once
-// What the plans that overwrite a group's offsets have in common.
+// What the operations that read or overwrite a group's offsets have in common.
 
 #include "models/base/certainty.h"
 #include "models/groups/reset_offsets.h"
@@ -16,5 +16,20 @@ Certainty assumeVisibility(operations::Context& context, operations::Plan& plan)
 QString shareUndoText(qint64 acknowledged);
 /// The values of --topic that select the partitions of a reset: "orders" or "orders:0,2". Empty for all topics.
 QStringList topicSelectors(const ResetOffsets& change);
+/// The same reset with Kafka's own tool. Empty if the tool cannot do it.
+QString kafkaResetCommand(const ResetOffsets& change, const operations::Context& context);
+
+/// One value of --topic.
+struct TopicSelector {
+    QString topic;
+    QList<int> partitions; ///< Empty for all.
+};
+Result<TopicSelector> parseTopicSelector(const QString& text);
+
+/// A group's offsets in the order of their partitions, without epochs and metadata. NotFound if it has none.
+Result<QList<client::CommittedOffset>> currentOffsets(operations::Context& context, const QString& group);
+/// The offsets that these values of --topic select, or all if there is no value. NotFound if one selects nothing.
+Result<QList<client::CommittedOffset>> selectedOffsets(const QList<client::CommittedOffset>& offsets,
+                                                       const QStringList& selectors);
 
 } // namespace models::groups

@@ -8,11 +8,9 @@
 #include "models/groups/offset_plans.h"
 #include "models/groups/recent_commits.h"
 #include "models/groups/text.h"
-#include "models/operations/shell_text.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
 
-#include <QDateTime>
 #include <algorithm>
 
 namespace models::groups {
@@ -104,6 +102,51 @@ Result<void> checkUnread(client::GroupDescription group, const ResetOffsets& cha
                     .arg(topic, membersText(group)));
     }
     return {};
+}
+
+bool namesNoPartitions(const ResetOffsets& change) {
+    return change.targets.isEmpty() && change.partitions.isEmpty() && change.topic.isEmpty();
+}
+
+/// Returns the other partitions of the topics that `moves` touch.
+QList<TopicPartition> otherPartitions(const Moves& moves, const client::ClusterMetadata& metadata) {
+    QSet<QString> topics;
+    for (auto it = moves.cbegin(); it != moves.cend(); ++it)
+        topics.insert(it.key().topic);
+    QList<TopicPartition> others;
+    for (const auto& topic : metadata.topics)
+        if (topics.contains(topic.name))
+            for (const auto& partition : topic.partitions)
+                if (const TopicPartition each{topic.name, partition.partition}; !moves.contains(each))
+                    others.append(each);
+    return others;
+}
+
+/// An offset or a shift means nothing in a partition that the group has never read. A share group's first start offset
+/// could not be undone.
+bool coversWholeTopics(const ResetOffsets& change, bool share) {
+    return namesNoPartitions(change) && !share && change.to != To::Offset && change.to != To::Shift;
+}
+
+/// Names what a reset leaves out although the user has not chosen that.
+void warnOfLeftOut(const Moves& moves, const QList<client::CommittedOffset>& committed,
+                   const client::ClusterMetadata& metadata, Plan& plan) {
+    QSet<TopicPartition> withOffset;
+    QStringList kept, unset;
+    for (const auto& each : committed)
+        if (each.offset >= 0 && !moves.contains(each.partition)) {
+            withOffset.insert(each.partition);
+            kept.append(partitionName(each.partition));
+        }
+    for (const auto& partition : otherPartitions(moves, metadata))
+        if (!withOffset.contains(partition))
+            unset.append(partitionName(partition));
+    if (!kept.isEmpty())
+        plan.warnings.append(Text::tr("The group keeps its own offsets in %1.").arg(someOf(kept)));
+    if (!unset.isEmpty())
+        plan.warnings.append(
+            Text::tr("The group gets no offset in %1, so auto.offset.reset decides where consumers start there.")
+                .arg(someOf(unset)));
 }
 
 /// Returns the partitions that the change covers, each with its current commit.
@@ -200,6 +243,7 @@ Result<void> decide(const ResetOffsets& change, Moves& moves, wire::AdminClient&
             wanted = it->fromOffset() + std::clamp(change.value, -kShiftMax, kShiftMax);
             break;
         case To::Given:
+            wanted = it->to.offset;
             break;
         }
         if (change.to == To::Shift && !it->from) {
@@ -278,6 +322,16 @@ bool needsSetting(const Move& move, const ResetOffsets& change, bool share) {
     return share && change.to != To::Given && (!change.targets.isEmpty() || move.mayHaveAcknowledged());
 }
 
+/// Says why a plan sets no offset.
+std::unexpected<Error> nothingToSet(const Moves& moves, const QString& what) {
+    if (std::ranges::all_of(moves, &Move::out))
+        return fail(ErrorCode::NotFound, what, Text::tr("the group has no offset to shift there"));
+    if (std::ranges::any_of(moves, &Move::cut))
+        return fail(ErrorCode::NothingToDo, what,
+                    Text::tr("every partition is already as near to that offset as its range allows"));
+    return fail(ErrorCode::NothingToDo, what, Text::tr("every partition is already at that offset"));
+}
+
 void planUndo(const ResetOffsets& done, const Moves& moves, Plan& plan) {
     ResetOffsets back{done.group, To::Given, 0, {}, {}, {}, done.share};
     qint64 acknowledged = 0;
@@ -297,51 +351,6 @@ void planUndo(const ResetOffsets& done, const Moves& moves, Plan& plan) {
         plan.undoText = done.share ? shareUndoText(acknowledged)
                                    : Text::tr("Undo restores the current offsets if the group has not read since.");
     }
-}
-
-QString kafkaResetCommand(const ResetOffsets& change, const operations::Context& context) {
-    using operations::shellQuoted;
-    if (change.share && change.to != To::Earliest && change.to != To::Latest && change.to != To::Time)
-        return {}; // Not every release of kafka-share-groups.sh has the other options.
-    QString options = u"--reset-offsets --group "_s + shellQuoted(change.group);
-    if (change.to != To::Given) {
-        const QStringList topics = topicSelectors(change);
-        for (const auto& topic : topics)
-            options += u" --topic "_s + shellQuoted(topic);
-        if (topics.isEmpty())
-            options += u" --all-topics"_s;
-    }
-    switch (change.to) {
-    case To::Earliest:
-        options += u" --to-earliest"_s;
-        break;
-    case To::Latest:
-        options += u" --to-latest"_s;
-        break;
-    case To::Time:
-        options +=
-            u" --to-datetime "_s + QDateTime::fromMSecsSinceEpoch(change.value, Qt::UTC).toString(Qt::ISODateWithMs);
-        break;
-    case To::Offset:
-        options += u" --to-offset "_s + QString::number(change.value);
-        break;
-    case To::Shift:
-        options += u" --shift-by "_s + QString::number(change.value);
-        break;
-    case To::Given: { // The tool cannot delete an offset in the same run.
-        QStringList lines;
-        for (const auto& target : change.targets)
-            if (target.offset >= 0)
-                lines.append(
-                    u"%1,%2,%3"_s.arg(target.partition.topic).arg(target.partition.partition).arg(target.offset));
-        if (lines.isEmpty())
-            return {};
-        options += u" --from-file <(printf '%s\\n' "_s + operations::shellLine(lines) + u')';
-        break;
-    }
-    }
-    return context.kafkaCommand(change.share ? "kafka-share-groups.sh" : "kafka-consumer-groups.sh",
-                                options + u" --execute"_s);
 }
 
 /// Returns the first error among the partitions.
@@ -386,18 +395,24 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
     const bool alive = described && described->state != u"Dead";
     ResetOffsets done = *this;
     done.targets.clear();
+    done.isCopied = false;
+    done.sourceGroup.clear();
     done.share = alive ? described->type == u"share" : share;
     const auto committed = TRY(changes::groupOffsets(context, group, done.share));
     const bool known = alive || std::ranges::any_of(committed, [](const auto& offset) { return offset.offset >= 0; });
     // As with kafka-consumer-groups.sh, setting offsets in a named topic creates the group.
-    if (!known && targets.isEmpty() && topic.isEmpty() && partitions.isEmpty())
+    if (!known && namesNoPartitions(*this))
         return fail(ErrorCode::NotFound, what,
                     Text::tr("there is no such group; choose a topic to create the group with offsets for that topic"));
 
     const auto metadata = TRY(changes::metadataOf(context));
     auto moves = TRY(chosen(*this, committed, metadata, what));
+    const auto added =
+        coversWholeTopics(*this, done.share) ? otherPartitions(moves, metadata) : QList<TopicPartition>();
+    for (const auto& partition : added)
+        moves.insert(partition, {});
     TRY(readBounds(moves, *admin, what));
-    if (targets.isEmpty())
+    if (targets.isEmpty() || isCopied)
         TRY(decide(*this, moves, *admin));
 
     Plan plan;
@@ -421,12 +436,18 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
         done.targets.append(move.to);
     }
     if (done.targets.isEmpty())
-        return fail(ErrorCode::AlreadyExists, what, Text::tr("every partition is already at that offset"));
+        return nothingToSet(moves, what);
     if (!known)
         plan.consequences.append(Text::tr("Creates the group, which does not exist yet."));
     if (alive && !done.share && !staysRunning)
         warnIfStillCommitting(context, group, plan);
     weigh(moves, plan);
+    if (isCopied || namesNoPartitions(*this))
+        warnOfLeftOut(moves, committed, metadata, plan);
+    if (!sourceGroup.isEmpty())
+        if (const Certainty visible = changes::topicVisibility(context); !visible.isExact())
+            plan.warnings.append(Text::tr("%1 may have offsets in other topics, which are not copied, because %2.")
+                                     .arg(sourceGroup, visible.reason));
     if (const auto same = static_cast<int>(moves.size() - done.targets.size()); same > 0)
         plan.consequences.append(Text::tr("No change for %n partition(s).", nullptr, same));
     if (done.share)
@@ -451,7 +472,10 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
     if (staysRunning)
         plan.undoText = Text::tr("Undo restores the offsets, but only while the group's consumers are stopped.");
     plan.expectation = operations::fingerprint(facts);
-    plan.command = kafkaResetCommand(done, context);
+    ResetOffsets forKafka = done;
+    if (!added.isEmpty()) // The tool's --all-topics covers only the partitions that have an offset.
+        forKafka.partitions = moves.keys();
+    plan.command = kafkaResetCommand(forKafka, context);
     plan.change = std::move(done);
     return plan;
 }

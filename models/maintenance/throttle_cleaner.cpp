@@ -16,7 +16,7 @@ constexpr int kCleanerIdleMs = 5000; ///< Commands in other processes add notes 
 bool isPassing(const Error& error) {
     using enum ErrorCode;
     return error.kafkaCode == 0 &&
-           QList{ChangedMeanwhile, Refused, NotFound, ReadOnly, Unreachable}.contains(error.code);
+           QList{ChangedMeanwhile, Refused, NotFound, NothingToDo, ReadOnly, Unreachable}.contains(error.code);
 }
 
 } // namespace
@@ -88,7 +88,7 @@ void ThrottleCleaner::remove() {
         if (plan && !m_changes->locked())
             return m_changes->apply(*plan, this, finish);
         m_busy = false;
-        if (!plan && plan.error().code == ErrorCode::NotFound)
+        if (!plan && plan.error().code == ErrorCode::NothingToDo)
             forgetThrottleNotes(*m_database, m_session->key(), own);
     });
 }

@@ -77,7 +77,7 @@ Result<Plan> planRemovalOfOwn(const ThrottleMoves& change, Context& context) {
     TRY(requireNoMoves(context, plan.title));
     const auto leftover = TRY(leftoverOf(context, change.own));
     if (leftover.present.isEmpty())
-        return fail(ErrorCode::NotFound, plan.title, Text::tr("no throttle of Samsa's is set"));
+        return fail(ErrorCode::NothingToDo, plan.title, Text::tr("no throttle of Samsa's is set"));
     QStringList commands;
     for (const bool ofBrokers : {true, false})
         for (const auto& [name, changes] : (ofBrokers ? leftover.brokers : leftover.topics).asKeyValueRange())
@@ -115,7 +115,7 @@ Result<void> describeRemovalOfAll(const Throttles& brokers, const Throttles& top
                 configsCommand(context, ofBrokers, name, u"--delete-config "_s + settings.keys().join(u',')));
         }
     if (commands.isEmpty())
-        return fail(ErrorCode::NotFound, plan.title, Text::tr("no throttle is set"));
+        return fail(ErrorCode::NothingToDo, plan.title, Text::tr("no throttle is set"));
     plan.command = commands.join(u'\n');
     plan.consequences.append(
         Text::tr("This includes throttles that other tools set. Replicas catch up at full speed."));
@@ -160,7 +160,7 @@ Result<Change> throttleFromArguments(const Arguments& arguments, Context& contex
         return ThrottleMoves{all ? 0 : TRY(parseByteRate(arguments.text(u"rate"_s)))};
     const auto notes = TRY(throttleNotesOf(context));
     if (notes.own.isEmpty())
-        return fail(ErrorCode::NotFound, Text::tr("Remove Samsa's throttle"),
+        return fail(ErrorCode::NothingToDo, Text::tr("Remove Samsa's throttle"),
                     Text::tr("no throttle of Samsa's is set"));
     return ThrottleMoves{0, notes.own};
 }

@@ -125,7 +125,7 @@ Result<Plan> AddSchema::plan(operations::Context& context) const {
     if (!known)
         return std::unexpected(Error{known.error().code, what, known.error().why, known.error().kafkaCode});
     if (*known > 0)
-        return fail(ErrorCode::AlreadyExists, what, Text::tr("it is already registered as version %1").arg(*known));
+        return fail(ErrorCode::NothingToDo, what, Text::tr("it is already registered as version %1").arg(*known));
     const auto problems = TRY(client->problems(subject, schema));
     if (!problems.isEmpty())
         return fail(ErrorCode::Refused, what, problems.mid(0, 3).join(u' '));

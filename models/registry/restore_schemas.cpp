@@ -68,7 +68,8 @@ Result<Plan> RestoreSchemas::plan(operations::Context& context) const {
             return fail(ErrorCode::NotFound, what,
                         Text::tr("version %1 does not exist, or was permanently deleted").arg(version));
         if (alive.contains(version))
-            return fail(ErrorCode::AlreadyExists, what, Text::tr("version %1 is not deleted").arg(version));
+            return fail(versions.size() == 1 && level.isEmpty() ? ErrorCode::NothingToDo : ErrorCode::AlreadyExists,
+                        what, Text::tr("version %1 is not deleted").arg(version));
         plan.lines.append({versionText(version), Text::tr("deleted"), Text::tr("restored as version %1").arg(next)});
         restored.append(next++);
     }

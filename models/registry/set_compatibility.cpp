@@ -35,7 +35,7 @@ Result<Plan> SetCompatibility::plan(operations::Context& context) const {
     auto* client = TRY(registryOf(context, what));
     const auto before = TRY(client->level(subject));
     if (before == level)
-        return fail(ErrorCode::AlreadyExists, what,
+        return fail(ErrorCode::NothingToDo, what,
                     level.isEmpty() ? Text::tr("it has no level of its own") : Text::tr("it is already %1").arg(level));
     const QString all = subject.isEmpty() ? QString() : client->level({}).value_or(QString());
     const auto shown = [&](const QString& value) {

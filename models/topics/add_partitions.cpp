@@ -31,7 +31,9 @@ Result<operations::Plan> AddPartitions::plan(operations::Context& context) const
     const QString what = Text::tr("add partitions to %1").arg(topic);
     const auto state = TRY(findTopic(context, topic, what));
     const auto now = state.partitions.size();
-    if (totalCount <= now)
+    if (totalCount == now)
+        return fail(ErrorCode::NothingToDo, what, Text::tr("it already has %1").arg(changes::partitionCount(now)));
+    if (totalCount < now)
         return fail(ErrorCode::Invalid, what, Text::tr("the partition count is %1 and can only be increased").arg(now));
     auto& provider = providers::providerOf(context);
     if (const auto rules = TRY(provider.topicRules()); !rules.addsPartitions)

@@ -209,6 +209,47 @@ class OnAClusterTest(unittest.TestCase):
         self.assertIn("orders", self.out("topic describe orders --config 1"))
         self.assertIn("Nothing to change", self.out("topic create orders --if-not-exists"))
 
+    def test_a_change_that_is_not_needed_succeeds(self):
+        self.out("topic create twice -p 1 -y")
+        for line in ("group reset again --topic twice --to-earliest", "topic add-partitions twice --total 2",
+                     "partition throttle --remove"):
+            self.out(f"{line} -y")
+            self.assertIn("nothingToDo", json.loads(self.out(f"{line} -y --json")), line)
+        self.assertIn("no offset to shift", samsa("group reset nobody -t twice --shift-by 1 -y -c dev").stderr)
+
+    def test_offsets_are_exported_and_set_again(self):
+        self.out("group reset blue --topic orders:0 --to-latest -y")
+        self.out("group reset blue --to-earliest -y")
+        self.assertEqual(self.out("group export blue"), "orders,0,0\norders,1,0\norders,2,0\n")
+        self.out("group export blue -t orders:0,2 -o blue.csv")
+        self.out("group reset blue --to-latest -y")
+        self.out("group reset green --from-group blue -y")
+        self.out("group reset green --from-file blue.csv -y")
+        self.assertEqual(self.out("group export green"), "orders,0,0\norders,1,1\norders,2,0\n")
+        self.out("undo -y")
+        self.assertEqual(self.out("group export green"), self.out("group export blue"))
+
+    def test_a_message_that_compaction_has_removed_is_not_replaced_by_the_next(self):
+        self.out("topic create prices -p 1 --set cleanup.policy=compact -y")
+        self.out("produce prices -K :", "a:1\nb:broken\nc:1\nb:2\n")
+        self.out("group reset till --topic prices --to-offset 1 -y")
+        self.out("cluster compact prices")
+        outcome = samsa("group skip till prices --partition 0 --offset 1 -y -c dev")
+        self.assertEqual((outcome.returncode, self.out("group export till")), (3, "prices,0,1\n"))
+        self.assertIn("Purged prices: it now begins at offset 4 in partition 0", self.out("topic purge prices -y"))
+
+    def test_a_state_that_is_wholly_denied_is_not_maybe_applied(self):
+        start_cluster("guarded", "1 --secure --topic a:1,b:1", self.addCleanup)
+        allow = "acl add alice --topic a,b --on-cluster --operation Describe,DescribeConfigs -y -c guarded"
+        self.assertEqual(samsa(allow).returncode, 0)
+        values = dict(line.split("=", 1) for line in samsa("cluster env guarded").stdout.splitlines())
+        alice = pathlib.Path(values["KAFKA_CLIENT_PROPERTIES"]).with_name("alice.properties")
+        for topic in ("{partitions: 1, config: {retention.ms: 90d}}", "{partitions: 2}"):
+            outcome = samsa(["state", "apply", "-", "-b", values["BOOTSTRAP_SERVERS"], "-F", str(alice), "-y", "--json"],
+                            f"topics:\n  a: {topic}\n  b: {topic}\n")
+            self.assertIn("nothing was changed", outcome.stderr)
+            self.assertNotIn("maybeApplied", json.loads(outcome.stdout))
+
     def test_a_reader_warns_about_an_empty_value(self):
         outcome = samsa(["topic", "list", "", "-c", "dev"])
         self.assertEqual((outcome.returncode, "orders" in outcome.stdout), (0, True))

@@ -56,7 +56,26 @@ private slots:
                  {"bin/kafka-topics.sh --alter --partitions 6 --topic a", "topic add-partitions a --total 6"},
                  {"kafka-configs --alter --add-config a=[x,y],b=2 --entity-type topics --entity-name t",
                   "topic set t a=x,y b=2"},
-                 {"kafka-acls --add --deny-principal bob --cluster", "acl add bob --deny --on-cluster"},
+                 {"kafka-acls --add --deny-principal bob --cluster", "acl add --operation All bob --deny --on-cluster"},
+                 {"kafka-acls --remove --allow-principal bob --topic a", "acl remove --operation All bob --topic a"},
+                 {"tail -f -n 5 a", "consume --follow a --tail 5"},
+                 {"kcat -C -t a -e -o end", "consume --offset end --exit a"},
+                 {"kafka-console-consumer --topic a --from-beginning --timeout-ms 1000", "consume a"},
+                 {"kafka-consumer-groups --reset-offsets --group g --to-datetime 2026-03-01T12:00:00.000",
+                  "group reset g --to-time 2026-03-01T12:00:00.000Z"},
+                 {"kafka-consumer-groups --reset-offsets --group g --to-datetime 2026-03-01T12:00:00.000-05:00",
+                  "group reset g --to-time 2026-03-01T12:00:00.000-05:00"},
+                 {"kafka-consumer-groups --reset-offsets --group g --all-topics --to-current --export --dry-run",
+                  "group export g"},
+                 {"kafka-consumer-groups --reset-offsets --group g --from-file a.csv --execute",
+                  "group reset g --from-file a.csv --yes"},
+                 {"kafka-consumer-groups --delete-offsets --group g --topic a", "group reset g --set a=none"},
+                 {"group seek g --to-group h", "group reset g --from-group h"},
+                 {"kafka-configs --alter --entity-type users --entity-name u --add-config SCRAM-SHA-256=[password=p]",
+                  "user set u --mechanism SCRAM-SHA-256"},
+                 {"kafka-leader-election --election-type unclean --topic a --partition 1",
+                  "partition elect a-1 --unclean"},
+                 {"registry schema delete s --schema-version=", "schema delete s ''"},
                  {"kafka-topics --list -X sasl.password=s3cret", "topic list -X sasl.password=..."}})
             QTest::newRow(habit) << QByteArray(own);
     }
@@ -65,6 +84,21 @@ private slots:
         const auto words = QByteArray(QTest::currentDataTag()).split(' ');
         QCOMPARE(app::commands::commandText(app::commands::translate(models::workbench::allOperations(), words).words),
                  u"samsa "_s + QString::fromLatin1(own));
+    }
+
+    void aDifferenceIsNamed() {
+        for (const auto& [line, code, difference] : std::initializer_list<std::tuple<const char*, int, const char*>>{
+                 {"kcat -C -t orders -e -Z", 0, "does not print NULL"},
+                 {"kcat -C -t orders -e -J", 0, "where kcat has payload"},
+                 {"kcat -C -t orders -e -s value=>q", 2, "no pack strings"},
+                 {"kafka-console-consumer --topic orders --from-beginning --timeout-ms 1", 0, "ends at the end"},
+                 {"kafka-console-consumer --topic orders --timeout-ms 1", 2, "until you press Ctrl+C"},
+                 {"kafka-topics --list --topic ord.*", 0, "regular expression"},
+                 {"topic consume orders -o +5", 2, "absolute offset"},
+                 {"group reset g -t orders --to-datetime 2026-03-01T12:00:00.000 --plan", 0, "add Z for UTC"}}) {
+            const auto outcome = typed(QString::fromLatin1(line) + u" -c dev"_s);
+            QVERIFY2(outcome.code == code && outcome.err.contains(difference), line + (": " + outcome.err));
+        }
     }
 
     void ownCommandsStayAsTheyAre() {

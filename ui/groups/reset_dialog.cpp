@@ -103,8 +103,7 @@ void ResetDialog::fillScopes(const models::session::Group* group) {
                          QVariant::fromValue(QStringList{{}, QStringLiteral("chosen")}));
     }
     if (all > 0)
-        m_scope->addItem(tr("all partitions with offsets (%n)", nullptr, all),
-                         QVariant::fromValue(QStringList{{}, {}}));
+        m_scope->addItem(tr("all topics in which the group has offsets"), QVariant::fromValue(QStringList{{}, {}}));
     QStringList names = topics.size() > 1 ? topics.keys() : QStringList();
     if (m_session->topics()) // any topic may get some: the group is new, or its offsets there were deleted
         for (const auto& topic : m_session->topics()->topics)

@@ -132,7 +132,7 @@ private slots:
         QVERIFY(planned(AlterAcls{{}, {good}}).error().code == ErrorCode::NotFound);
         QVERIFY(planned(AlterAcls{}).error().code == ErrorCode::Invalid);
         m_cluster->rules = {good};
-        QVERIFY(planned(AlterAcls{{good}, {}}).error().code == ErrorCode::AlreadyExists);
+        QVERIFY(planned(AlterAcls{{good}, {}}).error().code == ErrorCode::NothingToDo);
         m_cluster->refused = Error{ErrorCode::NotAuthorized, u"ACLs"_s, u"Cluster authorization failed."_s, 31};
         QVERIFY(planned(AlterAcls{{good}, {}}).error().code == ErrorCode::NotAuthorized);
     }

@@ -1,4 +1,5 @@
 // Where a group goes on reading: what each choice comes to, on a cluster made of values.
+#include "models/changes/batch_change.h"
 #include "models/groups/delete_group.h"
 #include "models/groups/reset_offsets.h"
 #include "models/wire/maintenance_client.h"
@@ -134,12 +135,12 @@ private slots:
         QTest::addColumn<QString>("targets");
         QTest::addColumn<QString>("command");
         const QString orders = QStringLiteral("orders");
-        QTest::newRow("beginning") << reset(To::Earliest) << QStringLiteral("0->10 1->0")
-                                   << QStringLiteral(
-                                          "--reset-offsets --group billing --all-topics --to-earliest --execute");
+        QTest::newRow("beginning")
+            << reset(To::Earliest) << QStringLiteral("0->10 1->0 2->0")
+            << QStringLiteral("--reset-offsets --group billing --topic orders:0,1,2 --to-earliest --execute");
         QTest::newRow("end; one is there already")
-            << reset(To::Latest) << QStringLiteral("0->100")
-            << QStringLiteral("--reset-offsets --group billing --all-topics --to-latest --execute");
+            << reset(To::Latest) << QStringLiteral("0->100 2->7")
+            << QStringLiteral("--reset-offsets --group billing --topic orders:0,1,2 --to-latest --execute");
         QTest::newRow("topic, with one that had none")
             << reset(To::Earliest, 0, orders) << QStringLiteral("0->10 1->0 2->0")
             << QStringLiteral("--reset-offsets --group billing --topic orders --to-earliest --execute");
@@ -189,11 +190,11 @@ private slots:
         m_rig->cluster.config.set(u"security.protocol"_s, u"SASL_SSL"_s);
         QCOMPARE(planned(reset(To::Earliest))->command,
                  QStringLiteral("kafka-consumer-groups.sh --bootstrap-server a:1 --command-config client.properties "
-                                "--reset-offsets --group billing --all-topics --to-earliest --execute"));
+                                "--reset-offsets --group billing --topic orders:0,1,2 --to-earliest --execute"));
     }
 
     void theStoredUndoKeepsItsShape() {
-        const auto undo = planned(reset(To::Latest))->undo;
+        const auto undo = planned(reset(To::Latest, 0, {}, {GroupCluster::at(0)}))->undo;
         QCOMPARE(QJsonDocument(undo->toJson()).toJson(QJsonDocument::Compact),
                  QByteArray(
                      "{\"group\":\"billing\",\"kind\":\"ResetOffsets\",\"offsets\":[{\"epoch\":3,\"metadata\":\"note\","
@@ -218,7 +219,7 @@ private slots:
         m_cluster->now.first().lag = 8;
         QCOMPARE(planned(reset(To::Latest))->lines[0].note, u"8 skipped"_s);
         m_cluster->now.first().lag = 50; // Nothing is acknowledged.
-        QVERIFY(planned(reset(To::Earliest)).error().code == ErrorCode::AlreadyExists);
+        QVERIFY(planned(reset(To::Earliest)).error().code == ErrorCode::NothingToDo);
         m_cluster->now.first().lag = client::kUnknown;
         QVERIFY(planned(reset(To::Earliest))->warnings.join(u' ').contains(u"does not report this group's lag"));
     }
@@ -298,9 +299,35 @@ private slots:
         QVERIFY(planned(ResetOffsets{QStringLiteral("nobody"), To::Earliest, 0, {}, {}, {}}).error().code ==
                 ErrorCode::NotFound);
         QVERIFY(planned(reset(To::Earliest, 0, QStringLiteral("no-such-topic"))).error().code == ErrorCode::NotFound);
-        QVERIFY(planned(reset(To::Latest, 0, {}, {GroupCluster::at(1)})).error().code == ErrorCode::AlreadyExists);
+        QVERIFY(planned(reset(To::Latest, 0, {}, {GroupCluster::at(1)})).error().code == ErrorCode::NothingToDo);
         m_cluster->bounds.remove(GroupCluster::at(1)); // no leader
         QVERIFY(planned(reset(To::Earliest)).error().code == ErrorCode::Unreachable);
+    }
+
+    void namesThePartitionsThatItLeavesOut() {
+        QVERIFY(planned(reset(To::Shift, -1))->warnings.join(u' ').contains(u"gets no offset in orders-2"));
+        QVERIFY(!planned(reset(To::Earliest))->warnings.join(u' ').contains(u"gets no offset"));
+    }
+
+    void aPartThatIsNotNeededDoesNotStopItsBatch() {
+        const Change unneeded = reset(To::Latest, 0, {}, {GroupCluster::at(1)});
+        const auto plan = planned(changes::makeBatch({unneeded, reset(To::Latest, 0, {}, {GroupCluster::at(0)})}));
+        QCOMPARE(plan.value().lines.size(), 1);
+        QVERIFY(planned(changes::makeBatch({unneeded, unneeded})).error().code == ErrorCode::NothingToDo);
+    }
+
+    void copiedOffsetsAreBroughtIntoRange() {
+        auto plan = m_rig->plan("group reset", {{"group", "billing"}, {"from-file", "\xef\xbb\xbforders,0,3\r\n"}});
+        QCOMPARE(targetsOf(plan.value()), u"0->10"_s);
+        for (const auto& warning :
+             {u"nearest offset: orders-0"_s, u"own offsets in orders-1"_s, u"no offset in orders-2"_s})
+            QVERIFY2(plan->warnings.join(u' ').contains(warning), qPrintable(warning));
+        QCOMPARE(planned(plan->change)->expectation, plan->expectation);
+        plan = m_rig->plan("group reset", {{"group", "copy"}, {"from-group", "billing"}, {"topic", "orders:1"}});
+        QCOMPARE(targetsOf(plan.value()), u"1->50"_s);
+        QVERIFY(!m_rig->plan("group reset", {{"group", "copy"}, {"from-group", "billing"}, {"topic", "orders:1,2"}}));
+        QVERIFY(!m_rig->plan("group reset", {{"group", "billing"}, {"from-group", "nobody"}}));
+        QVERIFY(!m_rig->plan("group reset", {{"group", "billing"}, {"from-file", "orders,9,0"}}));
     }
 
     void aGroupThatIsNotThereIsMade() {
@@ -312,7 +339,7 @@ private slots:
                  qPrintable(plan->consequences.join(u' ')));
         QVERIFY(planned(ResetOffsets{QStringLiteral("nobody"), To::Shift, -5, QStringLiteral("orders"), {}, {}})
                     .error()
-                    .code == ErrorCode::AlreadyExists);
+                    .code == ErrorCode::NotFound);
     }
 
     void whatWasShownIsWhatIsSet() {
@@ -321,7 +348,7 @@ private slots:
         const auto again = planned(plan->change);
         QVERIFY(again.has_value());
         QCOMPARE(again->expectation, plan->expectation);
-        QCOMPARE(targetsOf(*again), QStringLiteral("0->100"));
+        QCOMPARE(targetsOf(*again), QStringLiteral("0->100 2->7"));
         m_cluster->now[GroupCluster::at(0)].offset = 41; // somebody has read
         QVERIFY(planned(plan->change)->expectation != plan->expectation);
     }
