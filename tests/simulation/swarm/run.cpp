@@ -86,8 +86,9 @@ public:
     Run(const Plan& plan, bool tracing)
         : m_nodes(plan.seed(), optionsOf(plan.cluster))
         , m_stage{plan, m_nodes, tracing}
-        , m_steps(m_stage) {
-        if (tracing || m_nodes.nodeCount() == 1) {
+        , m_steps(m_stage)
+        , m_readsLog(tracing || m_nodes.nodeCount() == 1) {
+        if (m_readsLog) {
             broker::log::divert([this](std::string_view line) { readLogLine(line); });
             broker::log::setLevel(broker::log::Level::Info);
         }
@@ -118,7 +119,7 @@ public:
     }
     ~Run() {
         broker::log::onNotice({});
-        if (m_stage.tracing || m_nodes.nodeCount() == 1)
+        if (m_readsLog)
             broker::log::setLevel(broker::log::Level::Off);
         broker::log::divert({});
     }
@@ -319,6 +320,7 @@ private:
     simulation::SimNodes m_nodes;
     Stage m_stage;
     Steps m_steps;
+    const bool m_readsLog; ///< The number of nodes may grow during the run.
     Report m_report;
     std::string m_lastFailure;
     std::map<int, std::size_t> m_exits; ///< Each failed sync excuses one.
