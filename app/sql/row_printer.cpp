@@ -1,6 +1,9 @@
 #include "app/sql/row_printer.h"
 
+#include "embedded-broker/platform/descriptor.h"
+#include "embedded-broker/platform/terminal.h"
 #include "models/base/csv.h"
+#include "models/base/format.h"
 #include "models/masking/mask_column.h"
 #include "models/serdes/decode.h"
 #include "models/serdes/json_text.h"
@@ -18,11 +21,27 @@ constexpr std::size_t kPendingBytesMax = 64 << 10;
 constexpr qsizetype kHeldCharactersMax = 1 << 20;
 constexpr qsizetype kPaddedWidthMax = 60; ///< A longer cell is printed whole, and pushes the rest of its row aside.
 
+/// A timestamp is a local time, and a decimal has all digits of its scale.
+QString textForPeople(const models::sql::Query& query, qsizetype column, const Value& value) {
+    if (query.typeOf(column) == models::sql::ColumnType::Timestamp && value.kind == Value::Kind::Integer &&
+        value.integer > 0)
+        return models::format::dateTime(value.integer);
+    QString text = cellOf(value).text;
+    const int scale = query.scaleOf(column);
+    if (scale == 0 || !(value.isNumber() || value.isLongNumber) ||
+        std::ranges::any_of(text, [](QChar c) { return c.isLetter(); }))
+        return text;
+    if (!text.contains(u'.'))
+        text += u'.';
+    return text.leftJustified(text.indexOf(u'.') + 1 + scale, u'0');
+}
+
 } // namespace
 
 RowPrinter::RowPrinter(std::string_view format, const QStringList& columns, const QString& maskedFields)
     : m_isJson(format == "json")
     , m_isCsv(format == "csv")
+    , m_isTerminal(platform::isTerminal(platform::kStandardOutput))
     , m_isNumeric(columns.size(), true) {
     QStringList titles;
     for (const auto& name : columns) {
@@ -56,7 +75,7 @@ int RowPrinter::add(const models::sql::Query& query) {
             csv.append({value.kind == Value::Kind::Null ? QString() : cellOf(value).text,
                         isNumber ? Kind::Number : Kind::Text});
         } else {
-            cells.append(models::serdes::safeText(cellOf(value).text));
+            cells.append(models::serdes::safeText(m_isTerminal ? textForPeople(query, i, value) : cellOf(value).text));
             m_isNumeric[i] = m_isNumeric[i] && (isNumber || !m_widths.isEmpty());
             m_heldCharacters += cells.last().size() + 1;
         }

@@ -19,6 +19,7 @@ private:
     int write();
 
     const bool m_isJson, m_isCsv;
+    const bool m_isTerminal;
     std::vector<std::string> m_names; ///< As JSON.
     std::string m_maskMark;           ///< The end of each row.
     std::string m_pending;

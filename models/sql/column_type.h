@@ -32,6 +32,7 @@ struct Field {
     QList<Field> children = {}; ///< The members of an object. A list has one child without a name, for its elements.
     /// What the sample had: numbers, numbers in quotes, and other texts.
     bool hasNumbers = false, hasQuotedNumbers = false, hasWords = false;
+    int scale = 0; ///< The digits after the point that its decimals had.
 };
 
 inline bool isNumberType(ColumnType type) {

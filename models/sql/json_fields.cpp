@@ -25,6 +25,9 @@ void describeScalar(Field& field, const Value& value) {
     using enum ColumnType;
     if (value.isNumber() || value.isLongNumber) {
         field.hasNumbers = true;
+        if (const auto point = value.bytes.find('.');
+            point != std::string_view::npos && value.bytes.find_first_of("eE") == std::string_view::npos)
+            field.scale = std::max(field.scale, static_cast<int>(value.bytes.size() - point - 1));
         widen(field, value.isNumber() ? (value.kind == Value::Kind::Real ? Real : Integer)
                      : value.bytes.find_first_of(".eE") == std::string_view::npos ? Unsigned
                                                                                   : Decimal);
@@ -50,6 +53,7 @@ Field* childNamed(Field& field, const QString& name, qsizetype& next, qsizetype 
 
 void mergeFields(Field& field, const Field& other) {
     widen(field, other.type);
+    field.scale = std::max(field.scale, other.scale);
     field.hasNumbers = field.hasNumbers || other.hasNumbers;
     field.hasQuotedNumbers = field.hasQuotedNumbers || other.hasQuotedNumbers;
     field.hasWords = field.hasWords || other.hasWords;

@@ -359,6 +359,10 @@ ColumnType Query::typeOf(qsizetype column) const {
     return types.size() == m_private->columnCount() ? types.value(column) : ColumnType::Unknown;
 }
 
+int Query::scaleOf(qsizetype column) const {
+    return typeOf(column) == ColumnType::Decimal ? m_private->typed.scales.value(column) : 0;
+}
+
 Result<bool> Query::step() {
     const auto stepped = m_private->connection.step(m_private->statement);
     return stepped ? stepped : std::unexpected(m_private->explained(stepped.error()));

@@ -69,6 +69,8 @@ public:
     /// The table from which a column of the result comes unchanged, or nothing.
     [[nodiscard]] QString tableOf(qsizetype column) const;
     [[nodiscard]] ColumnType typeOf(qsizetype column) const;
+    /// The digits after the point that a column of decimals has at least, or 0.
+    [[nodiscard]] int scaleOf(qsizetype column) const;
     /// False after the last row.
     Result<bool> step();
     /// It is valid until the next step.

@@ -137,6 +137,46 @@ std::optional<double> stepByDigits(const Value& a, char sign, const Value& b) {
     return result ? std::optional(nearestDouble(Value::ofText(result->text()))) : std::nullopt;
 }
 
+/// The decimal that a number was written as, if that has at most 15 digits and at most 9 after the point.
+struct ShortDecimal {
+    static constexpr double kUnitsBelow = 1e15;
+    double units = 0; ///< Both are whole numbers, so doubles calculate them exactly.
+    double perOne = 1;
+
+    static std::optional<ShortDecimal> of(double number) {
+        constexpr std::int64_t kPerOneMax = 1'000'000'000;
+        for (std::int64_t power = 1; power <= kPerOneMax; power *= 10) {
+            const auto perOne = static_cast<double>(power);
+            const double units = std::rint(number * perOne);
+            if (std::abs(units) < kUnitsBelow && units / perOne == number)
+                return ShortDecimal{units, perOne};
+        }
+        return std::nullopt;
+    }
+};
+
+/// Gives the double that is nearest to the exact result, so that 19.99 * 3 equals 59.97. It is empty unless both
+/// numbers are short decimals. It is much quicker than stepByDigits().
+std::optional<double> stepOfShortDecimals(double a, char sign, double b) {
+    constexpr double kExactBelow = 0x1p53;
+    const auto x = ShortDecimal::of(a), y = ShortDecimal::of(b);
+    if (!x || !y)
+        return std::nullopt;
+    if (sign == '*') {
+        const double units = x->units * y->units;
+        return std::abs(units) < kExactBelow ? std::optional(units / (x->perOne * y->perOne)) : std::nullopt;
+    }
+    const double perOne = std::max(x->perOne, y->perOne);
+    const double left = x->units * (perOne / x->perOne), right = y->units * (perOne / y->perOne);
+    if (std::abs(left) + std::abs(right) >= kExactBelow)
+        return std::nullopt;
+    if (sign == '/')
+        return left / right;
+    if (sign == '%')
+        return std::fmod(left, right) / perOne;
+    return (sign == '+' ? left + right : left - right) / perOne;
+}
+
 /// Null for a division by zero.
 Value stepOfNumbers(const Value& a, int step, const Value& b, std::string& room, Findings& findings) {
     const char sign = static_cast<char>(step);
@@ -166,6 +206,8 @@ Value stepOfNumbers(const Value& a, int step, const Value& b, std::string& room,
             return exactDecimal(room = result->text());
         findings.doubts.insert({Doubt::Kind::Rounded});
     }
+    if (const auto result = stepOfShortDecimals(left, sign, right))
+        return Value::ofReal(*result);
     if (const auto result = (step & kStepDigits) != 0 ? stepByDigits(a, sign, b) : std::nullopt)
         return Value::ofReal(*result);
     return Value::ofReal(sign == '+'   ? left + right

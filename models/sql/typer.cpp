@@ -20,6 +20,7 @@ Meaning Meaning::orElse(const Meaning& other) const {
         both.type = Timestamp;
     else if (both.type == Mixed && type != Mixed && other.type != Mixed)
         both.type = Unknown;
+    both.scale = std::max(scale, other.scale);
     // Two functions may spell their times differently.
     both.isPlain = isPlain && other.isPlain && (type == other.type || both.isTimestamp()) && type != Time;
     return both;
@@ -47,8 +48,10 @@ Typer::Typer(const QString& sql, const Catalog& catalog)
 TypedQuery Typer::query() {
     while (accept(u";") || accept(u"EXPLAIN") || accept(u"QUERY") || accept(u"PLAN")) {
     }
-    for (const auto& column : select(nullptr))
+    for (const auto& column : select(nullptr)) {
         m_result.types.append(column.term.type);
+        m_result.scales.append(column.term.scale);
+    }
     if (m_at + 1 < m_tokens.size())
         expect(u";");
     return finish();

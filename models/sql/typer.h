@@ -21,9 +21,12 @@ struct Meaning {
     bool isSeconds = false;  ///< It counts seconds since 1970.
     bool isDays = false;     ///< It is the difference of two dates.
     bool isByDigits = false; ///< It was calculated from the digits of a constant such as 19.99, not from its double.
+    int scale = 0;           ///< The digits after the point of a decimal or a constant.
 
     static Meaning plain(ColumnType type) { return {.type = type, .isPlain = true}; }
-    static Meaning of(const Field* shape) { return {shape != nullptr ? shape->type : ColumnType::Unknown, shape}; }
+    static Meaning of(const Field* shape) {
+        return shape != nullptr ? Meaning{.type = shape->type, .shape = shape, .scale = shape->scale} : Meaning();
+    }
     /// Of an expression that has either's values.
     [[nodiscard]] Meaning orElse(const Meaning& other) const;
 
@@ -66,6 +69,13 @@ private:
         bool hasAlias = false;
         bool isHidden = false; ///< From *.
         bool isJoined = false; ///< USING has merged it with an earlier one.
+        QStringList bareColumns = {}; ///< Of a result: the columns that it reads outside of aggregates.
+    };
+    /// What the expressions of the current SELECT have read so far.
+    struct Grouping {
+        QStringList bareColumns = {}; ///< As "source.column".
+        int aggregates = 0;
+        int extremes = 0; ///< Those of the aggregates that are min() or max().
     };
     using Columns = std::vector<Column>;
     struct Source {
@@ -125,7 +135,9 @@ private:
     void joinUsing(Scope& scope, const QStringList& names, const Term& place);
     std::optional<QString> alias();
     void combine(std::deque<Scope>& cores, bool comparesRows);
-    void groupBy(Scope& scope);
+    /// Returns the columns that the terms read.
+    QStringList groupBy(Scope& scope);
+    void noteUngrouped(const Scope& scope, const QStringList& grouped);
     bool orderBy(const Scope& scope, const Columns* results, bool isCompound, bool hasRange = false);
     [[nodiscard]] bool hasRangeOffset(qsizetype opening) const;
     void window(const Scope& scope);
@@ -186,6 +198,7 @@ private:
     bool m_isInsideExtract = false;   ///< There a duration does not stay in milliseconds.
     std::deque<TypedTable> m_tables;  ///< Shapes point into them.
     std::vector<Source> m_commonTables;
+    Grouping m_grouping;
     TypedQuery m_result;
 };
 

@@ -18,6 +18,12 @@ QString roundedSql(const QString& number, const QString& places, ExactNumber::Ro
     return u"samsa_round(%1, %2, %3)"_s.arg(number, places, QString::number(static_cast<int>(rounding)));
 }
 
+bool isAggregate(const QString& name, std::size_t arguments) {
+    return isOneOf(name, u"count sum avg total joined_set group_concat string_agg json_group_array json_group_object "
+                         "quantile_cont quantile_disc stddev stddev_samp stddev_pop variance var_samp var_pop") ||
+           (arguments == 1 && isOneOf(name, u"min max"));
+}
+
 /// Of the functions that need nothing of their arguments.
 Meaning meaningOfFunction(const QString& name) {
     using enum ColumnType;
@@ -61,6 +67,7 @@ Term Typer::call(const Scope& scope) {
                                            m_isInsideFloor || isOneOf(name, u"floor ceil ceiling trunc"));
     const QScopedValueRollback insideExtract(m_isInsideExtract,
                                              m_isInsideExtract || isOneOf(name, u"duration_part epoch"));
+    const qsizetype bareColumnsBefore = m_grouping.bareColumns.size();
     const bool isDistinct = accept(u"DISTINCT");
     accept(u"ALL");
     auto arguments = accept(u"*") || peek().is(u")") ? std::vector<Term>() : expressions(scope);
@@ -74,6 +81,11 @@ Term Typer::call(const Scope& scope) {
         expect(u"WHERE");
         condition(scope);
         expect(u")");
+    }
+    if (!peek().is(u"OVER") && isAggregate(name, arguments.size())) {
+        m_grouping.bareColumns.resize(bareColumnsBefore);
+        ++m_grouping.aggregates;
+        m_grouping.extremes += isOneOf(name, u"min max") ? 1 : 0;
     }
     if (!accept(u"OVER"))
         m_hasAggregate = m_hasAggregate ||
@@ -189,6 +201,10 @@ Term Typer::numericCall(Term whole, const QString& name, std::vector<Term>& argu
     if (!number.isDecimal() || (!keepsType && name != u"round"))
         return whole;
     static_cast<Meaning&>(whole) = {name == u"round" ? Decimal : type};
+    if (name == u"sum" || name == u"abs")
+        whole.scale = number.scale;
+    else if (name == u"round" && arguments.size() > 1)
+        whole.scale = std::clamp(arguments[1].number.value_or(QString()).toInt(), 0, number.scale);
     if (Term function{{}, whole.first, whole.first}; name == u"sum" || name == u"abs")
         rewrite(function, u"samsa_"_s + name);
     else if (arguments.size() <= (name == u"round" ? 2 : 1))
@@ -252,6 +268,7 @@ Term Typer::cast(Term whole, Term value, const QString& type, const QList<int>& 
                            : roundedSql(sqlOf(value), QString::number(isWide ? 0 : sizes.value(1)),
                                         isWide ? ExactNumber::Rounding::TowardZero : ExactNumber::Rounding::Nearest));
         whole.type = isWide ? Unsigned : Decimal;
+        whole.scale = rounds ? sizes.value(1) : value.scale;
     } else if (has(u"INT"_s) && !has(u"INTERVAL POINT"_s)) {
         makeNumber(value);
         if (!value.isPlain || value.type == Real)

@@ -205,7 +205,8 @@ Term Typer::operand(const Scope& scope) {
         if (sign.is(u"+"))
             return termFrom(first, inner);
         makeNumber(inner);
-        Term whole = termFrom(first, inner.isPlain ? Meaning(inner) : Meaning{inner.type});
+        Term whole =
+            termFrom(first, inner.isPlain ? Meaning(inner) : Meaning{.type = inner.type, .scale = inner.scale});
         if (!inner.isPlain && sign.is(u"-"))
             rewrite(whole, u"samsa_calculate(%1, 0, unicode('-'), %2)"_s.arg(quotedText(shown(whole)), sqlOf(inner)));
         return whole;
@@ -245,6 +246,8 @@ Term Typer::constant() {
         const std::string digits = term.number->toStdString();
         const bool isWhole = digits.find_first_of(".eE") == std::string::npos || digits.contains('x');
         term.type = isWhole ? Integer : Real;
+        if (!isWhole && digits.find_first_of("eE") == std::string::npos)
+            term.scale = static_cast<int>(digits.size() - digits.find('.') - 1);
         if (isWhole || isParameter)
             makeExact(term);
     }
@@ -337,9 +340,13 @@ Term Typer::reference(const Scope& scope) {
                     source = &candidate;
                     used = count;
                 }
+        if (column != nullptr && each == &scope)
+            m_grouping.bareColumns.append(source->name + u'.' + column->id);
         for (const auto& result : each->results)
-            if (column == nullptr && names.size() == 1 && result.name.compare(names[0], Qt::CaseInsensitive) == 0)
+            if (column == nullptr && names.size() == 1 && result.name.compare(names[0], Qt::CaseInsensitive) == 0) {
+                m_grouping.bareColumns += result.bareColumns;
                 return termFrom(first, result.term);
+            }
     }
     if (column == nullptr && term.first == term.last && isOneOf(m_tokens[first].text, u"TRUE FALSE")) {
         term = termFrom(first, Meaning::plain(ColumnType::Boolean));
@@ -364,6 +371,9 @@ Term Typer::reference(const Scope& scope) {
         const Column* field = columnOf(*source, u"value."_s + names[used]);
         if (field == nullptr && !isOneOf(names[used], u"partition offset timestamp key value headers topic"))
             field = columnOf(*source, names[used]);
+        if (const QString whole = source->name + u".value"_s;
+            field != nullptr && m_grouping.bareColumns.endsWith(whole))
+            m_grouping.bareColumns.last() = source->name + u'.' + field->id;
         column = field != nullptr ? field : column;
         used += field != nullptr ? 1 : 0;
     }

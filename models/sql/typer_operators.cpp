@@ -289,6 +289,7 @@ Term Typer::calculate(Term a, QChar sign, Term b) {
         whole.type = !isShift ? Unknown : addsDays ? Date : Time;
     } else {
         whole.type = typeOfCalculation(a, sign, b);
+        whole.scale = sign == u'*' ? a.scale + b.scale : std::max(a.scale, b.scale);
         whole.isSeconds = isSum && a.isSeconds && b.number;
         if (sign == u'/' && whole.type != Real && !b.number && a.type != Duration && a.type != Real && b.type != Real)
             note(Text::tr("Dividing integers drops the fraction. To keep it, write 1.0 * a / b."));
@@ -326,7 +327,7 @@ void Typer::makeNumber(Term& term) {
         (term.isPlain && (term.isNumber() || term.isTimestamp())))
         return;
     wrap(term, term.isLenient() ? u"samsa_number(%1, %2, 1)"_s : u"samsa_number(%1, %2, 0)"_s,
-         {term.isNumber() ? term.type : ColumnType::Unknown});
+         {.type = term.isNumber() ? term.type : ColumnType::Unknown, .scale = term.scale});
 }
 
 void Typer::makeMs(Term& term) {

@@ -26,6 +26,7 @@ bool areSpelledDifferently(const Meaning& a, const Meaning& b) {
 
 Typer::Columns Typer::select(const Scope* outer, std::optional<std::size_t> ownTable) {
     const Descent descent(*this);
+    const QScopedValueRollback grouping(m_grouping, Grouping());
     const std::size_t tablesBefore = m_commonTables.size();
     if (accept(u"WITH"))
         commonTables(outer);
@@ -104,6 +105,7 @@ void Typer::core(Scope& scope) {
     if (accept(u"VALUES"))
         return values(scope);
     expect(u"SELECT");
+    m_grouping = {};
     const bool isDistinct = accept(u"DISTINCT");
     accept(u"ALL");
     // The results come first, but their names mean what FROM says.
@@ -130,10 +132,12 @@ void Typer::core(Scope& scope) {
     if (accept(u"WHERE"))
         condition(scope);
     scope.mergesRows = isDistinct || peek().is(u"GROUP");
-    if (accept(u"GROUP"))
-        groupBy(scope);
+    const bool hasGroups = accept(u"GROUP");
+    const QStringList grouped = hasGroups ? groupBy(scope) : QStringList();
     if (accept(u"HAVING"))
         condition(scope);
+    if (hasGroups || m_grouping.aggregates > 0)
+        noteUngrouped(scope, grouped);
     if (accept(u"WINDOW"))
         do {
             take();
@@ -169,17 +173,20 @@ void Typer::resultColumn(Scope& scope) {
                     column.term.own =
                         (source.name.isEmpty() ? QString() : quotedName(source.name) + u'.') + quotedName(column.id);
                     column.isJoined = column.hasAlias = false;
+                    column.bareColumns = {source.name + u'.' + column.id};
                     scope.results.push_back(std::move(column));
                 }
         return;
     }
     // A result cannot refer to the names of the others.
     Columns earlier = std::exchange(scope.results, {});
+    m_grouping.bareColumns.clear();
     Term term = expression(scope);
     scope.results = std::move(earlier);
     const auto given = alias();
     const QString name = given ? *given : term.name.isEmpty() ? written(term) : term.name;
     scope.results.push_back({name, name, std::move(term), given.has_value()});
+    scope.results.back().bareColumns = m_grouping.bareColumns;
 }
 
 std::optional<QString> Typer::alias() {
@@ -370,14 +377,34 @@ const Typer::Column* Typer::resultAt(const Columns& results, bool byAnyName) {
     return found;
 }
 
-void Typer::groupBy(Scope& scope) {
+QStringList Typer::groupBy(Scope& scope) {
     expect(u"BY");
+    m_grouping.bareColumns.clear();
     do {
         const qsizetype first = m_at;
         const Column* result = resultAt(scope.results, false);
         Term term = result != nullptr ? termFrom(first, result->term) : expression(scope);
+        if (result != nullptr)
+            m_grouping.bareColumns += result->bareColumns;
         makeDistinct(term);
     } while (accept(u","));
+    return m_grouping.bareColumns;
+}
+
+/// PostgreSQL refuses such a result, but SQLite takes it from any row.
+void Typer::noteUngrouped(const Scope& scope, const QStringList& grouped) {
+    if (m_grouping.extremes == 1) // Then SQLite takes the row that has the extreme.
+        return;
+    const auto isGrouped = [&grouped](const QString& column) {
+        const QString offsetOfSource = column.first(column.lastIndexOf(u'.')) + u".offset"_s;
+        return grouped.contains(column) || grouped.contains(offsetOfSource);
+    };
+    const auto result = std::ranges::find_if(
+        scope.results, [&isGrouped](const Column& each) { return !std::ranges::all_of(each.bareColumns, isGrouped); });
+    if (result != scope.results.end())
+        note(Text::tr("%1 is neither in GROUP BY nor inside an aggregate, so its value comes from an arbitrary one of "
+                      "the combined rows.")
+                 .arg(result->name.simplified()));
 }
 
 /// Without `results`, it is the order of a window or an aggregate. It returns true if the terms need a query around

@@ -39,6 +39,7 @@ struct Catalog {
 struct TypedQuery {
     QString sql;
     QList<ColumnType> types = {}; ///< Of the result's columns.
+    QList<int> scales = {};       ///< Of the same columns. It is 0 for all but decimals.
     bool hasSources = false;      ///< See Catalog::aggregates.
     QStringList notes = {};
     /// The first reason why it cannot run. If its syntax is at fault, SQLite has the better words.

@@ -330,6 +330,34 @@ private slots:
                      std::string(left).append(" and ").append(right).c_str());
         }
     }
+
+    void jsonNumbersAreCalculatedByTheirDigits() {
+        const QString line = uR"( FROM (SELECT '{"price":19.99,"qty":3,"fee":0.1}' AS j))"_s;
+        QCOMPARE(typedAnswer(u"SELECT sum((j->>'price') * (j->>'qty')) = 59.97, (j->>'fee') + 0.2, (j->>'fee') * 3, "
+                             "0.3 / (j->>'fee'), (j->>'price') % (j->>'fee'), (j->>'price') - 20"_s +
+                             line),
+                 u"1|0.3|0.3|3|0.09|-0.01"_s);
+    }
+
+    void aColumnOutsideOfTheGroupsGetsANote() {
+        const auto isNoted = [](const char* sql) {
+            QStringList notes;
+            typedAnswer(QString::fromUtf8(sql), &notes);
+            return notes.join(u' ').contains(u"arbitrary");
+        };
+        for (const char* sql : {"SELECT id, count(*) FROM orders", "SELECT *, sum(kg) FROM orders",
+                                "SELECT status, id + 1 FROM orders GROUP BY status",
+                                "SELECT * FROM (SELECT customer.age, avg(kg) FROM orders)"})
+            QVERIFY2(isNoted(sql), sql);
+        for (const char* sql :
+             {"SELECT id, max(kg) FROM orders", "SELECT id, count(*) OVER () FROM orders",
+              "SELECT upper(status) AS s, count(*) FROM orders GROUP BY s",
+              "SELECT status, sum(kg) FROM orders GROUP BY 1",
+              "SELECT value.status, count(*) FILTER (WHERE vip) FROM orders o WHERE id > 0 GROUP BY o.status",
+              "SELECT id, (SELECT count(*) FROM orders) FROM orders", "SELECT vip, median(kg) FROM orders GROUP BY ALL",
+              "SELECT DISTINCT ON (status) status, id FROM orders ORDER BY status, id"})
+            QVERIFY2(!isNoted(sql), sql);
+    }
 };
 
 SAMSA_TEST(TypingTest)
