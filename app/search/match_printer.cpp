@@ -44,7 +44,7 @@ MatchPrinter::MatchPrinter(const Request& request, const QString& topic, const m
 void MatchPrinter::maskWith(const masking::Masks& masks, const models::search::Decoders& decoders) {
     const QString topic = QString::fromStdString(m_topic);
     for (auto& worker : m_workers)
-        worker.masker = masks.appliesTo(topic)
+        worker.masker = masks.mayApplyTo(topic)
                             ? std::make_unique<masking::Masker>(masks, topic, decoders.key, decoders.value)
                             : nullptr;
 }
@@ -64,10 +64,16 @@ void MatchPrinter::match(int worker, const wire::ScanBatch& batch, const wire::R
     if (m_request.count)
         return;
     auto& [lines, message, masker] = m_workers[static_cast<std::size_t>(worker)];
-    if (masker)
+    message.assign(batch, record);
+    if (masker && masker->appliesTo(message.headers)) {
+        if (!masker->isActive() && m_request.format && !m_request.quiet && !m_hasMaskedLetters.exchange(true))
+            common::printToStderr(
+                u"%1 holds dead letters of masked topics, so those are not the original messages"_s.arg(
+                    QString::fromStdString(m_topic)));
         append(lines, message.assign(masker->maskOrWithhold(wire::recordOf(batch, record))));
-    else
-        append(lines, message.assign(batch, record));
+    } else {
+        append(lines, message);
+    }
     if (m_sorts) {
         const std::lock_guard lock(m_mutex);
         qint64& timeMs = m_newestMs[batch.partition]; // A partition keeps its order, whatever its timestamps say.

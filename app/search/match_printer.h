@@ -38,7 +38,7 @@ private:
     struct alignas(64) Worker {
         std::string lines;
         models::messages::MessageView message;
-        std::unique_ptr<models::masking::Masker> masker; ///< It is null if the topic has no rules.
+        std::unique_ptr<models::masking::Masker> masker; ///< It is null if no rule can apply.
     };
 
     void append(std::string& lines, const models::messages::MessageView& message);
@@ -53,6 +53,7 @@ private:
     const bool m_isTerminal;
     std::vector<Worker> m_workers;
     std::atomic<bool> m_sorts;
+    std::atomic<bool> m_hasMaskedLetters{false};
     std::mutex m_mutex; ///< It guards the members below.
     std::string m_pending;
     Clock::time_point m_lastWrite;

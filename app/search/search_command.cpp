@@ -212,10 +212,11 @@ private:
             return;
         m_masksAreFresh.setRemainingTime(500ms);
         const auto masks = masking::masksForReading(m_cluster->context(), m_topic, false);
-        if (!masks || (masks->problem == m_masks.problem && masks->rulesFor(m_topic) == m_masks.rulesFor(m_topic)))
+        if (!masks || (masks->problem == m_masks.problem && masks->rules == m_masks.rules))
             return;
         // A deleted database looks like one without rules, so the last rule stays until the command is started again.
-        if (m_masks.problem.isEmpty() && !masks->appliesTo(m_topic))
+        const bool losesOwnRules = m_masks.appliesTo(m_topic) && !masks->appliesTo(m_topic);
+        if (m_masks.problem.isEmpty() && (losesOwnRules || !masks->mayApplyTo(m_topic)))
             return;
         m_masks = *masks;
         m_printer->maskWith(m_masks, m_decoders);

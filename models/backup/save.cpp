@@ -98,7 +98,7 @@ public:
         // librdkafka does not say whether a message belongs to a transaction.
         lane.piece.chunk.hasTransactions |= !view || view->isTransactional();
         broker::Slice rebuilt;
-        if (!view || !batch.whole() || m_makeMasker) {
+        if (!view || !batch.whole() || TRY(needsMasking(worker, batch))) {
             rebuilt = batchOf(TRY(recordsToKeep(worker, batch)), view ? view->codec() : protocol::Codec::None);
             view = protocol::BatchWalker(rebuilt.bytes()).next();
         } else if (view->recordCount() > 0) {
@@ -244,6 +244,25 @@ private:
         return partition.start;
     }
 
+    masking::Masker& maskerOf(int worker) {
+        auto& masker = m_maskers.at(static_cast<std::size_t>(worker));
+        if (!masker)
+            masker = m_makeMasker();
+        return *masker;
+    }
+
+    /// A topic without rules may still hold dead letters of a masked topic.
+    Result<bool> needsMasking(int worker, const wire::ScanBatch& batch) {
+        if (!m_makeMasker)
+            return false;
+        auto& masker = maskerOf(worker);
+        if (masker.isActive())
+            return true;
+        const auto records = TRY(recordsIn(batch));
+        return std::ranges::any_of(records,
+                                   [&masker](const client::Record& record) { return masker.appliesTo(record); });
+    }
+
     Result<QList<client::Record>> recordsToKeep(int worker, const wire::ScanBatch& batch) {
         auto records = TRY(recordsIn(batch));
         auto& lane = m_lanes.at(batch.partition);
@@ -253,12 +272,9 @@ private:
         }
         if (!m_makeMasker)
             return records;
-        auto& masker = m_maskers.at(static_cast<std::size_t>(worker));
-        if (!masker)
-            masker = m_makeMasker();
         QList<client::Record> masked;
         for (const auto& record : std::as_const(records))
-            if (auto made = masker->mask(record))
+            if (auto made = maskerOf(worker).mask(record))
                 masked.append(std::move(*made));
         lane.piece.withheld += records.size() - masked.size();
         return masked;

@@ -261,7 +261,7 @@ Result<void> readMasks(operations::Context& context, const SaveRequest& request,
         return fail(ErrorCode::Storage, Text::tr("read the masking rules"), survey.masks.problem);
     if (!request.isMasked)
         return {};
-    if (std::ranges::none_of(survey.topics, [&](const auto& each) { return survey.masks.appliesTo(each.topic.name); }))
+    if (std::ranges::none_of(survey.topics, [&](const auto& each) { return survey.masks.mayApplyTo(each.topic.name); }))
         return fail(ErrorCode::Invalid, u"--masked"_s, Text::tr("no masking rule applies to these topics"));
     survey.point.maskedWith =
         sha256Of(QJsonDocument(masking::toJson(survey.masks.rules)).toJson() + sha256Of(survey.masks.key)).first(16);

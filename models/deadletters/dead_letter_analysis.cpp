@@ -152,6 +152,9 @@ Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSour
             for (const int partition : std::exchange(ends, {}).keys())
                 study.all.unread.insert(partition, failed.contains(partition) ? failed[partition].why : silence);
         }
+        if (source.deadline.hasExpired())
+            for (const int partition : std::exchange(ends, {}).keys())
+                study.all.unread.insert(partition, Text::tr("the time limit was reached"));
         control.setProgress(std::min(done, total), total);
         if (told && now - lastTold > kProgressInterval) {
             told(study.all);

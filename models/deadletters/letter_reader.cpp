@@ -12,48 +12,28 @@ struct PayloadText {
 };
 
 constexpr qsizetype kPayloadBytesMax = 128 << 10;
-constexpr std::size_t kMaskersMax = 64;
 
 } // namespace
-
-masking::Masker* LetterReader::maskerFor(const QString& originalTopic) {
-    const auto& masks = m_source.masks;
-    const QString origin = masks.appliesTo(originalTopic) ? originalTopic : m_source.topic;
-    if (!masks.appliesTo(origin))
-        return nullptr;
-    if (m_maskers.size() >= kMaskersMax && !m_maskers.contains(origin))
-        m_maskers.clear();
-    auto& masker = m_maskers[origin];
-    if (!masker) {
-        auto both = masks;
-        both.rules = masks.rulesFor(origin) + masks.rulesFor(m_source.topic);
-        for (auto& rule : both.rules)
-            rule.topic = m_source.topic;
-        masker = std::make_unique<masking::Masker>(both, m_source.topic, m_source.keyDecoder, m_source.valueDecoder);
-    }
-    return masker.get();
-}
 
 std::optional<ShownLetter> LetterReader::read(const client::Record& record) {
     const auto failure = deadLetterOf(record.headers);
     if (!failure)
         return std::nullopt;
-    auto* masker = maskerFor(failure->topic);
-    if (masker == nullptr)
+    if (!m_masker.appliesTo(record))
         return ShownLetter{*failure, record};
-    auto shown = readMasked(record, *masker);
+    auto shown = readMasked(record);
     m_withheld += shown ? 0 : 1;
     return shown;
 }
 
-std::optional<ShownLetter> LetterReader::readMasked(const client::Record& record, masking::Masker& masker) const {
-    auto masked = masker.mask(record);
+std::optional<ShownLetter> LetterReader::readMasked(const client::Record& record) {
+    auto masked = m_masker.mask(record);
     QString withheld;
     if (!masked) { // Many dead letters cannot be decoded. Their headers still say where they failed.
         withheld = masked.error();
         auto headersOnly = record;
         headersOnly.key = headersOnly.value = std::nullopt;
-        masked = masker.mask(headersOnly);
+        masked = m_masker.mask(headersOnly);
     }
     const auto failure = masked ? deadLetterOf(masked->headers) : std::nullopt;
     if (!failure)

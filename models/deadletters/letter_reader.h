@@ -1,14 +1,12 @@
 #pragma once
 // Turns a message into what the window may show of it as a dead letter. One worker uses a reader, because it may wait
 // for the schema registry.
-//
-// The masking rules of the letter's original topic apply as well as those of its own.
 
 #include "models/deadletters/dead_letter.h"
 #include "models/masking/masker.h"
 #include "models/serdes/decode.h"
 
-#include <map>
+#include <QDeadlineTimer>
 
 namespace models::deadletters {
 
@@ -17,6 +15,7 @@ struct LetterSource {
     masking::Masks masks = {};
     std::shared_ptr<const serdes::Decoder> keyDecoder = std::make_shared<serdes::Decoder>();
     std::shared_ptr<const serdes::Decoder> valueDecoder = std::make_shared<serdes::Decoder>();
+    QDeadlineTimer deadline = QDeadlineTimer::Forever; ///< Then readLetters() returns what it has found so far.
 };
 
 struct ShownLetter {
@@ -32,7 +31,8 @@ struct Payload {
 class LetterReader {
 public:
     explicit LetterReader(LetterSource source)
-        : m_source(std::move(source)) {}
+        : m_source(std::move(source))
+        , m_masker(m_source.masks, m_source.topic, m_source.keyDecoder, m_source.valueDecoder) {}
 
     /// Returns nothing if the message has no failure headers, or if masking took them away.
     std::optional<ShownLetter> read(const client::Record& record);
@@ -43,11 +43,10 @@ public:
     [[nodiscard]] qint64 withheldCount() const { return m_withheld; }
 
 private:
-    masking::Masker* maskerFor(const QString& originalTopic);
-    std::optional<ShownLetter> readMasked(const client::Record& record, masking::Masker& masker) const;
+    std::optional<ShownLetter> readMasked(const client::Record& record);
 
     LetterSource m_source;
-    std::map<QString, std::unique_ptr<masking::Masker>> m_maskers; ///< By original topic.
+    masking::Masker m_masker;
     qint64 m_withheld = 0;
 };
 

@@ -1,7 +1,7 @@
 # These run for every message of a masked copy, so they are compiled together and optimized.
 set(hot avro_masking.cpp handed_out.cpp json_masking.cpp masker.cpp part_masker.cpp protobuf_masking.cpp pseudonyms.cpp
         repeats.cpp rule_tree.cpp substitutes.cpp tree_masking.cpp)
-samsa_qt_library(models_masking_rewriters SOURCES ${hot} masks.cpp schema_guide.cpp
+samsa_qt_library(models_masking_rewriters SOURCES ${hot} letter_maskers.cpp masks.cpp schema_guide.cpp
     connect_secrets.cpp
   LINKS models_base models_client models_serdes Qt6::Core
   PRIVATE_LINKS models_connect_values models_store)

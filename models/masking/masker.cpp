@@ -1,6 +1,8 @@
 #include "models/masking/masker.h"
 
+#include "models/client/failure_headers.h"
 #include "models/masking/connect_secrets.h"
+#include "models/masking/letter_maskers.h"
 #include "models/masking/repeats.h"
 #include "models/masking/text.h"
 #include "models/serdes/framing.h"
@@ -19,7 +21,7 @@ std::string_view bytesView(const QByteArray& bytes) {
 /// Dead letters say in these headers where they came from, and a number there may equal a masked one by chance.
 bool namesOrigin(std::string_view header) {
     if (header.ends_with("topic")) // Others, such as a topic for replies, may be named after a person.
-        return header.contains("original") || header.ends_with("errors.topic") || header == "dead-letter-topic";
+        return header.contains("original") || header.ends_with("errors.topic") || client::namesFailedTopic(header);
     return header.ends_with("partition") || header.ends_with("offset") || header.ends_with("timestamp");
 }
 
@@ -28,7 +30,8 @@ bool namesOrigin(std::string_view header) {
 struct Masker::Private {
     Private(const Masks& masks, const QString& topic, std::shared_ptr<const serdes::Decoder> keyDecoder,
             std::shared_ptr<const serdes::Decoder> valueDecoder)
-        : rules(masks.rulesFor(topic))
+        : letters(masks, topic, keyDecoder, valueDecoder)
+        , rules(masks.rulesFor(topic))
         , hidesConnectSecrets(masks.hidesConnectSecretsIn(topic))
         , substitutes(masks.key, static_cast<std::size_t>(rules.size()))
         , key(keyDecoder, substitutes)
@@ -38,10 +41,12 @@ struct Masker::Private {
         , hits(rules.size(), 0) {}
 
     std::expected<client::Record, QString> applyRules(const client::Record& record);
+    void viewHeaders(const client::Record& record);
     void maskHeaders(const client::Record& original, client::Record& masked, QStringList& repeating);
     std::shared_ptr<const client::MaskNote> noteOfMessage(const QStringList& repeating);
     void noteMaskedFields(const QStringList& fields);
 
+    LetterMaskers letters;
     const QList<Rule> rules;
     const bool hidesConnectSecrets;
     QString problem;
@@ -168,8 +173,30 @@ bool Masker::isActive() const {
     return !m_private->rules.isEmpty() || m_private->hidesConnectSecrets || !m_private->problem.isEmpty();
 }
 
+bool Masker::appliesTo(std::span<const serdes::HeaderView> headers) {
+    return isActive() || m_private->letters.maskerFor(headers) != nullptr;
+}
+
+bool Masker::appliesTo(const client::Record& record) {
+    m_private->viewHeaders(record);
+    return appliesTo(m_private->headers);
+}
+
+void Masker::Private::viewHeaders(const client::Record& record) {
+    headers.clear();
+    for (const auto& header : record.headers)
+        headers.push_back({bytesView(header.name), header.value ? bytesView(*header.value) : std::string_view()});
+}
+
 std::expected<client::Record, QString> Masker::mask(const client::Record& record) {
     auto& d = *m_private;
+    d.viewHeaders(record);
+    if (Masker* ofLetter = d.letters.maskerFor(d.headers)) {
+        auto masked = ofLetter->mask(record);
+        for (qsizetype i = 0; masked && masked->mask && i < d.rules.size(); ++i)
+            d.hits[i] += masked->mask->fields.contains(d.rules[i].field) ? 1 : 0;
+        return masked;
+    }
     if (!d.hidesConnectSecrets)
         return d.applyRules(record);
     client::Record withoutSecrets = record;
@@ -189,9 +216,7 @@ std::expected<client::Record, QString> Masker::Private::applyRules(const client:
     if (!unopenedFile.isEmpty())
         substitutes.handedOut = HandedOut::open(std::exchange(unopenedFile, {}), true);
     substitutes.beginMessage();
-    headers.clear();
-    for (const auto& header : record.headers)
-        headers.push_back({bytesView(header.name), header.value ? bytesView(*header.value) : std::string_view()});
+    viewHeaders(record);
 
     client::Record masked = record;
     const auto keyBytes = record.key ? bytesView(*record.key) : std::string_view();

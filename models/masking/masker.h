@@ -7,6 +7,7 @@
 #include "models/serdes/decoder.h"
 
 #include <expected>
+#include <span>
 
 namespace models::masking {
 
@@ -20,8 +21,11 @@ public:
     Masker(const Masker&) = delete;
     Masker& operator=(const Masker&) = delete;
 
-    /// False if no rule applies to the topic, in which case messages pass unchanged.
+    /// Whether the topic itself has rules. Without any, only dead letters whose headers name a masked topic change.
     [[nodiscard]] bool isActive() const;
+    /// False if the message would pass unchanged. A reader can ask this before it builds a Record.
+    bool appliesTo(std::span<const serdes::HeaderView> headers);
+    bool appliesTo(const client::Record& record);
     /// Sets Record::mask if a field was masked. An error is a sentence that contains nothing of the message.
     std::expected<client::Record, QString> mask(const client::Record& record);
     /// Like mask(), but a message that cannot be masked loses its key, value and headers, and Record::mask says why.

@@ -118,7 +118,7 @@ Result<Masks> masksForReading(const operations::Context& context, const QString&
     if (showOriginals && !source->recordReveal)
         return fail(ErrorCode::Refused, u"--"_s + kShowOriginals, Text::tr("originals cannot be shown here"));
     auto masks = source->load(true);
-    if (!showOriginals || !masks.appliesTo(topic))
+    if (!showOriginals || !masks.mayApplyTo(topic))
         return masks;
     if (const auto recorded = source->recordReveal(topic, Text::tr("the matches of a search")); !recorded)
         return fail(ErrorCode::Storage, u"--"_s + kShowOriginals,

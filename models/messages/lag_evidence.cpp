@@ -34,9 +34,8 @@ struct EvidenceReader {
         , masker(source.masks, source.topic, key, value) {}
 
     QList<client::Record> masked(QList<client::Record> records) {
-        if (masker.isActive())
-            for (auto& record : records)
-                record = masker.maskOrWithhold(record);
+        for (auto& record : records)
+            record = masker.maskOrWithhold(record);
         return records;
     }
     [[nodiscard]] serdes::Reading read(const client::Record& record, bool ofKey) const {

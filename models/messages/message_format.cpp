@@ -1,6 +1,7 @@
 #include "models/messages/message_format.h"
 
 #include "models/base/format.h"
+#include "models/client/failure_headers.h"
 
 #include <QCoreApplication>
 
@@ -10,6 +11,29 @@ namespace {
 struct FormatText {
     Q_DECLARE_TR_FUNCTIONS(MessageFormat)
 };
+
+/// Where a dead letter failed, and why.
+QStringList linesAbout(const client::DeadLetter& letter) {
+    using namespace Qt::StringLiterals;
+    constexpr qsizetype kCauseCharactersMax = 300;
+    QString origin = u"failed in "_s + letter.topic;
+    if (letter.partition >= 0)
+        origin += u"  partition %1"_s.arg(letter.partition);
+    if (letter.offset >= 0)
+        origin += u"  offset %1"_s.arg(letter.offset);
+    if (!letter.connector.isEmpty())
+        origin += u"  connector "_s + letter.connector;
+    else if (!letter.group.isEmpty())
+        origin += u"  group "_s + letter.group;
+    QStringList parts{client::shortName(letter.exception), letter.message.section(u'\n', 0, 0).trimmed()};
+    parts.removeAll(QString());
+    if (parts.isEmpty())
+        return {origin};
+    QString cause = u"cause "_s + parts.join(u": ");
+    if (cause.size() > kCauseCharactersMax)
+        cause = cause.left(kCauseCharactersMax) + u'…';
+    return {origin, cause};
+}
 
 /// Appends the placeholders of one message.
 struct PlaceholderWriter {
@@ -31,12 +55,15 @@ struct PlaceholderWriter {
         bytes(decodedText(message.part(ofKey), decoding, decoded, problem, isForPeople));
     }
     void headers() {
-        for (const auto& header : message.headers) {
-            to += &header == message.headers.data() ? "" : ",";
-            bytes(header.name);
-            to += '=';
-            bytes(header.value.data() == nullptr ? "NULL" : header.value);
-        }
+        const char* separator = "";
+        for (const auto& each : message.headers)
+            header(std::exchange(separator, ","), each);
+    }
+    void header(const char* separator, const serdes::HeaderView& header) {
+        to += separator;
+        bytes(header.name);
+        to += '=';
+        bytes(header.value.data() == nullptr ? "NULL" : header.value);
     }
     void length(std::string_view text) { to += std::to_string(text.data() == nullptr ? -1 : std::ssize(text)); }
     void write(char placeholder) {
@@ -66,7 +93,18 @@ struct PlaceholderWriter {
             return;
         }
     }
+    [[nodiscard]] std::optional<client::DeadLetter> failure() const {
+        QList<client::Header> headers;
+        for (const auto& header : message.headers)
+            if (header.value.data() != nullptr && isOfFailure(header))
+                headers.append({serdes::asByteArray(header.name), serdes::asByteArray(header.value)});
+        return client::deadLetterOf(headers);
+    }
+    static bool isOfFailure(const serdes::HeaderView& header) {
+        return client::isFailureHeader(serdes::asByteArray(header.name));
+    }
     void forPeople() {
+        const auto letter = failure();
         to += (message.timestampMs < 0 ? QStringLiteral("no timestamp") : format::dateTime(message.timestampMs))
                   .toStdString();
         to.append("  ").append(message.topic);
@@ -75,10 +113,16 @@ struct PlaceholderWriter {
             to += "  key ";
             part(true);
         }
-        to += message.headers.empty() ? "" : "  headers ";
-        headers();
+        const char* separator = "  headers ";
+        for (const auto& each : message.headers)
+            if (!letter || !isOfFailure(each))
+                header(std::exchange(separator, ","), each);
         if (message.mask != nullptr && !message.mask->fields.isEmpty())
             bytes("  masked " + message.mask->fields.join(u',').toStdString());
+        for (const auto& line : letter ? linesAbout(*letter) : QStringList()) {
+            to += "\n  ";
+            bytes(line.toStdString());
+        }
         to += "\n  ";
         if (message.isWithheld())
             bytes("(withheld) " + message.mask->withheld.toStdString());

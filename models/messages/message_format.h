@@ -9,7 +9,8 @@ class MessageFormat {
 public:
     /// The error of a template that cannot be read lists the placeholders.
     static Result<MessageFormat> parse(std::string_view text);
-    /// Two lines: where and when the message was written, with its key and headers, and then its value.
+    /// Two lines: where and when the message was written, with its key and headers, and then its value. A dead
+    /// letter has its origin and its cause between them, in place of the headers that describe its failure.
     static MessageFormat forPeople() { return {}; }
 
     /// With `escapes`, control characters of the message are written out. It may wait for a schema. Returns why a part

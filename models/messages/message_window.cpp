@@ -276,7 +276,7 @@ struct MessageWindow::Private {
         };
         handler.read = [post, masks = masks, topic = topic, key = keyDecoder,
                         value = valueDecoder](quint64 n, bool forward, QList<Piece> pieces) {
-            if (masks.appliesTo(topic)) {
+            if (masks.mayApplyTo(topic)) {
                 masking::Masker masker(masks, topic, key, value);
                 for (auto& piece : pieces)
                     for (auto& record : piece.records)
@@ -381,8 +381,8 @@ void MessageWindow::setCommitted(bool committed) {
 
 void MessageWindow::setMasks(const masking::Masks& masks, const std::shared_ptr<const serdes::Decoder>& key,
                              const std::shared_ptr<const serdes::Decoder>& value) {
-    const bool matters = d->masks.appliesTo(d->topic) || masks.appliesTo(d->topic);
-    const bool differs = d->masks.rulesFor(d->topic) != masks.rulesFor(d->topic) || d->masks.key != masks.key ||
+    const bool matters = d->masks.mayApplyTo(d->topic) || masks.mayApplyTo(d->topic);
+    const bool differs = d->masks.rules != masks.rules || d->masks.key != masks.key ||
                          d->masks.problem != masks.problem || d->keyDecoder != key || d->valueDecoder != value;
     d->masks = masks;
     d->keyDecoder = key;

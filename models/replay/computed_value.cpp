@@ -125,7 +125,7 @@ std::expected<JsonValue, QString> computedValue(sql::Formula& formula, const cli
                                                 const messages::Decoders& decoders, masking::Masker* hidden,
                                                 bool seesEnvelope) {
     const auto values = TRY(inputsOf(formula, record, decoders, seesEnvelope));
-    if (hidden != nullptr) {
+    if (hidden != nullptr && hidden->appliesTo(record)) {
         const auto shown = inputsOf(formula, hidden->maskOrWithhold(record), decoders, seesEnvelope);
         if (!shown || !std::ranges::equal(values, *shown, serdes::same))
             return std::unexpected(usesMaskedFieldText());

@@ -45,6 +45,11 @@ Result<void> decideMasks(Prepared& prepared) {
     rules += order.decided.rules;
     if (!source.problem.isEmpty() && (!prepared.withinCluster || !rules.isEmpty()))
         return fail(ErrorCode::Storage, Text::tr("read the source's masking rules"), source.problem);
+    using MaskedLetters = Order::MaskedLetters;
+    if (prepared.withinCluster)
+        order.maskedLetters = MaskedLetters::Original;
+    else
+        order.maskedLetters = rules.isEmpty() && !prepared.earlier ? MaskedLetters::Unexpected : MaskedLetters::Masked;
     order.decided.rules.clear();
     for (const auto& rule : std::as_const(rules)) {
         const auto same = std::ranges::find(order.decided.rules, rule.field, &masking::Rule::field);
@@ -86,7 +91,9 @@ std::optional<client::Record> MaskTrial::mask(const client::Record& record) {
     ++m_facts.sampled;
     if (client::Record probe = record; !m_hasConnectSecrets)
         m_hasConnectSecrets = !masking::maskConnectSecrets(probe).isEmpty();
-    if (m_suggests && m_originalBytes < kSuggestionBytesMax) {
+    const bool isMaskedLetter = m_masker && !m_masker->isActive() && m_masker->appliesTo(record);
+    m_hasMaskedLetters = m_hasMaskedLetters || isMaskedLetter;
+    if (m_suggests && !isMaskedLetter && m_originalBytes < kSuggestionBytesMax) {
         m_originals.append(record);
         m_originalBytes += record.sizeBytes();
     }
@@ -126,6 +133,12 @@ QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
     QList<Finding> findings;
     for (const auto& failure : std::as_const(m_failures))
         findings.append({isCertain ? Level::Blocker : Level::Warning, failure});
+    if (m_hasMaskedLetters) {
+        prepared.order.maskedLetters = Order::MaskedLetters::Masked;
+        findings.append({Level::Warning, Text::tr("%1 holds dead letters of masked topics. The copy masks them by the "
+                                                  "rules of those topics.")
+                                             .arg(order.sourceTopic)});
+    }
     if (m_masker) {
         const auto rules = m_masks.rulesFor(order.sourceTopic);
         const auto hits = m_masker->hits();

@@ -29,6 +29,7 @@ private:
     messages::Decoders m_decoders;
     std::unique_ptr<masking::Masker> m_masker; ///< Null if no rule applies.
     bool m_hasConnectSecrets = false;
+    bool m_hasMaskedLetters = false; ///< It is set only if the source topic has no rules itself.
     bool m_suggests = false;
     bool m_changesKeys = false;
     QList<client::Record> m_originals; ///< For suggestions.

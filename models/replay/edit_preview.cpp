@@ -58,7 +58,7 @@ Result<PreviewMaskers> previewMaskers(const Order& order) {
 QList<EditPreview::Change> shownChanges(const client::Record& was, const client::Record& now, const Editor& editor,
                                         const PreviewMaskers& maskers) {
     auto changes = changesOf(was, now, editor);
-    if (!maskers.shown)
+    if (!maskers.shown || !maskers.shown->appliesTo(was))
         return changes;
     const auto maskedWas = maskers.shown->maskOrWithhold(was);
     const auto maskedNow = maskers.editor->edit(maskedWas);
@@ -70,7 +70,7 @@ QList<EditPreview::Change> shownChanges(const client::Record& was, const client:
 
 /// The editor's sentence may quote a value, so a masked topic gets the one about the masked message.
 QString shownProblem(const QString& problem, const client::Record& record, const PreviewMaskers& maskers) {
-    if (!maskers.shown || problem == usesMaskedFieldText())
+    if (!maskers.shown || !maskers.shown->appliesTo(record) || problem == usesMaskedFieldText())
         return problem;
     if (const auto masked = maskers.shown->mask(record))
         if (const auto made = maskers.editor->edit(*masked); !made)

@@ -67,6 +67,13 @@ struct Order {
     QString replaces;            ///< The ID of an unfinished replay of the same request whose target topic is gone.
     bool planned = false;        ///< The ranges and decisions are final, even if the ranges are empty.
     bool needsSelection = false; ///< The times, the filter and the limit have yet to be applied to the ranges.
+    /// What becomes of a dead letter whose headers name a masked topic.
+    enum class MaskedLetters {
+        Original, ///< It stays in its cluster.
+        Masked,
+        Unexpected, ///< The plan has not announced masked messages, so the copy stops there.
+    };
+    MaskedLetters maskedLetters = MaskedLetters::Original;
 
     [[nodiscard]] qint64 offsetCount() const; ///< how many offsets the ranges hold: messages at most
 };

@@ -352,7 +352,8 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
         const auto admitted =
             changes::admitMessages(context, plan,
                                    {.topics = part.targetTopics(),
-                                    .areMasked = part.source.file.isMasked || !part.order.decided.rules.isEmpty(),
+                                    .areMasked = part.source.file.isMasked || !part.order.decided.rules.isEmpty() ||
+                                                 !part.masking.examples.isEmpty(),
                                     .sourceTopicId = part.order.decided.sourceTopicId,
                                     .isWithinCluster = part.withinCluster,
                                     .isAllowed = order.allowsMasked || part.earlier});

@@ -460,6 +460,11 @@ private:
 
     /// Returns the size of the message as it was sent, after any edits.
     Result<qint64> sendOne(const client::Record& record) {
+        if (record.mask && m_order.maskedLetters == Order::MaskedLetters::Unexpected)
+            return fail(ErrorCode::Refused, Text::tr("copy %1").arg(m_order.sourceTopic),
+                        Text::tr("the message at partition %1, offset %2 is a dead letter of a masked topic, and the "
+                                 "plan did not announce masked messages. If you continue the copy, it masks them")
+                            .arg(QString::number(record.partition), QString::number(record.offset)));
         if (record.mask && !record.mask->withheld.isEmpty())
             return fail(
                 ErrorCode::Corrupt, Text::tr("replay %1").arg(m_order.sourceTopic),

@@ -27,7 +27,7 @@ Result<messages::Decoders> sourceDecoders(const Order& order) {
 }
 
 Result<MakeMasker> maskersFor(const Order& order, const masking::Masks& masks) {
-    if (!masks.appliesTo(order.sourceTopic))
+    if (!masks.mayApplyTo(order.sourceTopic))
         return MakeMasker();
     const auto decoders = TRY(sourceDecoders(order));
     return MakeMasker([masks, decoders, topic = order.sourceTopic] {
@@ -36,7 +36,12 @@ Result<MakeMasker> maskersFor(const Order& order, const masking::Masks& masks) {
 }
 
 masking::Masks appliedMasks(const Order& order) {
-    return {.rules = order.decided.rules, .key = order.sourceMasks.key};
+    masking::Masks masks{.rules = order.decided.rules, .key = order.sourceMasks.key};
+    if (order.maskedLetters != Order::MaskedLetters::Original)
+        for (const auto& rule : order.sourceMasks.rules)
+            if (!masking::Masks{{rule}}.appliesTo(order.sourceTopic)) // The others are among the decided ones.
+                masks.rules.append(rule);
+    return masks;
 }
 
 Result<std::shared_ptr<masking::Masker>> maskerOfOriginals(const Order& order) {

@@ -178,7 +178,7 @@ void Search::begin() {
     m_routeReason = (*scan)->routeReason();
     m_run = std::make_shared<Run>();
     m_run->owner = this;
-    if (const auto& topic = m_topics[m_at]; !topic.showsOriginals && m_runMasks.appliesTo(topic.name))
+    if (const auto& topic = m_topics[m_at]; !topic.showsOriginals && m_runMasks.mayApplyTo(topic.name))
         m_run->makeMasker = [masks = m_runMasks, name = topic.name, decoders = pattern.decoders()] {
             return std::make_unique<masking::Masker>(masks, name, decoders.key, decoders.value);
         };

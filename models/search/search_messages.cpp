@@ -52,6 +52,8 @@ public:
         const auto record = masker->maskOrWithhold(wire::recordOf(batch, raw));
         const bool isWithheld = record.mask && !record.mask->withheld.isEmpty();
         m_withheld += isWithheld ? 1 : 0;
+        if (record.mask)
+            m_hasMasked = true;
         if (matcher && (isWithheld || !matcher->matches(record)))
             return;
         const PlainRow row = rowOf(record);
@@ -77,6 +79,7 @@ public:
     [[nodiscard]] QList<PlainRow> rows() const { return m_rows.values(); }
     [[nodiscard]] const QString& firstProblem() const { return m_firstProblem; }
     [[nodiscard]] qint64 withheld() const { return m_withheld; }
+    [[nodiscard]] bool hasMasked() const { return m_hasMasked; }
     [[nodiscard]] bool isFull() const { return m_limit > 0 && m_rows.size() >= m_limit; }
     [[nodiscard]] Evaluator::SkipCounts aside() const {
         Evaluator::SkipCounts all;
@@ -154,6 +157,7 @@ private:
     std::function<void()> m_stop;
     qint64 m_remoteOffsets = 0;
     std::atomic<qint64> m_withheld{0};
+    std::atomic<bool> m_hasMasked{false};
     std::mutex m_mutex; ///< Guards the members below.
     QMap<std::pair<int, qint64>, PlainRow> m_rows;
     QString m_firstProblem;
@@ -208,15 +212,15 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
     auto options = TRY(sampleOptions(arguments));
     const qint64 limit = options.matchesMax;
     const auto masks = TRY(masking::masksForReading(context, topic, arguments.flag(masking::kShowOriginals)));
-    const bool isMasked = masks.appliesTo(topic);
     const bool forAssistant = TRY(context.backend<masking::MaskSource>())->forAssistant;
-    const bool matchesMasked = isMasked && forAssistant && !pattern.source().isEmpty();
+    const bool matchesMasked = masks.mayApplyTo(topic) && forAssistant && !pattern.source().isEmpty();
     SampleSink sink(decoders, masks, topic);
     SearchRun search(std::move(scan), matchesMasked ? *Pattern::make(PatternKind::Text, {}) : pattern, sink);
     if (matchesMasked)
         sink.matchAfterMasking(pattern, std::exchange(options.matchesMax, 0), [&search] { search.stop(); });
     const auto end = TRY(runForAtMost(search, topic, options, seconds));
 
+    const bool isMasked = masks.appliesTo(topic) || sink.hasMasked();
     QStringList gaps;
     const bool isAtLimit = end == SearchEnd::Enough || sink.isFull();
     if (isAtLimit)
@@ -263,7 +267,7 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
     answer.ok = gaps.size() == (isAtLimit ? 1 : 0); // The limit was asked for.
     if (const QString skipped = toText(aside, progress.matched); !skipped.isEmpty())
         answer.notes.append(skipped);
-    if (matchesMasked)
+    if (matchesMasked && isMasked)
         answer.notes.append(SampleText::tr("This topic has masking rules, so the search sees only masked values."));
     return answer;
 }

@@ -63,11 +63,7 @@ public:
                                   static_cast<std::size_t>(std::exchange(m_waiting, nullptr) - m_names->data()),
                               isText ? Value::ofText(leaf.text) : Value::of(leaf.integer));
         writeName();
-        const std::string_view example = !showsTypes                   ? ""
-                                         : leaf.kind == Kind::Unsigned ? "18446744073709551615"
-                                         : leaf.kind == Kind::Decimal  ? "0.12345678901234567890123"
-                                         : leaf.kind == Kind::Real || leaf.kind == Kind::Single ? "0.5"
-                                                                                                : "";
+        const std::string example = showsTypes ? exampleOfType(leaf) : std::string();
         JsonWriter::leaf(example.empty() ? leaf : serdes::Leaf{.kind = Kind::Decimal, .text = example}, spot);
     }
     void restart() override {
@@ -80,6 +76,18 @@ public:
     }
 
 private:
+    /// A number that JSON cannot mistake for one of another type. A decimal keeps its scale.
+    static std::string exampleOfType(const serdes::Leaf& leaf) {
+        using Kind = serdes::Leaf::Kind;
+        if (leaf.kind == Kind::Decimal) {
+            const auto point = leaf.text.find('.');
+            return "12345678901234567890123" +
+                   (point == std::string_view::npos ? "e0" : '.' + std::string(leaf.text.size() - point - 1, '1'));
+        }
+        if (leaf.kind == Kind::Unsigned)
+            return "18446744073709551615";
+        return leaf.kind == Kind::Real || leaf.kind == Kind::Single ? "0.5" : "";
+    }
     void writeName() {
         if (m_waiting != nullptr)
             JsonWriter::field(*std::exchange(m_waiting, nullptr));
@@ -130,9 +138,9 @@ MessageRows::MessageRows(const TopicFormat& format, RowShape shape)
     : m_format(format)
     , m_shape(std::move(shape))
     , m_tests(m_shape.tests) {
-    if (format.masks.appliesTo(format.topic))
+    if (format.masks.mayApplyTo(format.topic))
         m_masker.emplace(format.masks, format.topic, format.key, format.value);
-    if (m_masker || m_tests.empty()) // Masking a message twice would cost more than the tests save.
+    if (hasOwnRules() || m_tests.empty()) // Masking a message twice would cost more than the tests save.
         return;
     RowShape needed{.decimals = m_shape.decimals};
     for (auto& test : m_tests) {
@@ -158,8 +166,16 @@ bool MessageRows::lacksNeededText(std::string_view value) const {
            search::isPlainJson(value) && !serdes::mayBeEnvelope(value);
 }
 
+bool MessageRows::readHeadersAndAskMasker(const wire::RawRecord& record) {
+    m_headers.clear();
+    wire::HeaderCursor headers(record);
+    for (serdes::HeaderView header; headers.next(header.name, header.value);)
+        m_headers.push_back(header);
+    return m_masker && m_masker->appliesTo(m_headers);
+}
+
 void MessageRows::add(const wire::ScanBatch& batch, const wire::RawRecord& record, Rows& rows) {
-    if (lacksNeededText(record.value)) {
+    if (lacksNeededText(record.value) && !(m_masker && readHeadersAndAskMasker(record))) {
         ++rows.rejected;
         return;
     }
@@ -182,24 +198,22 @@ void MessageRows::add(const wire::ScanBatch& batch, const wire::RawRecord& recor
     if (m_shape.identifiesKeys && record.hasKey()) {
         // These rows may be written to a temporary file, where the originals of masked keys must not go.
         const QByteArray hash =
-            m_masker ? QCryptographicHash::hash(record.key, QCryptographicHash::Sha256) : QByteArray();
-        rows.set(kKey, Value::ofBlob(m_masker ? viewOfPart(hash) : record.key));
+            hasOwnRules() ? QCryptographicHash::hash(record.key, QCryptographicHash::Sha256) : QByteArray();
+        rows.set(kKey, Value::ofBlob(hasOwnRules() ? viewOfPart(hash) : record.key));
         rows.set(kValue, Value::of(record.hasValue() ? 0 : 1));
     }
     if (!m_shape.hasKey && !m_shape.hasValue && !m_shape.hasHeaders && m_shape.fields.empty())
         return;
-    m_headers.clear();
-    if (!m_masker) {
-        wire::HeaderCursor headers(record);
-        for (serdes::HeaderView header; headers.next(header.name, header.value);)
-            m_headers.push_back(header);
+    if (!readHeadersAndAskMasker(record))
         return addContent(record.key, record.value, true, rows);
-    }
+    m_headers.clear();
     const auto masked = m_masker->mask(wire::recordOf(batch, record));
     if (!masked)
         return rows.remark(RemarkKind::Withheld, masked.error());
     for (const auto& header : masked->headers)
         m_headers.push_back({{header.name.begin(), header.name.end()}, viewOfPart(header.value)});
+    if (masked->mask && !hasOwnRules())
+        rows.remark(RemarkKind::MaskedLetter);
     addContent(viewOfPart(masked->key), viewOfPart(masked->value), false, rows);
 }
 

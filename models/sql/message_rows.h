@@ -57,6 +57,9 @@ public:
 
 private:
     [[nodiscard]] bool lacksNeededText(std::string_view value) const;
+    [[nodiscard]] bool hasOwnRules() const { return m_masker && m_masker->isActive(); }
+    /// Fills m_headers, and returns whether the message must be masked.
+    bool readHeadersAndAskMasker(const wire::RawRecord& record);
     void addContent(std::string_view key, std::string_view value, bool isInBatch, Rows& rows);
     /// Both return why the part cannot be decoded, or nothing.
     QString setPart(const serdes::Part& part, bool isInBatch, Rows& rows);

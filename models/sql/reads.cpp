@@ -41,6 +41,8 @@ void Reads::count(const QString& topic, const Rows::Remark& remark) {
     auto& oddities = m_oddities[topic];
     if (remark.kind == Kind::WithoutFields)
         ++oddities.withoutFields;
+    else if (remark.kind == Kind::MaskedLetter)
+        oddities.hasMaskedLetters = true;
     else
         (remark.kind == Kind::Withheld ? oddities.withheld : oddities.undecoded).add(remark.why);
 }
@@ -57,6 +59,10 @@ Report Reads::report() const {
             report.gaps.append(
                 Text::tr("the masks of %1 withhold %Ln message(s) (%2)", nullptr, number(odd.withheld.count()))
                     .arg(topic, commonestReason(odd.withheld)));
+        if (odd.hasMaskedLetters)
+            report.notes.append(Text::tr("%1 holds dead letters of masked topics, so the query sees substitutes in "
+                                         "them. Comparing those with an original finds nothing.")
+                                    .arg(topic));
         if (odd.withoutFields > 0)
             report.notes.append(Text::tr("The fields are NULL for %Ln message(s) of %1 without an object as the value.",
                                          nullptr, number(odd.withoutFields))

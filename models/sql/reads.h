@@ -34,6 +34,7 @@ private:
     struct Oddities {
         serdes::Unread undecoded, withheld;
         qint64 withoutFields = 0;
+        bool hasMaskedLetters = false;
     };
     std::map<QString, Oddities> m_oddities;
     std::mutex m_mutex; ///< Guards m_scans.

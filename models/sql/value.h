@@ -40,7 +40,7 @@ class Rows {
 public:
     /// Why a row is not simply its message.
     struct Remark {
-        enum class Kind : std::uint8_t { Undecoded, Withheld, WithoutFields };
+        enum class Kind : std::uint8_t { Undecoded, Withheld, WithoutFields, MaskedLetter };
         std::size_t row = 0;
         Kind kind = Kind::Undecoded;
         QString why = {};

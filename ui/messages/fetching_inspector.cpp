@@ -179,7 +179,9 @@ void FetchingInspector::mask(const Record& stored) {
             const auto own = source.masks.rulesFor(source.topic);
             if (subject == Subject::Message) {
                 models::masking::Masker masker(source.masks, source.topic, source.keyDecoder, source.valueDecoder);
-                return Masked{masker.maskOrWithhold(stored), {own}, {}};
+                const auto failure = models::deadletters::deadLetterOf(stored.headers);
+                return Masked{
+                    masker.maskOrWithhold(stored), {failure ? source.masks.rulesFor(failure->topic) + own : own}, {}};
             }
             const auto letter = models::deadletters::LetterReader(source).read(stored);
             if (!letter)

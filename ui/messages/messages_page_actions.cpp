@@ -236,6 +236,9 @@ void MessagesPage::refreshActions() {
     const QString noMessage = unless(current != nullptr, tr("Select a message first"));
     for (const auto name : {"copy"_L1, "link"_L1, "edit"_L1, "replayOne"_L1, "findInValue"_L1, "findValue"_L1})
         refuse(name, noMessage);
+    // The Compose page asks before it shows originals only if the topic has rules itself.
+    if (current != nullptr && current->mask && !masks().appliesTo(shownTopic()))
+        refuse("edit"_L1, tr("This is a dead letter of a masked topic. Choose Show originals first"));
     refuse("keyHistory"_L1, current == nullptr ? noMessage
                                                : unless(current->key || MaskedFields::touchesKey(*current),
                                                         tr("This message has no key")));
@@ -260,7 +263,8 @@ void MessagesPage::refreshActions() {
                                                                           .arg(kept->record.partition)
                                                                           .arg(format::count(kept->record.offset)));
 
-    const bool isMasked = !masks().rulesFor(m_place.name).isEmpty() || masks().hidesConnectSecretsIn(m_place.name);
+    const bool isMasked = m_showsOriginals || (current != nullptr && current->mask && masks().problem.isEmpty()) ||
+                          !masks().rulesFor(m_place.name).isEmpty() || masks().hidesConnectSecretsIn(m_place.name);
     refuse("originals"_L1, unless(isMasked, tr("No field of this topic is masked")));
     m_actions.value("originals"_L1)->setText(m_showsOriginals ? tr("Hide originals") : tr("Show originals"));
     m_originalsButton->setVisible(isMasked);

@@ -61,13 +61,13 @@ void MessagesPage::applyMasks() {
                         decoding == m_decoding ? m_marks : decoding->findChild<models::messages::TransactionMarks*>(),
                         fields});
         QString masking;
-        if (all.appliesTo(topic) && !(m_showsOriginals && topic == m_place.name)) {
+        if (all.mayApplyTo(topic) && !(m_showsOriginals && topic == m_place.name)) {
             masking = u"%1 %2 %3 "_s.arg(quintptr(decoding->decoder(true).get()))
                           .arg(quintptr(decoding->decoder(false).get()))
                           .arg(qHash(all.key)) +
                       all.problem;
-            for (const auto& rule : fields.rules)
-                masking += u'\n' + toText(rule);
+            for (const auto& rule : all.rules) // A dead letter also gets those of its original topic.
+                masking += u'\n' + rule.topic + u' ' + toText(rule);
         }
         changed = changed || m_maskings.value(topic, masking) != masking;
         m_maskings.insert(topic, masking);
