@@ -43,6 +43,8 @@ int runLockCheck(const QByteArrayList& words) {
 /// `words` begin with the noun.
 int runNoun(const models::operations::Registry& registry, const QByteArrayList& words) {
     const QString noun = QString::fromUtf8(words.first());
+    if (noun == u"dead-letters") // People look for this job under its own name.
+        return runNoun(registry, QByteArrayList{"topic"} + words);
     const QStringList verbs = verbsOf(registry, noun);
     if (verbs.isEmpty()) {
         if (noun.startsWith(u'-') || noun == u"kcat")

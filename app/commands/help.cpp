@@ -118,6 +118,7 @@ QString overviewHelp(const models::operations::Registry& registry) {
   samsa produce orders < lines.txt      send each line as a message
   samsa consume orders --follow         print its messages, and wait for more
   samsa search orders --text A-1042     find a message
+  samsa topic dead-letters orders       list its dead letters by cause
   samsa group describe billing          show a consumer group and its lag
   samsa                                 open the window (--demo: with a sample)
 
@@ -137,6 +138,7 @@ QString commandsHelp(const models::operations::Registry& registry) {
     text += u'\n';
     for (const auto& command : commandTable())
         text += helpEntry(u"samsa "_s + command.name, command.summary);
+    text += helpEntry(u"samsa dead-letters"_s, Text::tr("list dead letters by cause (short for topic dead-letters)"));
     return text + u"  samsa --version\n\n"_s +
            wrapped(Text::tr("Name the cluster with -c NAME (a saved connection or a local cluster), -b HOST:PORT or -F "
                             "client.properties, or choose one with samsa use. A change shows its plan and asks first. "

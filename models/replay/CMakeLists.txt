@@ -2,7 +2,7 @@ find_package(ZLIB REQUIRED)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 find_package(simdjson REQUIRED)
 samsa_qt_library(models_replay
-  OPERATIONS replay_messages.cpp
+  OPERATIONS list_dead_letters.cpp replay_messages.cpp
   SOURCES decoded_edits.cpp export_findings.cpp letter_selection.cpp piped_input.cpp
           computed_value.cpp duplicates.cpp copy_checks.cpp copy_options.cpp copy_text.cpp edit_preview.cpp
           edits.cpp facts.cpp
@@ -15,5 +15,5 @@ samsa_qt_library(models_replay
           mask_mark.cpp arrival_log.cpp edited_original.cpp import_header.cpp
   LINKS models_base models_changes models_client models_masking models_messages models_operations models_sending
         models_serdes models_store Qt6::Core
-  PRIVATE_LINKS models_audit models_topics models_deadletters models_registry models_search models_sql models_wire
+  PRIVATE_LINKS models_audit models_topics models_deadletters models_registry models_search models_session models_sql models_wire
                 simdjson::simdjson PkgConfig::ZSTD ZLIB::ZLIB)

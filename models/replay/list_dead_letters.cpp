@@ -1,0 +1,292 @@
+// `topic dead-letters`: dead letters by cause, and how many of them were sent back.
+#include "models/base/failure_names.h"
+#include "models/changes/cluster_reads.h"
+#include "models/deadletters/dead_letter_analysis.h"
+#include "models/masking/saved_masks.h"
+#include "models/operations/count_argument.h"
+#include "models/operations/operation.h"
+#include "models/operations/shell_text.h"
+#include "models/registry/registry.h"
+#include "models/replay/replay_history.h"
+#include "models/replay/text.h"
+#include "models/replay/waiting_letters.h"
+#include "models/topics/topic_contents.h"
+
+#include <set>
+
+namespace models::replay {
+namespace {
+
+using namespace Qt::StringLiterals;
+using operations::Answer;
+using operations::figureCell;
+using operations::nullCell;
+
+constexpr int kListingSecondsMax = 3600;
+
+/// The context owns the database.
+Result<std::shared_ptr<store::Database>> databaseOf(const operations::Context& context) {
+    return std::shared_ptr<store::Database>(std::shared_ptr<void>(), TRY(context.backend<store::Database>()));
+}
+
+QString commandOn(const operations::Context& context, const QStringList& words) {
+    return operations::shellLine(QStringList{u"samsa"_s} + words + context.cluster().commandOptions);
+}
+
+PlainCell textOrNull(const QString& text) {
+    return text.isEmpty() ? nullCell() : PlainCell{text};
+}
+
+/// The topics that are named as dead-letter topics, with their offsets.
+session::TopicsSnapshot letterTopicsIn(const client::ClusterMetadata& metadata, operations::Context& context) {
+    topics::TopicList named;
+    for (const auto& topic : metadata.topics)
+        if (isNamedForDeadLetters(topic.name))
+            named.append(&topic);
+    std::ranges::sort(named, {}, &client::TopicState::name);
+    auto contents = topics::contentsOf(context, named);
+    session::TopicsSnapshot snapshot;
+    for (const auto* state : std::as_const(named)) {
+        auto& held = contents[state->name];
+        topics::addSizes(context, *state, held);
+        snapshot.rowOfName.insert(state->name, static_cast<int>(snapshot.topics.size()));
+        auto& topic = snapshot.topics.emplace_back();
+        topic.name = state->name;
+        topic.id = state->topicId;
+        topic.messages = held.messages().value;
+        topic.messageCertainty = held.messages().certainty;
+        topic.bytes = held.bytes().value;
+        for (const auto& [id, offsets] : held.partitions.asKeyValueRange()) {
+            auto& partition = topic.partitions.emplace_back();
+            partition.id = id;
+            partition.begin = offsets.first;
+            partition.end = offsets.end;
+        }
+    }
+    return snapshot;
+}
+
+Result<Answer> listLetterTopics(operations::Context& context) {
+    const auto metadata = TRY(changes::metadataOf(context));
+    const auto named = std::make_shared<const session::TopicsSnapshot>(letterTopicsIn(metadata, context));
+    const LetterCountSource source{context.cluster().config, metadata.clusterId, named, TRY(databaseOf(context)),
+                                   TRY(masking::masksForReading(context, {}, false))};
+    const auto counts = countWaitingLetters(source, {});
+    operations::Section section{u"topics"_s, Text::tr("Dead-letter topics"),
+                                PlainTable{{{u"topic"_s, Text::tr("Topic")},
+                                            {u"messages"_s, Text::tr("Messages"), true},
+                                            {u"open"_s, Text::tr("Open"), true}}},
+                                changes::topicVisibility(context)};
+    section.emptyText = Text::tr("No topic is named as a dead-letter topic.");
+    for (const auto& topic : named->topics) {
+        const Figure messages{topic.messages, topic.messageCertainty};
+        const auto counted = std::ranges::find(counts, topic.name, &WaitingLetters::topic);
+        const Figure open = counted != counts.end() ? counted->count : messages; // Empty topics are not counted.
+        section.table.rows.append({topic.name, {{topic.name}, figureCell(messages), figureCell(open)}});
+    }
+    return Answer{{section},
+                  {Text::tr("Only topics with names such as orders.DLT or orders-dlq are listed. To see the causes in "
+                            "any topic: %1")
+                       .arg(commandOn(context, {u"topic"_s, u"dead-letters"_s, u"TOPIC"_s}))}};
+}
+
+struct CauseTally {
+    qint64 listed = 0;
+    qint64 sentBack = 0;
+    const deadletters::Letter* example = nullptr; ///< The newest open letter, or else the newest one.
+    bool isExampleOpen = false;
+};
+
+/// A message may have failed several times. If one of its letters was sent back, none of them is open.
+QList<CauseTally> tallyCauses(const deadletters::Letters& read, const QList<SentBack>& sent) {
+    const auto wasSent = [&sent](const deadletters::Letter& letter) {
+        return std::ranges::any_of(sent, [&letter](const SentBack& each) {
+            return each.range.partition == letter.partition && letter.offset >= each.range.first &&
+                   letter.offset < each.range.until && letter.timestampMs <= each.whenMs;
+        });
+    };
+    const auto originalOf = [&read](const deadletters::Letter& letter) {
+        return std::tuple(read.groups[letter.group].topic, letter.fromPartition, letter.fromOffset);
+    };
+    std::set<std::tuple<QString, int, qint64>> sentOriginals;
+    for (const auto& letter : read.letters)
+        if (letter.fromPartition >= 0 && letter.fromOffset >= 0 && wasSent(letter))
+            sentOriginals.insert(originalOf(letter));
+    QList<CauseTally> tallies(read.groups.size());
+    for (const auto& letter : read.letters) {
+        const bool isOpen = !sentOriginals.contains(originalOf(letter)) && !wasSent(letter);
+        auto& tally = tallies[letter.group];
+        ++tally.listed;
+        tally.sentBack += isOpen ? 0 : 1;
+        if (tally.example == nullptr ||
+            std::pair(isOpen, letter.timestampMs) >= std::pair(tally.isExampleOpen, tally.example->timestampMs)) {
+            tally.example = &letter;
+            tally.isExampleOpen = isOpen;
+        }
+    }
+    return tallies;
+}
+
+/// Collects the causes of one or more dead-letter topics.
+class CauseList {
+public:
+    explicit CauseList(const operations::Context& context)
+        : m_context(context) {}
+
+    Result<void> read(const QString& topic, const QDeadlineTimer& deadline) {
+        const auto& config = m_context.cluster().config;
+        const auto decoder = std::make_shared<serdes::Decoder>(serdes::Choice(), registry::Registry::of(config), topic);
+        const auto masks = TRY(masking::masksForReading(m_context, topic, false));
+        const auto depth = isNamedForDeadLetters(topic) ? deadletters::Depth::Whole : deadletters::Depth::NewestFirst;
+        JobControl control;
+        const auto letters =
+            TRY(deadletters::readLetters(config, {topic, masks, decoder, decoder, deadline}, depth, control));
+        ReplayStore store(TRY(databaseOf(m_context)));
+        addCauses(topic, letters, tallyCauses(letters, TRY(sentBackFrom(store, config, topic))));
+        addWhatIsMissing(topic, letters);
+        return {};
+    }
+
+    [[nodiscard]] Answer answer() const {
+        operations::Section causes{u"causes"_s, Text::tr("Dead letters by cause"),
+                                   PlainTable{{{u"cause"_s, Text::tr("Cause")},
+                                               {u"count"_s, Text::tr("Count"), true},
+                                               {u"open"_s, Text::tr("Open"), true},
+                                               {u"sentBack"_s, Text::tr("Sent back"), true},
+                                               {u"first"_s, Text::tr("First")},
+                                               {u"last"_s, Text::tr("Last")},
+                                               {u"origin"_s, Text::tr("Origin")},
+                                               {u"group"_s, Text::tr("Group")}}}};
+        causes.emptyText = Text::tr("No dead letter was found.");
+        if (!m_gaps.isEmpty())
+            causes.certainty = Certainty::atLeast(m_gaps.join(u"; "));
+        operations::Section examples{u"examples"_s, Text::tr("An example of each cause"),
+                                     PlainTable{{{u"cause"_s, Text::tr("Cause")},
+                                                 {u"topic"_s, Text::tr("Topic")},
+                                                 {u"partition"_s, Text::tr("Partition"), true},
+                                                 {u"offset"_s, Text::tr("Offset"), true},
+                                                 {u"error"_s, Text::tr("Error")}}}};
+        examples.emptyText = Text::tr("There is no example.");
+        auto sorted = m_causes;
+        std::ranges::stable_sort(sorted, std::greater(), &Cause::count);
+        for (const auto& cause : std::as_const(sorted)) {
+            const QString key = QString::number(causes.table.rows.size());
+            causes.table.rows.append({key, cause.cells});
+            if (!cause.example.isEmpty())
+                examples.table.rows.append({key, cause.example});
+        }
+        return {{causes, examples}, m_notes + m_commands, m_gaps.isEmpty()};
+    }
+
+private:
+    struct Cause {
+        qint64 count = 0;
+        QList<PlainCell> cells, example;
+    };
+
+    void addCauses(const QString& topic, const deadletters::Letters& letters, const QList<CauseTally>& tallies) {
+        bool hasOpen = false;
+        for (qsizetype i = 0; i < tallies.size(); ++i) {
+            const auto& group = letters.groups[i];
+            const auto& tally = tallies[i];
+            const PlainCell title{.text = group.exception.isEmpty() ? Text::tr("unknown error")
+                                                                    : deadletters::shortName(group.exception),
+                                  .json = group.exception};
+            const bool isCounted = tally.listed == group.count;
+            const qint64 open = group.count - tally.sentBack;
+            hasOpen = hasOpen || open > 0;
+            Cause cause{group.count,
+                        {title, countCell(group.count), countCell(isCounted ? open : -1),
+                         countCell(isCounted ? tally.sentBack : -1), operations::timeCell(group.firstMs),
+                         operations::timeCell(group.lastMs), PlainCell{group.topic}, textOrNull(group.consumer)},
+                        {}};
+            if (const auto* letter = tally.example)
+                cause.example = {title, PlainCell{topic}, idCell(letter->partition), idCell(letter->offset),
+                                 textOrNull(letter->message)};
+            m_causes.append(cause);
+        }
+        if (hasOpen)
+            m_commands.append(Text::tr("To send the open ones back (--cause TEXT chooses one cause): %1")
+                                  .arg(commandOn(m_context, {u"replay"_s, topic, u"--to-original"_s, u"--open"_s})));
+    }
+
+    void addWhatIsMissing(const QString& topic, const deadletters::Letters& letters) {
+        for (const auto& [partition, why] : letters.unread.asKeyValueRange())
+            m_gaps.append(Text::tr("partition %1 of %2 was not read to its end (%3)")
+                              .arg(QString::number(partition), topic, why));
+        if (letters.withheld > 0)
+            m_gaps.append(
+                Text::tr("masking withholds %Ln dead letter(s) of %1", nullptr, static_cast<int>(letters.withheld))
+                    .arg(topic));
+        if (letters.count > letters.letters.size())
+            m_gaps.append(Text::tr("only the first %1 dead letters of %2 were compared with those that were sent back")
+                              .arg(format::count(letters.letters.size()), topic));
+        if (letters.sampled)
+            m_gaps.append(
+                Text::tr("%1 is not named as a dead-letter topic, so only its newest messages were read").arg(topic));
+        else if (letters.others > 0)
+            m_notes.append(Text::tr("Messages of %1 without headers that name a failure: %2.")
+                               .arg(topic, format::count(letters.others)));
+        if (std::ranges::any_of(letters.letters, [](const auto& each) { return !each.maskedFields.isEmpty(); }))
+            m_notes.append(Text::tr("The dead letters of %1 are masked, including their error texts.").arg(topic));
+        if (letters.count > 0)
+            m_notes.append(Text::tr("A letter counts as sent back only if Samsa sent it from this computer."));
+        m_notes.removeDuplicates();
+    }
+
+    const operations::Context& m_context;
+    QList<Cause> m_causes;
+    QStringList m_gaps, m_notes, m_commands;
+};
+
+Result<Answer> listDeadLetters(const operations::Arguments& arguments, operations::Context& context) {
+    const int seconds = TRY(operations::countUpTo(arguments, u"seconds"_s, kListingSecondsMax));
+    if (!arguments.has(u"topic"_s))
+        return listLetterTopics(context);
+    const QString topic = arguments.text(u"topic"_s);
+    const auto metadata = TRY(changes::metadataOf(context));
+    if (changes::topicIn(metadata, topic) == nullptr)
+        return fail(ErrorCode::NotFound, topic, Text::tr("there is no such topic"));
+    QStringList letterTopics;
+    for (const auto& each : metadata.topics)
+        if (!isNamedForDeadLetters(topic) && isDeadLetterTopicOf(each.name, topic))
+            letterTopics.append(each.name);
+    letterTopics.sort();
+
+    const QDeadlineTimer deadline{std::chrono::seconds(seconds)};
+    CauseList list(context);
+    for (const auto& each : letterTopics.isEmpty() ? QStringList{topic} : letterTopics)
+        TRY(list.read(each, deadline));
+    Answer answer = list.answer();
+    if (!letterTopics.isEmpty())
+        answer.notes.prepend(
+            Text::tr("The dead letters of %1 were read from %2.").arg(topic, letterTopics.join(u", ")));
+    else if (!isNamedForDeadLetters(topic) && answer.sections.first().table.rows.isEmpty())
+        answer.notes.prepend(Text::tr("No topic is named as the dead-letter topic of %1. If its dead letters go to a "
+                                      "topic with another name, give that topic.")
+                                 .arg(topic));
+    return answer;
+}
+
+} // namespace
+
+void declareListDeadLetters(operations::Registry& registry) {
+    using operations::Parameter;
+    registry.add(
+        {.id = u"topic dead-letters"_s,
+         .title = Text::tr("List dead letters by cause"),
+         .description = Text::tr("It shows how many dead letters each cause has, and how many of them are open, which "
+                                 "means not yet sent back. Without a topic, it lists the dead-letter topics."),
+         .parameters = {{.name = u"topic"_s,
+                         .help = Text::tr("A dead-letter topic, or the topic whose dead letters you want."),
+                         .positional = true,
+                         .completion = Parameter::Names::Topics},
+                        {.name = u"seconds"_s,
+                         .type = Parameter::Type::Integer,
+                         .help = Text::tr("Stop reading after this many seconds."),
+                         .defaultValue = u"60"_s}},
+         .examples = {{}, {u"orders"_s}},
+         .query = listDeadLetters});
+}
+
+} // namespace models::replay
