@@ -15,8 +15,6 @@ using broker::Result;
 
 namespace {
 
-constexpr std::size_t kSecretBytesMax = 1 << 20;
-
 struct LoginModule {
     std::string section;
     std::string text; ///< It has the form of sasl.jaas.config.
@@ -66,6 +64,9 @@ std::string jaasPath(const Container& container) {
             return options.substr(begin, options.find_first_of(" \t\n\"'", begin) - begin);
         }
     }
+    for (const char* folder : {"/bitnami/kafka/config", "/opt/bitnami/kafka/config"})
+        if (auto path = fmt::format("{}{}/kafka_jaas.conf", container.root, folder); platform::exists(path))
+            return path;
     return {};
 }
 

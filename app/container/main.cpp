@@ -1,6 +1,8 @@
 // samsa-container: the process of a container that app/image has made, and its health check.
+#include "app/container/broker_probe.h"
 #include "app/container/node_run.h"
 #include "embedded-broker/cluster/files.h"
+#include "embedded-broker/platform/program_end.h"
 #include "embedded-broker/platform/signals.h"
 #include "embedded-broker/platform/system.h"
 
@@ -17,7 +19,18 @@ app::container::Container thisContainer(char** environment) {
     }
     const std::string name = broker::cluster::readFile("/etc/hostname", 256).value_or("localhost");
     container.hostName = name.substr(0, name.find('\n'));
+    container.isPortFree = [](std::uint16_t port) {
+        const auto checked = broker::cluster::checkPortFree(port);
+        return checked || checked.error().code != broker::ErrorCode::Busy;
+    };
     return container;
+}
+
+broker::Result<void> print(const broker::Result<std::string>& lines) {
+    if (!lines)
+        return std::unexpected(lines.error());
+    fmt::print("{}", *lines);
+    return {};
 }
 
 } // namespace
@@ -26,14 +39,23 @@ int main(int argc, char** argv, char** environment) {
     platform::allowNoDump();
     platform::ignoreBrokenPipes();
     const std::string_view verb = argc > 1 ? argv[1] : "";
-    if (!(verb == "run" && argc <= 3) && !(verb == "health" && argc == 2)) {
-        fmt::print(stderr, "usage: samsa-container run [FILE.properties]\n       samsa-container health\n");
+    broker::Result<void> result;
+    if (verb == "run" && argc <= 3) {
+        auto container = thisContainer(environment);
+        container.settingsFile = argc > 2 ? argv[2] : "";
+        result = app::container::runNode(container);
+    } else if (verb == "health" && argc == 2) {
+        result = app::container::checkHealth();
+    } else if (verb == "api-versions" && argc == 3) {
+        result = print(app::container::apiVersionLines(argv[2]));
+    } else if (verb == "cluster-id" && argc == 3) {
+        result = print(app::container::clusterIdLine(argv[2]));
+    } else {
+        fmt::print(stderr, "usage: samsa-container run [FILE.properties]\n       samsa-container health\n"
+                           "       samsa-container api-versions|cluster-id HOST:PORT\n");
         return 2;
     }
-    auto container = thisContainer(environment);
-    container.settingsFile = argc > 2 ? argv[2] : "";
-    const auto result = verb == "run" ? app::container::runNode(container) : app::container::checkHealth();
     if (!result)
         fmt::print(stderr, "samsa: {}\n", result.error().message);
-    return result ? 0 : 1;
+    platform::ProgramEnd::exit(result ? 0 : 1);
 }

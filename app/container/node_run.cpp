@@ -1,6 +1,11 @@
 #include "app/container/node_run.h"
 
+#include "app/container/data_folders.h"
+#include "app/container/listeners.h"
+#include "app/container/sibling_watch.h"
 #include "embedded-broker/base/java_properties.h"
+#include "embedded-broker/base/random.h"
+#include "embedded-broker/base/uuid.h"
 #include "embedded-broker/cluster/home.h"
 #include "embedded-broker/cluster/lab_client.h"
 #include "embedded-broker/cluster/listeners.h"
@@ -9,13 +14,14 @@
 #include "embedded-broker/cluster/settings_check.h"
 #include "embedded-broker/platform/own_program.h"
 #include "embedded-broker/platform/process.h"
-#include "embedded-broker/settings/topic_list.h"
+#include "embedded-broker/platform/thread.h"
 #include "embedded-broker/settings/values.h"
 
 #include <cerrno>
 #include <filesystem>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <future>
 
 namespace app::container {
 
@@ -28,6 +34,8 @@ namespace {
 
 /// Containers that are given no ID must agree on one.
 constexpr const char* kDefaultClusterId = "U2Ftc2EgY29udGFpbmVycw";
+/// The random ID of a node that no other can join begins with this.
+constexpr std::string_view kLoneIdPrefix = "Solo";
 constexpr std::uint16_t kRegistryPort = 8081;
 constexpr int kLogPauseMs = 100;
 
@@ -45,15 +53,41 @@ std::string formatOption(const char* name) {
 }
 
 /// Testcontainers formats with a new random ID at every start, so the ID of existing data comes before that one.
-std::string clusterIdOf(const Container& container, const NodeSettings& node) {
+Result<std::string> clusterIdOf(const Container& container, const NodeSettings& node) {
     if (auto given = container.variable("CLUSTER_ID"); !given.empty())
         return given;
-    for (const auto& folder : node.logDirectories)
-        for (const auto& each : broker::readJavaProperties(readFile(folder + "/meta.properties", 4096).value_or("")))
-            if (each.name == "cluster.id")
-                return each.value;
-    const std::string formatted = formatOption("cluster-id");
-    return formatted.empty() ? kDefaultClusterId : formatted;
+    for (const auto& folder : node.logDirectories) {
+        const std::string stored = storedProperty(folder, "cluster.id");
+        if (stored.starts_with(kLoneIdPrefix) && !node.isOnlyController())
+            return fail(ErrorCode::InvalidArgument,
+                        fmt::format("{} holds the data of a broker that ran as a cluster of its own, so it cannot join "
+                                    "the others. Nothing was changed. Give it a new volume. If you have mounted none, "
+                                    "'docker compose up --renew-anon-volumes' does that.",
+                                    folder));
+        if (!stored.empty())
+            return stored;
+    }
+    for (const std::string& proposed : {formatOption("cluster-id"), node.proposedClusterId})
+        if (!proposed.empty())
+            return proposed;
+    if (!node.isAlone())
+        return kDefaultClusterId;
+    return broker::Uuid::random(*broker::makeSystemRandom()).toString().replace(0, kLoneIdPrefix.size(), kLoneIdPrefix);
+}
+
+/// Lets `samsa` work without -c. It also tells scripts/kafka-tool which address to use for which of the node's ports.
+Result<void> pointCommandsAtNode(const NodeSettings& node) {
+    if (const std::string current = stateDirectory() + "/current-cluster"; !platform::exists(current))
+        TRY(replaceFile(current, kDefaultClusterName));
+    const auto listeners = TRY(listenersIn(node.settings, "listeners"));
+    auto all = TRY(listenersIn(node.settings, "advertised.listeners"));
+    const auto first = std::ranges::find_if(all, [&](const Listener& each) { return each.hasName(listeners[0].name); });
+    std::string line = first == all.end() ? "" : fmt::format("{}:{}", first->host, first->port);
+    all.insert(all.end(), listeners.begin(), listeners.end());
+    for (const auto& each : all)
+        if (protocolOf(node.settings, each.name) == "plaintext" && !each.hasName(controllerListener(node.settings)))
+            line += ' ' + each.port;
+    return replaceFile(stateDirectory() + "/own-broker", line + '\n');
 }
 
 /// The lab reads a node's files at their usual place in the cluster's folder, so links lead from there.
@@ -61,13 +95,8 @@ Result<void> linkLogDirectories(const NodeSettings& node, const ClusterFile& fil
     const auto links = paths.logDirectories(node.id, file.logDirectories);
     for (std::size_t i = 0; i < node.logDirectories.size(); ++i) {
         const std::string& folder = node.logDirectories[i];
-        const std::string probe = platform::makeDirectories(folder) ? platform::makeUniqueDirectory(folder + "/.") : "";
-        if (probe.empty()) {
-            const auto error = broker::systemError("write to", folder, errno);
-            return fail(error.code, error.message + ". Give the folder to the container's user, which is 1000 by "
-                                                    "default, or mount a volume at /var/lib/kafka/data instead.");
-        }
-        platform::removeDirectory(probe);
+        if (!platform::makeDirectories(folder))
+            return std::unexpected(broker::systemError("create", folder, errno));
         if (std::error_code ignored; i < links.size()) {
             platform::removeFile(links[i]);
             std::filesystem::create_directory_symlink(std::filesystem::absolute(folder), links[i], ignored);
@@ -88,7 +117,7 @@ Result<void> writeCluster(const Container& container, const NodeSettings& node, 
     ClusterFile file;
     file.name = kDefaultClusterName;
     file.verbatim = true;
-    file.clusterId = clusterIdOf(container, node);
+    file.clusterId = TRY(clusterIdOf(container, node));
     file.registryPort = node.hasRegistry ? kRegistryPort : 0;
     file.logDirectories = std::clamp(static_cast<int>(node.logDirectories.size()), 1, kLogDirectoriesMax);
     if (const auto given = node.settings.find("default.replication.factor"); given != node.settings.end())
@@ -112,8 +141,9 @@ Result<void> writeCluster(const Container& container, const NodeSettings& node, 
     platform::removeFile(secrets.linkSecret()); // The last start may have had the public one.
     if (!node.linkSecret.empty())
         TRY(replaceFile(secrets.linkSecret(), node.linkSecret));
-    if (const std::string users = formatOption("scram-users"); !users.empty())
+    if (const std::string users = node.scramUsers + formatOption("scram-users"); !users.empty())
         TRY(replaceFile(secrets.scramUsers(), users));
+    TRY(pointCommandsAtNode(node));
     return saveCluster(paths, file);
 }
 
@@ -147,11 +177,13 @@ private:
 
 class NodeRun {
 public:
-    NodeRun(const ClusterPaths& paths, broker::NodeId id, std::string topics)
+    /// `siblings` may be null.
+    NodeRun(const ClusterPaths& paths, const NodeSettings& node, const SiblingWatch* siblings)
         : m_paths(paths)
-        , m_id(id)
-        , m_topics(std::move(topics))
-        , m_logs{LogCopy(paths.logFile(id)), LogCopy(paths.registryLog())} {}
+        , m_id(node.id)
+        , m_topics(node.topics)
+        , m_siblings(siblings)
+        , m_logs{LogCopy(paths.logFile(node.id)), LogCopy(paths.registryLog())} {}
 
     Result<void> run(const platform::SignalWatch& signals) {
         ClusterSpec spec;
@@ -172,6 +204,11 @@ public:
             while (const auto arrival = signals.take())
                 if (arrival->signal != platform::Signal::Child)
                     stop({});
+            if (auto verdict = m_siblings != nullptr ? m_siblings->verdict() : Result<void>(); !verdict)
+                stop(std::move(verdict));
+            if (m_detailedTopics.valid() &&
+                m_detailedTopics.wait_for(std::chrono::seconds(0)) == std::future_status::ready)
+                createOtherTopics(m_detailedTopics.get());
             // As process 1, this one also has to reap every orphan in the container.
             while (const auto news = platform::nextChildNews())
                 if (news->pid == m_topicCreator && news->kind == platform::ChildNews::Kind::Ended)
@@ -181,7 +218,7 @@ public:
 
 private:
     static Result<void> topicFailure() {
-        return fail(ErrorCode::Unavailable, "The topics of SAMSA_TOPICS could not be created.");
+        return fail(ErrorCode::Unavailable, "The topics of SAMSA_TOPICS or KAFKA_CREATE_TOPICS could not be created.");
     }
 
     void handle(const Reply& reply) {
@@ -192,10 +229,24 @@ private:
         m_hasStarted = true;
         if (m_topics.empty())
             return announce();
+        const auto outcome = std::make_shared<std::promise<Result<void>>>();
+        m_detailedTopics = outcome->get_future();
+        platform::startThread("topics", [outcome, topics = m_topics, file = m_paths.properties(m_id)] {
+            outcome->set_value(createDetailedTopics(topics, file));
+        });
+    }
+
+    /// This step also waits until the broker knows all topics.
+    void createOtherTopics(const Result<void>& detailedTopics) {
+        if (m_isStopping)
+            return;
+        if (!detailedTopics)
+            return stop(detailedTopics);
         const std::string program = platform::besideThisProgram("samsa-broker").data();
-        m_topicCreator = platform::spawn({.program = program,
-                                          .arguments = {program, "--create-topics", m_topics, m_paths.properties(m_id)},
-                                          .withParent = platform::Signal::Kill});
+        m_topicCreator = platform::spawn(
+            {.program = program,
+             .arguments = {program, "--create-topics", plainTopicList(m_topics), m_paths.properties(m_id)},
+             .withParent = platform::Signal::Kill});
         if (m_topicCreator < 0)
             stop(topicFailure());
     }
@@ -220,8 +271,9 @@ private:
             return;
         if (!platform::openFile(readyMark(), platform::Open::Create))
             return stop(std::unexpected(broker::systemError("create", readyMark(), errno)));
-        say(fmt::format("Node {} is ready. The next two lines are for tools that wait for Kafka's log.", m_id));
+        say(fmt::format("Node {} is ready. The next three lines are for tools that wait for Kafka's log.", m_id));
         say(fmt::format("[BrokerLifecycleManager id={}] Transitioning from RECOVERY to RUNNING.", m_id));
+        say(fmt::format("[KafkaServer id={}] started (kafka.server.KafkaServer)", m_id));
         say(fmt::format("[KafkaRaftServer nodeId={}] Kafka Server started", m_id));
     }
 
@@ -235,7 +287,9 @@ private:
 
     ClusterPaths m_paths;
     broker::NodeId m_id;
-    std::string m_topics;
+    std::vector<StartTopic> m_topics;
+    const SiblingWatch* m_siblings;
+    std::future<Result<void>> m_detailedTopics;
     std::array<LogCopy, 2> m_logs;
     std::optional<ClusterClient> m_client;
     RequestId m_startRequest = 0;
@@ -246,22 +300,43 @@ private:
     Result<void> m_outcome;
 };
 
+/// Returns false if a signal has asked the container to stop.
+Result<bool> awaitDecision(const SiblingWatch& siblings, const platform::SignalWatch& signals) {
+    while (siblings.isUndecided()) {
+        TRY(siblings.verdict());
+        platform::waitFor(signals.descriptor(), platform::kReadable, kLogPauseMs);
+        while (const auto arrival = signals.take())
+            if (arrival->signal != platform::Signal::Child)
+                return false;
+    }
+    return true;
+}
+
 } // namespace
 
 Result<void> runNode(const Container& container) {
     using enum platform::Signal;
     const platform::SignalWatch signals({Terminate, Interrupt, Child});
     const auto node = TRY(translate(container));
-    const std::string topics = container.variable("SAMSA_TOPICS");
-    if (const auto parsed = broker::settings::parseTopicList(topics); !topics.empty() && !parsed)
-        return fail(parsed.error().code, "SAMSA_TOPICS: " + parsed.error().message);
     if (!node.skipped.empty())
         say(fmt::format("Skipped, because Samsa has no such settings: {}", fmt::join(node.skipped, ", ")));
     for (const auto& path : node.unusedFiles)
         say(fmt::format("{} is not used, because another file or the KAFKA_* variables replace it.", path));
+    std::ranges::for_each(node.notes, say);
+
+    std::optional<SiblingWatch> siblings;
+    if (node.looksForSiblings || !node.signOfSiblings.empty()) {
+        const bool mayStart = TRY(awaitDecision(siblings.emplace(container, node), signals));
+        if (!mayStart)
+            return {};
+    }
+    if (node.formsOwnQuorum)
+        say(fmt::format("Node {} is a cluster of its own. Brokers that belong together need the same "
+                        "KAFKA_CONTROLLER_QUORUM_VOTERS, such as 1@kafka1:9590,2@kafka2:9590,3@kafka3:9590.",
+                        node.id));
     const auto paths = pathsOf(kDefaultClusterName);
     TRY(writeCluster(container, node, paths));
-    return NodeRun(paths, node.id, topics).run(signals);
+    return NodeRun(paths, node, siblings ? &*siblings : nullptr).run(signals);
 }
 
 Result<void> checkHealth() {

@@ -30,8 +30,18 @@ KAFKA_TOOLS = ["acls", "broker-api-versions", "cluster", "configs", "console-con
                "consumer-groups", "get-offsets", "metadata-quorum", "server-start", "storage", "topics"]
 USER_ID = 1000  # Kafka's images have the same, so their volumes fit.
 # Testcontainers edits the start scripts, and writes into the working folder.
-USERS_FOLDERS = ("etc/kafka", "etc/confluent", "home/appuser", "mnt/shared", "var/lib/kafka")
+USERS_FOLDERS = ("etc/kafka", "etc/confluent", "home/appuser", "mnt/shared")
 SHARED_FOLDERS = ("tmp", "var/lib/samsa")
+# A new volume takes the mode of the image's folder, and would belong to root without one. Any user may write to these.
+DATA_FOLDERS = ("bitnami", "bitnami/kafka", "bitnami/kafka/data", "kafka", "kafka/data", "kafka/kafka-logs", "kafka/logs",
+                "opt/kafka/data", "opt/kafka/logs", "tmp/kafka-logs", "tmp/kraft-combined-logs", "var/lib/kafka",
+                "var/lib/kafka/data", "var/lib/kraft-combined-logs")
+# The start scripts of the other images, and the script of app/container/scripts that replaces each.
+START_SCRIPTS = {
+    "usr/bin/start-kafka.sh": "launch", "usr/bin/create-topics.sh": "hook", "__cacert_entrypoint.sh": "entrypoint",
+    "entrypoint.sh": "entrypoint", "run.sh": "launch", "opt/bitnami/scripts/kafka/entrypoint.sh": "entrypoint",
+    "opt/bitnami/scripts/kafka/run.sh": "launch", "opt/bitnami/scripts/kafka/setup.sh": "hook",
+}
 TEXT_FILES = {
     "etc/passwd": f"root:x:0:0::/root:/bin/sh\nappuser:x:{USER_ID}:{USER_ID}::/home/appuser:/bin/sh\n",
     "etc/group": f"root:x:0:\nappuser:x:{USER_ID}:\n",
@@ -43,7 +53,8 @@ SECOND = 10**9
 CONFIG = {
     "User": f"{USER_ID}:{USER_ID}",
     "WorkingDir": "/home/appuser",
-    "Env": ["PATH=/usr/local/bin:/usr/bin:/opt/kafka/bin", "LANG=C.UTF-8", "SAMSA_HOME=/var/lib/samsa/state"],
+    "Env": ["PATH=/usr/local/bin:/usr/bin:/opt/kafka/bin", "LANG=C.UTF-8", "KAFKA_HOME=/opt/kafka",
+            "SAMSA_HOME=/var/lib/samsa/state"],
     "Cmd": ["/etc/kafka/docker/run"],
     "Volumes": {"/var/lib/kafka/data": {}},
     "Healthcheck": {"Test": ["CMD", "samsa-container", "health"], "Interval": 2 * SECOND, "Timeout": 10 * SECOND,
@@ -85,20 +96,24 @@ def add_system(bundle: Bundle, root: Path) -> None:
 
 
 def add_kafka_layout(root: Path) -> None:
-    """Adds the folders, start scripts and tools that users of apache/kafka and confluentinc/cp-kafka rely on."""
+    """Adds the folders, start scripts and tools that users of the replaced images rely on."""
     for vendor in ("kafka", "confluent"):
         for script in ("run", "configure", "ensure", "launch", "bash-config"):
             source = script if script in ("run", "launch") else "hook"
             copy(SCRIPTS / source, root / f"etc/{vendor}/docker/{script}")
-    copy(SCRIPTS / "kafka-tool", root / "usr/lib/samsa/kafka-tool")
+    for script in ("console-tools", "entrypoint", "hook", "kafka-tool", "launch", "program", "state-folder", "topic-tools"):
+        copy(SCRIPTS / script, root / "usr/lib/samsa" / script)
+    for name, script in START_SCRIPTS.items():
+        link(root, name, f"/usr/lib/samsa/{script}")
+    link(root, "opt/bitnami/kafka/bin", "/opt/kafka/bin")
     for name in [f"kafka-{tool}" for tool in KAFKA_TOOLS]:
         link(root, f"opt/kafka/bin/{name}.sh", "/usr/lib/samsa/kafka-tool")
         link(root, f"usr/bin/{name}", "/usr/lib/samsa/kafka-tool")
-    for name in ("cub", "zookeeper-server-start"):
+    for name in ("cub", "zookeeper-server-start", "zookeeper-server-start.sh"):
         link(root, f"usr/bin/{name}", "/usr/lib/samsa/kafka-tool")
     link(root, "opt/kafka/config", "/mnt/shared/config")
-    for folder in ("etc/kafka/secrets", "mnt/shared/config", "var/lib/kafka/data", "home/appuser", "root", "usr/sbin",
-                   *SHARED_FOLDERS):
+    for folder in ("etc/kafka/secrets", "mnt/shared/config", "opt/bitnami/kafka/config", "home/appuser", "root",
+                   "usr/sbin", *DATA_FOLDERS, *SHARED_FOLDERS):
         (root / folder).mkdir(parents=True, exist_ok=True)
     for name, text in TEXT_FILES.items():
         (root / name).write_text(text)
@@ -109,7 +124,7 @@ def collect(build: Path, root: Path) -> Bundle:
     add_system(bundle, root)
     add_kafka_layout(root)
     for name in ("samsa", "samsa-container"):
-        link(root, f"usr/bin/{name}", f"../lib/samsa/{name}")
+        link(root, f"usr/bin/{name}", "../lib/samsa/program")
     jsoncons = SOURCE / "build/prefix/share/licenses/libjsoncons/copyright"
     others["libjsoncons"] = jsoncons if jsoncons.exists() else Path("/usr/share/doc/libjsoncons-dev/copyright")
     bundle.add_licenses(root / "usr/share/doc/samsa", ["libcli11-dev", "nlohmann-json3-dev"], others)
@@ -126,6 +141,8 @@ def layer_of(root: Path) -> bytes:
         entry.mode = (0o755 if is_executable else 0o644) | (0o020 if is_users else 0)
         if entry.name in SHARED_FOLDERS:
             entry.mode = 0o1777
+        elif entry.name in DATA_FOLDERS:
+            entry.uid, entry.mode = USER_ID, 0o777
         return entry
 
     packed = io.BytesIO()

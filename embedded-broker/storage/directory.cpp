@@ -40,6 +40,11 @@ Result<std::optional<MetaProperties>> readMetaProperties(Disk& disk, const std::
         const auto found = properties.find(key);
         return found == properties.end() ? std::string() : found->second;
     };
+    if (value("version") == "0")
+        return fail(ErrorCode::Unsupported,
+                    fmt::format("{} holds the data of a Kafka with ZooKeeper, which this engine cannot read. Nothing "
+                                "was changed. Use a new directory or volume.",
+                                logDir));
     if (value("version") != "1")
         return fail(ErrorCode::Unsupported, fmt::format("{} has version '{}'; this engine reads version 1", path, value("version")));
     MetaProperties result;

@@ -1,47 +1,12 @@
-#include "app/container/node_settings.h"
+#include "tests/app/container_fixture.h"
 #include "tests/support/test_registry.h"
 
-#include <QDir>
-#include <QFile>
-#include <QTemporaryDir>
 #include <QTest>
 
-using app::container::NodeSettings;
 using namespace Qt::StringLiterals;
 
-class ContainerSettingsTest : public QObject {
+class ContainerSettingsTest : public QObject, tests::ContainerFixture {
     Q_OBJECT
-    std::unique_ptr<QTemporaryDir> m_root;
-
-    QString mount(const QString& path, const QByteArray& text) {
-        QFile file(m_root->filePath(path));
-        if (!QDir().mkpath(file.fileName().section(u'/', 0, -2)) || !file.open(QIODevice::WriteOnly))
-            qFatal("no file");
-        file.write(text);
-        return file.fileName();
-    }
-
-    /// Each variable is NAME=VALUE.
-    broker::Result<NodeSettings> translated(const QStringList& variables) {
-        app::container::Container container{{}, "box", {}, m_root->path().toStdString()};
-        for (const auto& each : variables)
-            container.variables[each.section(u'=', 0, 0).toStdString()] = each.section(u'=', 1).toStdString();
-        return app::container::translate(container);
-    }
-
-    /// Returns the setting, or the error in its place.
-    QString setting(const QStringList& variables, const std::string& name) {
-        const auto node = translated(variables);
-        if (!node)
-            return QString::fromStdString(node.error().message);
-        return node->settings.contains(name) ? QString::fromStdString(node->settings.at(name)) : u"(unset)"_s;
-    }
-
-    static QStringList oneOfThree() {
-        return {u"KAFKA_NODE_ID=2"_s, u"KAFKA_PROCESS_ROLES=broker,controller"_s,
-                u"KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLLER://:9093"_s,
-                u"KAFKA_CONTROLLER_QUORUM_VOTERS=1@a:9093,2@b:9093,3@c:9093"_s};
-    }
 
 private slots:
     void init() { m_root = std::make_unique<QTemporaryDir>(); }
@@ -63,7 +28,7 @@ private slots:
         row("underscores", {u"KAFKA_LISTENER_NAME_A__B_SCRAM___SHA___256_SASL_JAAS_CONFIG= x "_s},
             "listener.name.a_b.scram-sha-256.sasl.jaas.config", "x");
         row("advertised listeners are bound", {u"KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://kafka:9093"_s}, "listeners",
-            "PLAINTEXT://0.0.0.0:9093,CONTROLLER://localhost:9094");
+            "SAMSA_INSIDE://localhost:9591,PLAINTEXT://0.0.0.0:9093,CONTROLLER://localhost:9094");
         row("the host's name is advertised", oneOfThree(), "advertised.listeners", "PLAINTEXT://box:9092");
         row("the inner listener comes first",
             {u"KAFKA_LISTENERS=CONTROLLER://:1,SAFE://:2,OUT://:3,IN://:4"_s, u"KAFKA_INTER_BROKER_LISTENER_NAME=IN"_s,
@@ -88,10 +53,9 @@ private slots:
         const auto row = [](const char* variable, const char* advice, QStringList others = {}) {
             QTest::newRow(variable) << (others << QString::fromUtf8(variable)) << QString::fromUtf8(advice);
         };
-        row("KAFKA_ZOOKEEPER_CONNECT=zk:2181", "with_kraft()");
         row("KAFKA_CONFLUENT_AUTHORIZER_ACCESS_RULE_PROVIDERS=hunter2", "would protect nothing");
         row("KAFKA_SSL_KEYSTORE_PASWORD=hunter2", "would protect nothing");
-        row("KAFKA_CFG_NODE_ID=1", "Remove CFG_");
+        row("KAFKA_CFG_SSL_KEYSTORE_PASWORD=hunter2", "would protect nothing");
         row("KAFKA_SSL_KEYSTORE_FILENAME=kafka.jks", "openssl pkcs12");
         row("KAFKA_LISTENER_NAME_OUT_SSL_TRUSTSTORE_LOCATION=/trust.p12", "openssl pkcs12");
         row("KAFKA_SSL_KEY_CREDENTIALS=hunter2", "must name a readable file");

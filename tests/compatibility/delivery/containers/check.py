@@ -1,11 +1,14 @@
 """Checks of the container image. `run` installs the clients, and starts this file beside Podman."""
 import json
+import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
 import threading
 import unittest
+import unittest.mock
 import urllib.request
 import uuid
 
@@ -20,6 +23,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 BUILD = HERE.parents[3] / "build"
 WORK = BUILD / "compatibility/containers"
 PATIENCE = 120
+CONSUMER_GROUP = "reader-"
 HOST = {"bootstrap.servers": "127.0.0.1:9092", "broker.address.family": "v4", "log_level": 0}
 
 
@@ -60,7 +64,7 @@ def send(client, topic, value):
 
 
 def read(client, topic, count):
-    consumer = Consumer({**client, "group.id": str(uuid.uuid4()), "auto.offset.reset": "earliest"})
+    consumer = Consumer({**client, "group.id": f"{CONSUMER_GROUP}{uuid.uuid4()}", "auto.offset.reset": "earliest"})
     consumer.subscribe([topic])
     messages = consumer.consume(count, PATIENCE)
     consumer.close()
@@ -119,7 +123,9 @@ class Alone(unittest.TestCase):
         self.assertEqual(read(HOST, "orders", 3), [b"plain", b"committed", b"later"])
 
     def test_topics_and_registry(self):
-        name = self.start("--env", "SAMSA_TOPICS=orders:3,payments", "--env", "SAMSA_REGISTRY=true", "-p", "8081:8081")
+        name = self.start("--env", "SAMSA_TOPICS=orders:3:retention.ms=5000,payments", "--env", "SAMSA_REGISTRY=true",
+                          "-p", "8081:8081")
+        self.assertIn("retention.ms=5000", podman("exec", name, *"kafka-topics --bootstrap-server :9092 --describe".split()))
         self.assertEqual(partitions(HOST), {"orders": 3, "payments": 1})
         podman("healthcheck", "run", name)
         request = urllib.request.Request("http://127.0.0.1:8081/subjects/orders-value/versions",
@@ -153,6 +159,65 @@ class Alone(unittest.TestCase):
                 ("echo security.protocol=SASL_PLAINTEXT >/tmp/client; KAFKA_OPTS=-Djava.security.auth.login.config=/jaas "
                  "kafka-topics --bootstrap-server :9092 --command-config /tmp/client --list", "sasl.jaas.config")]:
             self.assertIn(advice, podman("exec", name, "sh", "-c", command, code=2))
+
+    def test_the_tools_print_kafkas_lines_whatever_is_advertised(self):
+        name = self.start("--env", "KAFKA_LISTENERS=PLAINTEXT://:9092",
+                          "--env", "KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:29092")
+        consumer = "kafka-console-consumer --topic t --from-beginning"
+        for command, expected in [
+                (r"printf 'a:1\nb:2\n' | kafka-console-producer --topic t --property parse.key=true "
+                 "--property key.separator=:", "2 messages"),
+                (f"{consumer} --max-messages 2 --property print.key=true", r"\Aa\t1\nb\t2\n"),
+                (f"{consumer} --max-messages 2 --timeout-ms 60000", r"\A1\n2\nProcessed a total of 2 messages"),
+                ("kafka-console-consumer --topic t --timeout-ms 500", r"\AProcessed a total of 0 messages"),
+                ("kafka-configs --alter --topic t --add-config 'cleanup.policy=[compact,delete],segment.ms=9000'", "Completed"),
+                ("kafka-topics --alter --topic t --partitions 2", "2"),
+                ("kafka-topics --describe --topic t", r"PartitionCount: 2\tReplicationFactor: 1\tConfigs: cleanup.policy="
+                 r"compact,delete,segment.ms=9000\n\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n"),
+                ("kafka-broker-api-versions", r"\(id: 1 rack: null\) -> \(\n\tProduce\(0\): (?s:.*)ApiVersions\(18\)"),
+                ("kafka-metadata-quorum describe --status", r"LeaderId: +1\n"),
+                ("kafka-cluster cluster-id", r"Cluster ID: \S{22}\n")]:
+            with self.subTest(command):
+                self.assertRegex(podman("exec", name, "sh", "-c", f"{command} --bootstrap-server localhost:9092"), expected)
+        self.assertIn("1\n2\n", podman("exec", name, "samsa", "consume", "t", "--quiet"))
+
+    def test_a_pod_with_a_read_only_root(self):
+        variables = ["KAFKA_PORT=tcp://10.96.0.7:9092", "KAFKA_SERVICE_PORT_TLS=9093", "KAFKA_PORT_9092_TCP_ADDR=10.96.0.7",
+                     "KAFKA_LOG_DIRS=/tmp/kraft-combined-logs", "SAMSA_TOPICS=orders"]
+        name = self.start("--read-only", "--read-only-tmpfs=false", "--user", "4711:4711", "--cap-drop", "all",
+                          *(f"--env={each}" for each in variables))
+        exchange(HOST)
+        podman("healthcheck", "run", name)
+        self.assertIn("orders", podman("exec", name, "samsa", "topic", "list"))
+        self.assertIn(CONSUMER_GROUP, podman("exec", name, *"kafka-consumer-groups --bootstrap-server :9092 --list".split()))
+
+    def test_unusable_volumes_stay_untouched(self):
+        for mode, stored, options, advice in [(0o777, "version=0\n", "rw", "with ZooKeeper"),
+                                              (0o755, "version=1\n", "rw", 'user: "0"'),
+                                              (0o777, "version=1\n", "ro", "read-only")]:
+            with self.subTest(advice), tempfile.TemporaryDirectory() as folder:
+                volume = pathlib.Path(folder)
+                (volume / "meta.properties").write_text(stored)
+                volume.chmod(mode)
+                self.assertIn(advice, podman("run", "--rm", f"--volume={volume}:/bitnami/kafka/data:{options}", "samsa", code=1))
+                self.assertEqual([each.read_text() for each in volume.iterdir()], [stored])
+
+    def test_brokers_with_unlike_names_notice_each_other_in_zookeeper(self):
+        data = self.enterContext(tempfile.TemporaryDirectory())
+        zookeeper = subprocess.Popen(["java", "-XX:TieredStopAtLevel=1", "-Dzookeeper.admin.enableServer=false", "-cp",
+                                      f"{WORK}/zookeeper/*", "org.apache.zookeeper.server.ZooKeeperServerMain", "2181",
+                                      data, "2000"], stdout=subprocess.DEVNULL)
+        self.addCleanup(zookeeper.wait)
+        self.addCleanup(zookeeper.kill)
+        gateway = json.loads(podman("network", "inspect", "podman"))[0]["subnets"][0]["gateway"]
+        shared = ("--add-host", f"zookeeper:{gateway}", "--env", "KAFKA_ZOOKEEPER_CONNECT=zookeeper:2181")
+        first = self.start(*shared, "--hostname", "red", "--env", "KAFKA_BROKER_ID=1")
+        podman("restart", "--time", "0", first)  # Its earlier entry is no sibling.
+        self.await_start(first, 2)
+        line = "KAFKA_CONTROLLER_QUORUM_VOTERS: 1@red:9590,2@blue:9590\n"
+        self.assertIn(line, podman("run", "--rm", *shared, "--hostname", "blue", "--env", "KAFKA_BROKER_ID=2", "samsa", code=1))
+        self.assertEqual(podman("wait", first).strip(), "1")
+        self.assertIn(line, podman("logs", first))
 
     def test_a_crash_ends_the_container(self):
         name = self.start()
@@ -197,12 +262,11 @@ class Alone(unittest.TestCase):
 
     def test_refusals_say_what_to_do(self):
         for options, code, advice in [
-                (["--env", "KAFKA_ZOOKEEPER_CONNECT=zk:2181", "samsa"], 1, "KRaft"),
+                (["--env", "KAFKA_DEFAULT_REPLICATION_FACTOR=3", "samsa"], 1, "KAFKA_CONTROLLER_QUORUM_VOTERS: 1@"),
                 (["--env", "KAFKA_AUTHORIZER_CLASS_NAME=my.Authorizer", "samsa"], 1, "StandardAuthorizer"),
-                (["--env", "KAFKA_LOG_DIRS=/data", "samsa"], 1, "mount a volume"),
                 (["--env", "SAMSA_TOPICS=orders:many", "samsa"], 1, "SAMSA_TOPICS"),
-                (["samsa", "kafka-topics.sh", "--alter"], 2, "samsa topic"),
-                (["samsa", "kafka-console-consumer", "--topic", "orders"], 2, "samsa search")]:
+                (["samsa", "kafka-topics.sh", "--under-replicated-partitions"], 2, "samsa topic"),
+                (["samsa", "kafka-console-consumer", "--group", "billing"], 2, "samsa consume")]:
             with self.subTest(options):
                 self.assertIn(advice, podman("run", "--rm", *options, code=code))
 
@@ -218,6 +282,59 @@ class Compose(unittest.TestCase):
             self.compose("up", "--detach", "--wait", *services)
         except AssertionError as error:
             self.fail(f"{error}\n{self.compose('logs')}")
+
+    def exchange_and_restart(self, client=HOST):
+        exchange(client)
+        self.compose("down")
+        self.compose("up", "--detach", "--wait")
+        self.assertEqual(read(client, "orders", 2), [b"plain", b"committed"])
+
+    def refusals(self, layout, count):
+        """Returns the log once all brokers have refused."""
+        self.layout = layout
+        self.addCleanup(self.compose, "down", "--volumes", "--timeout", "0")
+        self.compose("up", "--detach")
+        wait("the brokers have refused", lambda: self.compose("ps", "--all").count("Exited (1)") == count, pause=1)
+        return self.compose("logs")
+
+    def test_confluent_with_zookeeper(self):
+        self.up("confluent-zookeeper")
+        self.compose("run", "--rm", "-T", "init")
+        self.assertEqual(partitions(HOST), {"orders": 2})
+        self.exchange_and_restart()
+
+    def test_confluent_local(self):
+        self.up("confluent-local")
+        self.exchange_and_restart()
+
+    def test_wurstmeister(self):
+        self.up("wurstmeister")
+        self.assertEqual(partitions(HOST), {"orders": 3, "prices": 1})
+        self.assertIn("cleanup.policy=compact",
+                      self.compose("exec", "-T", "kafka1", *"kafka-topics.sh --zookeeper zookeeper --describe".split()))
+        self.exchange_and_restart()
+
+    def test_bitnami_with_zookeeper(self):
+        self.up("bitnami-zookeeper")
+        self.exchange_and_restart()
+
+    def test_bitnami_with_kraft_and_users(self):
+        self.up("bitnami-kraft")
+        login = {**HOST, "security.protocol": "SASL_PLAINTEXT", "sasl.username": "bob", "sasl.password": "bob-secret"}
+        self.exchange_and_restart({**login, "sasl.mechanism": "PLAIN"})
+        self.assertIsNone(send({**login, "sasl.mechanism": "SCRAM-SHA-512"}, "orders", b"later"))
+
+    def test_three_brokers_for_zookeeper_become_one_cluster_with_the_advised_line(self):
+        lines = re.findall(r"KAFKA_CONTROLLER_QUORUM_VOTERS: (\S+)", self.refusals("three-zookeeper", 3))
+        self.assertEqual(lines, 3 * ["1@kafka1:9590,2@kafka2:9590,3@kafka3:9590"])
+        self.enterContext(unittest.mock.patch.dict(os.environ, VOTERS=lines[0]))
+        self.compose("down", "--volumes")  # On a slow machine, the first broker has run before the others started.
+        self.compose("up", "--detach", "--wait")
+        wait("all brokers are in one cluster", lambda: len(AdminClient(HOST).list_topics(timeout=PATIENCE).brokers) == 3)
+        self.exchange_and_restart()
+
+    def test_replicas_of_one_service_refuse(self):
+        self.assertEqual(self.refusals("replicas", 2).count("each would be a cluster of its own"), 2)
 
     def test_inner_and_outer_listener(self):
         self.up("two-listeners", "kafka")
@@ -264,12 +381,9 @@ class Testcontainers(unittest.TestCase):
         with KafkaContainer("samsa:8.0.0").with_kraft() as kafka:
             exchange({"bootstrap.servers": kafka.get_bootstrap_server()})
 
-    def test_python_is_told_to_use_kraft(self):
-        kafka = KafkaContainer("samsa:8.0.0")
-        self.addCleanup(kafka.stop)
-        with self.assertRaisesRegex(RuntimeError, "exited"):
-            kafka.start()
-        self.assertIn(b"with_kraft()", b"".join(kafka.get_logs()))
+    def test_python_with_zookeeper(self):
+        with KafkaContainer("samsa") as kafka:
+            exchange({"bootstrap.servers": kafka.get_bootstrap_server()})
 
     def test_java(self):
         output = run("java", "-XX:TieredStopAtLevel=1", "-cp", f"{WORK}/java/*", HERE / "java/Check.java")

@@ -1,0 +1,14 @@
+#pragma once
+// Finds the volume that the user has mounted for the data, wherever the replaced image wanted it.
+
+#include "app/container/node_settings.h"
+
+namespace app::container {
+
+/// Sets the node's log directories. It refuses one that holds ZooKeeper's kind of data or cannot be written to, and
+/// leaves no file behind.
+broker::Result<void> chooseDataFolders(const Container& container, NodeSettings& node);
+/// Returns a value of the folder's meta.properties, or an empty text.
+std::string storedProperty(const std::string& folder, std::string_view name);
+
+} // namespace app::container
