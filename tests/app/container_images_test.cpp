@@ -132,6 +132,7 @@ private slots:
     void leavesZooKeepersDataAlone() {
         mount(u"bitnami/kafka/data/meta.properties"_s, "version=0\nbroker.id=1\n");
         QVERIFY(dataFolder({u"/bitnami"_s}).contains(u"data of a Kafka with ZooKeeper"));
+        init();
         mount(u"kafka/kafka-logs-0123456789ab/meta.properties"_s, "version=0\n");
         QCOMPARE(dataFolder({u"/kafka"_s}), u"/kafka/kafka-logs-1"_s);
         QVERIFY(notes("", "kafka-logs-0123456789ab holds data from a Kafka with ZooKeeper"));

@@ -294,7 +294,7 @@ class Compose(unittest.TestCase):
         self.layout = layout
         self.addCleanup(self.compose, "down", "--volumes", "--timeout", "0")
         self.compose("up", "--detach")
-        wait("the brokers have refused", lambda: self.compose("ps", "--all").count("Exited (1)") == count, pause=1)
+        wait("the brokers have refused", lambda: len(podman("ps", "--all", "--quiet", "--filter=exited=1").split()) == count)
         return self.compose("logs")
 
     def test_confluent_with_zookeeper(self):
