@@ -12,18 +12,80 @@
 #include "embedded-broker/platform/descriptor.h"
 #include "embedded-broker/platform/terminal.h"
 #include "models/changes/outcome_text.h"
+#include "models/compose/header_text.h"
 #include "models/compose/line_feed.h"
 #include "models/compose/send_messages.h"
+#include "models/operations/shell_text.h"
+
+#include <QDir>
+#include <QTemporaryFile>
 
 namespace app::commands {
 namespace {
 
 using namespace Qt::StringLiterals;
 using models::compose::LineFeed;
+using models::compose::NumberRanges;
+using models::compose::Remainder;
 using models::compose::SendMessages;
 
+constexpr qsizetype kLineRangesShown = 20;
+
+void printProduceWarning(const QString& warning) {
+    common::printToStderr(Text::tr("warning: %1").arg(warning));
+}
+
+models::Result<NumberRanges> wantedLinesOf(const Parsed& parsed) {
+    if (!parsed.has("only-lines"))
+        return NumberRanges::from(1);
+    const QString list = parsed.text("only-lines");
+    if (!list.startsWith(u'@'))
+        return NumberRanges::parse(list);
+    QFile file(list.sliced(1));
+    if (!file.open(QIODevice::ReadOnly))
+        return models::fail(models::ErrorCode::Invalid, file.fileName(), file.errorString());
+    return NumberRanges::parse(QString::fromUtf8(file.readAll()));
+}
+
+/// The value of --only-lines that sends the rest. A long list is written to a file.
+QString remainderArgument(const Remainder& left) {
+    const NumberRanges all = left.all();
+    if (std::max(left.notSent.rangeCount(), left.unknown.rangeCount()) <= kLineRangesShown)
+        return all.text();
+    const QByteArray text = u"# These lines did not arrive.\n%1\n# These lines may have arrived.\n%2\n"_s
+                                .arg(left.notSent.text(), left.unknown.text())
+                                .toUtf8();
+    QTemporaryFile file(QDir::temp().filePath(u"samsa-lines-XXXXXX.txt"_s));
+    if (!file.open() || file.write(text) != text.size() || !file.flush())
+        return all.text();
+    file.setAutoRemove(false);
+    return u'@' + file.fileName();
+}
+
+/// Says which lines are missing, and how to send them.
+void printRemainder(const Remainder& left) {
+    const NumberRanges all = left.all();
+    if (all.isEmpty())
+        return;
+    if (!left.notSent.isEmpty())
+        common::printToStderr(Text::tr("lines that did not arrive: %1").arg(left.notSent.text(kLineRangesShown)));
+    if (!left.unknown.isEmpty())
+        common::printToStderr(
+            Text::tr("lines that may or may not have arrived: %1").arg(left.unknown.text(kLineRangesShown)));
+    const QString option = models::operations::shellLine({u"--only-lines"_s, remainderArgument(left)});
+    common::printToStderr(
+        Text::tr("no other line is missing; to continue, give the same input again with %1").arg(option));
+    if (!left.unknown.isEmpty())
+        common::printToStderr(Text::tr("that also sends the lines that may have arrived, so they may be stored twice"));
+    if (left.hasHoles)
+        common::printToStderr(
+            Text::tr("the missing lines then come after later lines with the same key; if the order matters more "
+                     "than duplicates, use --only-lines %1-")
+                .arg(all.first()));
+}
+
 /// Reads the options about keys and nulls, in our spelling or as the --property of Kafka's console producer.
-models::Result<LineFeed::Options> lineOptionsOf(const Parsed& parsed) {
+models::Result<LineFeed::Options> lineOptionsOf(const Parsed& parsed, QStringList& warnings) {
     const auto invalid = [](const QString& why) { return models::fail(models::ErrorCode::Invalid, {}, why); };
     QMap<QString, QString> given;
     for (const auto& property : parsed.texts("property")) {
@@ -36,9 +98,14 @@ models::Result<LineFeed::Options> lineOptionsOf(const Parsed& parsed) {
     const bool parsesKey = given.value(u"parse.key"_s).toLower() == u"true";
     if (given.contains(u"key.separator"_s) && !parsesKey)
         return invalid(Text::tr("key.separator needs --property parse.key=true"));
-    LineFeed::Options options{.headers = TRY(models::compose::headersOf(parsed.own)),
+    LineFeed::Options options{.headers = TRY(models::compose::headersOf(parsed.own, warnings)),
                               .compression = parsed.text("compression"),
-                              .takesExports = parsed.has("format")};
+                              .takesAnyText = parsed.has("format"),
+                              .wanted = TRY(wantedLinesOf(parsed)),
+                              .listener = {.warn = printProduceWarning}};
+    // Lines that are typed come from the same terminal as an answer would.
+    if (!parsed.builtIn.flag(u"yes"_s) && !platform::isTerminal(platform::kStandardInput))
+        options.listener.agrees = common::continuesAfterWarnings;
     if (parsesKey || parsed.has("key-separator")) {
         options.keySeparator = parsed.has("key-separator") ? parsed.own.bytes(u"key-separator"_s)
                                                            : given.value(u"key.separator"_s, u"\t"_s).toUtf8();
@@ -98,11 +165,12 @@ models::Result<SendMessages> linesChange(const Parsed& parsed, LineFeed::Options
 
 Syntax produceSyntax() {
     Syntax syntax{.command = u"produce"_s,
-                  .summary = Text::tr("Send each line of standard input as a message, as soon as it comes. Values and "
-                                      "keys are encoded with the topic's schemas, if it has any. Empty lines are left "
-                                      "out, and a line may end with CRLF. The command asks nothing, and stops at the "
-                                      "first line that cannot be sent. "
-                                      "For a table, or for the output of samsa consume --json, use samsa import."),
+                  .summary =
+                      Text::tr("Send each line of standard input as a message, as soon as it comes. Values and "
+                               "keys are encoded with the topic's schemas, if it has any. Empty lines are left "
+                               "out, and a line may end with CRLF. It asks only on a terminal, and only after "
+                               "warnings. It stops when a line cannot be sent, and says which lines are missing. "
+                               "For a table, or for the output of samsa consume --json, use samsa import."),
                   .examples = {{u"orders"_s}, {u"prices"_s, u"-K"_s, u":"_s, u"-Z"_s, u"-H"_s, u"source=web"_s}}};
     addTopic(syntax, "The topic.");
     syntax.add("-K,--key-separator TEXT", "Each line is a key, this text, and a value. Write a tab as \\t.");
@@ -119,24 +187,29 @@ Syntax produceSyntax() {
         .alias("--reader-property");
     for (const auto& parameter : models::compose::schemaParameters(false) + models::compose::schemaParameters(true))
         syntax.addParameter(parameter);
-    syntax.add("--allow-masked", "Send input that is marked as masked even if the cluster is marked production or "
-                                 "read-only. Plain values, as samsa consume prints them, have no such mark.");
+    syntax.add("--only-lines LIST", "Send only these lines, such as 5-9,12,40-, to continue after a failure. @FILE "
+                                    "reads the list from a file.");
+    syntax.add("--allow-masked", "Send masked input even if the cluster is marked production or read-only.");
     return withCommonOptions(syntax, true);
 }
 
 models::Result<int> runProduce(const Parsed& parsed) {
-    auto options = TRY(lineOptionsOf(parsed));
+    QStringList warnings;
+    auto options = TRY(lineOptionsOf(parsed, warnings));
     models::workbench::Workbench workbench(common::commandLineOptions());
     const auto cluster = TRY(common::openCluster(workbench, parsed.address()));
     const auto pipeline = TRY(cluster->pipeline());
-    const auto change = TRY(linesChange(parsed, std::move(options), cluster->info()));
+    auto change = TRY(linesChange(parsed, std::move(options), cluster->info()));
+    change.warnings = warnings;
     const auto plan = TRY(pipeline.plan(change));
     if (parsed.builtIn.flag(u"plan"_s))
         return confirmAndApply(*cluster, pipeline, plan, parsed);
     const QStringList unlock = parsed.builtIn.texts(u"unlock"_s);
     TRY(common::refuseIfLocked(*cluster, pipeline, plan, unlock));
     for (const auto& warning : plan.warnings)
-        common::printToStderr(Text::tr("warning: %1").arg(warning));
+        printProduceWarning(warning);
+    if (!plan.warnings.isEmpty() && !parsed.builtIn.flag(u"yes"_s) && !common::continuesAfterWarnings())
+        return models::fail(models::ErrorCode::Refused, {}, Text::tr("not confirmed; nothing was sent"));
     if (platform::isTerminal(platform::kStandardInput))
         common::printToStderr(
             Text::tr("each line is sent to %1 on %2; end with Ctrl+D").arg(plan.target, cluster->info().name));
@@ -149,15 +222,22 @@ models::Result<int> runProduce(const Parsed& parsed) {
         common::printToStderr(note);
     const qint64 acknowledged = change.control->progress().tally.sent;
     const bool isComplete = applied && change.lines->hasEnded() && !change.control->stopping();
+    const Remainder& left = change.lines->remainder();
     QJsonObject document{{u"acknowledged"_s, acknowledged},
-                         {u"uncertain"_s, change.lines->uncertain},
+                         {u"uncertain"_s, change.lines->uncertain()},
                          {u"lines"_s, change.lines->confirmedLines()},
+                         {u"notSentLines"_s, left.notSent.text()},
+                         {u"unknownLines"_s, left.unknown.text()},
                          {u"complete"_s, isComplete},
                          {u"auditId"_s, applied ? QJsonValue(applied->auditRow) : QJsonValue()}};
     if (!applied) {
         const int code = printError(applied.error(), parsed.json(), document);
+        if (acknowledged > 0 || !left.unknown.isEmpty())
+            printRemainder(left);
         return change.control->stopping() ? kInterrupted : code;
     }
+    if (acknowledged > 0)
+        printRemainder(left);
     return printOutput(parsed.json() ? jsonText(document) : models::changes::outcomeText(plan, *applied) + u'\n',
                        isComplete ? kOk : kInterrupted);
 }

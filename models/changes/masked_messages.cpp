@@ -13,6 +13,22 @@ namespace {
 constexpr QLatin1String kMaskedMessagesKey("masked-messages:");
 constexpr QLatin1String kUnmaskedMessagesKey("messages:");
 
+QString maskedRefusalText(const ArrivingMessages& messages, const QString& cluster) {
+    QStringList sentences;
+    if (!messages.fields.isEmpty())
+        sentences << Text::tr("These messages have masked values in %1, and %2 is protected.")
+                         .arg(someOf(messages.fields), cluster);
+    else if (messages.areMasked)
+        sentences << Text::tr("These messages are masked, and %1 is protected.").arg(cluster);
+    else
+        sentences << Text::tr("The source holds a masked copy, and %1 is protected.").arg(cluster);
+    sentences << Text::tr("Its consumers would take the substitutes for real values.");
+    if (messages.mayBeRepair)
+        sentences << Text::tr("To repair messages and keep their real values, use samsa replay --set.");
+    sentences << Text::tr("To send the substitutes anyway, allow masked messages (--allow-masked).");
+    return sentences.join(u' ');
+}
+
 } // namespace
 
 Result<bool> admitMessages(operations::Context& context, operations::Plan& plan, const ArrivingMessages& messages) {
@@ -23,12 +39,7 @@ Result<bool> admitMessages(operations::Context& context, operations::Plan& plan,
     if (!areMasked || !cluster.isProtected || (messages.isWithinCluster && !messages.areMasked))
         return false;
     if (!messages.isAllowed)
-        return fail(ErrorCode::Refused, plan.title,
-                    (messages.areMasked ? Text::tr("These messages are masked, and %1 is protected. Allow it to get "
-                                                   "substitutes in place of real values (--allow-masked).")
-                                        : Text::tr("The source holds a masked copy, and %1 is protected. Allow it to "
-                                                   "get substitutes in place of real values (--allow-masked)."))
-                        .arg(cluster.name));
+        return fail(ErrorCode::Refused, plan.title, maskedRefusalText(messages, cluster.name));
     const QString warning =
         Text::tr("%1 gets masked messages. Its consumers will take their substitutes for real values.")
             .arg(cluster.name);

@@ -2,8 +2,8 @@
 // The one rule for masked messages: a protected cluster takes them only if the user allows it. Under its real key, a
 // masked message can replace the real one, and consumers cannot tell substitutes from real values.
 //
-// Every plan that writes messages calls admitMessages(). The test that walks all operations fails for one that does
-// not. The calls block.
+// Every plan that writes messages calls admitMessages(): a restore does so itself, and all others through
+// models/sending. The test that walks all operations fails for one that does not. The calls block.
 
 #include "models/operations/change.h"
 
@@ -19,6 +19,8 @@ struct ArrivingMessages {
     QString sourceTopicId = {};   ///< The topic that they come from. It may hold a masked copy.
     bool isWithinCluster = false; ///< That topic is on this cluster, which has taken its messages already.
     bool isAllowed = false;       ///< The user has given --allow-masked, or the window will ask.
+    bool mayBeRepair = false;     ///< They come from a pipe, a file or a form, where the user may have edited them.
+    QStringList fields = {};      ///< Those in which substitutes were recognized.
 };
 
 /// Refuses masked messages that a protected cluster was not allowed to take. Otherwise it adds to the plan what has to

@@ -6,7 +6,6 @@
 #include "models/client/producer.h"
 
 #include <algorithm>
-#include <atomic>
 #include <mutex>
 
 namespace models::client {
@@ -19,16 +18,19 @@ struct BulkProducer::Private {
     QString topicName;
     bool transactional = false;
     bool idempotent = false;
-    std::mutex mutex; ///< guards the two below: reports are served on whoever polls
+    std::mutex mutex; ///< guards the three below: reports are served on whoever polls
     std::optional<Error> failure;
     Arrivals arrivals;
-    std::atomic<qint64> refused = 0;
+    QList<Loss> losses;
     std::optional<MessageGroups> groups;
     qint64 groupedBytesMax = 0; ///< librdkafka cannot refuse a message of this size as too large.
     qint64 sentSingly = 0;
 
     Result<void> handOverGroups() {
-        if (const auto error = groups ? groups->handOver(topic) : RD_KAFKA_RESP_ERR_NO_ERROR; error != 0) {
+        std::vector<qint64> left;
+        if (const auto error = groups ? groups->handOver(topic, left) : RD_KAFKA_RESP_ERR_NO_ERROR; error != 0) {
+            for (const qint64 number : left)
+                lost({number, true});
             failed(native::withFatalReason(
                 handle, native::makeError(Attempt::tr("send to %1").arg(topicName), error, nullptr)));
             return std::unexpected(*firstFailure());
@@ -38,16 +40,23 @@ struct BulkProducer::Private {
 
     void noteReport(const rd_kafka_message_t& message) {
         // The errors above zero are the brokers'.
-        if (message.err > 0 && rd_kafka_message_status(&message) == RD_KAFKA_MSG_STATUS_NOT_PERSISTED)
-            ++refused;
-        if (message.err != RD_KAFKA_RESP_ERR_NO_ERROR)
-            return failed(native::sendError(handle, message));
+        if (message.err != RD_KAFKA_RESP_ERR_NO_ERROR) {
+            lost({numberOfTag(message._private),
+                  message.err > 0 && rd_kafka_message_status(&message) == RD_KAFKA_MSG_STATUS_NOT_PERSISTED});
+            if (!firstFailure())
+                failed(native::sendError(handle, message));
+            return;
+        }
         const std::lock_guard lock(mutex);
         if (message.offset >= 0) // A retry of a batch that was stored may be answered without one.
             arrivals[{native::text(rd_kafka_topic_name(message.rkt)), message.partition}].add(
                 {message.offset, message.offset, 1});
     }
 
+    void lost(const Loss& loss) {
+        const std::lock_guard lock(mutex);
+        losses.append(loss);
+    }
     void failed(const Error& error) {
         const std::lock_guard lock(mutex);
         if (!failure)
@@ -192,8 +201,16 @@ Arrivals BulkProducer::arrivals() const {
     return d->arrivals;
 }
 
-qint64 BulkProducer::refused() const {
-    return d->refused;
+std::optional<QList<BulkProducer::Loss>> BulkProducer::settle(std::chrono::milliseconds timeout) {
+    constexpr int kReportsWaitMs = 5000;
+    (void)d->handOverGroups(); // What it cannot hand over is among the losses.
+    if (rd_kafka_flush(d->handle, static_cast<int>(timeout.count())) != RD_KAFKA_RESP_ERR_NO_ERROR) {
+        rd_kafka_purge(d->handle, RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_INFLIGHT);
+        if (rd_kafka_flush(d->handle, kReportsWaitMs) != RD_KAFKA_RESP_ERR_NO_ERROR)
+            return std::nullopt;
+    }
+    const std::lock_guard lock(d->mutex);
+    return d->losses;
 }
 
 Result<void> BulkProducer::begin() {
@@ -202,7 +219,7 @@ Result<void> BulkProducer::begin() {
         const std::lock_guard lock(d->mutex);
         d->failure.reset();
         d->arrivals.clear();
-        d->refused = 0;
+        d->losses.clear();
     }
     // Earlier messages have arrived by now, so none that still waits for its partition can be overtaken.
     if (constexpr qint64 kWorthGrouping = 1000; d->groups && d->sentSingly >= kWorthGrouping)
@@ -254,7 +271,7 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
             for (const auto& header : record.headers)
                 rd_kafka_header_add(headers, header.name.constData(), header.name.size(), pointer(header.value), static_cast<ssize_t>(size(header.value)));
         }
-        rd_kafka_vu_t parts[7];
+        rd_kafka_vu_t parts[8];
         std::size_t count = 0;
         const auto add = [&](rd_kafka_vtype_t type) -> rd_kafka_vu_t& {
             parts[count].vtype = type;
@@ -266,6 +283,7 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
         add(RD_KAFKA_VTYPE_KEY).u.mem = {pointer(record.key), size(record.key)};
         add(RD_KAFKA_VTYPE_VALUE).u.mem = {pointer(record.value), size(record.value)};
         add(RD_KAFKA_VTYPE_TIMESTAMP).u.i64 = record.timestampMs;
+        add(RD_KAFKA_VTYPE_OPAQUE).u.ptr = tagOfNumber(record.offset);
         if (headers != nullptr)
             add(RD_KAFKA_VTYPE_HEADERS).u.headers = headers;
         auto* error = rd_kafka_produceva(d->handle, parts, count);

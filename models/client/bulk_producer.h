@@ -24,14 +24,19 @@ public:
         /// The caller does not mind if small messages get the current time, and a portion fits the queue.
         bool groupsMessages = false;
     };
+    struct Loss {
+        qint64 number = 0;      ///< The Record::offset that it was sent with.
+        bool isCertain = false; ///< It was refused or never left. Otherwise it may have been stored.
+    };
     static Result<std::unique_ptr<BulkProducer>> open(const ApprovedPlan& plan, const ClientConfig& config, const Options& options);
     ~BulkProducer() override; ///< what was not committed does not arrive (with transactions), or may have (without)
     BulkProducer(const BulkProducer&) = delete;
     BulkProducer& operator=(const BulkProducer&) = delete;
 
     [[nodiscard]] bool transactional() const;
-    /// How many messages of the portion the brokers have refused so far. These were certainly not stored.
-    [[nodiscard]] qint64 refused() const;
+    /// Ends a portion without transactions that has failed: it waits for the rest, gives that up after `timeout`, and
+    /// returns the messages that were not acknowledged. It returns nothing if it cannot tell which those are.
+    std::optional<QList<Loss>> settle(std::chrono::milliseconds timeout);
     /// Why this message cannot be sent as it is; none = it can.
     static std::optional<Error> cannotSend(const Record& record);
 

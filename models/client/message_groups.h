@@ -7,10 +7,19 @@
 
 #include <QDeadlineTimer>
 #include <QRandomGenerator>
+#include <bit>
 #include <librdkafka/rdkafka.h>
 #include <map>
 
 namespace models::client {
+
+/// A message carries its number to its delivery report in place of a pointer.
+inline void* tagOfNumber(qint64 number) {
+    return std::bit_cast<void*>(static_cast<std::intptr_t>(number));
+}
+inline qint64 numberOfTag(void* tag) {
+    return std::bit_cast<std::intptr_t>(tag);
+}
 
 class MessageGroups {
 public:
@@ -65,20 +74,26 @@ public:
             m_bytes.append(bytes->constData(), size);
         };
         auto& message = m_groups[partition].emplace_back();
+        message._private = tagOfNumber(record.offset);
         keep(record.key, message.key, message.key_len);
         keep(record.value, message.payload, message.len);
         return true;
     }
 
-    /// Returns the first refusal. Nothing is handed over after that group.
-    rd_kafka_resp_err_t handOver(rd_kafka_topic_t* topic) {
+    /// Returns the first refusal. Nothing is handed over after that group, and `left` gets the numbers of the rest.
+    rd_kafka_resp_err_t handOver(rd_kafka_topic_t* topic, std::vector<qint64>& left) {
         auto refusal = RD_KAFKA_RESP_ERR_NO_ERROR;
         for (auto& [partition, messages] : std::exchange(m_groups, {})) {
             const auto count = static_cast<int>(messages.size());
-            if (rd_kafka_produce_batch(topic, partition, RD_KAFKA_MSG_F_COPY, messages.data(), count) < count) {
+            const bool isTried = refusal == RD_KAFKA_RESP_ERR_NO_ERROR;
+            if (isTried &&
+                rd_kafka_produce_batch(topic, partition, RD_KAFKA_MSG_F_COPY, messages.data(), count) == count)
+                continue;
+            if (isTried)
                 refusal = std::ranges::find_if(messages, [](const auto& each) { return each.err != 0; })->err;
-                break;
-            }
+            for (const auto& message : messages)
+                if (!isTried || message.err != 0)
+                    left.push_back(numberOfTag(message._private));
         }
         m_bytes.clear();
         return refusal;

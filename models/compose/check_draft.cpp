@@ -247,10 +247,9 @@ QList<Problem> checkOptions(const Draft& draft, const sending::TopicProfile& pro
     refuse(draft.rate < 0, Text::tr("The rate cannot be negative."));
     refuse(draft.skip < 0, Text::tr("The number of messages to skip cannot be negative."));
     refuse(draft.timestampMs == 0, Text::tr("A timestamp of 0 cannot be sent. Choose a later time."));
-    refuse(draft.partition >= profile.partitionCount,
-           Text::tr("%1 has no partition %2.").arg(draft.topic).arg(draft.partition));
-    refuse(profile.isCompacted && draft.key.format == PartFormat::Null,
-           Text::tr("%1 is compacted, so each message needs a key.").arg(draft.topic), Problem::Place::Key);
+    const QString lacksPartition = profile.whyLacksPartition(draft.partition), needsKeys = profile.whyNeedsKeys();
+    refuse(!lacksPartition.isEmpty(), lacksPartition);
+    refuse(!needsKeys.isEmpty() && draft.key.format == PartFormat::Null, needsKeys, Problem::Place::Key);
     return problems;
 }
 

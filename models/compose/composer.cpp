@@ -256,10 +256,6 @@ std::optional<Composer::Fault> Composer::compose(qint64 number, client::Record& 
         make(header, filling, record.headers[header.header].value);
     record.timestampMs = m_draft.timestampMs >= 0 ? m_draft.timestampMs : filling.nowMs;
     record.partition = m_draft.partition;
-    const auto partitioner = m_draft.partitioner ? m_draft.partitioner : m_destination.partitioner;
-    if (const int count = m_destination.profile.partitionCount;
-        record.partition < 0 && record.key && !keyFault && partitioner && count > 0)
-        record.partition = client::partitionOfKey(*partitioner, *record.key, count);
     if (valueFault)
         return Fault{false, std::move(*valueFault)};
     if (keyFault)

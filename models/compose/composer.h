@@ -22,8 +22,8 @@ public:
     /// Why its texts cannot be read. If there is any, nothing else may be called.
     [[nodiscard]] const QList<Problem>& problems() const { return m_problems; }
 
-    /// Makes the message with this number, from 0 on, and reuses the memory of `record`. Its partition is -1 if any
-    /// will do. `probe` is explained in Filling.
+    /// Makes the message with this number, from 0 on, and reuses the memory of `record`. Its partition is the
+    /// draft's. `probe` is explained in Filling.
     std::optional<Fault> compose(qint64 number, client::Record& record, int probe = -1);
     /// Replaces the value by a text without placeholders. An error is a sentence.
     std::expected<void, QString> setLiteralValue(const QByteArray& text);

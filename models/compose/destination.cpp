@@ -89,9 +89,7 @@ DestinationPointer makeDestination(const client::ClientConfig& config, const Dra
     made->profile = profile;
     made->loadedFor = draft;
     made->todayMs = QDateTime::currentMSecsSinceEpoch() / kMillisecondsPerDay * kMillisecondsPerDay;
-    made->partitioner = config.properties.contains(u"partitioner"_s)
-                            ? client::partitionerOf(config)
-                            : profile.partitioner.partitioner.value_or(client::Partitioner::Murmur2);
+    made->partitioner = sending::choosePartitioner({}, config, profile.newest.keys);
     for (const bool ofKey : {false, true}) {
         const bool isKnown =
             previous != nullptr && !previous->part(ofKey).error && needsSameWriter(previous->loadedFor, draft, ofKey);
@@ -102,6 +100,10 @@ DestinationPointer makeDestination(const client::ClientConfig& config, const Dra
 
 } // namespace
 
+sending::PartitionerChoice Destination::partitionerFor(const Draft& draft) const {
+    return draft.partitioner ? sending::PartitionerChoice{draft.partitioner, true, partitioner.detection} : partitioner;
+}
+
 bool Destination::covers(const Draft& draft) const {
     return draft.topic == profile.topic && needsSameWriter(loadedFor, draft, false) &&
            needsSameWriter(loadedFor, draft, true);
@@ -110,7 +112,7 @@ bool Destination::covers(const Draft& draft) const {
 Result<DestinationPointer> loadDestination(const client::ClientConfig& config, const Draft& draft,
                                            const DestinationPointer& previous) {
     if (previous && previous->profile.topic == draft.topic && !previous->profile.registryError &&
-        !previous->profile.readError)
+        !previous->profile.newest.error)
         return makeDestination(config, draft, previous->profile, previous.get());
     return makeDestination(config, draft, TRY(sending::profileTopic(config, draft.topic)), nullptr);
 }
@@ -135,7 +137,7 @@ void chooseKey(Draft& draft, const Destination& destination, const QString& gene
                wanted == value->at(value->typeOfChild(value->root, field, nullptr)).kind;
     }
     if (draft.key.format != PartFormat::Schema)
-        draft.key.format = fits || destination.profile.isCompacted ? PartFormat::Text : PartFormat::Null;
+        draft.key.format = fits || destination.profile.isCompacted() ? PartFormat::Text : PartFormat::Null;
     if (fits)
         draft.key.field = u"value."_s + QString::fromStdString(field);
     if (draft.key.format == PartFormat::Schema)

@@ -31,13 +31,12 @@ struct PartWriter {
 struct Destination {
     sending::TopicProfile profile = {};
     PartWriter key = {}, value = {};
-    /// The connection's own setting, or else the one that the topic's keys show, or else murmur2. It is empty if the
-    /// connection asks for random placement.
-    std::optional<client::Partitioner> partitioner = client::Partitioner::Murmur2;
+    sending::PartitionerChoice partitioner = {}; ///< For a draft that names none.
     qint64 todayMs = 0; ///< The last midnight in UTC. Random times count from it, so a seed repeats them all day.
     Draft loadedFor = {};
 
     [[nodiscard]] const PartWriter& part(bool ofKey) const { return ofKey ? key : value; }
+    [[nodiscard]] sending::PartitionerChoice partitionerFor(const Draft& draft) const;
     /// Whether the draft still has the topic and the schemas for which this was loaded.
     [[nodiscard]] bool covers(const Draft& draft) const;
 };

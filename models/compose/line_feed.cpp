@@ -6,11 +6,47 @@
 #include "models/masking/mask_column.h"
 #include "models/replay/import_tools.h"
 #include "models/replay/mask_mark.h"
+#include "models/serdes/json_reader.h"
 
 #include <QDateTime>
 #include <cstring>
 
 namespace models::compose {
+namespace {
+
+bool isLoneBracket(std::string_view line) {
+    return line == "{" || line == "[";
+}
+
+/// Whether the text would be JSON if its open objects and lists were closed.
+bool isUnfinishedJson(std::string_view text) {
+    QByteArray json = QByteArray(text.data(), std::ssize(text)).trimmed();
+    QByteArray closers;
+    bool isInString = false;
+    for (qsizetype i = 0; i < json.size(); ++i) {
+        const char each = json.at(i);
+        if (each == '"')
+            isInString = !isInString;
+        else if (isInString)
+            i += each == '\\' ? 1 : 0;
+        else if (each == '{' || each == '[')
+            closers.prepend(each == '{' ? '}' : ']');
+        else if (each == '}' || each == ']')
+            closers.remove(0, 1);
+    }
+    if (json.endsWith(','))
+        json.chop(1);
+    return !closers.isEmpty() && serdes::checkJson(json + closers);
+}
+
+/// Whether `line` begins a JSON value that `rest`, the input after it, continues. A single message that is cut short is
+/// a usual way to test a consumer.
+bool beginsLongerJson(std::string_view line, std::string_view rest) {
+    const bool isContinued = !rest.empty() && std::string_view(" \t\",]}").contains(rest.front());
+    return isLoneBracket(line) || (isContinued && isUnfinishedJson(line));
+}
+
+} // namespace
 
 /// What the reading thread has received and the feed has not taken yet.
 struct LineFeed::Inbox {
@@ -100,9 +136,14 @@ Result<bool> LineFeed::next(client::Record& record, std::chrono::milliseconds wa
             line.remove_prefix(line.starts_with("\xEF\xBB\xBF") ? 3 : 0);
             TRY(checkFirstLine(line));
         }
-        if (line.empty() && !(m_options.key && m_options.nullMarkers.contains(QByteArray())))
+        const bool isMessage = !line.empty() || (m_options.key && m_options.nullMarkers.contains(QByteArray()));
+        if (!isMessage || !m_options.wanted.contains(m_line))
             continue;
+        if (!m_hasMessages || isLoneBracket(line))
+            TRY(checkWholeJson(line));
         TRY(parse(line, record));
+        record.offset = m_line;
+        m_hasMessages = true;
         return true;
     }
     return false;
@@ -111,7 +152,7 @@ Result<bool> LineFeed::next(client::Record& record, std::chrono::milliseconds wa
 Result<void> LineFeed::checkFirstLine(std::string_view line) {
     // A table says in its header that it is masked.
     m_hasMasks = line.contains(masking::kMaskColumn.data());
-    if (m_options.takesExports)
+    if (m_options.takesAnyText)
         return {};
     if (line.starts_with("\xFF\xFE") || line.starts_with("\xFE\xFF") || line.starts_with("\x1F\x8B") ||
         line.starts_with("\x28\xB5\x2F\xFD"))
@@ -120,6 +161,26 @@ Result<void> LineFeed::checkFirstLine(std::string_view line) {
         return refuse(Text::tr("it is a whole exported message. To send such messages with their keys and headers, "
                                "use 'samsa import -'. To send each line as a value, add --format text"));
     return {};
+}
+
+Result<void> LineFeed::checkWholeJson(std::string_view line) {
+    if (m_options.takesAnyText)
+        return {};
+    if (m_hasMessages) { // Logs and source code have such lines too.
+        if (!std::exchange(m_hasWarnedOfJson, true) && m_options.listener.warn)
+            m_options.listener.warn(Text::tr("Line %1 seems to begin JSON over several lines, but each line is sent as "
+                                             "a message of its own.")
+                                        .arg(m_line));
+        return {};
+    }
+    const auto rest = std::string_view(m_buffer).substr(m_at);
+    const auto separator = replay::viewOfBytes(m_options.keySeparator);
+    const auto at = separator.empty() ? std::string_view::npos : line.find(separator);
+    const bool valueBegins = at != std::string_view::npos && beginsLongerJson(line.substr(at + separator.size()), rest);
+    if (!valueBegins && !beginsLongerJson(line, rest))
+        return {};
+    return refuse(Text::tr("it begins JSON over several lines, which would be cut into pieces. Use 'samsa import -' or "
+                           "'jq -c'. To send each line as it is, add --format text"));
 }
 
 Result<void> LineFeed::store(std::string_view text, bool isBase64, std::optional<QByteArray>& bytes) {
@@ -169,6 +230,15 @@ std::unexpected<Error> LineFeed::refuse(const QString& why, ErrorCode code, int 
 void LineFeed::confirm() {
     m_confirmed = m_at;
     m_confirmedLines = m_line;
+}
+
+void LineFeed::finish(const Remainder& lost, qint64 uncertain) {
+    const NumberRanges all = lost.all();
+    m_confirmedLines = all.isEmpty() ? m_line : all.first() - 1;
+    m_uncertain = uncertain;
+    m_remainder = lost;
+    if (!hasEnded())
+        m_remainder.notSent.add(m_options.wanted.startingAt(m_line + 1));
 }
 
 void LineFeed::rewind() {

@@ -3,7 +3,9 @@
 // acknowledged, and a few megabytes beyond them. One thread uses it.
 
 #include "models/compose/destination.h"
+#include "models/compose/number_ranges.h"
 #include "models/replay/import_encoder.h"
+#include "models/sending/sender.h"
 
 namespace models::compose {
 
@@ -16,8 +18,10 @@ public:
         QByteArrayList nullMarkers = {};
         QList<client::Header> headers = {};
         QString compression = {};
-        bool takesExports = false; ///< Whether an exported message is sent as a value instead of being refused.
+        bool takesAnyText = false; ///< Whether exported messages and pieces of JSON are sent instead of being refused.
         QStringList words = {};    ///< The same as options of the command, without the content of messages.
+        NumberRanges wanted = NumberRanges::from(1); ///< Other lines are passed over.
+        sending::Listener listener = {};
     };
     /// It blocks, and behaves like read(2). A thread of its own calls it, and may outlive the feed.
     using Read = std::function<std::int64_t(char* into, std::size_t size)>;
@@ -26,7 +30,8 @@ public:
     LineFeed(Options options, Read read, const Draft& draft, const Destination& destination);
     ~LineFeed();
 
-    /// Makes the next line's message, and reuses the memory of `record`. Returns false if none has come within `wait`.
+    /// Makes the next line's message, and reuses the memory of `record`, whose offset is the line's number. Returns
+    /// false if none has come within `wait`.
     Result<bool> next(client::Record& record, std::chrono::milliseconds wait, replay::ReplayControl& control);
     /// Puts back the line that was read last, and returns an error that names it.
     std::unexpected<Error> refuse(const QString& why, ErrorCode code = ErrorCode::Invalid, int kafkaCode = 0);
@@ -34,20 +39,27 @@ public:
     void confirm();
     /// Goes back to the first line that is not confirmed.
     void rewind();
+    /// Ends the sending. `lost` are the lines that were handed over, but not acknowledged.
+    void finish(const Remainder& lost, qint64 uncertain);
 
     [[nodiscard]] const Options& options() const { return m_options; }
     [[nodiscard]] bool hasEnded() const { return m_isClosed && m_at == m_buffer.size(); }
     /// Whether a line has said that it was exported with masks.
     [[nodiscard]] bool hasMasks() const { return m_hasMasks; }
+    /// No line up to this one is missing.
     [[nodiscard]] qint64 confirmedLines() const { return m_confirmedLines; }
+    /// The wanted lines that have not arrived, including those that were never read.
+    [[nodiscard]] const Remainder& remainder() const { return m_remainder; }
+    /// How many messages may have arrived without being acknowledged.
+    [[nodiscard]] qint64 uncertain() const { return m_uncertain; }
 
-    qint64 uncertain = 0; ///< After a failure: the messages that may have arrived without being acknowledged.
     QStringList notes;    ///< Sentences for the user. They may quote a line, so no error contains them.
 
 private:
     struct Inbox;
     Result<bool> fill(std::chrono::milliseconds wait);
     Result<void> checkFirstLine(std::string_view line);
+    Result<void> checkWholeJson(std::string_view line);
     Result<void> parse(std::string_view line, client::Record& record);
     Result<void> store(std::string_view text, bool isBase64, std::optional<QByteArray>& bytes);
 
@@ -60,7 +72,10 @@ private:
     std::size_t m_confirmed = 0, m_lineStart = 0;
     std::size_t m_at = 0, m_scanned = 0; ///< The next line begins at the first, and has no end before the second.
     qint64 m_line = 0, m_confirmedLines = 0;
+    Remainder m_remainder{.notSent = m_options.wanted};
+    qint64 m_uncertain = 0;
     bool m_isClosed = false, m_hasMasks = false;
+    bool m_hasMessages = false, m_hasWarnedOfJson = false;
 };
 
 } // namespace models::compose

@@ -1,5 +1,6 @@
 // `samsa message send`, whose short name is `samsa send`: from options to a draft, and back.
 #include "models/base/moment.h"
+#include "models/compose/header_text.h"
 #include "models/compose/library.h"
 #include "models/compose/send_run.h"
 #include "models/compose/text.h"
@@ -79,7 +80,7 @@ Result<QByteArrayList> valuesOfInput(const Arguments& arguments) {
     return lines;
 }
 
-Result<void> readSendOptions(const Arguments& arguments, Draft& draft) {
+Result<void> readSendOptions(const Arguments& arguments, Draft& draft, QStringList& warnings) {
     draft.count = TRY(wholeNumber(arguments, u"generate"_s, 1, 1, kCountMax));
     draft.rate = TRY(wholeNumber(arguments, u"rate"_s, draft.rate, 0, INT32_MAX));
     draft.seed = static_cast<quint32>(TRY(wholeNumber(arguments, u"seed"_s, newSeed(), 0, UINT32_MAX)));
@@ -89,7 +90,7 @@ Result<void> readSendOptions(const Arguments& arguments, Draft& draft) {
         draft.partitioner = client::partitionerFromId(arguments.text(u"partitioner"_s));
     if (arguments.has(u"timestamp"_s))
         draft.timestampMs = TRY(parseMoment(arguments.text(u"timestamp"_s)));
-    const auto headers = TRY(headersOf(arguments));
+    const auto headers = TRY(headersOf(arguments, warnings));
     for (const auto& header : headers) {
         const QString text = QString::fromUtf8(*header.value);
         draft.headers.append(
@@ -131,7 +132,9 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
     Draft& draft = change.draft;
     if (arguments.has(u"topic"_s))
         draft.topic = arguments.text(u"topic"_s);
-    TRY(readSendOptions(arguments, draft));
+    TRY(readSendOptions(arguments, draft, change.warnings));
+    change.isFromFile = arguments.has(u"input"_s) || arguments.has(u"value-file"_s);
+    change.allowsMasked = arguments.flag(u"allow-masked"_s);
 
     auto value = TRY(givenText(arguments, u"value"_s));
     if (arguments.has(u"input"_s)) {
@@ -141,7 +144,6 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
         change.values.remove(0, draft.skip);
         for (auto& each : change.values)
             change.areValuesMasked = !replay::takeMaskMark(each).isEmpty() || change.areValuesMasked;
-        change.allowsMasked = arguments.flag(u"allow-masked"_s);
         value = escapePlaceholders(QString::fromUtf8(change.values.first()));
     }
     const bool isTombstone = arguments.flag(u"tombstone"_s);
@@ -269,18 +271,6 @@ Result<void> readFormat(const Arguments& arguments, const sending::TopicProfile&
     return {};
 }
 
-Result<QList<client::Header>> headersOf(const Arguments& arguments) {
-    QList<client::Header> headers;
-    for (const auto& text : arguments.texts(u"header"_s) +
-                                arguments.fileText(u"headers-file"_s).remove(u'\r').split(u'\n', Qt::SkipEmptyParts)) {
-        const auto equals = text.indexOf(text.contains(u'=') ? u'=' : u':'); // rpk has a colon.
-        if (equals <= 0)
-            return badOptions(Text::tr("write each header as NAME=VALUE"));
-        headers.append({text.left(equals).toUtf8(), text.mid(equals + 1).toUtf8()});
-    }
-    return headers;
-}
-
 bool usesPlaceholders(const Draft& draft) {
     const auto has = [](PartFormat format, const QString& text) {
         return format != PartFormat::Null && !placeholderSpans(text).isEmpty();
@@ -338,7 +328,8 @@ Result<QString> sendCommand(const Draft& draft, const Destination& destination,
                             const operations::ClusterInfo& cluster) {
     const QString what = Text::tr("show this as a command");
     if (std::ranges::any_of(draft.headers, [](const DraftHeader& header) {
-            return header.format != PartFormat::Text || header.name.isEmpty() || header.name.contains(u'=');
+            return header.format != PartFormat::Text || header.name.isEmpty() ||
+                   headerSeparatorIn(header.name + u'=' + header.text) != header.name.size();
         }))
         return fail(
             ErrorCode::Unsupported, what,
@@ -400,7 +391,9 @@ void declareSendCommand(operations::Registry& registry) {
         {.name = u"tombstone"_s,
          .type = Type::Flag,
          .help = Text::tr("Send a null value, which deletes the key in a compacted topic.")},
-        {.name = u"literal"_s, .type = Type::Flag, .help = Text::tr("Take no text for a placeholder.")}};
+        {.name = u"literal"_s,
+         .type = Type::Flag,
+         .help = Text::tr("Send {{ and }} as they are, instead of filling in placeholders.")}};
     const QList<Parameter> key{
         {.name = u"key"_s, .help = Text::tr("The key, written like the value. Without one, the key is null.")},
         {.name = u"key-file"_s, .type = Type::File, .help = Text::tr("A file whose text is the key.")},

@@ -1,14 +1,12 @@
 #include "models/compose/send_messages.h"
 
 #include "models/base/format.h"
-#include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
-#include "models/changes/masked_messages.h"
 #include "models/compose/library.h"
 #include "models/compose/line_feed.h"
 #include "models/compose/send_run.h"
 #include "models/compose/text.h"
-#include "models/sending/consumer_check.h"
+#include "models/sending/admission.h"
 #include "models/store/database.h"
 #include "models/topics/topic_plans.h"
 
@@ -38,7 +36,6 @@ struct MessageSample {
     client::Record first;
     QString key, value; ///< Those of the first message, for people.
     sending::MessageSummary summary;
-    qint64 bytes = 0, largestBytes = 0;
     QString unchecked;
 };
 
@@ -51,7 +48,7 @@ Result<MessageSample> sampleMessages(const SendMessages& change, const QString& 
     const qint64 firstNumber = checksAll ? change.draft.skip + 1 : 1; // Skipped messages of the input still count.
     client::Record record;
     for (qint64 number = 0; number < change.draft.count; ++number) {
-        if (!checksAll && (number >= kPlannedMessagesMax || sample.bytes > kPlannedBytesMax))
+        if (!checksAll && (number >= kPlannedMessagesMax || sample.summary.bytes > kPlannedBytesMax))
             break;
         if (const auto made = composeMessage(change, composer, number, record); !made)
             return fail(
@@ -63,20 +60,9 @@ Result<MessageSample> sampleMessages(const SendMessages& change, const QString& 
             sample.value = composer.shown(false);
         }
         sample.summary.add(record);
-        sample.bytes += record.sizeBytes();
-        sample.largestBytes = std::max(sample.largestBytes, record.sizeBytes());
     }
     sample.unchecked = composer.unchecked();
     return sample;
-}
-
-std::optional<qint64> messageBytesLimit(operations::Context& context, const QString& topic) {
-    const qint64 limit = topics::topicSetting(context, topic, u"max.message.bytes"_s).value_or(QString()).toLongLong();
-    return limit > 0 ? std::optional(limit) : std::nullopt;
-}
-
-std::optional<client::Partitioner> partitionerFor(const SendMessages& change) {
-    return change.draft.partitioner ? change.draft.partitioner : change.destination->partitioner;
 }
 
 void describeSchemas(const Destination& destination, operations::Plan& plan) {
@@ -91,6 +77,16 @@ void describeSchemas(const Destination& destination, operations::Plan& plan) {
     }
 }
 
+QString partitionText(const SendMessages& change, const MessageSample& sample) {
+    if (change.draft.partition >= 0)
+        return QString::number(change.draft.partition);
+    if (change.admission->hasFoundKeys())
+        return Text::tr("where the key is stored");
+    const auto partitioner = change.admission->transfer().partitioner.partitioner;
+    return sample.summary.keyed > 0 && partitioner ? Text::tr("by key (%1)").arg(client::nameOf(*partitioner))
+                                                   : Text::tr("any");
+}
+
 void describeMessages(const SendMessages& change, const MessageSample& sample, operations::Plan& plan) {
     const Draft& draft = change.draft;
     const bool isSingle = draft.count == 1;
@@ -103,11 +99,7 @@ void describeMessages(const SendMessages& change, const MessageSample& sample, o
         add(Text::tr("rate"),
             Text::tr("%1, which takes %2")
                 .arg(format::rate(static_cast<double>(draft.rate)), format::duration(draft.count * 1000 / draft.rate)));
-    const auto partitioner = partitionerFor(change);
-    add(Text::tr("partition"), draft.partition >= 0 ? QString::number(draft.partition)
-                               : sample.summary.keyed > 0 && partitioner
-                                   ? Text::tr("by key (%1)").arg(client::nameOf(*partitioner))
-                                   : Text::tr("any"));
+    add(Text::tr("partition"), partitionText(change, sample));
     describeSchemas(*change.destination, plan);
     add(isSingle ? Text::tr("key") : Text::tr("first key"), sample.key.isEmpty() ? Text::tr("empty") : sample.key,
         true);
@@ -119,8 +111,8 @@ void describeMessages(const SendMessages& change, const MessageSample& sample, o
         add(Text::tr("timestamp"), format::dateTime(draft.timestampMs));
     const bool isExact = sample.summary.count == draft.count;
     add(Text::tr("size"),
-        isExact ? format::bytes(sample.bytes)
-                : Text::tr("about %1").arg(format::bytes(sample.bytes / sample.summary.count * draft.count)));
+        isExact ? format::bytes(sample.summary.bytes)
+                : Text::tr("about %1").arg(format::bytes(sample.summary.bytes / sample.summary.count * draft.count)));
     if (usesPlaceholders(draft))
         add(Text::tr("seed"),
             draft.skip == 0
@@ -128,21 +120,50 @@ void describeMessages(const SendMessages& change, const MessageSample& sample, o
                 : Text::tr("%1, from message %2").arg(QString::number(draft.seed), format::count(draft.skip + 1)));
 }
 
-void addTopicFindings(const SendMessages& change, const MessageSample& sample, const client::ClientConfig& config,
-                      operations::Plan& plan) {
+/// What is the same for drafts and for lines. The topic's settings are read again, because a form may be old.
+sending::Transfer transferOf(const SendMessages& change, operations::Context& context) {
     const Draft& draft = change.draft;
-    const auto partitioner = partitionerFor(change);
-    const sending::Transfer transfer{.target = partitioner ? client::withPartitioner(config, *partitioner) : config,
-                                     .topic = draft.topic,
-                                     .partitionCount = change.destination->profile.partitionCount,
-                                     .byKey = draft.partition < 0,
-                                     .messages = sample.summary,
-                                     .key = draft.count == 1 ? sample.first.key : std::nullopt};
-    for (const auto& finding : sending::checkConsumers(transfer))
-        (finding.level == sending::Finding::Level::Note ? plan.consequences : plan.warnings).append(finding.text);
+    using Origin = sending::Transfer::Origin;
+    sending::Transfer transfer{.config = context.cluster().config,
+                               .target = change.destination->profile,
+                               .partitioner = change.destination->partitionerFor(draft),
+                               .byKey = draft.partition < 0,
+                               .highestPartition = draft.partition,
+                               .origin = change.isFromFile || change.lines ? Origin::Lines : Origin::Form,
+                               .hasTimestamps = draft.timestampMs >= 0,
+                               .encodesKeys = draft.key.format == PartFormat::Schema,
+                               .areMasked = change.areValuesMasked,
+                               .allowsMasked = change.allowsMasked};
+    transfer.target.settings =
+        sending::settingsOf(changes::settingsOf(context, {client::ResourceKind::Topic, draft.topic}));
+    return transfer;
 }
 
-Result<void> planDraft(const SendMessages& change, const QString& what, operations::Context& context,
+/// Sets the change's admission.
+Result<void> admitDraft(SendMessages& change, const MessageSample& sample, const QString& what,
+                        operations::Context& context, operations::Plan& plan) {
+    const Draft& draft = change.draft;
+    auto transfer = transferOf(change, context);
+    auto& target = transfer.target;
+    target.newest = change.admission ? change.admission->transfer().target.newest
+                                     : sending::sampleTarget(transfer.config, target.topic, target.partitionCount);
+    transfer.messages = sample.summary;
+    transfer.isSample = sample.summary.count < draft.count;
+    transfer.key = draft.count == 1 ? sample.first.key : std::nullopt;
+    transfer.visit = [&](const sending::MessageVisitor& visit) {
+        Composer composer(draft, *change.destination);
+        client::Record record;
+        for (qint64 number = 0; number < sample.summary.count; ++number)
+            if (composeMessage(change, composer, number, record))
+                visit(record, draft.partition);
+        return Result<void>();
+    };
+    transfer.visitsAll = !transfer.isSample;
+    change.admission = TRY(sending::admit(context, std::move(transfer), plan, change.admission));
+    return sending::addFindings(change.admission->findings(), what, plan);
+}
+
+Result<void> planDraft(SendMessages& change, const QString& what, operations::Context& context,
                        operations::Plan& plan) {
     const Draft& draft = change.draft;
     for (const auto& problem : checkDraft(change.draft, *change.destination)) {
@@ -155,18 +176,16 @@ Result<void> planDraft(const SendMessages& change, const QString& what, operatio
     }
     const auto sample = TRY(sampleMessages(change, what));
     const qint64 count = change.draft.count;
-    if (change.destination->profile.isCompacted && sample.summary.keyed < sample.summary.count)
-        return fail(ErrorCode::Invalid, what, Text::tr("the topic is compacted, so each message needs a key"));
-    if (const auto limit = messageBytesLimit(context, draft.topic); limit && sample.largestBytes > *limit)
-        return fail(ErrorCode::Refused, what,
-                    Text::tr("a message has %1, but the topic's max.message.bytes allows %2")
-                        .arg(format::bytes(sample.largestBytes), format::bytes(*limit)));
+    plan.consequences.append(count == 1 ? Text::tr("All consumers of the topic will receive it.")
+                                        : Text::tr("All consumers of the topic will receive them."));
+    TRY(admitDraft(change, sample, what, context, plan));
 
     plan.title = count == 1 ? Text::tr("Send message to %1").arg(draft.topic)
                             : Text::tr("Send %1 to %2").arg(topics::messagesText(count), draft.topic);
     plan.action = count == 1 ? Text::tr("Send message") : Text::tr("Send %1").arg(topics::messagesText(count));
     plan.doneText = (count == 1 ? Text::tr("Sent a message to %1") : Text::tr("Sent to %1")).arg(draft.topic);
     describeMessages(change, sample, plan);
+    plan.lines += change.admission->lines();
     if (!change.basedOn.isEmpty())
         plan.lines.append({Text::tr("based on"), {}, change.basedOn});
     if (change.original)
@@ -175,24 +194,30 @@ Result<void> planDraft(const SendMessages& change, const QString& what, operatio
         plan.warnings.append(Text::tr("It has already been sent again. Sending it once more creates a duplicate."));
     if (!sample.unchecked.isEmpty())
         plan.warnings.append(sample.unchecked);
-    if (!sample.first.value)
-        plan.warnings.append(Text::tr("A null value is a tombstone: in a compacted topic it deletes its key."));
-    plan.consequences.append(count == 1 ? Text::tr("All consumers of the topic will receive it.")
-                                        : Text::tr("All consumers of the topic will receive them."));
-    addTopicFindings(change, sample, context.cluster().config, plan);
     return {};
 }
 
 /// No line has been read yet, so the plan knows only where the lines go and how they are written.
-Result<void> planLines(const SendMessages& change, const QString& what, operations::Plan& plan) {
+Result<void> planLines(SendMessages& change, const QString& what, operations::Context& context,
+                       operations::Plan& plan) {
     const Draft& draft = change.draft;
-    const auto& profile = change.destination->profile;
-    if (draft.partition >= profile.partitionCount)
-        return fail(ErrorCode::Invalid, what,
-                    Text::tr("%1 has no partition %2.").arg(draft.topic).arg(draft.partition));
-    if (profile.isCompacted && draft.key.format == PartFormat::Null)
-        return fail(ErrorCode::Invalid, what,
-                    Text::tr("the topic is compacted, so each message needs a key (--key-separator or --key)"));
+    auto transfer = transferOf(change, context);
+    transfer.isStream = true;
+    if (const QString& compression = change.lines->options().compression; !compression.isEmpty())
+        transfer.config.properties.insert(u"compression.type"_s, compression);
+    // One message stands for all of them.
+    auto& messages = transfer.messages;
+    messages.count = 1;
+    ++(draft.key.format == PartFormat::Null ? messages.keyless : messages.keyed);
+    for (const bool ofKey : {false, true}) {
+        const PartFormat format = draft.part(ofKey).format;
+        const bool hasSubject = !transfer.target.part(ofKey).subject.isEmpty();
+        if (format == PartFormat::Text || (format == PartFormat::Base64 && hasSubject))
+            (ofKey ? messages.keys : messages.values).withoutId = 1;
+    }
+    plan.consequences.append(Text::tr("All consumers of the topic will receive them."));
+    change.admission = TRY(sending::admit(context, std::move(transfer), plan, change.admission));
+    TRY(sending::addFindings(change.admission->findings(), what, plan));
     plan.title = Text::tr("Send lines to %1").arg(draft.topic);
     plan.action = Text::tr("Send lines");
     plan.doneText = Text::tr("Sent to %1").arg(draft.topic);
@@ -200,9 +225,6 @@ Result<void> planLines(const SendMessages& change, const QString& what, operatio
     if (draft.partition >= 0)
         plan.lines.append({Text::tr("partition"), {}, QString::number(draft.partition)});
     describeSchemas(*change.destination, plan);
-    if (!change.destination->value.schema && !profile.value.subject.isEmpty())
-        plan.warnings.append(Text::tr("%1 has a schema, so its consumers may fail on plain text.").arg(draft.topic));
-    plan.consequences.append(Text::tr("All consumers of the topic will receive them."));
     plan.hasSteps = true;
     return {};
 }
@@ -224,8 +246,10 @@ Result<SendMessages> SendMessages::fromJson(const QJsonObject& json) {
 }
 
 QList<QStringList> SendMessages::commands() const {
+    const auto permission =
+        admission && admission->needsPermission() ? QStringList{u"--allow-masked"_s} : QStringList();
     if (isVerbatim)
-        return {topicSendWords(draft)};
+        return {topicSendWords(draft) + permission};
     if (lines)
         return {QStringList{u"produce"_s, draft.topic} + lines->options().words};
     QStringList words = QStringList{u"message"_s, u"send"_s} + sendOptions(draft, destination.get(), false);
@@ -237,7 +261,7 @@ QList<QStringList> SendMessages::commands() const {
         if (draft.skip > 0 && !words.contains(u"--skip"_s))
             words << u"--skip"_s << QString::number(draft.skip);
     }
-    return {words};
+    return {words + permission};
 }
 
 Result<operations::Plan> SendMessages::plan(operations::Context& context) const {
@@ -260,16 +284,12 @@ Result<operations::Plan> SendMessages::plan(operations::Context& context) const 
             return std::unexpected(*error);
 
     operations::Plan plan;
-    TRY(changes::admitMessages(context, plan,
-                               {.topics = {draft.topic}, .areMasked = areValuesMasked, .isAllowed = allowsMasked}));
     plan.target = plan.subject = draft.topic;
-    TRY(lines ? planLines(decided, what, plan) : planDraft(decided, what, context, plan));
-    if (state.internal || isInternalTopic(draft.topic))
-        plan.warnings.append(
-            Text::tr("Kafka or one of its services keeps its own data in this topic, and may fail on other messages."));
+    plan.safety = operations::Safety::Disruptive;
+    plan.warnings = warnings;
+    TRY(lines ? planLines(decided, what, context, plan) : planDraft(decided, what, context, plan));
     plan.warnings.removeDuplicates();
     plan.assumptions.append(changes::assumeSameTopic(state));
-    plan.safety = operations::Safety::Disruptive;
     plan.undoText = Text::tr("Cannot be undone.");
     plan.expectation = operations::fingerprint({u"send"_s, draft.topic, QString::number(state.partitions.size())});
     plan.change = decided;
@@ -278,7 +298,7 @@ Result<operations::Plan> SendMessages::plan(operations::Context& context) const 
 
 Result<QString> SendMessages::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
     const qint64 startedMs = QDateTime::currentMSecsSinceEpoch();
-    auto report = runSend(*this, messageBytesLimit(context, draft.topic), approved, context);
+    auto report = runSend(*this, approved, context);
     auto progress = control->progress();
     progress.phase = replay::Progress::Phase::Over;
     control->tell(progress);

@@ -7,6 +7,10 @@
 #include "models/replay/edited_original.h"
 #include "models/replay/replay_control.h"
 
+namespace models::sending {
+class Admission;
+}
+
 namespace models::compose {
 
 class LineFeed;
@@ -32,19 +36,22 @@ struct SendMessages {
 
     /// If not empty, each of these texts is the value of one message, without placeholders.
     QByteArrayList values = {};
+    bool isFromFile = false; ///< A file or a pipe has supplied the values.
     bool areValuesMasked = false;
     bool allowsMasked = false;
     bool lacksContent = false; ///< It was read from JSON, so it cannot be planned.
     bool isVerbatim = false;   ///< It is that of `samsa topic send`, which has its own kind in the audit log.
     /// If set, it supplies the messages as they come. The draft then gives only the topic, the partition and formats.
     std::shared_ptr<LineFeed> lines = {};
+    QStringList warnings = {};                                ///< About the options of the command, for the plan.
+    std::shared_ptr<const sending::Admission> admission = {}; ///< The plan sets it.
 
     SAMSA_CHANGE(SendMessages);
     [[nodiscard]] QString auditKind() const { return type().kinds.at(isVerbatim ? 1 : 0).name; }
     void stop() const { control->stop(); }
 };
 
-/// Sends exactly these bytes. With the partition -1, the key decides as in Java's producer.
+/// Sends exactly these bytes. With the partition -1, the key decides.
 SendMessages verbatimMessage(const QString& topic, int partition, const std::optional<QByteArray>& key,
                              const std::optional<QByteArray>& value, const QList<client::Header>& headers = {});
 
@@ -53,8 +60,6 @@ QList<operations::Parameter> schemaParameters(bool ofKey);
 /// Applies those options. If `isNew`, the part has no format yet and gets the topic's.
 Result<void> readFormat(const operations::Arguments& arguments, const sending::TopicProfile& profile, bool ofKey,
                         bool isNew, DraftPart& part);
-/// Reads --header and --headers-file.
-Result<QList<client::Header>> headersOf(const operations::Arguments& arguments);
 
 /// The `samsa send` command that sends the same messages, with their content, for "Show as a command". It fails for
 /// what the command cannot say, such as an edited message in a format of its own.

@@ -1,11 +1,9 @@
 #include "models/compose/send_run.h"
 
 #include "models/base/format.h"
-#include "models/changes/masked_messages.h"
-#include "models/client/bulk_producer.h"
-#include "models/client/producer.h"
 #include "models/compose/line_feed.h"
 #include "models/compose/text.h"
+#include "models/sending/sender.h"
 #include "models/topics/topic_plans.h"
 
 namespace models::compose {
@@ -16,11 +14,10 @@ using namespace std::chrono_literals;
 /// Sends in portions and waits for each one to arrive, so that the count is exact whenever it stops.
 class PortionSender {
 public:
-    PortionSender(const SendMessages& change, client::BulkProducer& producer, operations::Context& context)
+    PortionSender(const SendMessages& change, sending::Sender& sender)
         : m_change(change)
-        , m_context(context)
         , m_control(*change.control)
-        , m_producer(producer)
+        , m_sender(sender)
         , m_composer(change.draft, *change.destination) {
         m_progress.offsetsTotal = change.draft.count;
     }
@@ -33,7 +30,7 @@ public:
                 continue;
             }
             report(replay::Progress::Phase::Sending);
-            TRY(m_producer.begin());
+            TRY(m_sender.begin());
             const auto queued = queuePortion();
             TRY(awaitPortion());
             if (m_change.lines)
@@ -44,8 +41,31 @@ public:
         return {};
     }
 
-    /// The messages that were handed over, but are not known to have arrived.
-    [[nodiscard]] qint64 uncertain() const { return m_queued - m_producer.refused(); }
+    /// After a failure: finds out which messages of the last portion have arrived. Returns how many are unknown.
+    qint64 settle(Remainder& left) {
+        if (m_numbers.empty())
+            return 0;
+        const auto losses = m_sender.settle(m_control.stopping() ? 0s : kSettleTimeout);
+        QHash<qint64, bool> lost; // Whether it is certain. A tombstone may have been several messages.
+        for (const auto& loss : losses.value_or(QList<client::BulkProducer::Loss>()))
+            lost[loss.number] = loss.isCertain && lost.value(loss.number, true);
+        qint64 arrived = 0, uncertain = 0;
+        bool hasLost = false;
+        for (const qint64 number : m_numbers) {
+            if (losses && !lost.contains(number)) {
+                ++arrived;
+                left.hasHoles = left.hasHoles || hasLost;
+                continue;
+            }
+            hasLost = true;
+            const bool isCertain = lost.value(number, false);
+            (isCertain ? left.notSent : left.unknown).add(number, number);
+            uncertain += isCertain ? 0 : 1;
+        }
+        m_progress.tally.sent += arrived;
+        report(replay::Progress::Phase::Sending);
+        return uncertain;
+    }
 
 private:
     using Clock = std::chrono::steady_clock;
@@ -55,6 +75,7 @@ private:
     static constexpr auto kPortionTime = 250ms;
     static constexpr auto kArrivalTimeout = 60s;
     static constexpr auto kArrivalTimeoutAfterStop = 5s;
+    static constexpr auto kSettleTimeout = 10s;
 
     [[nodiscard]] bool hasMore() const {
         return m_change.lines ? !m_change.lines->hasEnded() : m_progress.tally.sent + m_queued < m_change.draft.count;
@@ -85,8 +106,13 @@ private:
             return fail(ErrorCode::Refused, {},
                         Text::tr("message %1 does not fit the schema (to see why, plan the same with --skip %2)")
                             .arg(format::count(number + 1), QString::number(m_change.draft.skip + number)));
-        m_record.offset = number + 1; // The producer's errors name it.
-        TRY(m_producer.send(m_record, m_record.partition, {}));
+        m_record.offset = m_change.draft.skip + number + 1;
+        const auto queued = m_sender.send(m_record, m_change.draft.partition, {}, {});
+        if (!queued && m_sender.hasRefused())
+            return fail(
+                queued.error().code, {},
+                Text::tr("message %1 was not sent: %2").arg(format::count(m_record.offset), queued.error().why));
+        TRY(queued);
         return true;
     }
 
@@ -95,23 +121,12 @@ private:
         auto& lines = *m_change.lines;
         if (!TRY(lines.next(m_record, m_queued > 0 ? 5ms : kPortionTime, m_control)))
             return false;
-        auto queued = lines.hasMasks() && !m_hasAdmittedMasks ? admitMasks() : Result<void>();
+        auto queued = lines.hasMasks() ? m_sender.admitMasked() : Result<void>();
         if (queued)
-            queued = m_producer.send(m_record, m_change.draft.partition, {});
+            queued = m_sender.send(m_record, m_change.draft.partition, {}, {});
         if (!queued)
             return lines.refuse(queued.error().why, queued.error().code, queued.error().kafkaCode);
         return true;
-    }
-
-    /// The plan has seen no line, so the rule for masked messages is applied when the first one comes.
-    Result<void> admitMasks() {
-        operations::Plan plan;
-        TRY(changes::admitMessages(
-            m_context, plan,
-            {.topics = {m_change.draft.topic}, .areMasked = true, .isAllowed = m_change.allowsMasked}));
-        changes::rememberMaskedTopics(m_context, plan);
-        m_hasAdmittedMasks = true;
-        return {};
     }
 
     Result<void> queuePortion() {
@@ -124,6 +139,7 @@ private:
             if (!TRY(m_change.lines ? queueLine() : queueDrafted(m_progress.tally.sent + m_queued)))
                 break;
             ++m_queued;
+            m_numbers.push_back(m_record.offset);
             m_queuedBytes += m_record.sizeBytes();
         }
         return {};
@@ -134,7 +150,7 @@ private:
         auto deadline = Clock::now() + kArrivalTimeout;
         for (;;) {
             const auto before = Clock::now();
-            auto arrived = m_producer.commit({}, {}, kSlice);
+            auto arrived = m_sender.commit({}, {}, kSlice);
             if (arrived)
                 break;
             if (m_control.stopping())
@@ -147,43 +163,64 @@ private:
             report(replay::Progress::Phase::Waiting);
         }
         m_progress.waitingFor.clear();
+        m_numbers.clear();
         m_progress.tally.sent += std::exchange(m_queued, 0);
         m_progress.tally.bytes += std::exchange(m_queuedBytes, 0);
         return {};
     }
 
     const SendMessages& m_change;
-    operations::Context& m_context;
     replay::ReplayControl& m_control;
-    client::BulkProducer& m_producer;
+    sending::Sender& m_sender;
     Composer m_composer;
     client::Record m_record;
     replay::Throttle m_throttle;
     replay::Progress m_progress;
     const Clock::time_point m_start = Clock::now();
     qint64 m_queued = 0, m_queuedBytes = 0;
-    bool m_hasAdmittedMasks = false;
+    std::vector<qint64> m_numbers; ///< Of the queued lines or messages.
 };
 
+/// The sentences that only the run has found, for the report.
+QString withNotes(const QString& report, const sending::Sender& sender) {
+    const QStringList notes = sender.notes();
+    return notes.isEmpty() ? report : Text::tr("%1. %2").arg(report, notes.join(u' '));
+}
+
 /// The report of a single message names its partition and offset.
-Result<QString> sendSingle(const SendMessages& change, const client::ApprovedPlan& approved,
-                           operations::Context& context) {
+Result<QString> sendSingle(const SendMessages& change, sending::Sender& sender,
+                           const operations::ClusterInfo& cluster) {
     Composer composer(change.draft, *change.destination);
     client::Record record;
     if (!composeMessage(change, composer, 0, record))
         return fail(ErrorCode::Refused, {}, Text::tr("the message does not fit the schema"));
-    const auto arrived = TRY(client::sendOne(approved, context.cluster().config, change.draft.topic, record));
+    const auto deliveries = TRY(sender.sendAlone(record, change.draft.partition));
     if (change.firstDelivery)
-        *change.firstDelivery = arrived;
+        *change.firstDelivery = deliveries.first();
     replay::Progress progress;
     progress.tally = {1, record.sizeBytes()};
     progress.offsetsDone = progress.offsetsTotal = 1;
     change.control->tell(progress);
-    QString place = Text::tr("partition %1, offset %2").arg(arrived.partition).arg(arrived.offset);
-    if (!arrived.isIdempotent)
-        place = Text::tr("%1; without idempotence, a retry may have stored it twice").arg(place);
-    return place + u'\n' +
-           replay::messageLink(context.cluster(), change.draft.topic, arrived.partition, arrived.offset);
+    QStringList places, links;
+    for (const auto& arrived : deliveries) {
+        places << Text::tr("partition %1, offset %2").arg(arrived.partition).arg(arrived.offset);
+        links << replay::messageLink(cluster, change.draft.topic, arrived.partition, arrived.offset);
+    }
+    QString report = places.join(u"; ");
+    if (!deliveries.first().isIdempotent)
+        report = Text::tr("%1; without idempotence, a retry may have stored it twice").arg(report);
+    return withNotes(report, sender) + u'\n' + links.join(u'\n');
+}
+
+/// Names the messages of a draft that are missing among those that have arrived.
+QString withMissing(const QString& report, const Remainder& left) {
+    constexpr qsizetype kRangesNamed = 50;
+    QString text = report;
+    if (left.hasHoles && !left.notSent.isEmpty())
+        text = Text::tr("%1; these messages did not arrive: %2").arg(text, left.notSent.text(kRangesNamed));
+    if (!left.unknown.isEmpty())
+        text = Text::tr("%1; these messages may have arrived: %2").arg(text, left.unknown.text(kRangesNamed));
+    return text;
 }
 
 } // namespace
@@ -197,61 +234,63 @@ std::expected<void, QString> composeMessage(const SendMessages& change, Composer
     return {};
 }
 
-Result<QString> runSend(const SendMessages& change, std::optional<qint64> messageBytesMax,
-                        const client::ApprovedPlan& approved, operations::Context& context) {
+Result<QString> runSend(const SendMessages& change, const client::ApprovedPlan& approved,
+                        operations::Context& context) {
+    if (!change.admission)
+        return fail(ErrorCode::Internal, {}, Text::tr("it has not been planned"));
     const auto& draft = change.draft;
     auto& control = *change.control;
+    sending::Sender sender(approved, context, {change.admission},
+                           change.lines ? change.lines->options().listener : sending::Listener());
     if (!change.lines && draft.count == 1 && !control.stopping())
-        return sendSingle(change, approved, context);
+        return sendSingle(change, sender, context.cluster());
     control.setRate(draft.rate);
-    qint64 uncertain = 0;
+    std::optional<PortionSender> portions;
     bool wasIdempotent = true;
-    auto config = context.cluster().config;
-    if (change.lines) {
-        // The producer places the keys of lines, because the topic may get more partitions while they come.
-        if (const auto partitioner = draft.partitioner ? draft.partitioner : change.destination->partitioner)
-            config = client::withPartitioner(config, *partitioner);
-        if (const QString& compression = change.lines->options().compression; !compression.isEmpty())
-            config.properties.insert(QStringLiteral("compression.type"), compression);
-    }
     const auto send = [&](bool idempotent) -> Result<void> {
-        const auto producer = TRY(client::BulkProducer::open(approved, config,
-                                                             {.topic = draft.topic,
-                                                              .transactionalId = {},
-                                                              .messageBytesMax = messageBytesMax.value_or(1 << 20),
-                                                              .idempotent = idempotent,
-                                                              .fillsBatches = change.lines && messageBytesMax,
-                                                              .groupsMessages = change.lines != nullptr}));
-        wasIdempotent = producer->idempotent();
+        portions.emplace(change, sender);
         if (change.lines)
             change.lines->rewind();
-        PortionSender sender(change, *producer, context);
-        auto done = sender.run();
-        uncertain = sender.uncertain();
-        return done;
+        TRY(sender.open({.topic = draft.topic,
+                         .transactionalId = {},
+                         .idempotent = idempotent,
+                         .fillsBatches = change.lines != nullptr,
+                         .groupsMessages = change.lines != nullptr}));
+        wasIdempotent = sender.idempotent();
+        return portions->run();
     };
     auto done = send(true);
     if (!done && control.progress().tally.sent == 0 && client::mayNotBeIdempotent(done.error()))
         done = send(false);
+    Remainder left;
+    const qint64 uncertain = portions->settle(left);
     const qint64 sent = control.progress().tally.sent;
     const QString share = change.lines
                               ? topics::messagesText(sent)
                               : Text::tr("%1 of %2").arg(format::count(sent), topics::messagesText(draft.count));
-    if (change.lines)
-        change.lines->uncertain = uncertain;
+    if (change.lines) {
+        change.lines->finish(left, uncertain);
+        // A tombstone deletes its key only if it has arrived.
+        if (done || (left.all().isEmpty() && sender.hasRefused()))
+            change.lines->notes += sender.notes() + sender.keyNotes();
+    }
     if (done) {
         const QString outcome = (change.lines ? change.lines->hasEnded() : sent == draft.count)
                                     ? topics::messagesText(sent)
                                     : Text::tr("stopped after %1 had arrived").arg(share);
-        return wasIdempotent || sent == 0
-                   ? outcome
-                   : Text::tr("%1; without idempotence, a retry may have repeated or reordered some").arg(outcome);
+        const QString report =
+            wasIdempotent || sent == 0
+                ? outcome
+                : Text::tr("%1; without idempotence, a retry may have repeated or reordered some").arg(outcome);
+        return change.lines ? report : withNotes(report, sender);
     }
     Error error = done.error();
     error.why =
         uncertain > 0
             ? Text::tr("%1; %2 arrived, and up to %3 more may have").arg(error.why, share, format::count(uncertain))
             : Text::tr("%1; %2 arrived").arg(error.why, share);
+    if (!change.lines)
+        error.why = withMissing(error.why, left);
     return std::unexpected(error);
 }
 

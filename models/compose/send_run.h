@@ -10,10 +10,9 @@ namespace models::compose {
 std::expected<void, QString> composeMessage(const SendMessages& change, Composer& composer, qint64 number,
                                             client::Record& record);
 
-/// Sends a planned change, and tells its control how many messages have arrived. `messageBytesMax` is the topic's
-/// limit, if that is known. The result is a text for the audit log.
-Result<QString> runSend(const SendMessages& change, std::optional<qint64> messageBytesMax,
-                        const client::ApprovedPlan& approved, operations::Context& context);
+/// Sends a planned change, and tells its control how many messages have arrived. The result is a text for the audit
+/// log.
+Result<QString> runSend(const SendMessages& change, const client::ApprovedPlan& approved, operations::Context& context);
 
 /// Whether the seed makes a difference.
 bool usesPlaceholders(const Draft& draft);

@@ -1,5 +1,6 @@
 // `samsa topic send`: a SendMessages for one message whose bytes are given.
 #include "models/base/moment.h"
+#include "models/compose/header_text.h"
 #include "models/compose/send_run.h"
 #include "models/compose/text.h"
 #include "models/topics/topic_plans.h"
@@ -9,7 +10,7 @@ using namespace Qt::StringLiterals;
 namespace models::compose {
 namespace {
 
-Result<operations::Change> makeTopicSend(const operations::Arguments& arguments, operations::Context& context) {
+Result<operations::Change> makeTopicSend(const operations::Arguments& arguments, operations::Context&) {
     const auto given = [&arguments](const QString& name) { return arguments.has(name) ? 1 : 0; };
     const auto part = [&arguments](const QString& name) -> std::optional<QByteArray> {
         for (const auto& parameter : {name, QString(name + u"-file"_s)})
@@ -24,9 +25,13 @@ Result<operations::Change> makeTopicSend(const operations::Arguments& arguments,
         return fail(ErrorCode::Invalid, what, Text::tr("give only one of --key and --key-file"));
     if (arguments.integer(u"partition"_s, 0) < 0)
         return fail(ErrorCode::Invalid, what, Text::tr("a partition cannot be negative"));
+    QStringList warnings;
     auto change = verbatimMessage(arguments.text(u"topic"_s), arguments.integer(u"partition"_s), part(u"key"_s),
-                                  part(u"value"_s), TRY(headersOf(arguments)));
-    change.draft.partitioner = client::partitionerOf(context.cluster().config);
+                                  part(u"value"_s), TRY(headersOf(arguments, warnings)));
+    change.warnings = warnings;
+    change.isFromFile = arguments.has(u"value-file"_s);
+    change.allowsMasked = arguments.flag(u"allow-masked"_s);
+    change.draft.partitioner = client::partitionerFromId(arguments.text(u"partitioner"_s));
     if (arguments.has(u"timestamp"_s))
         change.draft.timestampMs = TRY(parseMoment(arguments.text(u"timestamp"_s)));
     return change;
@@ -40,11 +45,7 @@ SendMessages verbatimMessage(const QString& topic, int partition, const std::opt
         return bytes ? DraftPart{PartFormat::Base64, QString::fromLatin1(bytes->toBase64())}
                      : DraftPart{PartFormat::Null};
     };
-    SendMessages change{.draft = {.topic = topic,
-                                  .partition = partition,
-                                  .partitioner = client::Partitioner::Murmur2,
-                                  .key = partOf(key),
-                                  .value = partOf(value)},
+    SendMessages change{.draft = {.topic = topic, .partition = partition, .key = partOf(key), .value = partOf(value)},
                         .isVerbatim = true};
     for (const auto& header : headers) {
         const DraftPart content = partOf(header.value);
@@ -64,6 +65,8 @@ QStringList topicSendWords(const Draft& draft) {
         words << u"--headers-file"_s << u"<headers.txt>"_s;
     if (draft.partition >= 0)
         words << u"--partition"_s << QString::number(draft.partition);
+    if (draft.partitioner)
+        words << u"--partitioner"_s << client::toId(*draft.partitioner);
     if (draft.timestampMs >= 0)
         words << u"--timestamp"_s << momentText(draft.timestampMs);
     return words;
@@ -92,7 +95,13 @@ void declareTopicSend(operations::Registry& registry) {
                .help = Text::tr("A file with one header on each line, as NAME=VALUE.")},
               {.name = u"partition"_s,
                .type = Type::Integer,
-               .help = Text::tr("The partition. Without it, the key decides, as in Java's producer.")},
+               .help = Text::tr("The partition. Without it, the key decides.")},
+              {.name = u"partitioner"_s,
+               .help = Text::tr("How a key decides. Without it, as the keys in the topic show."),
+               .choices = {u"murmur2"_s, u"crc32"_s, u"fnv1a"_s}},
+              {.name = u"allow-masked"_s,
+               .type = Type::Flag,
+               .help = Text::tr("Send masked input even if the cluster is marked production or read-only.")},
               {.name = u"timestamp"_s,
                .help = Text::tr("The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.")}},
          .examples = {{u"payments"_s, uR"({"amount": 12.5})"_s, u"--key"_s, u"A-1042"_s, u"--header"_s,

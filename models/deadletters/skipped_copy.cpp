@@ -4,13 +4,11 @@
 #include "models/base/format.h"
 #include "models/base/refusal.h"
 #include "models/changes/cluster_reads.h"
-#include "models/changes/masked_messages.h"
-#include "models/client/producer.h"
 #include "models/deadletters/dead_letter.h"
 #include "models/masking/saved_masks.h"
 #include "models/messages/partition_sample.h"
+#include "models/sending/sender.h"
 #include "models/topics/create_topic.h"
-#include "models/topics/topic_plans.h"
 
 #include <QCoreApplication>
 
@@ -96,6 +94,36 @@ Result<void> checkMasksCover(const SkipMessage& skip, const operations::Context&
     return {};
 }
 
+client::Record letterOf(const SkipMessage& skip, const client::Record& message) {
+    return {.key = message.key,
+            .value = message.value,
+            .headers = headersOfSkipped(message, skip.partition.topic, skip.group)};
+}
+
+Result<sending::AdmissionPointer> admitLetter(const SkipMessage& skip, const client::Record& message,
+                                              const client::ClusterMetadata& metadata, operations::Context& context,
+                                              operations::Plan& plan) {
+    const QString& name = skip.deadLetterTopic;
+    sending::Transfer transfer{.config = context.cluster().config,
+                               .target = {.topic = name, .partitionCount = 1},
+                               .origin = sending::Transfer::Origin::SameCluster,
+                               .source = {.topic = skip.partition.topic, .isWithinCluster = true},
+                               .checksOnlyLimits = true};
+    if (const auto* topic = changes::topicIn(metadata, name)) {
+        transfer.target.partitionCount = static_cast<int>(topic->partitions.size());
+        transfer.target.settings =
+            sending::settingsOf(changes::settingsOf(context, {client::ResourceKind::Topic, name}));
+    } else {
+        const auto created = letterTopicFor(skip, message, metadata).topic;
+        for (const auto& [setting, value] : created.configs.asKeyValueRange())
+            transfer.target.settings.insert(setting, value);
+    }
+    transfer.messages.add(letterOf(skip, message));
+    const auto admission = TRY(sending::admit(context, std::move(transfer), plan));
+    TRY(sending::addFindings(admission->findings(), CopyText::tr("copy the message to %1").arg(name), plan));
+    return admission;
+}
+
 Result<void> planNewLetterTopic(const SkipMessage& skip, const client::Record& message, operations::Context& context,
                                 operations::Plan& plan) {
     const auto creation = TRY(letterTopicFor(skip, message, TRY(changes::metadataOf(context))).plan(context));
@@ -127,14 +155,6 @@ Result<bool> planExistingLetterTopic(const SkipMessage& skip, const client::Reco
     else if (!earlier->isCertain)
         plan.consequences.append(
             CopyText::tr("Samsa searched only the newest messages of %1 for an earlier copy.").arg(topic.name));
-    if (topics::topicSetting(context, topic.name, u"cleanup.policy"_s).value_or(QString()).contains(u"compact")) {
-        if (!message.key)
-            return fail(
-                ErrorCode::Invalid, plan.title,
-                CopyText::tr("%1 is compacted and the message has no key; choose another topic").arg(topic.name));
-        plan.warnings.append(
-            CopyText::tr("%1 is compacted, so it keeps only the newest message with this key.").arg(topic.name));
-    }
     return false;
 }
 
@@ -152,7 +172,6 @@ Result<void> planSkippedCopy(const SkipMessage& skip, const client::Record& mess
         return fail(ErrorCode::Invalid, what,
                     CopyText::tr("names that begin with an underscore are for internal topics; choose another topic"));
     TRY(checkMasksCover(skip, context, what));
-    TRY(changes::admitMessages(context, plan, {.topics = {name}}));
     const auto metadata = TRY(changes::metadataOf(context));
     bool isThere = false;
     if (const auto* topic = changes::topicIn(metadata, name))
@@ -160,6 +179,7 @@ Result<void> planSkippedCopy(const SkipMessage& skip, const client::Record& mess
     else
         TRY(planNewLetterTopic(skip, message, context, plan));
     if (!isThere) {
+        TRY(admitLetter(skip, message, metadata, context, plan));
         plan.lines.append({CopyText::tr("copy in"), {}, name});
         plan.consequences.prepend(
             CopyText::tr("The message is copied to %1 first, from where it can be sent back.").arg(name));
@@ -190,13 +210,11 @@ Result<QString> makeSkippedCopy(const SkipMessage& skip, const client::Record& m
         TRY(asStep(true, creation.change->apply(approved, context)));
     }
     const bool isFirst = changes::topicIn(metadata, skip.deadLetterTopic) != nullptr;
-    const auto sent = client::sendOne(approved, context.cluster().config, skip.deadLetterTopic,
-                                      {.partition = partition,
-                                       .key = message.key,
-                                       .value = message.value,
-                                       .headers = headersOfSkipped(message, skip.partition.topic, skip.group)});
+    operations::Plan again; // The admission cannot be stored with the change, so it is made a second time.
+    const auto admission = TRY(asStep(isFirst, admitLetter(skip, message, metadata, context, again)));
+    const auto sent = sending::Sender(approved, context, {admission}).sendAlone(letterOf(skip, message), partition);
     // Other refusals, such as too few replicas, can come after the message was stored.
-    const auto delivery = TRY(asStep(isFirst && !sent && sent.error().code == ErrorCode::NotAuthorized, sent));
+    const auto delivery = TRY(asStep(isFirst && !sent && sent.error().code == ErrorCode::NotAuthorized, sent)).first();
     return letterPlace(skip, delivery.partition, delivery.offset);
 }
 

@@ -8,7 +8,7 @@ samsa_qt_library(models_replay
           edits.cpp facts.cpp
           file_source.cpp import_console.cpp import_encoder.cpp import_format.cpp import_table.cpp import_text.cpp
           import_tools.cpp import_units.cpp json_message.cpp judge.cpp message_fetch.cpp message_selection.cpp order.cpp
-          replay_command.cpp replay_control.cpp replay_history.cpp replay_parts.cpp
+          replay_admission.cpp replay_command.cpp replay_control.cpp replay_history.cpp replay_parts.cpp
           replay_plan.cpp replay_position.cpp replay_ranges.cpp replay_run.cpp replay_store.cpp resume.cpp rewriter.cpp
           schema_copy.cpp selection.cpp target_topic.cpp
           topic_source.cpp same_topic.cpp plan_readers.cpp shown_messages.cpp waiting_letters.cpp

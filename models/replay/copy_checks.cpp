@@ -22,11 +22,6 @@ bool isAtOrBelow(const QString& path, const QString& field) {
     return path.startsWith(field) && (path.size() == field.size() || QStringView(u".[ ").contains(path[field.size()]));
 }
 
-/// Whether the partitioner agrees with every key, however few there are.
-bool explainsAll(const sending::PartitionerDetection& detection, client::Partitioner partitioner) {
-    return detection.partitionCount < 2 || detection.matches.value(partitioner) == detection.keys;
-}
-
 } // namespace
 
 Result<void> decideMasks(Prepared& prepared) {
@@ -179,27 +174,20 @@ QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
     return findings;
 }
 
-void decidePartitioner(Prepared& prepared, const sending::KeySample& sourceKeys,
-                       const Result<sending::KeySample>& targetKeys) {
+void decidePartitioner(Prepared& prepared, const sending::KeySample& sourceKeys, const sending::KeySample& targetKeys) {
     Order& order = prepared.order;
-    const auto ofSource = detectPartitioner(sourceKeys);
-    const auto ofTarget = targetKeys ? detectPartitioner(*targetKeys) : sending::PartitionerDetection();
-    // A few keys cannot show a partitioner, but they can contradict the source's.
-    const bool followsSource = !ofTarget.partitioner && (ofTarget.keys == 0 || !ofSource.partitioner ||
-                                                         explainsAll(ofTarget, *ofSource.partitioner));
-    prepared.detection = followsSource && !isCustom(ofTarget) && ofSource.keys > 0 ? ofSource : ofTarget;
-    if (prepared.detection.partitionCount == 0)
-        prepared.detection.partitionCount = prepared.target.partitions;
+    prepared.partitioner = sending::choosePartitioner(order.options.partitioner, order.target, targetKeys, sourceKeys);
     if (prepared.earlier || order.planned)
         return;
-    if (order.options.partitioner) {
+    if (prepared.partitioner.isGiven) {
         order.decided.partitioner = order.options.partitioner;
-    } else if (!order.target.properties.contains(u"partitioner"_s) && order.placement == Placement::ByKey) {
-        order.decided.partitioner = prepared.detection.partitioner;
+    } else if (order.placement == Placement::ByKey) {
+        order.decided.partitioner = prepared.partitioner.detection.partitioner;
+        const auto ofSource = detectPartitioner(sourceKeys);
         const bool isCopy = prepared.newTopic || order.options.schemaIds == SchemaIds::Copy;
         const bool isUncertain = !ofSource.partitioner && !explainsAll(ofSource, client::Partitioner::Murmur2);
-        order.decided.keepsPartitions = isCopy && isUncertain && !ofTarget.partitioner && !masksKeys(order) &&
-                                        prepared.source.partitions == prepared.target.partitions;
+        order.decided.keepsPartitions = isCopy && isUncertain && !detectPartitioner(targetKeys).partitioner &&
+                                        !masksKeys(order) && prepared.source.partitions == prepared.target.partitions;
     }
 }
 

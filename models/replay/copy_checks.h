@@ -3,7 +3,6 @@
 
 #include "models/replay/facts.h"
 #include "models/replay/rewriter.h"
-#include "models/sending/consumer_check.h"
 
 namespace models::replay {
 
@@ -38,10 +37,8 @@ private:
     QStringList m_failures;
 };
 
-/// Decides how keys are placed: as the order says, else as the target's client properties say, else as the target's
-/// keys show, else as the source's do.
-void decidePartitioner(Prepared& prepared, const sending::KeySample& sourceKeys,
-                       const Result<sending::KeySample>& targetKeys);
+/// Stores the choice of sending::choosePartitioner() in the order, so that a resumed replay keeps it.
+void decidePartitioner(Prepared& prepared, const sending::KeySample& sourceKeys, const sending::KeySample& targetKeys);
 /// The target's settings with the partitioner that was decided.
 client::ClientConfig producerConfig(const Order& order);
 

@@ -1,9 +1,7 @@
 #include "models/replay/facts.h"
 
 #include "models/base/format.h"
-#include "models/client/bulk_producer.h"
 #include "models/client/registry_settings.h"
-#include "models/masking/connect_secrets.h"
 #include "models/providers/provider_admin.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edit_preview.h"
@@ -22,7 +20,6 @@
 #include "models/wire/fetch_reader.h"
 #include "models/wire/short_transaction.h"
 
-#include <QDateTime>
 #include <QFileInfo>
 #include <QRandomGenerator>
 #include <algorithm>
@@ -32,27 +29,12 @@
 namespace models::replay {
 namespace {
 
-using namespace std::chrono_literals;
 using Level = Finding::Level;
 
-constexpr qint64 kFileSampleMessages = 100'000;
+constexpr qint64 kKeptSampleBytesMax = 4 << 20;
 constexpr std::size_t kTopicsAtOnceMax = 8; ///< Each takes a thread, and dead letters may come from hundreds.
 constexpr qint64 kPreviewedMax = 100'000;
 constexpr qint64 kPreviewedQuicklyMax = 10'000; ///< For a plan that follows a form.
-
-void addToSample(Sample& sample, const client::Record& record) {
-    ++sample.messages;
-    sample.bytes += record.sizeBytes();
-    sample.largestBytes = std::max(sample.largestBytes, record.sizeBytes());
-    sample.keyless += record.key ? 0 : 1;
-    sample.tombstones += record.value ? 0 : 1;
-    if (record.timestampMs >= 0) {
-        sample.oldestMs = sample.oldestMs < 0 ? record.timestampMs : std::min(sample.oldestMs, record.timestampMs);
-        sample.newestMs = std::max(sample.newestMs, record.timestampMs);
-    }
-    if (!sample.unsendable)
-        sample.unsendable = client::BulkProducer::cannotSend(record);
-}
 
 } // namespace
 
@@ -98,22 +80,16 @@ qint64 Prepared::offsetsLeft() const {
 }
 
 qint64 Prepared::bytesGuess() const {
-    if (source.sample.messages == 0)
+    if (source.sample.count == 0)
         return -1;
     const qint64 messages = messagesLeft.value_or(messagesGuess.value_or(offsetsLeft()));
     return std::llround(static_cast<double>(messages) * static_cast<double>(source.sample.bytes) /
-                        static_cast<double>(source.sample.messages));
+                        static_cast<double>(source.sample.count));
 }
 
 QString newReplayId() { return QStringLiteral("r-%1").arg(QRandomGenerator::system()->generate(), 8, 16, QLatin1Char('0')); }
 
 namespace {
-
-/// A resumed replay was approved with its IDs, whatever they mean.
-SchemaIds schemaIdsOf(const Prepared& prepared) {
-    const SchemaIds asked = prepared.order.options.schemaIds;
-    return asked == SchemaIds::Check && prepared.earlier ? SchemaIds::Keep : asked;
-}
 
 /// It reads the target while the caller reads the source, and the future's destructor waits for that. So a target
 /// that lacks a leader is only read if the caller asks for it.
@@ -123,53 +99,16 @@ std::future<sending::TargetSample> sampleOfTarget(const Prepared& prepared, cons
     if (memory.samples.contains(topic))
         return std::async(std::launch::deferred, [known = memory.samples.value(topic)] { return known; });
     if (prepared.newTopic)
-        return std::async(std::launch::deferred, [count = target.partitions] {
-            return sending::TargetSample{sending::MessageSummary(), sending::KeySample{count}};
-        });
+        return std::async(std::launch::deferred,
+                          [count = target.partitions] { return sending::TargetSample{.keys = {count}}; });
     const bool readsAhead = mayReadAhead && target.exists && target.withoutLeader == 0 && !prepared.done();
     return wire::sideBySide([config = prepared.order.target, topic,
                              count = target.partitions] { return sending::sampleTarget(config, topic, count); },
                             readsAhead ? std::launch::async : std::launch::deferred);
 }
 
-/// Checks the first messages of a file against what the target's consumers expect.
-Result<QList<Finding>> checkFileConsumers(Prepared& prepared, const PlanMemory& memory) {
-    const Order& order = prepared.order;
-    const auto& file = prepared.source.file;
-    const auto newest = sampleOfTarget(prepared, memory, order.targetTopic, prepared.target).get();
-    decidePartitioner(prepared, {}, newest.keys);
-    sending::Transfer transfer{.target = producerConfig(order),
-                               .topic = order.targetTopic,
-                               .partitionCount = prepared.target.partitions,
-                               .byKey = order.placement == Placement::ByKey || file.placed < file.messages,
-                               // What Samsa encodes has the target's own IDs.
-                               .origin = file.encoder && file.alreadyEncoded == 0 ? sending::Transfer::Origin::Form
-                                                                                  : sending::Transfer::Origin::File,
-                               .schemaIds = schemaIdsOf(prepared)};
-    const auto source = TRY(FileSource::open(order.file, file));
-    TRY(source->assign({{0, 1}}));
-    bool lacksSecrets = false;
-    for (bool more = true; more && transfer.messages.count < kFileSampleMessages;) {
-        const auto batch = TRY(source->poll(1000, 4 << 20, 0ms));
-        for (const auto& record : batch.records)
-            transfer.messages.add(record);
-        lacksSecrets = lacksSecrets || std::ranges::any_of(batch.records, masking::lacksConnectSecrets);
-        more = batch.endReached.isEmpty();
-    }
-    transfer.isSample = transfer.messages.count < file.messages;
-    prepared.hasSchemaIds =
-        transfer.messages.keys.mostlyNamesSchemas() || transfer.messages.values.mostlyNamesSchemas();
-    auto findings = checkConsumers(transfer, newest);
-    if (lacksSecrets)
-        findings.append(
-            {Level::Warning, Text::tr("The file has masks in place of Kafka Connect's secrets, so connectors "
-                                      "cannot work with it. Export the originals, or copy the topic.")});
-    return findings;
-}
-
 /// A file instead of a topic: every line is looked at, so nothing of it is a guess.
-Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, ReplayControl& control,
-                                   const PlanMemory& memory) {
+Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, ReplayControl& control, PlanMemory& memory) {
     Prepared prepared;
     prepared.order = asked;
     Order& order = prepared.order;
@@ -193,8 +132,13 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
     prepared.target = target;
     auto& source = prepared.source;
     source.file = file;
-    source.sample = {file.messages, file.bytes,   file.largestBytes, file.oldestMs,
-                     file.newestMs, file.keyless, file.tombstones,   std::nullopt};
+    source.sample = {.count = file.messages,
+                     .keyless = file.keyless,
+                     .tombstones = file.tombstones,
+                     .bytes = file.bytes,
+                     .largestBytes = file.largestBytes,
+                     .oldestMs = file.oldestMs,
+                     .newestMs = file.newestMs};
     auto taken = TRY(resumeEarlier(prepared, store, QString::fromLatin1(file.fingerprint)));
     if (order.id.isEmpty())
         order.id = newReplayId();
@@ -205,9 +149,12 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
         prepared.transactional = wanted && !prepared.target.deniesTransactions;
     }
     planTargetTopic(prepared);
-    prepared.findings = judge(order, source, prepared.target, prepared.transactional, QDateTime::currentMSecsSinceEpoch());
-    if (!prepared.blocked() && !prepared.done())
-        prepared.findings += TRY(checkFileConsumers(prepared, memory));
+    prepared.findings = judge(order, source, prepared.target, prepared.transactional);
+    if (!prepared.blocked() && !prepared.done()) {
+        const auto newest = sampleOfTarget(prepared, memory, order.targetTopic, prepared.target).get();
+        memory.samples.insert(order.targetTopic, newest);
+        decidePartitioner(prepared, {}, newest.keys);
+    }
     prepared.findings += exportFindings(prepared);
     order.planned = true;
     warnOfEarlierRuns(prepared, store);
@@ -301,8 +248,7 @@ QList<Finding> checkOriginals(const Prepared& prepared, wire::AdminClient& clust
         one.ranges.clear();
         SourceFacts source = prepared.source;
         source.partitions = 0; // partitions are the original ones
-        for (const auto& finding :
-             judge(one, source, target, prepared.transactional, QDateTime::currentMSecsSinceEpoch()))
+        for (const auto& finding : judge(one, source, target, prepared.transactional))
             add(finding);
         if (editPreview.partitions.value(it.key()) >= target.partitions)
             add({Level::Warning, Text::tr("%1 has fewer partitions than when the messages failed. Messages whose "
@@ -319,10 +265,8 @@ QList<Finding> checkOriginals(const Prepared& prepared, wire::AdminClient& clust
 
 /// What a sample of a topic's messages will become, for each topic that they go to.
 struct TopicSample {
-    Sample sample;
-    bool complete = false; ///< the sample has every message
-    sending::KeySample keys;
-    QMap<QString, sending::MessageSummary> byTarget;
+    sending::MessageSummary sample;
+    SampledMessages messages;
     QList<Finding> findings; ///< About masking and about copying schemas.
 };
 
@@ -363,28 +307,30 @@ Result<TopicSample> sampleTopic(client::RecordReader& reader, Prepared& prepared
     Result<void> noted;
     sending::MessageSummary originals;
     TopicSample found;
-    found.keys.partitionCount = prepared.source.partitions;
-    if (!order.edits || !order.edits->toOriginal)
-        found.byTarget.insert(order.targetTopic, {});
+    found.messages.keys.partitionCount = prepared.source.partitions;
     const bool isCertain = !order.needsSelection || !ranges.isEmpty();
     const bool sawAll =
         sending::sampleBothEnds(reader, isCertain ? ranges : order.ranges, [&](const client::Record& record) {
-            found.keys.add(record);
+            found.messages.keys.add(record);
             originals.add(record);
             const auto masked = trial->mask(record);
             const auto made = masked ? rewriter->rewrite(*masked) : std::unexpected(QString());
             if (!made)
                 return;
-            addToSample(found.sample, made->record);
-            found.byTarget[made->topic.isEmpty() ? order.targetTopic : made->topic].add(made->record);
+            found.sample.add(made->record);
+            auto& ofTarget = found.messages.byTarget[made->topic.isEmpty() ? order.targetTopic : made->topic];
+            ofTarget.summary.add(made->record);
+            if (found.sample.bytes <= kKeptSampleBytesMax)
+                ofTarget.records.emplace_back(made->record).partition =
+                    made->topic.isEmpty() ? record.partition : made->partition;
             if (copier && noted)
                 noted = copier->note(made->record);
         });
-    found.complete = sawAll && !order.needsSelection;
+    found.messages.isComplete = sawAll && !order.needsSelection;
     prepared.hasSchemaIds = originals.keys.mostlyNamesSchemas() || originals.values.mostlyNamesSchemas();
     found.findings = trial->finish(prepared, isCertain);
     if (copier)
-        found.findings += planSchemas(prepared, *copier, noted, found.complete);
+        found.findings += planSchemas(prepared, *copier, noted, found.messages.isComplete);
     return found;
 }
 
@@ -396,44 +342,13 @@ sending::KeySample sourceKeysToFollow(const Order& order, const sending::KeySamp
         return found.partitioner || isCustom(found);
     };
     if (order.planned || chosen.keys.isEmpty() || chosen.partitionCount < 2 || isEnough(chosen) ||
-        (target.keys && isEnough(*target.keys)))
+        isEnough(target.keys))
         return chosen;
     sending::KeySample more = chosen;
     const auto read = sending::sampleNewest(order.source, order.sourceTopic, chosen.partitionCount,
                                             [&more](const client::Record& record) { more.add(record); });
     const auto found = detectPartitioner(more).partitioner;
     return read && found && detectPartitioner(chosen).matches.value(*found) == chosen.keys.size() ? more : chosen;
-}
-
-QList<Finding> checkTopicConsumers(Prepared& prepared, const TopicSample& sampled,
-                                   const QMap<QString, sending::TargetSample>& newest) {
-    const Order& order = prepared.order;
-    const bool back = prepared.goesBack();
-    const bool sameCluster = prepared.source.clusterId.isEmpty()
-                                 ? order.source.bootstrapServers == order.target.bootstrapServers
-                                 : prepared.source.clusterId == prepared.target.clusterId;
-    if (const auto target = newest.value(order.targetTopic); !back)
-        decidePartitioner(prepared, sourceKeysToFollow(order, sampled.keys, target), target.keys);
-    QList<Finding> all;
-    for (auto it = sampled.byTarget.cbegin(); it != sampled.byTarget.cend(); ++it) {
-        const sending::Transfer transfer{
-            .target = producerConfig(order),
-            .topic = it.key(),
-            .partitionCount = back ? prepared.originals.value(it.key()).partitions : prepared.target.partitions,
-            .byKey = !back && order.placement == Placement::ByKey && !order.decided.keepsPartitions,
-            .messages = it.value(),
-            .isSample = !sampled.complete,
-            .origin = sameCluster ? sending::Transfer::Origin::SameCluster : sending::Transfer::Origin::OtherCluster,
-            .source = readingConfig(order),
-            .sourceTopic = order.sourceTopic,
-            .sourceKeys = sampled.keys,
-            .schemaIds = schemaIdsOf(prepared)};
-        for (const auto& finding :
-             newest.contains(it.key()) ? checkConsumers(transfer, newest[it.key()]) : checkConsumers(transfer))
-            if (!all.contains(finding))
-                all.append(finding);
-    }
-    return all;
 }
 
 /// Decides the ranges of a new replay. Returns what it found out if it had to read messages for that.
@@ -490,12 +405,6 @@ Result<EditPreview> tryEdits(const Order& order, const QList<Range>& ranges, con
                                     order.planningOffsetsMax > 0 ? kPreviewedQuicklyMax : kPreviewedMax, &control));
     preview.all = preview.all && !order.needsSelection;
     return preview;
-}
-
-void widenTimes(Sample& sample, qint64 oldestMs, qint64 newestMs) {
-    if (oldestMs >= 0 && (sample.oldestMs < 0 || oldestMs < sample.oldestMs))
-        sample.oldestMs = oldestMs;
-    sample.newestMs = std::max(sample.newestMs, newestMs);
 }
 
 } // namespace
@@ -582,27 +491,27 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
             prepared.originals[name].configs = configs[name].get();
     }
     source.sample = sampled.sample;
+    prepared.sampled = sampled.messages;
     if (prepared.editPreview && prepared.editPreview->all)
         prepared.messagesLeft = prepared.editPreview->looked;
-    else if (sampled.complete)
+    else if (sampled.messages.isComplete)
         prepared.messagesLeft = prepared.masking.sampled;
     const bool keepsAll =
         prepared.newTopic && prepared.newTopic->configs.value(QStringLiteral("retention.ms")) == u"-1";
-    bool allTimesSeen = sampled.complete || !order.options.keepTimestamps || keepsAll;
+    bool allTimesSeen = sampled.messages.isComplete || !order.options.keepTimestamps || keepsAll;
     if (const auto& editPreview = prepared.editPreview) {
+        source.sample.widen({.keyless = editPreview->keyless, .largestBytes = editPreview->largestBytes});
         if (order.options.keepTimestamps)
-            widenTimes(source.sample, editPreview->oldestMs, editPreview->newestMs);
-        source.sample.largestBytes = std::max(source.sample.largestBytes, editPreview->largestBytes);
-        source.sample.keyless = std::max(source.sample.keyless, editPreview->keyless);
+            source.sample.widen({.oldestMs = editPreview->oldestMs, .newestMs = editPreview->newestMs});
         allTimesSeen = allTimesSeen || editPreview->all;
     } else if (selection && order.options.keepTimestamps) {
-        widenTimes(source.sample, selection->oldestMs, selection->newestMs);
+        source.sample.widen({.oldestMs = selection->oldestMs, .newestMs = selection->newestMs});
         allTimesSeen = allTimesSeen || selection->complete;
     }
     planTargetTopic(prepared); // The sample may have raised the size of the largest message.
 
     auto& findings = prepared.findings;
-    if (order.chosen && !resumes && !order.edits && sampled.complete &&
+    if (order.chosen && !resumes && !order.edits && sampled.messages.isComplete &&
         prepared.masking.sampled < prepared.offsetsLeft())
         findings.append(
             {Level::Warning,
@@ -618,9 +527,8 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     findings += sampled.findings;
     if (order.edits)
         findings += checkEdits(*prepared.editPreview, *order.edits);
-    findings +=
-        back ? checkOriginals(prepared, cluster, memory)
-             : judge(order, source, prepared.target, prepared.transactional, QDateTime::currentMSecsSinceEpoch());
+    findings += back ? checkOriginals(prepared, cluster, memory)
+                     : judge(order, source, prepared.target, prepared.transactional);
     if (!allTimesSeen)
         findings.append(
             {Level::Note, Text::tr("The target's limits on the age of messages were checked on a sample. Timestamps "
@@ -628,7 +536,8 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     if (!prepared.blocked() && !prepared.done()) {
         for (auto& [name, sample] : newest)
             memory.samples.insert(name, sample.get());
-        findings += checkTopicConsumers(prepared, sampled, memory.samples);
+        if (const auto target = memory.samples.value(order.targetTopic); !back)
+            decidePartitioner(prepared, sourceKeysToFollow(order, sampled.messages.keys, target), target.keys);
     }
     warnOfEarlierRuns(prepared, store);
     order.planned = true;

@@ -10,30 +10,23 @@
 #include "models/replay/replay_store.h"
 #include "models/replay/schema_copy.h"
 #include "models/sending/finding.h"
+#include "models/sending/message_summary.h"
 #include "models/sending/partitioner_detection.h"
 
 #include <QMap>
 #include <optional>
 
-namespace models::replay {
+namespace models::sending {
+class Admission;
+}
 
-/// A look at the first messages of each range: enough to guess sizes and to see what the target will not like.
-struct Sample {
-    qint64 messages = 0;
-    qint64 bytes = 0;
-    qint64 largestBytes = 0;
-    qint64 oldestMs = -1;
-    qint64 newestMs = -1;
-    qint64 keyless = 0;
-    qint64 tombstones = 0;
-    std::optional<Error> unsendable; ///< the first one that cannot be sent unchanged
-};
+namespace models::replay {
 
 struct SourceFacts {
     QString clusterId;
     int partitions = 0;
     qint64 messageBytesMax = -1; ///< the topic's max.message.bytes; -1 = not known
-    Sample sample;
+    sending::MessageSummary sample; ///< Of the messages as they will be sent.
     FileFacts file; ///< of an order with a file; its sample is then of all messages
     QMap<QString, QString> configs = {}; ///< The topic's settings. Empty if they may not be read.
 };
@@ -74,6 +67,17 @@ struct MaskingFacts {
     QList<masking::Suggestion> suggestions;
 };
 
+/// What a sample of the source topic will become.
+struct SampledMessages {
+    struct OfTarget {
+        sending::MessageSummary summary;
+        QList<client::Record> records; ///< The first few megabytes, with the partition that each may ask for.
+    };
+    QMap<QString, OfTarget> byTarget;
+    sending::KeySample keys; ///< As the source has them.
+    bool isComplete = false; ///< The sample has every message.
+};
+
 struct EditPreview;
 struct PlanMemory;
 
@@ -92,7 +96,9 @@ struct Prepared {
     std::optional<qint64> messagesGuess;            ///< Set if planning filtered only the first messages.
     bool withinCluster = false;
     std::optional<client::NewTopic> newTopic; ///< The run creates it, and `target` describes it as it will be.
-    sending::PartitionerDetection detection;
+    sending::PartitionerChoice partitioner;
+    SampledMessages sampled;
+    QList<std::shared_ptr<const sending::Admission>> admissions; ///< admitPart() sets them.
     SchemaCopyPlan schemas;
     MaskingFacts masking;
     bool hasSchemaIds = false;            ///< Sampled messages name schemas.
@@ -121,7 +127,8 @@ PlannedCount countOf(const QList<Prepared>& parts);
 Result<Prepared> prepareReplay(const Order& order, ReplayStore& store, ReplayControl& control,
                                PlanMemory* kept = nullptr);
 
-QList<Finding> judge(const Order& order, const SourceFacts& source, const TargetFacts& target, bool transactional, qint64 nowMs);
+/// What stands in the way of the replay as a whole. models/sending checks its messages.
+QList<Finding> judge(const Order& order, const SourceFacts& source, const TargetFacts& target, bool transactional);
 
 /// "r-" and 8 hexadecimal digits.
 QString newReplayId();

@@ -1,4 +1,4 @@
-// What the target will refuse or alter, judged from what both clusters said.
+// What stands in the way of a replay as a whole, judged from what both clusters said.
 
 #include "models/base/format.h"
 #include "models/client/producer.h"
@@ -10,12 +10,10 @@
 
 namespace models::replay {
 
-QList<Finding> judge(const Order& order, const SourceFacts& source, const TargetFacts& target, bool transactional,
-                     qint64 nowMs) {
+QList<Finding> judge(const Order& order, const SourceFacts& source, const TargetFacts& target, bool transactional) {
     using Level = Finding::Level;
     QList<Finding> all;
     const auto add = [&all](Level level, const QString& text) { all.append({level, text}); };
-    const auto& sample = source.sample;
     for (const auto& caveat : source.file.caveats)
         add(Level::Warning, caveat);
     for (const auto& [line, problem] : source.file.problems)
@@ -29,15 +27,7 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                                      "(--create-topics).")
                                 .arg(order.targetTopic));
     } else {
-        int highest = source.file.highestPartition;
-        for (const auto& range : order.ranges)
-            highest = std::max(highest, range.partition);
-        if (order.placement == Placement::Keep && highest >= target.partitions)
-            add(Level::Blocker, Text::tr("To keep partitions, %1 needs %2; it has %3.")
-                                    .arg(order.targetTopic)
-                                    .arg(highest + 1)
-                                    .arg(target.partitions));
-        else if (order.placement == Placement::ByKey && target.partitions < source.partitions)
+        if (order.placement == Placement::ByKey && target.partitions < source.partitions)
             add(Level::Note, Text::tr("The partition count of %1 is %2 and the source's is %3, so order is kept only "
                                       "among messages with the same key.")
                                  .arg(order.targetTopic)
@@ -49,61 +39,11 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                          nullptr, target.withoutLeader)
                     .arg(order.targetTopic));
     }
-    const auto number = [&target](const char* name) -> std::optional<qint64> {
-        bool ok = false;
-        const qint64 value = target.configs.value(QLatin1String(name)).toLongLong(&ok);
-        return ok ? std::optional(value) : std::nullopt;
-    };
-    if (target.exists && target.configs.isEmpty())
-        add(Level::Warning,
-            Text::tr("The settings of %1 cannot be read, so its limits could not be checked.").arg(order.targetTopic));
-    if (const auto most = number("max.message.bytes")) {
-        if (sample.largestBytes > *most)
-            add(Level::Blocker,
-                Text::tr("The topic accepts messages of at most %1 (max.message.bytes); one of these is %2.")
-                    .arg(format::bytes(*most), format::bytes(sample.largestBytes)));
-        else if (source.messageBytesMax > *most)
-            add(Level::Warning, Text::tr("The topic accepts messages of at most %1 (max.message.bytes), the source up "
-                                         "to %2: sending stops at the first one that is larger.")
-                                    .arg(format::bytes(*most), format::bytes(source.messageBytesMax)));
-    }
-    if (order.options.keepTimestamps &&
-        target.configs.value(QStringLiteral("message.timestamp.type")) == QLatin1String("LogAppendTime"))
-        add(Level::Warning,
-            Text::tr("Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).")
-                .arg(order.targetTopic));
-    if (target.configs.value(QStringLiteral("cleanup.policy")).contains(QLatin1String("compact"))) {
-        if (sample.keyless > 0)
-            add(Level::Blocker, Text::tr("%1 is compacted and refuses messages without a key. Some of these have none.")
-                                    .arg(order.targetTopic));
-        else
-            add(Level::Warning, Text::tr("%1 is compacted: only the newest message per key is kept, and a message "
-                                         "without a key stops the sending.")
-                                    .arg(order.targetTopic));
-    }
-    const qint64 oldest = sample.oldestMs;
-    if (const auto retention = number("retention.ms");
-        retention && *retention >= 0 && oldest >= 0 && oldest < nowMs - *retention &&
-        target.configs.value(QStringLiteral("cleanup.policy")).contains(QLatin1String("delete")))
-        add(Level::Warning,
-            Text::tr(
-                "%1 deletes messages older than %2 (retention.ms): old messages are deleted soon after they arrive.")
-                .arg(order.targetTopic, format::duration(*retention)));
-    if (const auto before = number("message.timestamp.before.max.ms");
-        before && oldest >= 0 && oldest < nowMs - *before)
-        add(Level::Blocker, Text::tr("%1 refuses messages older than %2 (message.timestamp.before.max.ms).")
-                                .arg(order.targetTopic, format::duration(*before)));
-    if (const auto after = number("message.timestamp.after.max.ms");
-        after && sample.newestMs > nowMs && sample.newestMs - nowMs > *after) // Kafka 3.6 to 3.9 allow any
-        add(Level::Blocker,
-            Text::tr("%1 refuses messages from the future (message.timestamp.after.max.ms).").arg(order.targetTopic));
-    if (const auto inSync = number("min.insync.replicas"); inSync && *inSync > target.brokers)
+    if (const int inSync = target.configs.value(QStringLiteral("min.insync.replicas")).toInt(); inSync > target.brokers)
         add(Level::Warning, Text::tr("min.insync.replicas is %1, but the number of running brokers is %2: nothing can "
                                      "be written until more are up.")
-                                .arg(*inSync)
+                                .arg(inSync)
                                 .arg(target.brokers));
-    if (sample.unsendable)
-        add(Level::Blocker, Text::tr("%1: %2.").arg(sample.unsendable->what, sample.unsendable->why));
     if (!source.clusterId.isEmpty() && source.clusterId == target.clusterId && order.sourceTopic == order.targetTopic)
         add(Level::Warning, Text::tr("Source and target are the same topic: its messages will be duplicated."));
     if (!order.file.isEmpty() && order.placement == Placement::Keep && source.file.placed < source.file.messages)

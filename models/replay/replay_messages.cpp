@@ -95,7 +95,7 @@ Result<QString> ReplayMessages::apply(const client::ApprovedPlan& approved, oper
     auto& connections = progress->memory->connections;
     const auto release = qScopeGuard([&connections] { connections.release(); });
     const wire::SharedConnections::Use use(&connections);
-    progress->report = TRY(run(approved, progress->parts, progress->store, progress->control));
+    progress->report = TRY(run(approved, context, progress->parts, progress->store, progress->control));
     const auto& tally = progress->report->tally;
     const QString sent = topics::messagesText(tally.sent);
     const QString outcome = progress->report->finished

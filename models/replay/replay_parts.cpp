@@ -61,8 +61,8 @@ ReplayContext::ReplayContext(std::shared_ptr<store::Database> database)
     : store(std::move(database))
     , memory(std::make_shared<PlanMemory>()) {}
 
-Result<Report> run(const client::ApprovedPlan& approved, QList<Prepared> parts, ReplayStore& store,
-                   ReplayControl& control) {
+Result<Report> run(const client::ApprovedPlan& approved, operations::Context& context, QList<Prepared> parts,
+                   ReplayStore& store, ReplayControl& control) {
     QElapsedTimer elapsed;
     elapsed.start();
     Report total;
@@ -90,7 +90,7 @@ Result<Report> run(const client::ApprovedPlan& approved, QList<Prepared> parts, 
             addTally(total.tally, part.earlier->tally);
         } else {
             part.order.messagesPerSecond = control.rate();
-            const auto report = TRY(runTopic(approved, part, store, control, others));
+            const auto report = TRY(runTopic(approved, context, part, store, control, others));
             total.finished = total.finished && report.finished;
             total.sentNow += report.sentNow;
             total.notes += report.notes;

@@ -3,7 +3,6 @@
 #include "embedded-broker/platform/files.h"
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
-#include "models/changes/masked_messages.h"
 #include "models/client/service_settings.h"
 #include "models/masking/saved_masks.h"
 #include "models/replay/copy_text.h"
@@ -11,6 +10,7 @@
 #include "models/replay/message_selection.h"
 #include "models/replay/plan_memory.h"
 #include "models/replay/plan_readers.h"
+#include "models/replay/replay_admission.h"
 #include "models/replay/replay_command.h"
 #include "models/replay/replay_messages.h"
 #include "models/replay/text.h"
@@ -26,7 +26,7 @@ QString sizeText(const Prepared& prepared) {
     const qint64 guess = prepared.bytesGuess();
     return guess < 0 ? Text::tr("unknown")
                      : Text::tr("about %1, from a sample of %2")
-                           .arg(format::bytes(guess), format::count(prepared.source.sample.messages));
+                           .arg(format::bytes(guess), format::count(prepared.source.sample.count));
 }
 
 /// The facts that must not change between the plan and the start. The sample may differ.
@@ -299,8 +299,10 @@ Result<QList<Prepared>> prepareParts(const ReplayMessages& change, const operati
     auto& progress = *change.progress;
     const auto masks = TRY(sourceMasksOf(change, source));
     auto& memory = *progress.memory;
-    if (!change.order.planned)
+    if (!change.order.planned) {
         memory.samples.clear();
+        memory.admissions.clear();
+    }
     if (!change.order.planned || !memory.groups.valid()) {
         const wire::SharedConnections::Use use(&memory.connections);
         const bool isBack = change.order.edits && change.order.edits->toOriginal;
@@ -339,30 +341,10 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
     const auto& parts = std::as_const(progress->parts);
     operations::Plan plan;
     nameReplay(parts, from, context.cluster(), plan);
-    QStringList blockers;
-    for (const auto& finding : findingsOf(parts))
-        (finding.level == Finding::Level::Blocker   ? blockers
-         : finding.level == Finding::Level::Warning ? plan.warnings
-         : finding.isUnchecked                      ? plan.consequences
-                                                    : plan.details)
-            .append(finding.text);
     plan.safety = operations::Safety::Disruptive;
-    bool needsYes = false;
-    for (const auto& part : parts) {
-        const auto admitted =
-            changes::admitMessages(context, plan,
-                                   {.topics = part.targetTopics(),
-                                    .areMasked = part.source.file.isMasked || !part.order.decided.rules.isEmpty() ||
-                                                 !part.masking.examples.isEmpty(),
-                                    .sourceTopicId = part.order.decided.sourceTopicId,
-                                    .isWithinCluster = part.withinCluster,
-                                    .isAllowed = order.allowsMasked || part.earlier});
-        if (!admitted && !blockers.contains(admitted.error().why))
-            blockers.append(admitted.error().why);
-        needsYes = needsYes || admitted.value_or(false);
-    }
-    if (!blockers.isEmpty())
-        return fail(ErrorCode::Refused, plan.title, blockers.join(u'\n'));
+    for (auto& part : progress->parts)
+        TRY(admitPart(part, context, progress->control, *progress->memory, plan));
+    TRY(sending::addFindings(findingsOf(parts), plan.title, plan));
     if (!order.file.isEmpty() && parts.first().source.file.messages == 0)
         return fail(ErrorCode::NotFound, plan.title, Text::tr("the file contains no messages"));
     if (std::ranges::all_of(parts, [](const Prepared& part) { return part.offsetsLeft() == 0 && !part.earlier; }))
@@ -372,6 +354,7 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
 
     ReplayMessages decided{parts.first().order, progress, source, sourceBackends};
     QStringList facts;
+    bool needsYes = false;
     for (const auto& part : parts) {
         if (part.newTopic) {
             TRY(topics::CreateTopic{*part.newTopic}.plan(context)); // It checks the name and the provider's limits.
@@ -380,6 +363,10 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
                                              .arg(part.newTopic->name, provider));
         }
         describePart(part, from.name, context.cluster().name, plan);
+        for (const auto& admission : part.admissions) {
+            plan.lines += admission->lines();
+            needsYes = needsYes || admission->needsPermission();
+        }
         facts += expectedFacts(part);
         if (&part != &parts.first())
             decided.further.append(part.order);
@@ -392,7 +379,10 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
         plan.result = {QStringLiteral("messages"), plan.subject, {}, Text::tr("Open %1").arg(plan.subject)};
     plan.undoText = Text::tr("Cannot be undone: individual messages cannot be deleted from a topic.");
     plan.expectation = operations::fingerprint(facts);
-    decided.order.allowsMasked = needsYes;
+    // The window allows masked messages only so that it can ask. A resumed replay may have stopped at one.
+    decided.order.allowsMasked = needsYes || (order.allowsMasked && parts.first().earlier);
+    for (auto& further : decided.further)
+        further.allowsMasked = decided.order.allowsMasked;
     Order shown = decided.order;
     shown.named =
         shown.named || (parts.first().earlier && parts.size() == 1); // Without its ID, the command would start over.

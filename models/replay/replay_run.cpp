@@ -2,8 +2,6 @@
 
 #include "models/base/format.h"
 #include "models/base/reason.h"
-#include "models/client/bulk_producer.h"
-#include "models/client/producer.h"
 #include "models/replay/arrival_log.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edit_preview.h"
@@ -11,9 +9,9 @@
 #include "models/replay/target_topic.h"
 #include "models/replay/text.h"
 #include "models/replay/topic_source.h"
+#include "models/sending/sender.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/shared_connections.h"
-#include "models/wire/short_transaction.h"
 
 #include <QDateTime>
 #include <QLockFile>
@@ -47,12 +45,14 @@ bool isShortReplay(const Prepared& prepared) {
 /// A run: everything that one call of run() holds.
 class Run {
 public:
-    Run(Prepared prepared, ReplayStore& store, ReplayControl& control, Progress others)
+    Run(const client::ApprovedPlan& plan, operations::Context& context, Prepared prepared, ReplayStore& store,
+        ReplayControl& control, Progress others)
         : m_prepared(std::move(prepared))
         , m_store(store)
         , m_control(control)
         , m_order(m_prepared.order)
-        , m_others(std::move(others)) {}
+        , m_others(std::move(others))
+        , m_sender(plan, context, m_prepared.admissions) {}
 
     Result<Report> operator()(const client::ApprovedPlan& plan) {
         // A long replay keeps its fetches from holding up its other requests.
@@ -107,7 +107,7 @@ private:
             TRY(openSource(plan));
             firstRead = wire::sideBySide([this] { return readFirstBatch(); });
         }
-        TRY(openTarget(plan));
+        TRY(openTarget());
         if (m_prepared.transactional) // Before it is begun, so that a refused replay does not take the name.
             TRY(positionFromTarget(crashed));
         // How it was begun decides how it goes on, so it is begun when its target is open: one that has no transactions can still be asked to do without.
@@ -131,7 +131,7 @@ private:
             m_firstBatch = std::move(batch);
         else // The target knows of an earlier run.
             TRY(restartReader());
-        TRY(sendAll(plan));
+        TRY(sendAll());
         return finish(plan);
     }
 
@@ -154,39 +154,26 @@ private:
         }
     }
 
-    Result<void> openTarget(const client::ApprovedPlan& plan) {
-        bool known = false;
-        const qint64 largest = m_prepared.target.configs.value(QStringLiteral("max.message.bytes")).toLongLong(&known);
-        client::BulkProducer::Options options;
-        options.topic = m_order.targetTopic;
-        options.idempotent = m_idempotent;
-        options.messageBytesMax = known ? std::max<qint64>(largest, 1000) : std::max<qint64>(1'000'000, m_prepared.source.messageBytesMax);
-        options.fillsBatches = m_prepared.transactional && known && !m_prepared.goesBack();
-        for (const auto& original : std::as_const(m_prepared.originals))
-            if (const qint64 limit = original.configs.value(QStringLiteral("max.message.bytes")).toLongLong();
-                limit > 0)
-                options.batchBytesMax = std::min(options.batchBytesMax, limit);
-        options.reportsArrivals = m_order.offsetCount() <= kChunkMessages;
-        if (m_prepared.transactional)
-            options.transactionalId = groupOf(m_order.id);
-        m_producer.reset();
+    Result<void> openTarget() {
+        const QString transactionalId = m_prepared.transactional ? groupOf(m_order.id) : QString();
         // A short transaction sends one batch to each partition, and has no way to wait for a cluster that is not
         // ready.
         const auto& sample = m_prepared.source.sample;
-        const qint64 batchBytes = 2 * sample.bytes + kRecordOverheadBytes * sample.messages; // with a margin
-        if (m_isShort && batchBytes < std::min(options.batchBytesMax, options.messageBytesMax))
-            m_producer =
-                wire::openShortTransaction(plan, producerConfig(m_order), options.topic, options.transactionalId);
-        m_isShort = m_producer && m_producer->initTransactions(kStartSlice);
+        const qint64 batchBytes = 2 * sample.bytes + kRecordOverheadBytes * sample.count; // with a margin
+        m_isShort = m_isShort && m_sender.openShort(m_order.targetTopic, transactionalId, batchBytes) &&
+                    m_sender.initTransactions(kStartSlice);
         if (m_isShort)
             return {};
-        auto producer = TRY(client::BulkProducer::open(plan, producerConfig(m_order), options));
-        m_producer = std::move(producer);
+        TRY(m_sender.open({.topic = m_order.targetTopic,
+                           .transactionalId = transactionalId,
+                           .idempotent = m_idempotent,
+                           .fillsBatches = m_prepared.transactional,
+                           .reportsArrivals = m_order.offsetCount() <= kChunkMessages}));
         if (!m_prepared.transactional)
             return {};
         const auto until = Clock::now() + kStartWaitMax;
         for (;;) {
-            auto ready = m_producer->initTransactions(kStartSlice);
+            auto ready = m_sender.initTransactions(kStartSlice);
             if (ready) {
                 m_progress.noTransactions = false;
                 m_progress.waitingFor.clear();
@@ -257,7 +244,7 @@ private:
         return {};
     }
 
-    Result<void> sendAll(const client::ApprovedPlan& plan) {
+    Result<void> sendAll() {
         int failures = 0;
         while (!leftOf(m_order.ranges, m_positions).isEmpty() && !m_control.stopping()) {
             if (m_control.paused()) {
@@ -276,7 +263,7 @@ private:
             const auto& error = sent.error();
             if (!m_prepared.transactional && m_idempotent && client::mayNotBeIdempotent(error)) {
                 m_idempotent = false; // nothing of the portion has left: it is sent by a plain producer
-                TRY(openTarget(plan));
+                TRY(openTarget());
                 m_positions = m_committed.positions;
                 m_tally = m_committed.tally;
                 m_inTransaction = false;
@@ -285,12 +272,12 @@ private:
             }
             const bool shortCommitFailed = std::exchange(m_isShort, false) && m_tally.sent != m_committed.tally.sent;
             const bool again =
-                m_inTransaction &&
+                m_inTransaction && !m_sender.hasRefused() &&
                 (shortCommitFailed || error.code == ErrorCode::TimedOut || error.code == ErrorCode::Unreachable ||
                  error.code == ErrorCode::Internal || error.code == ErrorCode::Refused);
             if (!again || ++failures >= kAttemptsMax || !m_prepared.transactional) {
                 if (m_inTransaction)
-                    (void)m_producer->abort(10s);
+                    (void)m_sender.abort(10s);
                 return std::unexpected(withArrivals(error));
             }
             m_aborted = true;
@@ -300,7 +287,7 @@ private:
             tell();
             m_control.waitFor(500ms * failures);
             // A new producer fences the old one and ends its transaction, committed or not: the group says which.
-            if (const auto opened = openTarget(plan); !opened)
+            if (const auto opened = openTarget(); !opened)
                 return std::unexpected(withArrivals(opened.error()));
             m_positions = m_committed.positions;
             m_tally = m_committed.tally;
@@ -362,7 +349,7 @@ private:
                 // At a slow rate a batch takes long: what is left of it is read again, if at all. A transaction must end long before its coordinator aborts it.
                 cut = m_control.stopping() || m_control.paused() ||
                       (messages > 0 &&
-                       (Clock::now() >= until + kSlowChunkTime || (m_control.rate() > 0 && m_producer->isLocked())));
+                       (Clock::now() >= until + kSlowChunkTime || (m_control.rate() > 0 && m_sender.isLocked())));
                 if (cut)
                     break;
                 if (!m_reading.contains(record.partition))
@@ -391,7 +378,7 @@ private:
         if (messages > 0 || m_inTransaction) {
             m_tally.sent += messages;
             m_tally.bytes += bytes;
-            if (!m_producer->idempotent())
+            if (!m_sender.idempotent())
                 noteUnseenRetries(messages);
             TRY(commit(messages));
             // Nothing is sent during a commit, so the next transaction grows to two seconds' worth of data at
@@ -440,11 +427,11 @@ private:
     Result<void> commit(qint64 messages) {
         auto offsets =
             TRY(toCommitted({m_positions, m_tally, m_order.job}, m_order.targetTopic, m_prepared.target.partitions));
-        TRY(m_producer->commit(groupOf(m_order.id), offsets,
-                               m_prepared.transactional ? kCommitTimeout : std::chrono::seconds(320)));
+        TRY(m_sender.commit(groupOf(m_order.id), offsets,
+                            m_prepared.transactional ? kCommitTimeout : std::chrono::seconds(320)));
         m_inTransaction = false;
         m_committed = {m_positions, m_tally};
-        const auto arrivals = m_producer->arrivals();
+        const auto arrivals = m_sender.arrivals();
         for (const auto& [partition, arrival] : arrivals.asKeyValueRange())
             m_arrivals[partition].add(arrival);
         TRY(checkpoint());
@@ -471,7 +458,7 @@ private:
                 Text::tr("The message at partition %1, offset %2 cannot be masked. %3")
                     .arg(QString::number(record.partition), QString::number(record.offset), record.mask->withheld));
         if (!m_inTransaction) {
-            TRY(m_producer->begin());
+            TRY(m_sender.begin());
             m_inTransaction = true;
             m_portionBeganMs = QDateTime::currentMSecsSinceEpoch();
         }
@@ -488,7 +475,7 @@ private:
             return Clock::now() < *fullSince + kCommitTimeout;
         };
         if (m_rewriter->isIdle() && !m_schemas) {
-            TRY(m_producer->send(record, partitionFor(record), patient, {}));
+            TRY(namingRefused(record, m_sender.send(record, partitionFor(record), patient, {})));
             return record.sizeBytes();
         }
         auto made = m_rewriter->rewrite(record);
@@ -505,8 +492,20 @@ private:
             const int partitions = TRY(partitionsOf(made->topic));
             partition = made->partition < partitions ? made->partition : -1;
         }
-        TRY(m_producer->send(made->record, partition, patient, made->topic));
+        TRY(namingRefused(record, m_sender.send(made->record, partition, patient, made->topic)));
         return made->record.sizeBytes();
+    }
+
+    /// The sender's refusal does not say which message it is about.
+    [[nodiscard]] Result<void> namingRefused(const client::Record& record, Result<void> sent) const {
+        if (sent || !m_sender.hasRefused())
+            return sent;
+        const QString offset = QString::number(record.offset);
+        const QString& why = sent.error().why;
+        return fail(sent.error().code, Text::tr("replay %1").arg(m_order.sourceTopic),
+                    m_order.file.isEmpty() ? Text::tr("The message at partition %1, offset %2 was not sent: %3")
+                                                 .arg(QString::number(record.partition), offset, why)
+                                           : Text::tr("Line %1 was not sent: %2").arg(offset, why));
     }
 
     /// Returns -1 if the partitioner chooses. Messages without a key keep their order where the target allows it.
@@ -602,7 +601,8 @@ private:
         report.sentNow = m_tally.sent - m_sentBefore;
         report.transactional = m_prepared.transactional;
         report.elapsedMs = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - m_started).count();
-        report.notes = m_notes + (m_schemas ? m_schemas->warnings() : QStringList());
+        report.notes =
+            m_notes + m_sender.notes() + m_sender.keyNotes() + (m_schemas ? m_schemas->warnings() : QStringList());
         if (m_aborted)
             report.notes.append(
                 Text::tr("Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in "
@@ -642,6 +642,7 @@ private:
     ReplayControl& m_control;
     Order& m_order;
     const Progress m_others;
+    sending::Sender m_sender;
     bool m_isShort = isShortReplay(m_prepared); ///< It ends with the first failure of its short transaction.
     bool m_begun = false;
     bool m_idempotent = true;     ///< where that is allowed
@@ -653,7 +654,6 @@ private:
     std::optional<SchemaCopier> m_schemas; ///< Empty if the IDs stay.
     QHash<QString, int> m_partitionsOf;
     QHash<int, QList<Range>> m_rangesOf; ///< by partition, in order: a search may have found very many
-    std::unique_ptr<client::PortionProducer> m_producer;
     client::Arrivals m_arrivals;
     QMap<int, qint64> m_positions; ///< of what was sent
     Tally m_tally;
@@ -672,9 +672,9 @@ private:
 
 } // namespace
 
-Result<Report> runTopic(const client::ApprovedPlan& plan, Prepared prepared, ReplayStore& store, ReplayControl& control,
-                        const Progress& others) {
-    return Run(std::move(prepared), store, control, others)(plan);
+Result<Report> runTopic(const client::ApprovedPlan& plan, operations::Context& context, Prepared prepared,
+                        ReplayStore& store, ReplayControl& control, const Progress& others) {
+    return Run(plan, context, std::move(prepared), store, control, others)(plan);
 }
 
 } // namespace models::replay

@@ -5,6 +5,7 @@
 
 #include "models/client/approved_plan.h"
 #include "models/client/portion_producer.h"
+#include "models/operations/context.h"
 #include "models/replay/facts.h"
 #include "models/replay/replay_control.h"
 
@@ -25,11 +26,11 @@ struct Report {
 
 /// Creates the topics and schemas that the target lacks, and sends one topic after the other. It blocks until it is
 /// done, stopped or has failed. Busy: another process runs the same replay. The same order continues after a failure.
-Result<Report> run(const client::ApprovedPlan& approved, QList<Prepared> parts, ReplayStore& store,
-                   ReplayControl& control);
+Result<Report> run(const client::ApprovedPlan& approved, operations::Context& context, QList<Prepared> parts,
+                   ReplayStore& store, ReplayControl& control);
 /// Sends one topic. `others` has the total of all topics and the progress of those before this one.
-Result<Report> runTopic(const client::ApprovedPlan& plan, Prepared prepared, ReplayStore& store, ReplayControl& control,
-                        const Progress& others);
+Result<Report> runTopic(const client::ApprovedPlan& plan, operations::Context& context, Prepared prepared,
+                        ReplayStore& store, ReplayControl& control, const Progress& others);
 
 /// What a replay needs for as long as it lives, shared by its plan, its worker and whoever watches it. `parts` and
 /// `report` are written by the worker before its answer is delivered, and read after it.

@@ -3,6 +3,7 @@
 #include "models/providers/provider_admin.h"
 #include "models/providers/provider_admin_topics.h"
 #include "models/replay/text.h"
+#include "models/sending/topic_profile.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/shared_connections.h"
 
@@ -28,13 +29,7 @@ bool hasTransactions(const QSet<int>& requests) {
 } // namespace
 
 QMap<QString, QString> configsOf(wire::AdminClient& cluster, const QString& topic) {
-    QMap<QString, QString> values;
-    const auto entries = cluster.configs({client::ResourceKind::Topic, topic});
-    if (entries)
-        for (const auto& entry : *entries)
-            if (entry.value)
-                values.insert(entry.name, *entry.value);
-    return values;
+    return sending::settingsOf(cluster.configs({client::ResourceKind::Topic, topic}));
 }
 
 const client::TopicState* topicIn(const client::ClusterMetadata& metadata, const QString& name) {

@@ -1,8 +1,6 @@
 #include "models/sending/partitioner_detection.h"
 
 #include "models/base/format.h"
-#include "models/sending/consumer_check.h"
-#include "models/sending/sampling.h"
 #include "models/sending/text.h"
 
 #include <algorithm>
@@ -10,6 +8,15 @@
 namespace models::sending {
 namespace {
 constexpr qint64 kKeysToNamePartitioner = 8; ///< Fewer keys fit a partitioner by chance too often.
+constexpr qsizetype kSampledKeysMax = 1000;
+constexpr qsizetype kSampledKeyBytesMax = 16 << 10;
+} // namespace
+
+void KeySample::add(const client::Record& record) {
+    // Clients disagree about empty keys: some hash them, and others treat them as null.
+    if (record.key && !record.key->isEmpty() && record.key->size() <= kSampledKeyBytesMax &&
+        keys.size() < kSampledKeysMax)
+        keys.insert({*record.key, record.partition});
 }
 
 PartitionerDetection detectPartitioner(const KeySample& sample) {
@@ -28,13 +35,8 @@ PartitionerDetection detectPartitioner(const KeySample& sample) {
     return found;
 }
 
-Result<PartitionerDetection> detectPartitioner(const client::ClientConfig& config, const QString& topic,
-                                               int partitionCount) {
-    KeySample sample{partitionCount};
-    if (partitionCount >= 2)
-        TRY(sampleNewest(config, topic, partitionCount,
-                         [&sample](const client::Record& record) { sample.add(record); }));
-    return detectPartitioner(sample);
+bool explainsAll(const PartitionerDetection& detection, client::Partitioner partitioner) {
+    return detection.partitionCount < 2 || detection.matches.value(partitioner) == detection.keys;
 }
 
 bool isCustom(const PartitionerDetection& detection) {
@@ -61,6 +63,29 @@ QString describe(const PartitionerDetection& detection) {
                ? Text::tr("Matches all %1 sampled keys; %2 matches %3.").arg(keys, client::nameOf(*next), share)
                : Text::tr("Matches %1 of %2 sampled keys; %3 matches %4.")
                      .arg(format::count(matches), keys, client::nameOf(*next), share);
+}
+
+int PartitionerChoice::partitionOf(const std::optional<QByteArray>& key, int partitionCount) const {
+    // librdkafka's own partitioner treats an empty key like none.
+    if (!key || !partitioner || partitionCount < 1 || (key->isEmpty() && partitioner == client::Partitioner::Crc32))
+        return -1;
+    return client::partitionOfKey(*partitioner, *key, partitionCount);
+}
+
+PartitionerChoice choosePartitioner(std::optional<client::Partitioner> option, const client::ClientConfig& config,
+                                    const KeySample& targetKeys, const KeySample& sourceKeys) {
+    const auto ofSource = detectPartitioner(sourceKeys);
+    const auto ofTarget = detectPartitioner(targetKeys);
+    // A few keys cannot show a partitioner, but they can contradict the source's.
+    const bool contradictsSource = ofSource.partitioner && !explainsAll(ofTarget, *ofSource.partitioner);
+    const bool followsSource = ofSource.keys > 0 && !ofTarget.partitioner && !isCustom(ofTarget) && !contradictsSource;
+    PartitionerChoice choice{.isGiven = option || config.properties.contains(QStringLiteral("partitioner")),
+                             .detection = followsSource ? ofSource : ofTarget};
+    if (choice.isGiven)
+        choice.partitioner = option ? option : client::partitionerOf(config);
+    else
+        choice.partitioner = choice.detection.partitioner.value_or(client::Partitioner::Murmur2);
+    return choice;
 }
 
 } // namespace models::sending

@@ -1,10 +1,10 @@
-// The checks of consumer_check.h that ask schema registries.
+// checkSchemas() of checks.h.
 #include "models/base/format.h"
 #include "models/client/registry_settings.h"
 #include "models/messages/topic_decoding.h"
 #include "models/registry/registry.h"
 #include "models/registry/subject_client.h"
-#include "models/sending/consumer_check.h"
+#include "models/sending/checks.h"
 #include "models/sending/text.h"
 
 #include <QJsonDocument>
@@ -109,11 +109,11 @@ bool draftsDiffer(const registry::SchemaDraft& a, const registry::SchemaDraft& b
 
 class SchemaCheck {
 public:
-    SchemaCheck(const Transfer& transfer, const Result<MessageSummary>& newest)
+    explicit SchemaCheck(const Transfer& transfer)
         : m_transfer(transfer)
-        , m_newest(newest)
-        , m_target(transfer.target, transfer.topic)
-        , m_source(transfer.source, transfer.sourceTopic) {}
+        , m_newest(transfer.target.newest.messages)
+        , m_target(transfer.config, transfer.target.topic)
+        , m_source(transfer.source.config, transfer.source.topic) {}
 
     QList<Finding> run() {
         for (const bool ofKey : {true, false}) {
@@ -150,33 +150,34 @@ private:
         add({refuses ? Finding::Level::Blocker : Finding::Level::Warning, text});
     }
 
+    [[nodiscard]] bool isWrittenHere() const { return !m_transfer.isCopy() || m_transfer.areEncoded; }
+
     /// Whether the IDs were written with the registry that the target's consumers use.
     [[nodiscard]] bool sharesRegistry() const {
-        return m_transfer.origin == Transfer::Origin::Form ||
+        return isWrittenHere() ||
                (m_transfer.origin == Transfer::Origin::SameCluster &&
                 (!m_source.isNamed() || !m_target.isNamed() ||
-                 client::registryOf(m_transfer.source).url == client::registryOf(m_transfer.target).url));
+                 client::registryOf(m_transfer.source.config).url == client::registryOf(m_transfer.config).url));
     }
 
     void checkPlain(bool ofKey) {
-        const QString& topic = m_transfer.topic;
+        const QString& topic = m_transfer.target.topic;
         QString effect =
             ofKey ? Text::tr("Keys without a schema ID, such as plain text, would be sent as they are, and its "
                              "consumers may fail on them.")
                   : Text::tr("Values without a schema ID, such as plain text or JSON, would be sent as they are, and "
                              "its consumers may fail on them.");
-        if (m_transfer.origin == Transfer::Origin::File)
+        if (m_transfer.origin == Transfer::Origin::File && !m_transfer.areEncoded)
             effect += u' ' + Text::tr("To encode them, choose a subject (--encode).");
         const auto latest = m_target.isNamed() ? m_target.latest(ofKey) : std::optional<registry::SchemaVersion>();
-        const SchemaUse* present = !m_newest ? nullptr : ofKey ? &m_newest->keys : &m_newest->values;
+        const SchemaUse& present = ofKey ? m_newest.keys : m_newest.values;
         if (latest && *latest) {
             warn(Text::tr("%1 has a schema (%2, subject %3).")
                      .arg(topic, languageName((*latest)->schema.type), m_target.subject(ofKey)) +
                  u' ' + effect);
-        } else if (present != nullptr && present->mostlyNamesSchemas()) {
+        } else if (present.mostlyNamesSchemas()) {
             warn(Text::tr("The newest messages in %1 were written with a schema.").arg(topic) + u' ' + effect);
-        } else if (present != nullptr && present->withId > present->withoutId &&
-                   m_transfer.origin == Transfer::Origin::Form) {
+        } else if (present.withId > present.withoutId && isWrittenHere()) {
             warn(
                 (ofKey
                      ? Text::tr("The newest keys in %1 are binary: numbers, or short ones with a schema. Text does not "
@@ -186,7 +187,7 @@ private:
                     .arg(topic));
         } else if (!latest) {
             note(Text::tr("Samsa could not check whether %1 has a schema: %2").arg(topic, latest.error().why));
-        } else if (!m_target.isNamed() && (!m_newest || m_newest->count == 0)) {
+        } else if (!m_target.isNamed() && m_newest.count == 0) {
             note(Text::tr("Samsa could not check whether %1 has a schema: it knows no schema registry for the target "
                           "and found no message to compare with.")
                      .arg(topic));
@@ -308,7 +309,7 @@ private:
     }
 
     const Transfer& m_transfer;
-    const Result<MessageSummary>& m_newest;
+    const MessageSummary& m_newest;
     TopicRegistry m_target;
     TopicRegistry m_source;
     QList<Finding> m_findings;
@@ -318,8 +319,8 @@ private:
 
 } // namespace
 
-QList<Finding> checkSchemas(const Transfer& transfer, const Result<MessageSummary>& newest) {
-    return SchemaCheck(transfer, newest).run();
+QList<Finding> checkSchemas(const Transfer& transfer) {
+    return SchemaCheck(transfer).run();
 }
 
 } // namespace models::sending

@@ -5,7 +5,6 @@
 #include "models/providers/provider_admin.h"
 #include "models/registry/registry.h"
 #include "models/registry/subject_client.h"
-#include "models/sending/consumer_check.h"
 #include "models/sending/sampling.h"
 #include "models/sending/text.h"
 #include "models/wire/admin_client.h"
@@ -109,7 +108,58 @@ QString languageOf(serdes::SchemaKind kind) {
                                               : u"Protobuf"_s;
 }
 
+TargetSample sampleWith(const client::ClientConfig& config, const QString& topic, int partitionCount,
+                        const RecordVisitor& visit) {
+    TargetSample sample{.keys = {partitionCount}};
+    const auto read = sampleNewest(config, topic, partitionCount, [&](const client::Record& record) {
+        sample.messages.add(record);
+        sample.keys.add(record);
+        visit(record);
+    });
+    if (!read)
+        sample.error = read.error();
+    return sample;
+}
+
 } // namespace
+
+TargetSample sampleTarget(const client::ClientConfig& config, const QString& topic, int partitionCount) {
+    return sampleWith(config, topic, partitionCount, [](const client::Record&) {});
+}
+
+QMap<QString, QString> settingsOf(const Result<QList<client::ConfigEntry>>& entries) {
+    QMap<QString, QString> values;
+    for (const auto& entry : entries.value_or(QList<client::ConfigEntry>()))
+        if (entry.value)
+            values.insert(entry.name, *entry.value);
+    return values;
+}
+
+std::optional<qint64> TopicProfile::number(const QString& setting) const {
+    bool isNumber = false;
+    const qint64 parsed = settings.value(setting).toLongLong(&isNumber);
+    return isNumber ? std::optional(parsed) : std::nullopt;
+}
+
+std::optional<qint64> TopicProfile::messageBytesMax() const {
+    return number(u"max.message.bytes"_s);
+}
+
+bool TopicProfile::isCompacted() const {
+    return settings.value(u"cleanup.policy"_s).contains(u"compact");
+}
+
+bool TopicProfile::mayBeCompacted() const {
+    return isCompacted() || !settings.contains(u"cleanup.policy"_s);
+}
+
+QString TopicProfile::whyNeedsKeys() const {
+    return isCompacted() ? Text::tr("%1 is compacted, so each message needs a key.").arg(topic) : QString();
+}
+
+QString TopicProfile::whyLacksPartition(int partition) const {
+    return partition < partitionCount ? QString() : Text::tr("%1 has no partition %2.").arg(topic).arg(partition);
+}
 
 Result<TopicProfile> profileTopic(const client::ClientConfig& config, const QString& topic, bool mayBeNew) {
     const auto admin = providers::openAdmin(config);
@@ -120,22 +170,14 @@ Result<TopicProfile> profileTopic(const client::ClientConfig& config, const QStr
         return fail(ErrorCode::NotFound, Text::tr("send to %1").arg(topic),
                     Text::tr("there is no such topic, or this login may not describe it"));
     TopicProfile profile{.topic = topic, .partitionCount = exists ? static_cast<int>(state->partitions.size()) : 0};
-    const auto settings = admin->configs({client::ResourceKind::Topic, topic}).value_or(QList<client::ConfigEntry>());
-    for (const auto& entry : settings)
-        if (entry.name == u"cleanup.policy")
-            profile.isCompacted = entry.value.value_or(QString()).contains(u"compact");
+    profile.settings = settingsOf(admin->configs({client::ResourceKind::Topic, topic}));
 
     PlacementTally keys{true}, values{false};
-    KeySample placed{profile.partitionCount};
-    const auto add = [&](const client::Record& record) {
-        keys.add(record);
-        values.add(record);
-        placed.add(record);
-    };
     if (exists)
-        if (const auto read = sampleNewest(config, topic, profile.partitionCount, add); !read)
-            profile.readError = read.error();
-    profile.partitioner = detectPartitioner(placed);
+        profile.newest = sampleWith(config, topic, profile.partitionCount, [&](const client::Record& record) {
+            keys.add(record);
+            values.add(record);
+        });
 
     registry::SubjectClient subjects(config, kProfileRegistryTimeout);
     profile.hasRegistry = subjects.isNamed();
@@ -182,10 +224,10 @@ Result<LoadedSchema> loadSchema(const client::ClientConfig& config, const TopicP
         return fail(ErrorCode::NotFound, what,
                     Text::tr("the schema registry has no subject %1, so choose a subject")
                         .arg(profile.topic + (ofKey ? u"-key"_s : u"-value"_s)));
-    if (!chosen.placement && profile.readError)
+    if (!chosen.placement && profile.newest.error)
         loaded.warnings.append(Text::tr("Samsa could not read the newest messages of %1 (%2), so it assumes that they "
                                         "have their schema ID before the data.")
-                                   .arg(profile.topic, profile.readError->why));
+                                   .arg(profile.topic, profile.newest.error->why));
     chosen.placement = chosen.placement.value_or(usual.placement);
     const bool needsGlobalId = chosen.placement == serdes::IdPlacement::ApicurioPrefix ||
                                chosen.placement == serdes::IdPlacement::ApicurioHeader;

@@ -1,8 +1,10 @@
 #pragma once
-// What a topic's producers use, so that new messages can be written like theirs. The functions ask the brokers and the
-// schema registry, so only workers call them.
+// The topic that messages go to: its limits, and what its producers use, so that new messages can be written like
+// theirs. The functions that take a ClientConfig ask the brokers and the schema registry, so only workers call them.
 
+#include "models/client/admin_types.h"
 #include "models/client/client_config.h"
+#include "models/sending/message_summary.h"
 #include "models/sending/partitioner_detection.h"
 #include "models/sending/schema_choice.h"
 
@@ -23,18 +25,40 @@ struct PartProfile {
     bool isPlacementSeen = false; ///< Whether the newest messages show `placement`, or it is only the default.
 };
 
+/// What the newest messages of a topic are like.
+struct TargetSample {
+    MessageSummary messages = {};
+    KeySample keys = {};
+    std::optional<Error> error = {}; ///< If set, the topic could not be read.
+};
+TargetSample sampleTarget(const client::ClientConfig& config, const QString& topic, int partitionCount);
+
 struct TopicProfile {
     QString topic = {};
     int partitionCount = 0;
-    bool isCompacted = false;
+    QMap<QString, QString> settings = {}; ///< Empty if the login is not allowed to read them.
+    bool isNew = false;                   ///< It is created just before the messages are sent.
+    TargetSample newest = {};
+
+    // Only profileTopic() sets these. They are needed to encode messages, but not to check them.
     bool hasRegistry = false; ///< Whether the connection names a schema registry.
     PartProfile key = {}, value = {};
-    PartitionerDetection partitioner = {};
     std::optional<Error> registryError = {}; ///< If set, an empty subject means "unknown".
-    std::optional<Error> readError = {};     ///< If set, the placements and the partitioner are only defaults.
 
     [[nodiscard]] const PartProfile& part(bool ofKey) const { return ofKey ? key : value; }
+    /// A setting, if it is known and a number.
+    [[nodiscard]] std::optional<qint64> number(const QString& setting) const;
+    [[nodiscard]] std::optional<qint64> messageBytesMax() const;
+    [[nodiscard]] bool isCompacted() const;
+    /// It is also true if the settings are unknown.
+    [[nodiscard]] bool mayBeCompacted() const;
+    /// These return a sentence, or nothing if the topic has no objection.
+    [[nodiscard]] QString whyNeedsKeys() const;
+    [[nodiscard]] QString whyLacksPartition(int partition) const;
 };
+
+/// For TopicProfile::settings.
+QMap<QString, QString> settingsOf(const Result<QList<client::ConfigEntry>>& entries);
 
 /// Fails only if the brokers do not answer or have no such topic. A topic that `mayBeNew` can be missing, and its
 /// profile then has only the subjects.

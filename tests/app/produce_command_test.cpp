@@ -20,6 +20,21 @@ class ProduceCommandTest : public QObject {
     static bool create(const QString& topic) {
         return command(u"topic create %1 --partitions 1 -y -c dev"_s.arg(topic)).code == 0;
     }
+    static bool createCompacted(const QString& topic, int partitions) {
+        const QString line = u"topic create %1 --partitions %2 --set cleanup.policy=compact -y -c dev"_s;
+        return command(line.arg(topic).arg(partitions)).code == 0;
+    }
+    /// The partitions and keys whose newest message is not a tombstone.
+    [[nodiscard]] QByteArrayList liveKeys(const QString& topic) const {
+        QByteArrayList live;
+        for (const auto& line : stored(topic, u"%p %k %S"_s).split('\n')) {
+            const QByteArray key = line.left(line.lastIndexOf(' '));
+            live.removeAll(key);
+            if (!line.isEmpty() && !line.endsWith(" -1"))
+                live.append(key);
+        }
+        return live;
+    }
     /// One line for each message. A null key or value is NULL, and its size is -1.
     [[nodiscard]] QByteArray stored(const QString& topic, const QString& format = u"%k=%s"_s) const {
         return tests::run(u"kcat"_s, u"-CqeZ -X fetch.wait.max.ms=10 -b %1 -t %2 -f"_s.arg(m_servers, topic).split(u' ')
@@ -51,6 +66,10 @@ private slots:
         row("fixed", "--key abc -Z", "x\n\n", "3|1|x|\n3|-1|NULL|\n");
         row("console", "--property parse.key=true --property key.separator== --property null.marker=NIL",
             "a=NIL\nbb=x\n", "1|-1|NULL|\n2|1|x|\n");
+        row("colons", "-H source:web -H signature:YWI=", "x\n", "-1|1|x|source=web,signature=YWI=\n");
+        row("poison", "-p 0", "{\"id\": 1\n", "-1|8|{\"id\": 1|\n");
+        row("pieces", "--format text", "{\n}\n", "-1|1|{|\n-1|1|}|\n");
+        row("chosen", "--only-lines 2,4-", "a\nb\nc\nd\n", "-1|1|b|\n-1|1|d|\n");
         row("bytes", "--format base64", "YQpi\n", "-1|3|a\nb|\n");
     }
     void linesBecomeMessages() {
@@ -141,6 +160,87 @@ private slots:
         QVERIFY(command(u"produce nowhere -c dev"_s).err.contains("samsa topic create nowhere -c dev"));
     }
 
+    void jsonOverSeveralLinesIsNotCut() {
+        QVERIFY(create(u"pretty"_s));
+        for (const QByteArray input : {"{\n  \"id\": 1\n}\n", "\n[{\"id\": 1,\n  \"tags\": []}]\n"}) {
+            const auto sent = command(u"produce pretty -c dev"_s, input);
+            QVERIFY2(sent.code == 2 && sent.err.contains("samsa import"), sent.err);
+        }
+        QCOMPARE(stored(u"pretty"_s), "");
+    }
+
+    void aLineThatTheBrokerWouldRefuseStopsTheRest() {
+        QVERIFY(createCompacted(u"strict"_s, 1));
+        QCOMPARE(command(u"topic set strict max.message.bytes=2000 -y -c dev"_s).code, 0);
+        for (const QByteArray& line : QByteArrayList{":no key", "k:" + QByteArray(1930, 'x')}) {
+            const auto sent = command(u"produce strict -K : -Z -c dev --json"_s, "a:1\n" + line + "\nb:2\n");
+            QVERIFY2(sent.code != 0 && sent.err.contains("line 2 was not sent") && sent.err.contains("--only-lines 2-"),
+                     sent.err);
+            QCOMPARE(sent.json()[u"notSentLines"].toString(), u"2-"_s);
+        }
+        QCOMPARE(command(u"produce strict -K : -c dev"_s, "k:" + QByteArray(1929, 'x')).code, 0); // It just fits.
+        QCOMPARE(stored(u"strict"_s, u"%k"_s), "a\na\nk\n");
+    }
+
+    /// The limit is lowered while the command runs, so only the broker knows it.
+    void afterABrokersRefusalTheMissingLinesCanBeSent() {
+        QCOMPARE(command(u"topic create holes --partitions 2 -y -c dev"_s).code, 0);
+        QByteArray input = "first:0\n";
+        QProcess producer;
+        producer.start(QStringLiteral(SAMSA_TEST_PROGRAM), u"produce holes -K : -c dev --json"_s.split(u' '));
+        producer.write(input);
+        QVERIFY(producer.waitForBytesWritten());
+        QTRY_COMPARE_WITH_TIMEOUT(stored(u"holes"_s), "first=0\n", 60'000);
+        QCOMPARE(command(u"topic set holes max.message.bytes=2000 -y -c dev"_s).code, 0);
+        // These two keys have different partitions.
+        const QByteArray more = "abc:" + QByteArray(2500, 'x') + "\n21:small\n";
+        input += more;
+        producer.write(more);
+        producer.closeWriteChannel();
+        QVERIFY(producer.waitForFinished(60'000));
+        const auto said = QJsonDocument::fromJson(producer.readAllStandardOutput()).object();
+        const QString missing = said[u"notSentLines"].toString();
+        QVERIFY2(missing == u"2" || missing == u"2-", producer.readAllStandardError());
+        QCOMPARE(said[u"lines"].toInt(), 1);
+        QCOMPARE(said[u"uncertain"].toInt(-1), 0);
+        QCOMPARE(said[u"acknowledged"].toInt(), stored(u"holes"_s).count('\n'));
+        QCOMPARE(command(u"topic set holes max.message.bytes=9000 -y -c dev"_s).code, 0);
+        QCOMPARE(command(u"produce holes -K : -c dev --only-lines "_s + missing, input).code, 0);
+        auto keys = stored(u"holes"_s, u"%k"_s).trimmed().split('\n');
+        std::ranges::sort(keys);
+        QCOMPARE(keys.join(' '), "21 abc first");
+    }
+
+    void tombstonesFindTheirKeysAfterPartitionsWereAdded() {
+        QVERIFY(createCompacted(u"grown"_s, 7));
+        QByteArray values, tombstones;
+        for (int i = 0; i < 30; ++i) {
+            values += "c" + QByteArray::number(i) + ":active\n";
+            tombstones += "c" + QByteArray::number(i) + ":\n";
+        }
+        for (const auto* partition : {"0", "1"})
+            QCOMPARE(command(u"produce grown -K : -c dev -p "_s + QLatin1String(partition), values).code, 0);
+        const auto sent = command(u"produce grown -K : -Z -c dev"_s, "c1:again\n" + tombstones + "other:\n");
+        QVERIFY2(sent.code == 0 && sent.err.contains("partitions were added") &&
+                     sent.err.contains("delete 60 values") && sent.err.contains("not found: other"),
+                 sent.err);
+        QCOMPARE(liveKeys(u"grown"_s), QByteArrayList());
+    }
+
+    void aTombstoneHasTheBytesOfAnOlderKeySchema() {
+        QVERIFY(createCompacted(u"members"_s, 3));
+        const QByteArray schema = R"({"type":"record","name":"K","fields":[{"name":"id","type":"long"}]})";
+        QCOMPARE(command(u"schema add members-key - -y -c dev"_s, schema).code, 0);
+        QCOMPARE(command(u"produce members -K = -c dev"_s, "{\"id\":40}=a\n{\"id\":41}=b\n").code, 0);
+        const QByteArray later = schema.chopped(2) + R"(,{"name":"region","type":"string","default":"eu"}]})";
+        QCOMPARE(command(u"schema add members-key - -y -c dev"_s, later).code, 0);
+        const auto sent = command(uR"(send -t members --key {"id":40} --tombstone -y -c dev)"_s);
+        QVERIFY2(sent.code == 0 && sent.out.contains(R"({"id":40} (partition )"), sent.out + sent.err);
+        QCOMPARE(liveKeys(u"members"_s).size(), 1);
+        QCOMPARE(command(u"produce members -K = -Z -c dev"_s, "{\"id\":41}=\n").code, 0);
+        QCOMPARE(liveKeys(u"members"_s), QByteArrayList());
+    }
+
     void valuesAreEncodedAndTheAuditLogHasNoContent() {
         const QByteArray schema = R"({"type":"record","name":"P","fields":[{"name":"id","type":"long"}]})";
         QCOMPARE(command(u"schema add people-value - -y -c dev"_s, schema).code, 0);
@@ -167,6 +267,12 @@ private slots:
                  refused.err);
         QCOMPARE(command(u"produce guarded -c shop --unlock shop --allow-masked"_s, lines).code, 0);
         QCOMPARE(stored(u"guarded"_s, u"%s"_s), "one\none\n{\"iban\":\"***\"}\n");
+
+        const QString send = u"produce guarded -c shop --unlock shop"_s;
+        QCOMPARE(command(send, R"({"email":"ann@shop.test"})").code, 0);
+        QCOMPARE(command(u"mask add guarded value.email -c shop --unlock shop -y"_s).code, 0);
+        const auto piped = command(send, command(u"consume guarded --tail 1 -c shop"_s).out);
+        QVERIFY2(piped.code == 3 && piped.err.contains("value.email") && piped.err.contains("replay --set"), piped.err);
     }
 };
 

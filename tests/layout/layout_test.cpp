@@ -209,6 +209,11 @@ private slots:
         QTest::newRow("QtKeychain") << u"<qt6keychain/"_qs << QStringList{u"models/secrets"_qs};
         QTest::newRow("QCustomPlot") << u"qcustomplot\\.h"_qs << QStringList{u"ui/charts"_qs};
         QTest::newRow("approved plans are made by changes alone") << u"ApprovedPlan\\s*(\\w+\\s*)?[({]\\s*[A-Za-z]"_qs << QStringList{u"models/changes"_qs, u"models/client"_qs};
+        QTest::newRow("one place decides how a message is sent")
+            << uR"(BulkProducer::open\(|client::sendOne\(|openShortTransaction\()"_s
+            << QStringList{u"models/sending"_s, u"models/client"_s, u"models/wire"_s};
+        QTest::newRow("only a restore writes stored batches")
+            << u"wire/batch_writer\\.h"_s << QStringList{u"models/backup"_s, u"models/wire"_s};
         QTest::newRow("one HTTP client") << u"<curl/"_s << QStringList{u"models/http"_s};
         QTest::newRow("one way to run background work")
             << uR"(\)\.detach\(|globalInstance\(\)->start|QtConcurrent::run)"_s

@@ -221,7 +221,8 @@ void PartitionerField::applyTo(models::replay::Order& order) const {
 }
 
 void PartitionerField::showPlanned(const QList<models::replay::Prepared>& parts) {
-    const auto detection = parts.size() == 1 ? parts.first().detection : models::sending::PartitionerDetection();
+    const auto detection =
+        parts.size() == 1 ? parts.first().partitioner.detection : models::sending::PartitionerDetection();
     m_detected->setText(detection.partitioner ? tr("Detected %1").arg(models::client::nameOf(*detection.partitioner))
                                               : QString());
     m_detected->setVisible(detection.partitioner.has_value());

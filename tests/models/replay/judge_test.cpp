@@ -4,7 +4,6 @@
 #include "tests/support/test_registry.h"
 
 #include <QTest>
-#include <limits>
 
 using namespace models::replay;
 using Level = Finding::Level;
@@ -35,11 +34,8 @@ SourceFacts source() {
     facts.clusterId = QStringLiteral("A");
     facts.partitions = 4;
     facts.messageBytesMax = 1048588;
-    facts.sample = {100, 5000, 80, 1'000'000'000'000, 1'000'000'001'000, 0, 0, std::nullopt};
     return facts;
 }
-
-constexpr qint64 kNow = 1'000'000'100'000;
 
 int count(const QList<Finding>& findings, Level level) {
     return static_cast<int>(std::count_if(findings.begin(), findings.end(), [level](const Finding& finding) { return finding.level == level; }));
@@ -54,26 +50,10 @@ class ReplayJudgeTest : public QObject {
     Q_OBJECT
 private slots:
     void nothingStandsInTheWay() {
-        const auto findings = judge(order(), source(), target(), true, kNow);
+        const auto findings = judge(order(), source(), target(), true);
         QCOMPARE(count(findings, Level::Blocker), 0);
         QCOMPARE(count(findings, Level::Warning), 0);
         QVERIFY(says(findings, Level::Note, "arrives once"));
-    }
-
-    /// Before Kafka 4 any time may lie before and after now: the largest number there is.
-    void anyTimestampIsTaken() {
-        auto facts = target();
-        const auto any = QString::number(std::numeric_limits<qint64>::max());
-        facts.configs[QStringLiteral("message.timestamp.before.max.ms")] = any;
-        facts.configs[QStringLiteral("message.timestamp.after.max.ms")] = any;
-        QCOMPARE(count(judge(order(), source(), facts, true, kNow), Level::Blocker), 0);
-        auto later = source();
-        later.sample.newestMs = kNow + 3'600'001;
-        QCOMPARE(count(judge(order(), later, facts, true, kNow), Level::Blocker), 0);
-        facts.configs[QStringLiteral("message.timestamp.after.max.ms")] = QStringLiteral("3600000");
-        QVERIFY(says(judge(order(), later, facts, true, kNow), Level::Blocker, "message.timestamp.after.max.ms"));
-        later.sample.newestMs = kNow + 3'600'000;
-        QCOMPARE(count(judge(order(), later, facts, true, kNow), Level::Blocker), 0);
     }
 
     /// The position of many partitions has to fit into the offsets of few.
@@ -84,48 +64,23 @@ private slots:
             wide.ranges.append({p, 0, 123'456'789});
         auto facts = target();
         facts.partitions = 2;
-        QVERIFY(says(judge(wide, source(), facts, true, kNow), Level::Blocker, "does not fit"));
-        QCOMPARE(count(judge(wide, source(), facts, false, kNow), Level::Blocker), 0);
+        QVERIFY(says(judge(wide, source(), facts, true), Level::Blocker, "does not fit"));
+        QCOMPARE(count(judge(wide, source(), facts, false), Level::Blocker), 0);
         facts.partitions = 6;
-        QCOMPARE(count(judge(wide, source(), facts, true, kNow), Level::Blocker), 0);
+        QCOMPARE(count(judge(wide, source(), facts, true), Level::Blocker), 0);
     }
 
     void whatTheTargetLacks() {
         auto facts = target();
         facts.exists = false;
-        QVERIFY(says(judge(order(), source(), facts, true, kNow), Level::Blocker, "does not exist"));
+        QVERIFY(says(judge(order(), source(), facts, true), Level::Blocker, "does not exist"));
         facts = target();
         facts.partitions = 3;
-        auto kept = order();
-        kept.placement = Placement::Keep;
-        QVERIFY(says(judge(kept, source(), facts, true, kNow), Level::Blocker, "needs 4; it has 3"));
-        QVERIFY(says(judge(order(), source(), facts, true, kNow), Level::Note, "messages with the same key"));
-        facts = target();
-        facts.configs[QStringLiteral("max.message.bytes")] = QStringLiteral("70");
-        QVERIFY(says(judge(order(), source(), facts, true, kNow), Level::Blocker, "max.message.bytes"));
-        facts.configs[QStringLiteral("max.message.bytes")] = QStringLiteral("1000");
-        QVERIFY(says(judge(order(), source(), facts, true, kNow), Level::Warning, "max.message.bytes"));
-        facts = target();
-        facts.configs[QStringLiteral("message.timestamp.type")] = QStringLiteral("LogAppendTime");
-        QVERIFY(says(judge(order(), source(), facts, true, kNow), Level::Warning, "Timestamps are not kept"));
-        facts = target();
-        facts.configs[QStringLiteral("cleanup.policy")] = QStringLiteral("compact");
-        auto from = source();
-        QVERIFY(says(judge(order(), from, facts, true, kNow), Level::Warning, "compacted"));
-        from.sample.keyless = 1;
-        QVERIFY(says(judge(order(), from, facts, true, kNow), Level::Blocker, "without a key"));
-        facts = target();
-        facts.configs[QStringLiteral("retention.ms")] = QStringLiteral("1000");
-        QVERIFY(says(judge(order(), source(), facts, true, kNow), Level::Warning, "retention.ms"));
-        facts.configs[QStringLiteral("message.timestamp.before.max.ms")] = QStringLiteral("1000");
-        QVERIFY(says(judge(order(), source(), facts, true, kNow), Level::Blocker, "older than"));
-        facts = target();
-        facts.configs.clear();
-        QVERIFY(says(judge(order(), source(), facts, true, kNow), Level::Warning, "cannot be read"));
+        QVERIFY(says(judge(order(), source(), facts, true), Level::Note, "messages with the same key"));
     }
 
     void withoutTransactionsItSaysWhatMayRepeat() {
-        const auto findings = judge(order(), source(), target(), false, kNow);
+        const auto findings = judge(order(), source(), target(), false);
         QVERIFY(says(findings, Level::Warning, "may arrive twice"));
         QVERIFY(!says(findings, Level::Note, "arrives once"));
     }
@@ -133,9 +88,9 @@ private slots:
     void onlyATargetWithoutTransactionsIsSaidToLackThem() {
         auto facts = target();
         facts.transactions = true;
-        QVERIFY(says(judge(order(), source(), facts, false, kNow), Level::Warning, "began without transactions"));
+        QVERIFY(says(judge(order(), source(), facts, false), Level::Warning, "began without transactions"));
         facts.transactions = false;
-        QVERIFY(says(judge(order(), source(), facts, false, kNow), Level::Warning, "does not support transactions"));
+        QVERIFY(says(judge(order(), source(), facts, false), Level::Warning, "does not support transactions"));
     }
 
     void rangesAreJoined() {

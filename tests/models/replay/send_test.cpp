@@ -121,8 +121,9 @@ private slots:
 
         const auto warnings = [this](int partition, const QByteArray& value) {
             std::optional<Result<Plan>> plan;
-            m_service->plan(verbatimMessage(u"users"_qs, partition, QByteArray("abc"), value), this,
-                            [&](const Result<Plan>& made) { plan = made; });
+            auto message = verbatimMessage(u"users"_s, partition, QByteArray("abc"), value);
+            message.draft.partitioner = client::Partitioner::Murmur2;
+            m_service->plan(message, this, [&](const Result<Plan>& made) { plan = made; });
             return QTest::qWaitFor([&] { return plan.has_value(); }, kWaitMs) && *plan ? (*plan)->warnings.join(u'\n')
                                                                                        : u"no plan"_qs;
         };
@@ -131,6 +132,8 @@ private slots:
         QVERIFY2(both.contains(u"CRC32") && both.contains(u"this key in partition 0"), qPrintable(both));
         QVERIFY2(both.contains(u"written with a schema"), qPrintable(both));
         QCOMPARE(warnings(0, avro), QString());
+        const auto following = m_rig->plan(u"topic send", {{"topic", "users"}, {"key", "abc"}, {"value", "v"}}).value();
+        QVERIFY(m_rig->apply(following).value().verified.startsWith(u"partition 0,"));
     }
 
     /// Its stored request is the digest alone, and its ranges end at the first message after Until.

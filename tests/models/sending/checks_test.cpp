@@ -1,5 +1,5 @@
 // What a plan says when messages do not fit the target's schemas or partitioner, and when it cannot tell.
-#include "models/sending/consumer_check.h"
+#include "models/sending/checks.h"
 
 #include "models/client/partitioner.h"
 #include "tests/support/http_server.h"
@@ -51,8 +51,8 @@ private:
 
 Transfer transferOf(const QByteArray& value, Transfer::Origin origin, const client::ClientConfig& target,
                     const QList<client::Header>& headers = {}) {
-    Transfer transfer{.target = target, .topic = u"payments"_s, .partitionCount = 6, .origin = origin};
-    transfer.sourceTopic = u"payments"_s;
+    Transfer transfer{.config = target, .target = {.topic = u"payments"_s, .partitionCount = 6}, .origin = origin};
+    transfer.source.topic = u"payments"_s;
     client::Record record;
     record.key = "A-1";
     record.value = value;
@@ -78,6 +78,16 @@ KeySample keysPlacedBy(client::Partitioner partitioner) {
     return sample;
 }
 
+QList<Finding> schemasBeside(Transfer transfer, const MessageSummary& newest) {
+    transfer.target.newest.messages = newest;
+    return checkSchemas(transfer);
+}
+
+QList<Finding> partitionerBeside(Transfer transfer, const KeySample& keys) {
+    transfer.target.newest.keys = keys;
+    return checkPartitioner(transfer);
+}
+
 } // namespace
 
 class ConsumerCheckTest : public QObject {
@@ -99,15 +109,15 @@ private slots:
         const QList<client::Header> idHeader{{"__value_schema_id", kPaymentWithId1.left(5)}};
         for (auto transfer : {transferOf(kPaymentWithId1, Transfer::Origin::OtherCluster, target.config()),
                               transferOf(kPaymentBody, Transfer::Origin::OtherCluster, target.config(), idHeader)}) {
-            transfer.source = source.config();
-            const QString said = textsOf(checkSchemas(transfer, MessageSummary()));
+            transfer.source.config = source.config();
+            const QString said = textsOf(checkSchemas(transfer));
             QVERIFY2(warning.isEmpty() ? said.isEmpty() : said.contains(warning), qPrintable(said));
         }
     }
 
     void anIdInAFileIsComparedWithTheSubject() {
         const auto check = [](const FixedRegistry& target) {
-            return checkSchemas(transferOf(kPaymentWithId1, Transfer::Origin::File, target.config()), MessageSummary());
+            return checkSchemas(transferOf(kPaymentWithId1, Transfer::Origin::File, target.config()));
         };
         QVERIFY(textsOf(check({{{1, kRefundSchema}, {2, kPaymentSchema}}, 2}))
                     .contains(u"Refund in the target's registry, which is not a version of the subject"));
@@ -123,19 +133,17 @@ private slots:
         const auto json = [](const client::ClientConfig& target) {
             return transferOf("{}", Transfer::Origin::Form, target);
         };
-        QVERIFY(textsOf(checkSchemas(json(with.config()), MessageSummary())).contains(u"Avro, subject payments-value"));
-        QVERIFY(checkSchemas(json(without.config()), MessageSummary()).isEmpty());
+        QVERIFY(textsOf(checkSchemas(json(with.config()))).contains(u"Avro, subject payments-value"));
+        QVERIFY(checkSchemas(json(without.config())).isEmpty());
         const auto framed = transferOf(kPaymentWithId1, Transfer::Origin::Form, {}).messages;
-        QVERIFY(textsOf(checkSchemas(json({}), framed)).contains(u"were written with a schema"));
-        QVERIFY(checkSchemas(json({}), json({}).messages).isEmpty());
+        QVERIFY(textsOf(schemasBeside(json({}), framed)).contains(u"were written with a schema"));
+        QVERIFY(schemasBeside(json({}), json({}).messages).isEmpty());
     }
 
     void aNumberIsNotTakenForASchemaId() {
         const FixedRegistry target({}, 0);
         const QByteArray timestamp = QByteArray::fromHex("0000018bcfe56800");
-        QCOMPARE(
-            textsOf(checkSchemas(transferOf(timestamp, Transfer::Origin::File, target.config()), MessageSummary())),
-            QString());
+        QCOMPARE(textsOf(checkSchemas(transferOf(timestamp, Transfer::Origin::File, target.config()))), QString());
     }
 
     void aCheckThatCannotBeMadeIsNamed() {
@@ -143,13 +151,16 @@ private slots:
         const client::ClientConfig refusing{{}, {{u"schema.registry.url"_s, QString::fromStdString(locked.url())}}, {}};
         for (const auto& target : {client::ClientConfig(), refusing}) {
             const auto ids = transferOf(kPaymentWithId1, Transfer::Origin::OtherCluster, target);
-            QVERIFY(textsOf(checkSchemas(ids, MessageSummary())).contains(u"could not check what"));
+            QVERIFY(textsOf(checkSchemas(ids)).contains(u"could not check what"));
             const auto plain = transferOf("{}", Transfer::Origin::Form, target);
-            QVERIFY(textsOf(checkSchemas(plain, MessageSummary()), Finding::Level::Note)
+            QVERIFY(textsOf(checkSchemas(plain), Finding::Level::Note)
                         .contains(u"could not check whether payments has a schema"));
         }
-        const auto unreadable = checkPartitioner(transferOf("{}", Transfer::Origin::File, {}),
-                                                 fail(ErrorCode::NotAuthorized, {}, u"not authorized"_s));
+        auto blind = transferOf("{}", Transfer::Origin::File, {});
+        blind.target.newest.error = Error{ErrorCode::NotAuthorized, {}, u"not authorized"_s};
+        QVERIFY(textsOf(checkPartitioner(blind)).contains(u"could not check which partitioner"));
+        blind.partitioner.isGiven = true;
+        const auto unreadable = checkPartitioner(blind);
         QVERIFY(textsOf(unreadable, Finding::Level::Note).contains(u"could not check which partitioner"));
         QVERIFY(unreadable.first().isUnchecked);
     }
@@ -164,21 +175,22 @@ private slots:
     void anotherPartitionerIsNamed() {
         using client::Partitioner;
         auto transfer = transferOf("{}", Transfer::Origin::SameCluster, {});
-        QVERIFY(checkPartitioner(transfer, keysPlacedBy(Partitioner::Murmur2)).isEmpty());
-        QVERIFY(textsOf(checkPartitioner(transfer, keysPlacedBy(Partitioner::Crc32))).contains(u"=consistent_random"));
-        QVERIFY(textsOf(checkPartitioner(transfer, keysPlacedBy(Partitioner::Fnv1a))).contains(u"=fnv1a_random"));
+        QVERIFY(partitionerBeside(transfer, keysPlacedBy(Partitioner::Murmur2)).isEmpty());
+        QVERIFY(textsOf(partitionerBeside(transfer, keysPlacedBy(Partitioner::Crc32))).contains(u"=consistent_random"));
+        QVERIFY(textsOf(partitionerBeside(transfer, keysPlacedBy(Partitioner::Fnv1a))).contains(u"=fnv1a_random"));
         auto grown = keysPlacedBy(Partitioner::Murmur2);
-        grown.partitionCount = transfer.partitionCount = 7;
-        QVERIFY(textsOf(checkPartitioner(transfer, grown)).contains(u"partitions were added"));
+        grown.partitionCount = transfer.target.partitionCount = 7;
+        QVERIFY(textsOf(partitionerBeside(transfer, grown)).contains(u"partitions were added"));
 
-        transfer.partitionCount = 6;
-        transfer.sourceKeys = keysPlacedBy(Partitioner::Crc32);
-        QVERIFY(textsOf(checkPartitioner(transfer, KeySample{6})).contains(u"--partition keep"));
-        QVERIFY(checkPartitioner(transfer, keysPlacedBy(Partitioner::Murmur2)).isEmpty()); // the target's keys decide
-        transfer.target.set(u"partitioner"_s, u"consistent"_s);
-        QVERIFY(checkPartitioner(transfer, keysPlacedBy(Partitioner::Crc32)).isEmpty());
+        transfer.target.partitionCount = 6;
+        transfer.source.keys = keysPlacedBy(Partitioner::Crc32);
+        QVERIFY(textsOf(partitionerBeside(transfer, KeySample{6})).contains(u"--partition keep"));
+        QVERIFY(partitionerBeside(transfer, keysPlacedBy(Partitioner::Murmur2)).isEmpty()); // the target's keys decide
+        transfer.config.set(u"partitioner"_s, u"consistent"_s);
+        transfer.partitioner = choosePartitioner({}, transfer.config, keysPlacedBy(Partitioner::Fnv1a));
+        QVERIFY(partitionerBeside(transfer, keysPlacedBy(Partitioner::Crc32)).isEmpty());
     }
 };
 
 SAMSA_TEST(ConsumerCheckTest)
-#include "consumer_check_test.moc"
+#include "checks_test.moc"

@@ -1,0 +1,48 @@
+#include "models/compose/header_text.h"
+
+#include "models/compose/text.h"
+#include "models/serdes/decode.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace models::compose {
+namespace {
+
+bool hasColonBeforeEquals(const QString& text) {
+    const qsizetype colon = text.indexOf(u':');
+    return colon > 0 && colon < text.indexOf(u'=');
+}
+
+} // namespace
+
+qsizetype headerSeparatorIn(const QString& text) {
+    const qsizetype colon = text.indexOf(u':'), equals = text.indexOf(u'=');
+    if (!hasColonBeforeEquals(text))
+        return equals >= 0 ? equals : colon;
+    // Names such as ce:type and URLs have a colon. Base64 ends with equals signs, and URLs and media types contain
+    // them.
+    static const QRegularExpression restOfName(uR"(^(//.*|[\w.:-]*)$)"_s);
+    const bool mayBeName = restOfName.match(text.sliced(colon + 1, equals - colon - 1)).hasMatch();
+    const bool isPadding = text.sliced(equals) == u"=" || text.sliced(equals) == u"==";
+    return mayBeName && !isPadding ? equals : colon;
+}
+
+Result<QList<client::Header>> headersOf(const operations::Arguments& arguments, QStringList& warnings) {
+    QList<client::Header> headers;
+    for (const auto& text : arguments.texts(u"header"_s) +
+                                arguments.fileText(u"headers-file"_s).remove(u'\r').split(u'\n', Qt::SkipEmptyParts)) {
+        const qsizetype separator = headerSeparatorIn(text);
+        if (separator <= 0)
+            return fail(ErrorCode::Invalid, {}, Text::tr("write each header as NAME=VALUE"));
+        headers.append({text.left(separator).toUtf8(), text.mid(separator + 1).toUtf8()});
+        if (hasColonBeforeEquals(text))
+            warnings.append(Text::tr("A header has both a colon and an equals sign, and Samsa takes %1 as its name. "
+                                     "To leave no doubt, write NAME=VALUE.")
+                                .arg(serdes::safeText(text.left(separator))));
+    }
+    return headers;
+}
+
+} // namespace models::compose

@@ -1,0 +1,133 @@
+#include "models/sending/admission.h"
+
+#include "models/changes/masked_messages.h"
+#include "models/masking/substitute_finder.h"
+#include "models/sending/checks.h"
+#include "models/sending/text.h"
+#include "models/sending/tombstones.h"
+
+#include <QDateTime>
+#include <algorithm>
+
+namespace models::sending {
+
+bool Admission::mayHideSubstitutes(const Transfer& transfer, const operations::ClusterInfo& cluster) {
+    return cluster.isProtected && !transfer.areMasked && !transfer.source.isWithinCluster;
+}
+
+QString Admission::doubtText(const operations::ClusterInfo& cluster) {
+    return Text::tr("Some values may be masked substitutes, and %1 is protected. If they come from Samsa's masked "
+                    "output, they would be stored in place of the real values. To repair messages and keep their real "
+                    "values, use samsa replay --set.")
+        .arg(cluster.name);
+}
+
+bool Admission::isBlocked() const {
+    return std::ranges::count(m_findings, Finding::Level::Blocker, &Finding::level) > 0;
+}
+
+Result<void> Admission::inspect(const operations::Context& context) {
+    const Transfer& transfer = m_transfer;
+    Inspection& found = m_inspection;
+    std::unique_ptr<masking::SubstituteFinder> finder;
+    if (transfer.visit && mayHideSubstitutes(transfer, context.cluster()))
+        finder = TRY(masking::SubstituteFinder::open(context, transfer.target.topic));
+    const bool searches = finder && finder->isActive();
+    const bool hasTombstones = transfer.messages.tombstones > 0 && Tombstones::appliesTo(transfer);
+    const bool looksUp = hasTombstones && transfer.visitsAll;
+    Tombstones tombstones(transfer);
+    if (searches || looksUp)
+        TRY(transfer.visit([&](const client::Record& record, int partition) {
+            if (searches && found.substitutes.isEmpty())
+                found.substitutes = finder->find(record);
+            if (looksUp)
+                tombstones.note(record, partition);
+        }));
+
+    found.excludesSubstitutes = finder && transfer.visitsAll;
+    const bool isInDoubt = searches && found.substitutes.isEmpty() && finder->isInDoubt();
+    if (isInDoubt && transfer.origin != Transfer::Origin::Form)
+        found.findings.append({Finding::Level::Warning, doubtText(context.cluster())});
+    if (looksUp && tombstones.lookUpNoted()) {
+        found.index = tombstones.index();
+        found.hasFoundKeys = tombstones.hasFoundKeys();
+        found.findings += tombstones.findings();
+        found.lines = tombstones.lines();
+    } else if (hasTombstones && !transfer.target.isNew) {
+        found.findings.append({Finding::Level::Warning,
+                               Text::tr("Tombstones delete their keys in %1. Samsa looks for those keys while it "
+                                        "sends, and then says what it has found.")
+                                   .arg(transfer.target.topic)});
+    }
+    return {};
+}
+
+void Admission::admitMasks(operations::Context& context, operations::Plan& plan) {
+    const Transfer& transfer = m_transfer;
+    const QStringList& fields = m_inspection.substitutes;
+    // A resumed transfer was approved with its masks, but substitutes may be the reason why it stopped.
+    const bool wasApproved = transfer.isResumed && fields.isEmpty();
+    const auto admitted = changes::admitMessages(context, plan,
+                                                 {.topics = {transfer.target.topic},
+                                                  .areMasked = transfer.areMasked || !fields.isEmpty(),
+                                                  .sourceTopicId = transfer.source.topicId,
+                                                  .isWithinCluster = transfer.source.isWithinCluster,
+                                                  .isAllowed = transfer.allowsMasked || wasApproved,
+                                                  .mayBeRepair = transfer.source.topic.isEmpty(),
+                                                  .fields = fields});
+    m_needsPermission = admitted.value_or(false);
+    if (!admitted)
+        m_findings.prepend({Finding::Level::Blocker, admitted.error().why, false, admitted.error().code});
+}
+
+void Admission::checkConsumers() {
+    const Transfer& transfer = m_transfer;
+    const auto& messages = transfer.messages;
+    if (messages.tombstones > 0 && !transfer.target.mayBeCompacted()) {
+        // Null values in a copy were most likely null values in a topic of the same kind.
+        const auto level = transfer.isCopy() ? Finding::Level::Note : Finding::Level::Warning;
+        m_findings.append({level, notCompactedText(transfer.target.topic), true});
+    }
+    if (messages.count == 0)
+        return;
+    m_findings += checkSchemas(transfer);
+    const auto& index = m_inspection.index;
+    const bool areAllLookedUp =
+        !transfer.isSample && messages.tombstones == messages.count && index && index->gap().isEmpty();
+    if (!areAllLookedUp)
+        m_findings += checkPartitioner(transfer);
+}
+
+Result<AdmissionPointer> admit(operations::Context& context, Transfer transfer, operations::Plan& plan,
+                               const AdmissionPointer& earlier) {
+    const std::shared_ptr<Admission> admission(new Admission(std::move(transfer)));
+    admission->m_findings = checkLimits(admission->m_transfer, QDateTime::currentMSecsSinceEpoch());
+    if (earlier)
+        admission->m_inspection = earlier->m_inspection;
+    else if (!admission->isBlocked())
+        TRY(admission->inspect(context));
+    admission->m_transfer.visit = {}; // It may refer to the caller's variables.
+    if (!admission->m_transfer.checksOnlyLimits && !admission->isBlocked())
+        admission->checkConsumers();
+    admission->m_findings += admission->m_inspection.findings;
+    admission->admitMasks(context, plan);
+    return admission;
+}
+
+Result<void> addFindings(const QList<Finding>& findings, const QString& what, operations::Plan& plan) {
+    QStringList blockers;
+    for (const auto& finding : findings) {
+        if (finding.level == Finding::Level::Blocker)
+            blockers.append(finding.text);
+        else if (finding.level == Finding::Level::Warning)
+            plan.warnings.append(finding.text);
+        else
+            (finding.isUnchecked ? plan.consequences : plan.details).append(finding.text);
+    }
+    if (blockers.isEmpty())
+        return {};
+    return fail(std::ranges::find(findings, Finding::Level::Blocker, &Finding::level)->code, what,
+                blockers.join(u'\n'));
+}
+
+} // namespace models::sending

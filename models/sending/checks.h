@@ -1,0 +1,21 @@
+#pragma once
+// Inside models/sending: the checks that admit() makes of a summary of the messages. A broker refuses what breaks a
+// limit, but accepts another schema or partition silently, so only a plan can report those.
+
+#include "models/sending/finding.h"
+#include "models/sending/transfer.h"
+
+namespace models::sending {
+
+/// What the topic will refuse or alter. It is pure.
+QList<Finding> checkLimits(const Transfer& transfer, qint64 nowMs);
+/// Compares the partitioner with the one that placed the topic's keys. It is pure.
+QList<Finding> checkPartitioner(const Transfer& transfer);
+/// Compares the messages' schemas with those that the topic's consumers expect. It asks the schema registries. Only
+/// Transfer::schemaIds can make it return a blocker.
+QList<Finding> checkSchemas(const Transfer& transfer);
+
+/// Whether the producer compresses. A broker then applies its limit to a size that Samsa cannot foresee.
+bool compresses(const client::ClientConfig& config);
+
+} // namespace models::sending

@@ -1,0 +1,129 @@
+// checkLimits() of checks.h.
+#include "models/base/format.h"
+#include "models/base/names.h"
+#include "models/sending/checks.h"
+#include "models/sending/text.h"
+
+using namespace Qt::StringLiterals;
+
+namespace models::sending {
+namespace {
+
+using Level = Finding::Level;
+
+/// A copy that does not fit is refused, while other messages are a mistake in the command.
+Finding misfit(const Transfer& transfer, const QString& text) {
+    return {Level::Blocker, text, false, transfer.isCopy() ? ErrorCode::Refused : ErrorCode::Invalid};
+}
+
+QList<Finding> checkPartitionCount(const Transfer& transfer) {
+    const auto& target = transfer.target;
+    if (transfer.highestPartition < target.partitionCount)
+        return {};
+    if (!transfer.isCopy())
+        return {misfit(transfer, target.whyLacksPartition(transfer.highestPartition))};
+    return {misfit(transfer, Text::tr("To keep partitions, %1 needs %2; it has %3.")
+                                 .arg(target.topic)
+                                 .arg(transfer.highestPartition + 1)
+                                 .arg(target.partitionCount))};
+}
+
+QList<Finding> checkSize(const Transfer& transfer) {
+    const auto limit = transfer.target.messageBytesMax();
+    if (!limit)
+        return {};
+    const auto& messages = transfer.messages;
+    qint64 largest = messages.largestBytes;
+    if (largest > 0 && !compresses(transfer.config))
+        largest = std::max(messages.largestBatchBytes, largest + batchBytesOf({}));
+    if (largest > *limit)
+        return {{Level::Blocker,
+                 Text::tr("%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.")
+                     .arg(transfer.target.topic, format::count(*limit), format::count(largest))}};
+    if (transfer.source.messageBytesMax > *limit)
+        return {{Level::Warning, Text::tr("The topic accepts messages of at most %1 (max.message.bytes), the source up "
+                                          "to %2: sending stops at the first one that is larger.")
+                                     .arg(format::bytes(*limit), format::bytes(transfer.source.messageBytesMax))}};
+    return {};
+}
+
+QList<Finding> checkCompaction(const Transfer& transfer) {
+    const auto& target = transfer.target;
+    const bool lacksKeys = transfer.messages.keyless > 0;
+    if (!target.isCompacted() || (!lacksKeys && !transfer.isCopy()))
+        return {};
+    if (!lacksKeys)
+        return {{Level::Warning, Text::tr("%1 is compacted: only the newest message per key is kept, and a message "
+                                          "without a key stops the sending.")
+                                     .arg(target.topic)}};
+    QString text = target.whyNeedsKeys();
+    if (transfer.isStream)
+        text += u' ' + Text::tr("Give --key-separator or --key.");
+    else if (transfer.isCopy())
+        text += u' ' + Text::tr("Some of these have none.");
+    return {misfit(transfer, text)};
+}
+
+QList<Finding> checkTimestamps(const Transfer& transfer, qint64 nowMs) {
+    const auto& target = transfer.target;
+    const auto& messages = transfer.messages;
+    if (target.settings.value(u"message.timestamp.type"_s) == u"LogAppendTime") {
+        if (!transfer.hasTimestamps)
+            return {};
+        return {{Level::Warning,
+                 Text::tr("Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).")
+                     .arg(target.topic)}};
+    }
+    if (messages.oldestMs < 0 || (!transfer.hasTimestamps && !transfer.isCopy()))
+        return {};
+    // The broker's clock may differ. It takes or refuses all messages of a form alike, so they may be tried.
+    const Level refusal = transfer.isCopy() ? Level::Blocker : Level::Warning;
+    const qint64 ageMs = nowMs - messages.oldestMs;
+    QList<Finding> findings;
+    if (const auto retention = target.number(u"retention.ms"_s);
+        retention && *retention >= 0 && ageMs > *retention &&
+        target.settings.value(u"cleanup.policy"_s).contains(u"delete"))
+        findings.append({Level::Warning, Text::tr("%1 deletes messages older than %2 (retention.ms): old messages are "
+                                                  "deleted soon after they arrive.")
+                                             .arg(target.topic, format::duration(*retention))});
+    if (const auto before = target.number(u"message.timestamp.before.max.ms"_s); before && ageMs > *before)
+        findings.append({refusal, Text::tr("%1 refuses messages older than %2 (message.timestamp.before.max.ms).")
+                                      .arg(target.topic, format::duration(*before))});
+    if (const auto after = target.number(u"message.timestamp.after.max.ms"_s);
+        after && messages.newestMs - nowMs > *after)
+        findings.append(
+            {refusal,
+             Text::tr("%1 refuses messages from the future (message.timestamp.after.max.ms).").arg(target.topic)});
+    return findings;
+}
+
+} // namespace
+
+bool compresses(const client::ClientConfig& config) {
+    const auto namesCodec = [&config](const QString& name) {
+        return config.properties.value(name, u"none"_s).trimmed() != u"none";
+    };
+    return namesCodec(u"compression.type"_s) || namesCodec(u"compression.codec"_s);
+}
+
+QList<Finding> checkLimits(const Transfer& transfer, qint64 nowMs) {
+    const auto& target = transfer.target;
+    QList<Finding> findings = checkPartitionCount(transfer);
+    if (target.settings.isEmpty()) {
+        // A copy or a stream could fail halfway, with some of its messages sent.
+        const bool mayFailHalfway = transfer.isCopy() || transfer.isStream;
+        findings.append(
+            {mayFailHalfway ? Level::Warning : Level::Note,
+             Text::tr("The settings of %1 cannot be read, so its limits could not be checked.").arg(target.topic),
+             true});
+    }
+    findings += checkSize(transfer) + checkCompaction(transfer) + checkTimestamps(transfer, nowMs);
+    if (const auto& unsendable = transfer.messages.unsendable)
+        findings.append(misfit(transfer, Text::tr("%1: %2.").arg(unsendable->what, unsendable->why)));
+    if (isInternalTopic(target.topic))
+        findings.append({Level::Warning, Text::tr("Kafka or one of its services keeps its own data in this topic, and "
+                                                  "may fail on other messages.")});
+    return findings;
+}
+
+} // namespace models::sending

@@ -1,0 +1,259 @@
+#include "models/sending/sender.h"
+
+#include "models/base/format.h"
+#include "models/changes/masked_messages.h"
+#include "models/masking/substitute_finder.h"
+#include "models/sending/checks.h"
+#include "models/sending/text.h"
+#include "models/sending/tombstones.h"
+#include "models/wire/short_transaction.h"
+
+#include <algorithm>
+
+namespace models::sending {
+
+/// What the messages to one topic have to pass.
+struct Sender::Route {
+    explicit Route(AdmissionPointer admitted)
+        : admission(std::move(admitted)) {}
+
+    const AdmissionPointer admission;
+    const Transfer& transfer = admission->transfer();
+    const bool needsKeys = transfer.target.isCompacted();
+    const bool looksUpKeys = Tombstones::appliesTo(transfer);
+    const bool isCompressed = compresses(transfer.config);
+    const qint64 bytesMax = transfer.target.messageBytesMax().value_or(INT64_MAX);
+    Tombstones tombstones{transfer, admission->m_inspection.index};
+    bool searchesSubstitutes = false;
+    bool hasAdmittedMasks = transfer.areMasked || admission->needsPermission();
+    bool hasSentNull = false;
+    std::unique_ptr<masking::SubstituteFinder> finder;
+};
+
+Sender::Sender(const client::ApprovedPlan& approved, operations::Context& context,
+               const QList<AdmissionPointer>& admissions, Listener listener)
+    : m_approved(approved)
+    , m_context(context)
+    , m_listener(std::move(listener)) {
+    for (const auto& admission : admissions) {
+        auto& route = m_routes[admission->transfer().target.topic] = std::make_unique<Route>(admission);
+        route->searchesSubstitutes = Admission::mayHideSubstitutes(route->transfer, context.cluster()) &&
+                                     !route->hasAdmittedMasks && !admission->m_inspection.excludesSubstitutes;
+        for (const auto& finding : admission->findings())
+            m_heard.append(finding.text);
+    }
+    m_main = m_routes.at(admissions.first()->transfer().target.topic).get();
+}
+
+Sender::~Sender() = default;
+
+Sender::Route& Sender::routeTo(const QString& topic) {
+    if (topic.isEmpty())
+        return *m_main;
+    auto& route = m_routes[topic];
+    if (!route) { // A plan does not see every one of very many dead letters. Nothing is known of their topics.
+        Transfer transfer = m_main->transfer;
+        transfer.target = {.topic = topic};
+        route = std::make_unique<Route>(AdmissionPointer(new Admission(std::move(transfer))));
+        route->searchesSubstitutes = Admission::mayHideSubstitutes(route->transfer, m_context.cluster());
+    }
+    return *route;
+}
+
+client::ClientConfig Sender::producerConfig() const {
+    const Transfer& transfer = m_main->transfer;
+    const auto partitioner = transfer.partitioner.partitioner;
+    const bool isConfigured = !partitioner || partitioner == client::partitionerOf(transfer.config);
+    return isConfigured ? transfer.config : client::withPartitioner(transfer.config, *partitioner);
+}
+
+client::BulkProducer::Options Sender::withSizes(client::BulkProducer::Options options) const {
+    constexpr qint64 kUsualBytesMax = 1 << 20;
+    const auto limit = m_main->transfer.target.messageBytesMax();
+    const bool hasOneTopic = m_routes.size() == 1 && m_routes.contains(options.topic);
+    if (limit && hasOneTopic) {
+        options.messageBytesMax = *limit;
+        return options;
+    }
+    options.fillsBatches = false;
+    options.messageBytesMax = std::max(kUsualBytesMax, m_main->transfer.source.messageBytesMax);
+    for (const auto& [topic, route] : m_routes) {
+        if (const auto own = route->transfer.target.messageBytesMax()) {
+            options.messageBytesMax = std::max(options.messageBytesMax, *own);
+            options.batchBytesMax = std::min(options.batchBytesMax, *own);
+        }
+    }
+    return options;
+}
+
+Result<void> Sender::checkAdmitted() const {
+    operations::Plan unused;
+    for (const auto& [topic, route] : m_routes)
+        TRY(addFindings(route->admission->findings(), {}, unused));
+    return {};
+}
+
+Result<void> Sender::open(client::BulkProducer::Options options) {
+    TRY(checkAdmitted());
+    m_producer.reset();
+    m_producer = TRY(client::BulkProducer::open(m_approved, producerConfig(), withSizes(std::move(options))));
+    return {};
+}
+
+bool Sender::openShort(const QString& topic, const QString& transactionalId, qint64 batchBytes) {
+    const auto sizes = withSizes({.topic = topic, .transactionalId = transactionalId});
+    m_producer.reset();
+    if (checkAdmitted() && batchBytes < std::min(sizes.batchBytesMax, sizes.messageBytesMax))
+        m_producer = wire::openShortTransaction(m_approved, producerConfig(), topic, transactionalId);
+    return m_producer != nullptr;
+}
+
+Result<void> Sender::initTransactions(std::chrono::milliseconds timeout) {
+    return m_producer->initTransactions(timeout);
+}
+
+Result<void> Sender::commit(const QString& group, const QList<client::CommittedOffset>& offsets,
+                            std::chrono::milliseconds timeout) {
+    return m_producer->commit(group, offsets, timeout);
+}
+
+std::optional<QList<client::BulkProducer::Loss>> Sender::settle(std::chrono::milliseconds timeout) {
+    auto* producer = dynamic_cast<client::BulkProducer*>(m_producer.get());
+    return producer != nullptr ? producer->settle(timeout) : std::nullopt;
+}
+
+bool Sender::warn(const QString& text) {
+    if (text.isEmpty() || m_heard.contains(text))
+        return false;
+    m_heard.append(text);
+    if (m_listener.warn)
+        m_listener.warn(text);
+    else
+        m_notes.append(text);
+    return true;
+}
+
+std::unexpected<Error> Sender::refuse(ErrorCode code, const QString& why) {
+    m_hasRefused = true;
+    return fail(code, {}, why);
+}
+
+Result<void> Sender::admitMasked(const QStringList& fields) {
+    return m_main->hasAdmittedMasks ? Result<void>() : admitMasked(*m_main, fields);
+}
+
+Result<void> Sender::admitMasked(Route& route, const QStringList& fields) {
+    const Transfer& transfer = route.transfer;
+    operations::Plan plan;
+    const auto admitted = changes::admitMessages(m_context, plan,
+                                                 {.topics = {transfer.target.topic},
+                                                  .areMasked = true,
+                                                  .isAllowed = transfer.allowsMasked,
+                                                  .mayBeRepair = transfer.source.topic.isEmpty(),
+                                                  .fields = fields});
+    if (!admitted)
+        return refuse(admitted.error().code, admitted.error().why);
+    changes::rememberMaskedTopics(m_context, plan);
+    for (const auto& warning : std::as_const(plan.warnings))
+        warn(warning);
+    route.hasAdmittedMasks = true;
+    route.searchesSubstitutes = false;
+    return {};
+}
+
+Result<void> Sender::checkSubstitutes(Route& route, const client::Record& record) {
+    if (!route.finder) {
+        route.finder = TRY(masking::SubstituteFinder::open(m_context, route.transfer.target.topic));
+        route.searchesSubstitutes = route.finder->isActive();
+    }
+    const bool wasInDoubt = route.finder->isInDoubt();
+    if (const QStringList fields = route.finder->find(record); !fields.isEmpty())
+        return admitMasked(route, fields);
+    const bool isNewDoubt = !wasInDoubt && route.finder->isInDoubt();
+    if (!isNewDoubt || route.transfer.allowsMasked || route.transfer.origin == Transfer::Origin::Form)
+        return {};
+    if (warn(Admission::doubtText(m_context.cluster())) && m_listener.agrees && !m_listener.agrees())
+        return refuse(ErrorCode::Refused, Text::tr("it was not confirmed"));
+    return {};
+}
+
+Result<void> Sender::check(Route& route, const client::Record& record) {
+    const QString& topic = route.transfer.target.topic;
+    if (route.needsKeys && !record.key)
+        return refuse(ErrorCode::Invalid, Text::tr("it has no key, and %1 is compacted").arg(topic));
+    // No message is near the limit unless its content or its headers are, and few are.
+    constexpr qint64 kOverheadBytesMax = 100, kHeaderOverheadBytesMax = 10;
+    const qint64 contentBytes = record.sizeBytes();
+    if (contentBytes + kOverheadBytesMax + kHeaderOverheadBytesMax * record.headers.size() > route.bytesMax)
+        if (const qint64 bytes = route.isCompressed ? contentBytes : batchBytesOf(record); bytes > route.bytesMax)
+            return refuse(ErrorCode::Refused,
+                          Text::tr("it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)")
+                              .arg(format::count(bytes), topic, format::count(route.bytesMax)));
+    return route.searchesSubstitutes ? checkSubstitutes(route, record) : Result<void>();
+}
+
+template <class Deliver>
+Result<void> Sender::pass(Route& route, const client::Record& record, int partition, const Deliver& deliver) {
+    TRY(check(route, record));
+    const Transfer& transfer = route.transfer;
+    const bool isFirstNull = !record.value && !std::exchange(route.hasSentNull, true);
+    if (isFirstNull && !transfer.target.mayBeCompacted() && !transfer.isCopy())
+        warn(notCompactedText(transfer.target.topic));
+    if (!route.looksUpKeys || !record.key)
+        return deliver(record, partition);
+    if (record.value) {
+        route.tombstones.noteValue(*record.key);
+        return deliver(record, partition);
+    }
+    const auto places = route.tombstones.place(*record.key, partition);
+    if (!places)
+        return refuse(places.error().code, places.error().why);
+    if (isFirstNull)
+        warn(route.tombstones.uncheckedText());
+    client::Record tombstone = record;
+    for (const auto& place : *places) {
+        tombstone.key = place.key;
+        TRY(deliver(tombstone, place.partition));
+    }
+    return {};
+}
+
+Result<void> Sender::send(const client::Record& record, int partition, const std::function<bool()>& keepWaiting,
+                          const QString& topic) {
+    return pass(routeTo(topic), record, partition, [&](const client::Record& message, int place) {
+        return m_producer->send(message, place, keepWaiting, topic);
+    });
+}
+
+Result<QList<client::Delivery>> Sender::sendAlone(const client::Record& record, int partition) {
+    TRY(checkAdmitted());
+    QList<client::Delivery> deliveries;
+    const auto deliver = [&](client::Record message, int place) -> Result<void> {
+        message.partition = place;
+        const QString& topic = m_main->transfer.target.topic;
+        deliveries.append(TRY(client::sendOne(m_approved, producerConfig(), topic, std::move(message))));
+        return {};
+    };
+    TRY(pass(*m_main, record, partition, deliver));
+    return deliveries;
+}
+
+QStringList Sender::notes() const {
+    QStringList notes = m_notes;
+    for (const auto& [topic, route] : m_routes)
+        for (const auto& finding : route->hasSentNull ? route->tombstones.findings() : QList<Finding>())
+            if (!m_heard.contains(finding.text))
+                notes.append(finding.text);
+    return notes;
+}
+
+QStringList Sender::keyNotes() const {
+    QStringList notes;
+    for (const auto& [topic, route] : m_routes)
+        for (const auto& line : route->tombstones.lines())
+            if (!route->admission->lines().contains(line))
+                notes.append(Text::tr("%1: %2").arg(line.what, line.after));
+    return notes;
+}
+
+} // namespace models::sending

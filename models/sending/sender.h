@@ -1,0 +1,88 @@
+#pragma once
+// The run's part of sending: the only way to a producer. Each message passes the checks that a plan can make only of a
+// sample, and each tombstone is led to its key. The calls block, and one worker makes them.
+//
+//     Sender sender(approved, context, {admission});
+//     TRY(sender.open({.topic = topic, .transactionalId = {}}));
+//     sender.begin();  sender.send(...) x N;  sender.commit(...);
+
+#include "models/client/bulk_producer.h"
+#include "models/client/producer.h"
+#include "models/sending/admission.h"
+
+#include <map>
+
+namespace models::sending {
+
+/// Hears of a warning as soon as a message reveals it, and of each warning once. Both functions may be null.
+struct Listener {
+    std::function<void(const QString&)> warn = {};
+    std::function<bool()> agrees = {}; ///< Asked after a warning of harm that the next message may do.
+};
+
+class Sender final : public client::PortionProducer {
+public:
+    /// There is an admission for each topic, and at least one. `approved` and `context` must outlive it.
+    Sender(const client::ApprovedPlan& approved, operations::Context& context,
+           const QList<AdmissionPointer>& admissions, Listener listener = {});
+    ~Sender() override;
+
+    /// Sends a single message without open(). A tombstone may arrive in several partitions.
+    Result<QList<client::Delivery>> sendAlone(const client::Record& record, int partition);
+
+    /// Replaces the producer. The sizes in `options` are taken from the topics.
+    Result<void> open(client::BulkProducer::Options options);
+    /// Replaces the producer by one for a few messages (wire/short_transaction.h), if that can take them.
+    bool openShort(const QString& topic, const QString& transactionalId, qint64 batchBytes);
+
+    /// Applies the rule for masked messages, because the next one is marked as masked.
+    Result<void> admitMasked(const QStringList& fields = {});
+    /// Whether the last error was Samsa's own refusal of a message, so that another attempt is of no use. Its reason is
+    /// a clause about that message, such as "it has no key, …".
+    [[nodiscard]] bool hasRefused() const { return m_hasRefused; }
+    /// As BulkProducer::settle(), after open().
+    std::optional<QList<client::BulkProducer::Loss>> settle(std::chrono::milliseconds timeout);
+
+    /// What neither the plan nor the listener has heard. These sentences quote no message.
+    [[nodiscard]] QStringList notes() const;
+    /// The keys that these notes are about, one in each line.
+    [[nodiscard]] QStringList keyNotes() const;
+
+    [[nodiscard]] bool idempotent() const override { return m_producer->idempotent(); }
+    Result<void> initTransactions(std::chrono::milliseconds timeout) override;
+    [[nodiscard]] bool isLocked() const override { return m_producer->isLocked(); }
+    Result<void> begin() override { return m_producer->begin(); }
+    Result<void> send(const client::Record& record, int partition, const std::function<bool()>& keepWaiting,
+                      const QString& topic) override;
+    Result<void> commit(const QString& group, const QList<client::CommittedOffset>& offsets,
+                        std::chrono::milliseconds timeout) override;
+    Result<void> abort(std::chrono::milliseconds timeout) override { return m_producer->abort(timeout); }
+    [[nodiscard]] client::Arrivals arrivals() const override { return m_producer->arrivals(); }
+
+private:
+    struct Route;
+    Route& routeTo(const QString& topic);
+    [[nodiscard]] client::ClientConfig producerConfig() const;
+    [[nodiscard]] client::BulkProducer::Options withSizes(client::BulkProducer::Options options) const;
+    Result<void> checkAdmitted() const;
+    Result<void> check(Route& route, const client::Record& record);
+    Result<void> checkSubstitutes(Route& route, const client::Record& record);
+    Result<void> admitMasked(Route& route, const QStringList& fields);
+    /// The step that every message takes. `deliver` gets the message and its partition, once for each place.
+    template <class Deliver>
+    Result<void> pass(Route& route, const client::Record& record, int partition, const Deliver& deliver);
+    /// Returns false if the user has heard it before.
+    bool warn(const QString& text);
+    std::unexpected<Error> refuse(ErrorCode code, const QString& why);
+
+    const client::ApprovedPlan& m_approved;
+    operations::Context& m_context;
+    const Listener m_listener;
+    std::map<QString, std::unique_ptr<Route>> m_routes; ///< By topic.
+    Route* m_main = nullptr;                            ///< That of the first admission.
+    std::unique_ptr<client::PortionProducer> m_producer;
+    QStringList m_heard, m_notes;
+    bool m_hasRefused = false;
+};
+
+} // namespace models::sending

@@ -1,0 +1,222 @@
+#include "models/sending/tombstones.h"
+
+#include "models/base/format.h"
+#include "models/sending/text.h"
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace models::sending {
+namespace {
+
+constexpr std::size_t kSentKeyBits = 1 << 25;
+constexpr qsizetype kNotedTombstonesMax = 200'000;
+constexpr std::size_t kMissingKeysMax = 200'000;
+constexpr qsizetype kKeysListed = 5;
+
+std::size_t bitOfKey(const QByteArray& key) {
+    return std::hash<std::string_view>()({key.constData(), static_cast<std::size_t>(key.size())}) % kSentKeyBits;
+}
+
+/// "partition 3, offset 17, written 2026-11-26 14:00:00"
+QString whereStored(const StoredKey& value) {
+    const QString place = Text::tr("partition %1, offset %2").arg(value.partition).arg(value.offset);
+    return value.timestampMs < 0 ? place : Text::tr("%1, written %2").arg(place, format::dateTime(value.timestampMs));
+}
+
+/// "0, 2, 5". The values are sorted by partition.
+QString partitionsOf(const QList<StoredKey>& values) {
+    QStringList partitions;
+    for (const auto& value : values)
+        if (const QString number = QString::number(value.partition);
+            partitions.isEmpty() || partitions.last() != number)
+            partitions.append(number);
+    return partitions.join(u", ");
+}
+
+} // namespace
+
+QString notCompactedText(const QString& topic) {
+    return Text::tr("%1 is not compacted, so a tombstone deletes nothing. Consumers receive it as a null value.")
+        .arg(topic);
+}
+
+Tombstones::Tombstones(const Transfer& transfer, std::shared_ptr<KeyIndex> index)
+    : m_transfer(transfer)
+    , m_index(std::move(index)) {}
+
+bool Tombstones::appliesTo(const Transfer& transfer) {
+    return !transfer.checksOnlyLimits && transfer.target.mayBeCompacted();
+}
+
+void Tombstones::noteValue(const QByteArray& key) {
+    if (m_sentKeys.empty())
+        m_sentKeys.resize(kSentKeyBits);
+    m_sentKeys[bitOfKey(key)] = true;
+}
+
+bool Tombstones::hasSent(const QByteArray& key) const {
+    return !m_sentKeys.empty() && m_sentKeys[bitOfKey(key)];
+}
+
+void Tombstones::lookUp(const QByteArrayList& keys, KeyIndex::Scope scope) {
+    m_index = std::make_shared<KeyIndex>(m_transfer.config, m_transfer.target.topic, keys, scope);
+    if (!m_transfer.target.isNew)
+        m_index->read();
+}
+
+void Tombstones::note(const client::Record& record, int partition) {
+    if (record.key && record.value)
+        noteValue(*record.key);
+    else if (record.key && m_noted.size() <= kNotedTombstonesMax)
+        m_noted.append({*record.key, partition, hasSent(*record.key)});
+}
+
+bool Tombstones::lookUpNoted() {
+    if (m_noted.isEmpty() || m_noted.size() > kNotedTombstonesMax)
+        return m_noted.isEmpty();
+    QByteArrayList keys;
+    for (const auto& tombstone : std::as_const(m_noted))
+        keys.append(tombstone.key);
+    lookUp(keys, KeyIndex::Scope::TheseKeys);
+    for (const auto& tombstone : std::as_const(m_noted))
+        route(tombstone);
+    return true;
+}
+
+Result<QList<TombstonePlace>> Tombstones::place(const QByteArray& key, int partition) {
+    // A plan may have waited for its approval, and a stream may run for days.
+    const bool mayBeOutdated = m_transfer.isStream || !m_hasPlaced;
+    if (!m_index || !m_index->covers(key))
+        lookUp({key}, KeyIndex::Scope::AllKeys);
+    else if (mayBeOutdated && m_index->isStale())
+        m_index->read();
+    m_hasPlaced = true;
+    const bool isGuess = partition < 0 && m_transfer.target.partitionCount > 1 && !m_index->gap().isEmpty() &&
+                         !m_transfer.partitioner.isKnown() && m_index->find(key).isEmpty();
+    if (m_transfer.isStream && isGuess)
+        return fail(ErrorCode::Refused, {},
+                    Text::tr("it is a tombstone, and Samsa can neither find its key in %1 (%2) nor tell which "
+                             "partitioner placed it. In another partition it would delete nothing, so give "
+                             "--partitioner or --partition")
+                        .arg(m_transfer.target.topic, m_index->gap()));
+    return route({key, partition, hasSent(key)});
+}
+
+bool Tombstones::reaches(const Tombstone& tombstone, const StoredKey& value, bool isExactKeyKnown) const {
+    if (tombstone.partition >= 0 && tombstone.partition != value.partition)
+        return false;
+    if (value.bytes == tombstone.key || m_transfer.encodesKeys)
+        return true;
+    // An application that moves to a new schema writes the new key and deletes the old one. A copy of that tombstone
+    // must not delete the new key. So given bytes stand for others only if nothing suggests such a history.
+    return !isExactKeyKnown && !m_transfer.isResumed && !hasSent(value.bytes);
+}
+
+QList<TombstonePlace> Tombstones::route(const Tombstone& tombstone) {
+    const auto stored = m_index->find(tombstone.key);
+    const bool isComplete = m_index->gap().isEmpty();
+    const bool isExactKeyKnown =
+        tombstone.followsValue || std::ranges::count(stored, tombstone.key, &StoredKey::bytes) > 0;
+    QList<TombstonePlace> places;
+    for (const auto& value : stored) {
+        const std::pair position(value.partition, value.offset);
+        if (value.hasValue && reaches(tombstone, value, isExactKeyKnown)) {
+            places.append({value.bytes, value.partition});
+            m_deleted.insert(position, value);
+            m_kept.remove(position);
+        } else if (value.hasValue && !m_deleted.contains(position)) {
+            m_kept.insert(position, value);
+        }
+    }
+    const bool isMissing = isComplete && !tombstone.followsValue && std::ranges::none_of(stored, &StoredKey::hasValue);
+    if (isMissing && m_missing.size() < kMissingKeysMax)
+        m_missing.insert(tombstone.key);
+
+    // It also goes where a value with its key would go, unless every value is accounted for.
+    const int usual = tombstone.partition >= 0
+                          ? tombstone.partition
+                          : m_transfer.partitioner.partitionOf(tombstone.key, m_transfer.target.partitionCount);
+    const bool hasUsualPlace = std::ranges::any_of(
+        places, [&](const TombstonePlace& place) { return place.partition == usual && place.key == tombstone.key; });
+    if (!hasUsualPlace && (places.isEmpty() || tombstone.followsValue || !isComplete))
+        places.append({tombstone.key, tombstone.partition});
+    return places;
+}
+
+QString Tombstones::deletedText() const {
+    const QString& topic = m_transfer.target.topic;
+    if (!m_transfer.target.isCompacted())
+        return Text::tr("Samsa cannot tell whether %1 is compacted. If it is not, a tombstone deletes nothing.")
+            .arg(topic);
+    if (m_deleted.isEmpty())
+        return {};
+    if (m_deleted.size() == 1)
+        return Text::tr("A tombstone deletes its key's value in %1 (%2).").arg(topic, whereStored(m_deleted.first()));
+    return Text::tr("Tombstones delete %1 values in %2 (partitions: %3).")
+        .arg(format::count(m_deleted.size()), topic, partitionsOf(m_deleted.values()));
+}
+
+QString Tombstones::keptText() const {
+    if (m_kept.isEmpty())
+        return {};
+    const QString& topic = m_transfer.target.topic;
+    const QString fact = m_kept.size() == 1
+                             ? Text::tr("The key of a tombstone has a value in another partition or under another "
+                                        "schema ID, which stays in %1 (%2).")
+                                   .arg(topic, whereStored(m_kept.first()))
+                             : Text::tr("The keys of tombstones have %1 values in other partitions or under other "
+                                        "schema IDs, which stay in %2 (partitions: %3).")
+                                   .arg(format::count(m_kept.size()), topic, partitionsOf(m_kept.values()));
+    return fact + u' ' + Text::tr("To delete a key wherever it is, use samsa send --tombstone without a partition.");
+}
+
+QString Tombstones::missingText() const {
+    const QString& topic = m_transfer.target.topic;
+    if (m_missing.empty() || m_transfer.target.isNew)
+        return {};
+    if (m_missing.size() == 1)
+        return Text::tr("One tombstone deletes nothing, because Samsa found no such key with a value in %1.")
+            .arg(topic);
+    const QString count = format::count(std::ssize(m_missing));
+    return Text::tr("%1 tombstones delete nothing, because Samsa found no such keys with a value in %2.")
+        .arg(m_missing.size() < kMissingKeysMax ? count : Text::tr("At least %1").arg(count), topic);
+}
+
+QString Tombstones::uncheckedText() const {
+    if (!m_index || m_index->gap().isEmpty())
+        return {};
+    return Text::tr("Samsa could not look for the keys of tombstones in all of %1 (%2). A value in another partition "
+                    "or under another schema ID may stay.")
+        .arg(m_transfer.target.topic, m_index->gap());
+}
+
+QList<Finding> Tombstones::findings() const {
+    QList<Finding> findings;
+    if (m_index)
+        for (const QString& text : {deletedText(), keptText(), missingText(), uncheckedText()})
+            if (!text.isEmpty())
+                findings.append({Finding::Level::Warning, text});
+    return findings;
+}
+
+QList<operations::PlanLine> Tombstones::lines() const {
+    // The keys of a topic may be masked, while those of a form or a file are the user's own.
+    if (!m_transfer.source.topic.isEmpty())
+        return {};
+    QList<operations::PlanLine> lines;
+    const auto list = [&](const QString& what, const Values& values) {
+        auto value = values.cbegin();
+        for (qsizetype i = 0; i < kKeysListed && value != values.cend(); ++i, ++value)
+            lines.append({what, {}, u"%1 (%2)"_s.arg(m_index->shown(value->bytes), whereStored(*value)), {}, true});
+    };
+    list(m_transfer.target.isCompacted() ? Text::tr("deletes") : Text::tr("found"), m_deleted);
+    list(Text::tr("stays"), m_kept);
+    auto key = m_missing.cbegin();
+    for (qsizetype i = 0; i < kKeysListed && key != m_missing.cend() && !m_transfer.target.isNew; ++i, ++key)
+        lines.append({Text::tr("not found"), {}, m_index->shown(*key), {}, true});
+    return lines;
+}
+
+} // namespace models::sending
