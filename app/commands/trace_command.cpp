@@ -6,7 +6,9 @@
 #include "app/common/open_cluster.h"
 #include "app/common/progress_line.h"
 #include "app/common/terminal.h"
+#include "embedded-broker/platform/terminal.h"
 #include "models/messages/json_lines.h"
+#include "models/search/coverage.h"
 #include "models/search/trace.h"
 #include "models/serdes/decode.h"
 #include "models/trace/story_text.h"
@@ -50,20 +52,40 @@ std::string membersOfStep(const models::trace::Step& step) {
     return members;
 }
 
-/// `problems` gets the reasons why hits could not be decoded.
-std::string lineOfStep(const models::trace::Step& step, bool decode, QStringList& problems) {
+std::string lineOfStep(const models::trace::Step& step, bool decode, models::search::Reasons& undecoded) {
     const auto& hit = step.hit;
     std::string line;
     models::messages::appendJsonLine(line, hit.topic.toStdString(), hit.record);
     if (decode)
         if (const QString why =
                 models::messages::appendDecoded(line, hit.record, *hit.decoders.key, *hit.decoders.value);
-            !why.isEmpty() && !problems.contains(why))
-            problems.append(why);
+            !why.isEmpty())
+            undecoded.add(why);
     line.replace(line.rfind('}'), std::string::npos, R"(,"matched":[)");
     for (const auto& place : hit.places)
         models::messages::appendJsonText(line.append(line.ends_with('[') ? "" : ","), place.toStdString());
     return line + ']' + membersOfStep(step) + "}\n";
+}
+
+bool printOnStdout(const std::string& text) {
+    return std::fwrite(text.data(), 1, text.size(), stdout) == text.size();
+}
+
+/// Returns the errno of a write that has failed, or 0.
+int flushStdout() {
+    return std::fflush(stdout) != 0 || std::ferror(stdout) != 0 ? errno : 0;
+}
+
+/// Returns the gaps of the messages that could not be decoded.
+QStringList printJsonLines(const models::trace::Story& story, bool decode) {
+    QMap<QString, models::search::Coverage> byTopic;
+    for (const auto& step : story.steps) {
+        auto& coverage = byTopic[step.hit.topic];
+        coverage.topic = step.hit.topic;
+        if (!printOnStdout(lineOfStep(step, decode, coverage.undecoded)))
+            break;
+    }
+    return models::search::caveatsOf(byTopic.values(), story.steps.size()).gaps;
 }
 
 } // namespace
@@ -71,8 +93,8 @@ std::string lineOfStep(const models::trace::Step& step, bool decode, QStringList
 Syntax traceSyntax() {
     Syntax syntax{.command = u"trace"_s,
                   .summary = u"Find an ID in many topics. It must be a whole word in a key, a header or a decoded "
-                             "value. The committed messages are printed in time order, as samsa search prints them, "
-                             "and \"matched\" lists where each one has the ID."_s,
+                             "value. A terminal shows the committed messages as a timeline. A pipe gets them in time "
+                             "order, as samsa search prints them, and \"matched\" lists where each one has the ID."_s,
                   .examples = {{u"A-1042"_s}, {u"A-1042"_s, u"-t"_s, u"shop.*"_s, u"--from"_s, u"2 h ago"_s}},
                   .printsLines = true};
     syntax.add("ID", "An order number, a trace ID, or any other text.").required();
@@ -116,27 +138,33 @@ models::Result<int> runTrace(const Parsed& parsed) {
     auto result =
         models::trace::readStory(TRY(trace.run(context, models::trace::sentWithin(order.times, context))), context);
     progress.reset();
-    for (const auto& step : std::as_const(result.steps))
-        if (const std::string line = lineOfStep(step, decodes, result.gaps);
-            std::fwrite(line.data(), 1, line.size(), stdout) != line.size())
-            break;
-    if ((std::fflush(stdout) != 0 || std::ferror(stdout) != 0) && errno != EPIPE)
+    const bool isForPeople = platform::isTerminal(platform::kStandardOutput) && !parsed.json() && !decodes;
+    if (!isForPeople)
+        result.gaps += printJsonLines(result, decodes);
+    const bool hasSummary = !isQuiet && !result.steps.isEmpty() && !isInterrupted;
+    const int writeError = flushStdout();
+    if (hasSummary)
+        models::trace::addReaders(result, models::trace::readGroups(context).get());
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    if (writeError != 0 && writeError != EPIPE)
         return models::fail(models::ErrorCode::Storage, u"cannot write to standard output"_s,
-                            QString::fromLocal8Bit(std::strerror(errno)));
-    for (const auto& gap : std::as_const(result.gaps))
-        common::printToStderr(u"the trace is incomplete: "_s + gap);
+                            QString::fromLocal8Bit(std::strerror(writeError)));
+    if (isForPeople && printOnStdout(models::trace::toText(result, order.id, nowMs).toStdString()))
+        (void)flushStdout();
+    const models::search::Caveats caveats{result.gaps, result.notes};
+    for (const auto& line : caveats.lines())
+        common::printToStderr(line);
     if (!isQuiet)
         common::printToStderr(traceProgressText(trace.progress()));
     if (result.insideWords > 0 && (!isQuiet || result.steps.isEmpty()))
         common::printToStderr(
             u"%1 more have it only inside a longer word; samsa search --text finds those"_s.arg(result.insideWords));
-    if (!isQuiet && !result.steps.isEmpty() && !isInterrupted) {
-        models::trace::addReaders(result, models::trace::readGroups(context).get());
-        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    if (hasSummary)
         common::printToStderr(models::serdes::safeText(models::trace::headline(result, nowMs) + u' ' +
                                                        models::trace::summary(result, nowMs)));
-    }
-    return isInterrupted ? kInterrupted : result.gaps.isEmpty() ? kOk : kIncomplete;
+    if (isInterrupted)
+        return kInterrupted;
+    return caveats.isComplete() ? kOk : kIncomplete;
 }
 
 } // namespace app::commands

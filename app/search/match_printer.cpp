@@ -16,7 +16,6 @@ using namespace std::chrono_literals;
 constexpr std::size_t kWriteBytes = 64 << 10;
 constexpr std::size_t kSortedBytesMax = 32 << 20; ///< A larger tail is sorted in pieces of this size.
 constexpr auto kWriteWait = 20ms;                 ///< A match is not kept back for longer.
-constexpr int kReportedProblemsMax = 20;
 
 } // namespace
 
@@ -26,8 +25,7 @@ bool isWorthWaitingFor(const Error& error) {
         error.code);
 }
 
-MatchPrinter::MatchPrinter(const Request& request, const QString& topic, const models::search::Decoders& decoders,
-                           const masking::Masks& masks)
+MatchPrinter::MatchPrinter(const Request& request, const QString& topic, const models::search::Decoders& decoders)
     : m_request(request)
     , m_topic(topic.toStdString())
     , m_decoding(request.decode || request.decodesBinary
@@ -38,39 +36,27 @@ MatchPrinter::MatchPrinter(const Request& request, const QString& topic, const m
     , m_sorts(request.tail.has_value()) {
     for (auto& worker : m_workers)
         worker.message.topic = m_topic;
-    maskWith(masks, decoders);
-}
-
-void MatchPrinter::maskWith(const masking::Masks& masks, const models::search::Decoders& decoders) {
-    const QString topic = QString::fromStdString(m_topic);
-    for (auto& worker : m_workers)
-        worker.masker = masks.mayApplyTo(topic)
-                            ? std::make_unique<masking::Masker>(masks, topic, decoders.key, decoders.value)
-                            : nullptr;
 }
 
 void MatchPrinter::append(std::string& lines, const messages::MessageView& message) {
-    if (message.isWithheld())
-        withheld.add(message.mask->withheld);
     if (!m_request.format)
         messages::appendJsonLine(lines, message);
     const QString why = m_request.format ? m_request.format->append(lines, message, m_decoding, m_isTerminal)
                                          : messages::appendDecoded(lines, message, m_decoding);
-    if (!why.isEmpty())
-        undecoded.add(why);
+    if (!why.isEmpty()) // A line of JSON has all of the bytes, so nothing is missing unless --decode asks for more.
+        countUndecoded(why, !m_request.format && !m_request.decode && why == messages::kUnknownFormat);
 }
 
 void MatchPrinter::match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& record) {
     if (m_request.count)
         return;
-    auto& [lines, message, masker] = m_workers[static_cast<std::size_t>(worker)];
+    auto& [lines, message] = m_workers[static_cast<std::size_t>(worker)];
     message.assign(batch, record);
-    if (masker && masker->appliesTo(message.headers)) {
-        if (!masker->isActive() && m_request.format && !m_request.quiet && !m_hasMaskedLetters.exchange(true))
-            common::printToStderr(
-                u"%1 holds dead letters of masked topics, so those are not the original messages"_s.arg(
-                    QString::fromStdString(m_topic)));
-        append(lines, message.assign(masker->maskOrWithhold(wire::recordOf(batch, record))));
+    if (needsMask(worker, message.headers)) {
+        const client::Record shown = masked(worker, wire::recordOf(batch, record));
+        message.assign(shown);
+        message.transaction = batch.transaction;
+        append(lines, message);
     } else {
         append(lines, message);
     }
@@ -98,22 +84,17 @@ void MatchPrinter::flush(int worker) {
         write();
 }
 
-void MatchPrinter::problem(const wire::ScanProblem& problem) {
-    const std::lock_guard lock(m_mutex);
-    const bool isHeldBack = models::search::isOpenTransaction(problem);
-    if (m_request.follow && (isHeldBack || (problem.from >= 0 && problem.to < 0))) {
-        if (isWorthWaitingFor(problem.error))
-            return reportDelay(problem);
+bool MatchPrinter::waitsFor(const wire::ScanProblem& problem) {
+    const bool concernsTheRest = problem.from >= 0 && problem.to < 0;
+    if (!m_request.follow || !concernsTheRest)
+        return false;
+    if (!isWorthWaitingFor(problem.error)) {
         isStuck = true;
+        return false;
     }
-    ++(isHeldBack ? heldBack : problems);
-    if (problems + heldBack > kReportedProblemsMax && !m_request.follow)
-        return;
-    QString where;
-    if (problem.from >= 0)
-        where = problem.to < 0 ? u" from offset %1 on"_s.arg(problem.from)
-                               : u", offsets %1 to %2,"_s.arg(problem.from).arg(problem.to - 1);
-    common::printToStderr(u"partition %1%2 not read: %3"_s.arg(problem.partition).arg(where, problem.error.toString()));
+    const std::lock_guard lock(m_mutex);
+    reportDelay(problem);
+    return true;
 }
 
 void MatchPrinter::reportDelay(const wire::ScanProblem& problem) {
@@ -126,11 +107,10 @@ void MatchPrinter::reportDelay(const wire::ScanProblem& problem) {
 }
 
 void MatchPrinter::remoteData(qint64 offsets) {
-    common::printToStderr((m_request.localOnly
-                               ? u"%1: skipping the oldest %2 offsets, which are in remote storage"_s
-                               : u"%1: warning: the oldest %2 offsets are in remote storage, which is slow to read and "
-                                 "may be billed; --local-only skips them"_s)
-                              .arg(QString::fromStdString(m_topic), QString::number(offsets)));
+    if (!m_request.localOnly)
+        common::printToStderr(
+            u"%1: warning: the oldest %2 offsets are in remote storage, which is slow to read and may "
+            "be billed; --local-only skips them"_s.arg(QString::fromStdString(m_topic), QString::number(offsets)));
 }
 
 void MatchPrinter::tick() {

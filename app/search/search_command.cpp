@@ -29,6 +29,7 @@ using namespace models;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 using common::printToStderr;
+using models::search::Caveats;
 using models::search::Pattern;
 using models::search::SearchEnd;
 using models::search::SearchProgress;
@@ -50,16 +51,6 @@ QString many(qint64 count, const char* one, const char* more) {
     return QStringLiteral("%1 %2").arg(count).arg(QLatin1String(count == 1 ? one : more));
 }
 
-/// Prints the headline and the reasons, if there are any. Returns whether there were.
-bool printUnread(const serdes::Unread& unread, const QString& headline) {
-    if (unread.count() == 0)
-        return false;
-    printToStderr(headline);
-    for (const auto& [why, count] : unread.reasons())
-        printToStderr(u"  %1: %2"_s.arg(count).arg(why));
-    return true;
-}
-
 /// Where a condition is wrong, shown under it.
 int wrongPattern(const QString& text, const models::search::ExpressionProblem& problem) {
     printToStderr(toText(problem));
@@ -77,8 +68,8 @@ std::unexpected<Error> outputRefused(int error) {
                     QString::fromLocal8Bit(std::strerror(error))));
 }
 
-/// Reads all keys of the topic, and limits the search to their newest messages. Returns whether it read them all.
-Result<bool> keepLatest(workbench::Cluster& cluster, const QString& topic, models::search::SearchOptions& options) {
+/// Reads all keys of the topic, and limits the search to their newest messages.
+Result<Caveats> keepLatest(workbench::Cluster& cluster, const QString& topic, models::search::SearchOptions& options) {
     auto context = cluster.context();
     models::sql::Reads reads(context, {.bytesMax = options.scan.bytesMax,
                                        .bytesPerSecond = options.scan.bytesPerSecond,
@@ -88,11 +79,9 @@ Result<bool> keepLatest(workbench::Cluster& cluster, const QString& topic, model
     options.accepts = [all = std::make_shared<const models::sql::OffsetLists>(*latest)](int partition, qint64 offset) {
         return all->contains(partition) && std::ranges::binary_search(all->at(partition), offset);
     };
-    for (const auto& note : reads.account.notes)
-        printToStderr(note);
-    for (const auto& gap : reads.account.gaps)
-        printToStderr(QStringLiteral("a key may have a newer message: ") + gap);
-    return reads.account.gaps.isEmpty();
+    reads.hasFound = true; // The search explains an empty result.
+    const auto report = reads.report();
+    return Caveats{report.gaps, report.notes};
 }
 
 /// Of all topics so far.
@@ -136,12 +125,15 @@ public:
         auto end = withProgress(nullptr, [this] { return m_run->readNew(m_topic, m_options); });
         m_printer->tick();
         if (!end && !m_totals.interrupted && end.error().code != ErrorCode::NotFound &&
-            isWorthWaitingFor(end.error())) {
-            m_printer->problem({-1, 0, -1, end.error()});
+            m_printer->waitsFor({-1, 0, -1, end.error()}))
             end = SearchEnd::Finished;
-        }
         TRY(conclude(end));
-        m_hasWarned = m_hasWarned || (!m_totals.over && printAllUnread()); // The report may be hours away.
+        // The report may be hours away. A line whose count has grown waits for it, but a new line does not.
+        const auto lines = caveats(m_run->coverage(), std::max<qint64>(1, m_counted.matched)).lines();
+        if (!m_totals.over && lines.size() > m_linesAtLastWarning) {
+            m_linesAtLastWarning = lines.size();
+            printOnce(lines);
+        }
         return {};
     }
 
@@ -154,21 +146,15 @@ public:
         if (isSlowToAsk())
             (void)client::waitForDestroyed(2s);
         const auto progress = m_run->progress();
-        const auto skipped = m_run->aside();
-        const auto [why, hasGaps] = ending();
-        const bool isIncomplete = printAllUnread() || hasGaps;
-        const QString prefix = namesTopic ? m_topic + u": "_s : QString();
+        const auto coverage = m_run->coverage();
+        const Caveats all = caveats(coverage, progress.matched);
+        printOnce(all.lines());
         if (isTalkative())
-            printToStderr(prefix + why + u": "_s + progressLine(progress));
-        else if (hasGaps && !m_request.reportsProgress)
-            printToStderr(prefix + why);
-        if (const QString aside = toText(skipped, progress.matched);
-            !aside.isEmpty() && (!m_request.quiet || progress.matched == 0 || skipped.hasCutLists ||
-                                 skipped.unknown > 0 || !skipped.mistake().isEmpty()))
-            printToStderr(aside);
+            printToStderr(u"%1%2: %3"_s.arg(namesTopic ? m_topic + u": "_s : QString(), ending(all.isComplete()),
+                                            progressLine(progress)));
         ++m_totals.searched;
-        m_totals.skipped.add(skipped);
-        return isIncomplete || !m_hasAllKeys ? kIncomplete : kOk;
+        m_totals.skipped.add(coverage.skipped);
+        return all.isComplete() ? kOk : kIncomplete;
     }
 
 private:
@@ -190,8 +176,9 @@ private:
             printToStderr(u"reading through librdkafka, which is slower: %1"_s.arg(scan->routeReason()));
         chooseOptions(config);
         if (m_request.latest)
-            m_hasAllKeys = TRY(keepLatest(cluster, m_topic, m_options));
-        m_printer.emplace(m_request, m_topic, m_decoders, m_masks);
+            m_ofLatest = TRY(keepLatest(cluster, m_topic, m_options));
+        m_printer.emplace(m_request, m_topic, m_decoders);
+        m_printer->maskWith(m_masks, m_topic, m_decoders);
         m_printer->onClosed = [this] { stop(); };
         m_run.emplace(std::move(scan), std::move(pattern), *m_printer);
         return {};
@@ -215,12 +202,15 @@ private:
         if (!masks || (masks->problem == m_masks.problem && masks->rules == m_masks.rules))
             return;
         // A deleted database looks like one without rules, so the last rule stays until the command is started again.
-        const bool losesOwnRules = m_masks.appliesTo(m_topic) && !masks->appliesTo(m_topic);
-        if (m_masks.problem.isEmpty() && (losesOwnRules || !masks->mayApplyTo(m_topic)))
+        const bool losesLastRule =
+            !masks->mayApplyTo(m_topic) || (m_masks.appliesTo(m_topic) && !masks->appliesTo(m_topic));
+        if (m_masks.problem.isEmpty() && losesLastRule)
             return;
+        const bool isNews = masks->problem != m_masks.problem || masks->rulesFor(m_topic) != m_masks.rulesFor(m_topic);
         m_masks = *masks;
-        m_printer->maskWith(m_masks, m_decoders);
-        announceMasks();
+        m_printer->maskWith(m_masks, m_topic, m_decoders);
+        if (isNews)
+            announceMasks();
     }
 
     void chooseOptions(const client::ClientConfig& config) {
@@ -229,7 +219,7 @@ private:
         m_options.partitions = QSet<int>(m_request.partitions.begin(), m_request.partitions.end());
         m_options.tail = m_request.tail;
         m_options.fromOffset = m_request.fromOffset;
-        m_options.remote = m_request.localOnly ? RemoteData::Skip : RemoteData::Read;
+        m_options.remote = m_request.localOnly ? RemoteData::LocalOnly : RemoteData::Read;
         m_options.scan.readCommitted =
             !m_request.uncommitted && (m_request.committed || m_request.latest ||
                                        config.properties.value(u"isolation.level"_s) == u"read_committed");
@@ -269,43 +259,33 @@ private:
         return {};
     }
 
-    /// The words for how it ended, and whether messages were left out.
-    [[nodiscard]] std::pair<QString, bool> ending() const {
+    [[nodiscard]] Caveats caveats(const models::search::Coverage& coverage, qint64 found) const {
+        Caveats all = models::search::caveatsOf({coverage}, found);
+        all.gaps += m_ofLatest.gaps;
+        all.notes += m_ofLatest.notes;
         if (m_end == SearchEnd::Budget)
-            return {u"stopped after reading %1 (--bytes-max)"_s.arg(format::bytes(m_totals.bytes)), true};
-        if (m_totals.interrupted)
-            return {u"interrupted"_s, false};
-        const QString why = m_end == SearchEnd::Enough
-                                ? u"stopped after %1 (--limit)"_s.arg(many(m_request.limit, "match", "matches"))
-                            : m_end == SearchEnd::Stopped ? u"stopped: standard output was closed"_s
-                                                          : u"done"_s;
-        const int problems = m_printer->problems, heldBack = m_printer->heldBack;
-        const QString unread = u"%1 could not be read"_s.arg(many(problems, "part", "parts"));
-        if (heldBack > 0)
-            return {
-                u"incomplete: stopped at an open transaction in %1%2"_s.arg(
-                    many(heldBack, "partition", "partitions"), problems > 0 ? u", and %1"_s.arg(unread) : QString()),
-                true};
-        if (problems > 0)
-            return {u"%1, incomplete: %2"_s.arg(why, unread), true};
-        return m_run->aside().hasCutLists ? std::pair(u"%1, incomplete"_s.arg(why), true) : std::pair(why, false);
+            all.gaps.append(u"reading stopped after %1 (--bytes-max)"_s.arg(format::bytes(m_totals.bytes)));
+        if (coverage.undecoded.count > 0 && !m_request.decode)
+            all.notes.append(u"To print the stored bytes without decoding them, add --raw."_s);
+        return all;
     }
 
-    /// Returns whether any message could not be decoded or masked.
-    [[nodiscard]] bool printAllUnread() const {
-        const auto &unchecked = *m_decoders.unread, &undecoded = m_printer->undecoded, &withheld = m_printer->withheld;
-        const auto matches = [this](const serdes::Unread& some) {
-            return m_request.reportsProgress ? many(some.count(), "match", "matches")
-                                             : many(some.count(), "message", "messages");
-        };
-        return QList{printUnread(unchecked, u"%1 could not be decoded, so the condition was not checked for %2:"_s.arg(
-                                                many(unchecked.count(), "message", "messages"),
-                                                unchecked.count() == 1 ? u"it" : u"them")),
-                     printUnread(undecoded, u"%1 could not be decoded%2:"_s.arg(
-                                                matches(undecoded), m_request.decode ? u"" : u" (--raw does not try)")),
-                     printUnread(withheld, u"%1 could not be masked and %2 withheld:"_s.arg(
-                                               matches(withheld), withheld.count() == 1 ? u"was" : u"were"))}
-            .contains(true);
+    void printOnce(const QStringList& lines) {
+        for (const auto& line : lines)
+            if (!m_printed.contains(line)) {
+                m_printed.insert(line);
+                printToStderr(line);
+            }
+    }
+
+    [[nodiscard]] QString ending(bool isComplete) const {
+        if (m_totals.interrupted)
+            return u"interrupted"_s;
+        if (m_end == SearchEnd::Enough)
+            return u"stopped after %1 (--limit)"_s.arg(many(m_request.limit, "match", "matches"));
+        if (m_end == SearchEnd::Stopped)
+            return u"stopped: standard output was closed"_s;
+        return isComplete ? u"done"_s : u"incomplete"_s;
     }
 
     const Request& m_request;
@@ -320,8 +300,9 @@ private:
     std::optional<models::search::SearchRun> m_run;
     SearchProgress m_counted; ///< What the totals have of this topic.
     SearchEnd m_end = SearchEnd::Finished;
-    bool m_hasAllKeys = true;
-    bool m_hasWarned = false;
+    Caveats m_ofLatest;
+    QSet<QString> m_printed;
+    qsizetype m_linesAtLastWarning = 0;
 };
 
 /// Asks for new messages until something ends it: at once while they keep coming, and twice a second when they do not.

@@ -42,9 +42,22 @@ std::string_view viewOf(const std::optional<QByteArray>& bytes) {
 
 } // namespace
 
+const char* idOf(wire::TransactionState transaction) {
+    switch (transaction) {
+    case wire::TransactionState::Aborted:
+        return "aborted";
+    case wire::TransactionState::Open:
+        return "open";
+    case wire::TransactionState::Settled:
+        break;
+    }
+    return "";
+}
+
 const MessageView& MessageView::assign(const wire::ScanBatch& batch, const wire::RawRecord& record) {
     headers.clear();
     *this = {topic, batch.partition, record.offset, record.timestampMs, record.key, record.value, std::move(headers)};
+    transaction = batch.transaction;
     wire::HeaderCursor cursor(record);
     for (serdes::HeaderView header; cursor.next(header.name, header.value);)
         headers.push_back(header);
@@ -65,6 +78,8 @@ void appendJsonLine(std::string& to, const MessageView& message) {
     appendNumber(to += ",\"partition\":", message.partition);
     appendNumber(to += ",\"offset\":", message.offset);
     appendNumber(to += ",\"timestamp\":", message.timestampMs);
+    if (message.transaction != wire::TransactionState::Settled)
+        appendJsonText(to += ",\"transaction\":", idOf(message.transaction));
     if (message.isWithheld()) { // A null value would read as a tombstone.
         appendJsonText(to += ",\"withheld\":", message.mask->withheld.toStdString());
         to += "}\n";
@@ -126,7 +141,7 @@ const serdes::Decoder* decoderOfPart(const serdes::Part& part, const Decoding& d
 }
 
 QString whyUndecoded(const serdes::Reading& reading) {
-    return reading.problem.isEmpty() ? QStringLiteral("The format is not known") : reading.problem;
+    return reading.problem.isEmpty() ? QString(kUnknownFormat) : reading.problem;
 }
 
 QString appendPart(std::string& to, std::string_view name, const serdes::Part& part, const Decoding& decoding) {

@@ -19,12 +19,19 @@ struct MessageView {
     std::string_view key = {}, value = {};
     std::vector<serdes::HeaderView> headers = {};
     const client::MaskNote* mask = nullptr;
+    wire::TransactionState transaction = wire::TransactionState::Settled; ///< A client::Record does not know it.
 
     const MessageView& assign(const wire::ScanBatch& batch, const wire::RawRecord& record);
     const MessageView& assign(const client::Record& record);
     [[nodiscard]] serdes::Part part(bool ofKey) const { return {ofKey ? key : value, ofKey, headers, key}; }
     [[nodiscard]] bool isWithheld() const { return mask != nullptr && !mask->withheld.isEmpty(); }
 };
+
+/// "aborted", "open" or an empty text, as lines, files and tables have it.
+const char* idOf(wire::TransactionState transaction);
+
+/// The problem of bytes that name no schema, and look like no format.
+inline constexpr QLatin1String kUnknownFormat("The format is not known");
 
 struct Decoding {
     const serdes::Decoder* key = nullptr; ///< A null decoder leaves the bytes as they are.
@@ -37,6 +44,7 @@ struct Decoding {
 /// Null stays null. Bytes that are not UTF-8 are written as base64, and a field "keyEncoding", "valueEncoding" or, in a
 /// header, "encoding" says "base64". Control characters are escaped, so that no message can talk to a terminal. A
 /// masked record also gets "masked", a list of fields. A withheld one has "withheld" instead of key, headers and value.
+/// A message of an aborted or open transaction has "transaction".
 void appendJsonLine(std::string& to, const MessageView& message);
 void appendJsonLine(std::string& to, std::string_view topic, const client::Record& record);
 

@@ -3,6 +3,7 @@
 #include "models/base/csv.h"
 #include "models/masking/mask_column.h"
 #include "models/messages/json_lines.h"
+#include "models/wire/topic_scan.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -59,11 +60,12 @@ QString headersCell(const QList<client::Header>& headers) {
     return isAmbiguous ? QString::fromUtf8(QJsonDocument(list).toJson(QJsonDocument::Compact)) : pairs.join(u"; ");
 }
 
-QByteArray csvLine(const client::Record& record, const QString& topic, bool guarded, bool hasMaskColumn) {
+QByteArray csvLine(const client::Record& record, const ExportedTopic& topic, bool guarded, bool hasTransactionColumn,
+                   bool hasMaskColumn) {
     using Kind = SpreadsheetCell::Kind;
     const Kind text = guarded ? Kind::Text : Kind::Verbatim;
     const QString time = record.timestampMs < 0 ? QString() : QDateTime::fromMSecsSinceEpoch(record.timestampMs).toUTC().toString(Qt::ISODateWithMs);
-    QList<SpreadsheetCell> cells{{topic, text},
+    QList<SpreadsheetCell> cells{{topic.name, text},
                                  {QString::number(record.partition), Kind::Number},
                                  {QString::number(record.offset), Kind::Number},
                                  {time}};
@@ -73,12 +75,64 @@ QByteArray csvLine(const client::Record& record, const QString& topic, bool guar
         cells.append({!guarded && hasSpreadsheetMark(part.text) ? QStringLiteral("text") : part.encoding});
     }
     cells.append({headersCell(record.headers), text});
+    if (hasTransactionColumn)
+        cells.append({QLatin1String(idOf(topic.transactionOf(record)))});
     if (hasMaskColumn)
         cells.append({record.mask ? record.mask->fields.join(QStringLiteral(", ")) : QString()});
     return spreadsheetLine(cells).toUtf8() + "\r\n";
 }
 
+class TransactionCollector final : public wire::ScanSink {
+public:
+    Result<void> take(int /*worker*/, const wire::ScanBatch& batch) override {
+        if (batch.transaction == wire::TransactionState::Settled)
+            return {};
+        const std::lock_guard lock(m_mutex);
+        const qint64 end = std::min(batch.next, batch.lastOffset + 1);
+        for (qint64 offset = std::max(batch.first, batch.baseOffset); m_found && offset < end; ++offset)
+            m_found->insert({batch.partition, offset}, batch.transaction);
+        return {};
+    }
+    void problem(const wire::ScanProblem& problem) override {
+        const std::lock_guard lock(m_mutex);
+        m_found = std::unexpected(problem.error);
+    }
+    [[nodiscard]] const Result<Transactions>& found() const { return m_found; }
+
+private:
+    std::mutex m_mutex; ///< Guards m_found while the scan runs.
+    Result<Transactions> m_found;
+};
+
 } // namespace
+
+Result<Transactions> readTransactions(const client::ClientConfig& config, const QString& topic,
+                                      const QList<client::Record>& records) {
+    const auto scan = TRY(wire::TopicScan::open(config));
+    if (scan->route() != wire::TopicScan::Route::Native)
+        return fail(ErrorCode::Unsupported, topic, scan->routeReason());
+    QMap<int, wire::ScanRange> ranges;
+    for (const auto& record : records) {
+        if (record.producerId < 0) // Every transaction has a producer ID.
+            continue;
+        const auto range = ranges.value(record.partition, {record.partition, record.offset, record.offset});
+        ranges[record.partition] = {record.partition, std::min(range.from, record.offset),
+                                    std::max(range.to, record.offset + 1)};
+    }
+    TransactionCollector collector;
+    const wire::ScanOptions options{
+        .patience = std::chrono::seconds(5), .leavesCompressed = true, .marksTransactions = true};
+    TRY(scan->run(topic, ranges.values(), options, collector));
+    return collector.found();
+}
+
+qint64 countUnsettled(const QList<client::Record>& records, const QList<int>& sources,
+                      const QList<ExportedTopic>& topics) {
+    qint64 count = 0;
+    for (qsizetype row = 0; row < records.size(); ++row)
+        count += topics[sources[row]].transactionOf(records[row]) != wire::TransactionState::Settled ? 1 : 0;
+    return count;
+}
 
 Result<qint64> exportMessages(const QList<client::Record>& records, const QString& topic, const QString& path,
                               ExportFormat format, JobControl& control, const Decoders& decoders) {
@@ -98,8 +152,10 @@ Result<qint64> exportMessages(const QList<client::Record>& records, const QList<
     std::string chunk;
     const bool hasMaskColumn = std::ranges::any_of(
         records, [](const client::Record& each) { return each.mask && !each.mask->fields.isEmpty(); });
+    const bool hasTransactionColumn = countUnsettled(records, sources, topics) > 0;
     if (!lines)
         chunk = "topic,partition,offset,time,key,keyEncoding,value,valueEncoding,headers" +
+                std::string(hasTransactionColumn ? ",transaction" : "") +
                 (hasMaskColumn ? ',' + QString(masking::kMaskColumn).toStdString() : "") + "\r\n";
     const auto flush = [&] {
         const bool written = file.write(chunk.data(), static_cast<qint64>(chunk.size())) == static_cast<qint64>(chunk.size());
@@ -110,11 +166,18 @@ Result<qint64> exportMessages(const QList<client::Record>& records, const QList<
     for (const auto& record : records) {
         if (control.cancelled())
             return JobControl::cancelledError();
-        const auto& [topic, decoders] = topics[sources[done]];
-        if (lines)
-            appendJsonLine(chunk, topic.toStdString(), record);
-        else
-            chunk += csvLine(record, topic, format == ExportFormat::Csv, hasMaskColumn).toStdString();
+        const ExportedTopic& topic = topics[sources[done]];
+        const Decoders& decoders = topic.decoders;
+        if (lines) {
+            const std::string name = topic.name.toStdString();
+            MessageView message{name};
+            message.assign(record);
+            message.transaction = topic.transactionOf(record);
+            appendJsonLine(chunk, message);
+        } else {
+            chunk +=
+                csvLine(record, topic, format == ExportFormat::Csv, hasTransactionColumn, hasMaskColumn).toStdString();
+        }
         if (format == ExportFormat::DecodedLines)
             appendDecoded(chunk, record, decoders.key ? *decoders.key : plain,
                           decoders.value ? *decoders.value : plain);

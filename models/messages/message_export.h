@@ -2,10 +2,13 @@
 // Messages into a file. Blocking: a job.
 
 #include "models/base/job.h"
+#include "models/client/client_config.h"
 #include "models/client/kafka_types.h"
 #include "models/serdes/decoder.h"
+#include "models/wire/record_cursor.h"
 
 #include <QList>
+#include <QMap>
 
 namespace models::messages {
 
@@ -21,10 +24,24 @@ struct Decoders {
     std::shared_ptr<const serdes::Decoder> key, value;
 };
 
+/// The messages of aborted and open transactions, by partition and offset.
+using Transactions = QMap<std::pair<int, qint64>, wire::TransactionState>;
+/// Reads each partition again from the first of these messages to the last, so they should lie close together.
+Result<Transactions> readTransactions(const client::ClientConfig& config, const QString& topic,
+                                      const QList<client::Record>& records);
+
 struct ExportedTopic {
     QString name = {};
     Decoders decoders = {};
+    Transactions transactions = {};
+    [[nodiscard]] wire::TransactionState transactionOf(const client::Record& record) const {
+        return transactions.value({record.partition, record.offset}, wire::TransactionState::Settled);
+    }
 };
+/// How many of the messages are of aborted or open transactions. If there are any, tables get a column `transaction`.
+qint64 countUnsettled(const QList<client::Record>& records, const QList<int>& sources,
+                      const QList<ExportedTopic>& topics);
+
 /// Messages of several topics: `sources` has an index into `topics` for each record.
 Result<qint64> exportMessages(const QList<client::Record>& records, const QList<int>& sources,
                               const QList<ExportedTopic>& topics, const QString& path, ExportFormat format,

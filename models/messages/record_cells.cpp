@@ -3,6 +3,7 @@
 #include "models/base/csv.h"
 #include "models/base/moment.h"
 #include "models/messages/envelope_path.h"
+#include "models/messages/json_lines.h"
 #include "models/messages/topic_decoding.h"
 #include "models/serdes/value_text.h"
 #include "models/serdes/wrapped_fields.h"
@@ -217,6 +218,10 @@ Cell RecordCells::at(const Column& column) {
         return number(m_record.partition);
     case Column::Kind::Offset:
         return number(m_record.offset);
+    case Column::Kind::Transaction: {
+        const QString id = QLatin1String(idOf(m_topic.transactionOf(m_record)));
+        return id.isEmpty() ? Cell() : Cell{Cell::Kind::Text, id};
+    }
     default:
         break;
     }
@@ -260,8 +265,11 @@ QString rowsAsText(const RowSet& rows, const QList<Column>& columns) {
     return text;
 }
 
-Result<qint64> exportColumns(const RowSet& rows, const QList<Column>& columns, const QString& path, TableFormat format,
+Result<qint64> exportColumns(const RowSet& rows, const QList<Column>& chosen, const QString& path, TableFormat format,
                              JobControl& control) {
+    QList<Column> columns = chosen;
+    if (countUnsettled(rows.records, rows.sources, rows.topics) > 0)
+        columns.append({Column::Kind::Transaction, u"transaction"_s});
     QSaveFile file(path);
     const auto refused = [&] {
         return fail(ErrorCode::Storage, CellText::tr("write %1").arg(path), file.errorString());

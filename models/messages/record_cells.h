@@ -9,7 +9,7 @@
 namespace models::messages {
 
 struct Column {
-    enum class Kind { Topic, Time, Partition, Offset, Size, Headers, Field } kind = Kind::Field;
+    enum class Kind { Topic, Time, Partition, Offset, Size, Headers, Field, Transaction } kind = Kind::Field;
     QString title = {};
     FieldPath path = {};           ///< Of a Field. {"key"} and {"value"} are the whole key and value.
     QList<FieldPath> without = {}; ///< Fields that a whole value leaves out, because they have their own columns.
@@ -60,7 +60,7 @@ QString rowsAsText(const RowSet& rows, const QList<Column>& columns);
 
 enum class TableFormat { Spreadsheet, JsonLines };
 /// Returns the number of rows. The file is written completely or not at all.
-Result<qint64> exportColumns(const RowSet& rows, const QList<Column>& columns, const QString& path, TableFormat format,
+Result<qint64> exportColumns(const RowSet& rows, const QList<Column>& chosen, const QString& path, TableFormat format,
                              JobControl& control);
 
 } // namespace models::messages

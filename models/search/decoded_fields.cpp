@@ -4,6 +4,7 @@
 #include "models/serdes/connect_json.h"
 #include "models/serdes/number_text.h"
 #include "models/serdes/text_sink.h"
+#include "models/serdes/unknown_any.h"
 
 #include <QCoreApplication>
 #include <algorithm>
@@ -15,6 +16,10 @@ namespace {
 struct Text {
     Q_DECLARE_TR_FUNCTIONS(Decoder)
 };
+
+QString orUnknownFormat(const QString& why) {
+    return why.isEmpty() ? Text::tr("The format is unknown. Use a schema file.") : why;
+}
 
 double numberOf(std::string_view digits) {
     double number = std::numeric_limits<double>::quiet_NaN(); // It stays if no double can hold the number.
@@ -58,6 +63,8 @@ void FieldFinder::restart() {
     m_group.reset();
     m_inside = 0;
     m_opener = {};
+    if (!m_problem.isEmpty())
+        m_problem.clear();
 }
 
 std::string& FieldFinder::text() {
@@ -103,6 +110,15 @@ bool FieldFinder::mayWant(std::size_t depth, std::string_view name) const {
     return m_raw;
 }
 
+/// An Any of an unknown type still has `@type` and `value`, and the fields inside `value` have numbers.
+bool FieldFinder::needsNamesInAny() const {
+    auto rest = std::span(*m_path).subspan(m_seen.size());
+    if (rest.front().name == "@type" || rest.front().name == "value")
+        rest = rest.subspan(1);
+    return std::ranges::any_of(
+        rest, [](const PathStep& step) { return step.kind == PathStep::Kind::Field && !wholeOf(step.name); });
+}
+
 void FieldFinder::take(const Scalar& scalar) {
     m_values.push_back(scalar);
 }
@@ -115,6 +131,10 @@ void FieldFinder::open(bool object, const serdes::ValueSpan& spot) {
         return;
     }
     if (!isPresent()) {
+        if (const auto type = serdes::unknownTypeIn(spot); !type.empty() && needsNamesInAny())
+            m_problem = Text::tr("The schema lacks %1, which a Protobuf Any holds. Use a schema file, and put the "
+                                 ".proto file of that type into its folder.")
+                            .arg(QString::fromUtf8(type.data(), std::ssize(type)));
         m_seen.push_back(0);
         return;
     }
@@ -239,7 +259,7 @@ serdes::Decoder::Outcome DecodedFields::decode(const serdes::Part& part, serdes:
 
 void DecodedFields::countUnread(const QString& why) {
     if (!std::exchange(m_counted, true))
-        m_decoders.unread->add(why.isEmpty() ? Text::tr("The format is unknown. Use a schema file.") : why);
+        m_decoders.unread->add(orUnknownFormat(why));
 }
 
 bool DecodedFields::isBinary(const wire::RawRecord& record, bool ofKey) const {
@@ -267,6 +287,7 @@ std::optional<Scalar> DecodedFields::whole(const wire::RawRecord& record, bool o
 bool DecodedFields::anyValue(const wire::RawRecord& record, const std::function<bool(std::string_view)>& test,
                              bool seeksNumber) {
     QString unread, closed;
+    std::optional<QString> whyAsBytes;
     for (const bool ofKey : {false, true}) {
         const auto bytes = ofKey ? record.key : record.value;
         if (!isBinary(record, ofKey) && !serdes::mayHaveEncodedField(bytes))
@@ -283,9 +304,14 @@ bool DecodedFields::anyValue(const wire::RawRecord& record, const std::function<
         // A number that begins like an unknown ID has been read for what it is.
         if (out.id && out.format != serdes::Format::Number && !(out.problem + out.doubt).isEmpty())
             unread = out.problem + out.doubt;
+        if (!ofKey && out.format != serdes::Format::Number &&
+            (out.format == serdes::Format::Hex || !out.problem.isEmpty()))
+            whyAsBytes = out.problem;
     }
     if (!closed.isEmpty() || (seeksNumber && !unread.isEmpty()))
-        m_decoders.unread->add(closed.isEmpty() ? unread : closed);
+        countUnread(closed.isEmpty() ? unread : closed);
+    if (whyAsBytes && !m_counted && m_searchedAsBytes.first++ == 0)
+        m_searchedAsBytes.second = orUnknownFormat(*whyAsBytes).section(u'\n', 0, 0);
     return false;
 }
 

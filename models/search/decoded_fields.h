@@ -28,8 +28,8 @@ public:
     /// `raw`: groups are wanted as their JSON.
     void begin(std::string_view message, const std::vector<PathStep>& path, bool raw);
     [[nodiscard]] const std::vector<Scalar>& values() const { return m_values; }
-    /// Why a wrapped field on the path could not be opened.
-    [[nodiscard]] const QString& problem() const { return m_opener.problem(); }
+    /// Why a wrapped field or a Protobuf Any on the path could not be opened.
+    [[nodiscard]] const QString& problem() const { return m_problem.isEmpty() ? m_opener.problem() : m_problem; }
 
     bool field(std::string_view name) override;
     bool element(std::size_t index) override;
@@ -42,6 +42,7 @@ public:
 
 private:
     [[nodiscard]] bool isPresent() const { return m_seen.size() == m_path->size(); }
+    [[nodiscard]] bool needsNamesInAny() const;
     void take(const Scalar& scalar);
     std::string& text();
     std::string_view m_message;
@@ -53,6 +54,7 @@ private:
     std::size_t m_textsUsed = 0;
     std::optional<serdes::JsonWriter> m_group; ///< a group that is written down
     serdes::FieldOpener m_opener;
+    QString m_problem;
     int m_inside = 0; ///< open groups below what was looked for
 };
 
@@ -62,6 +64,12 @@ public:
         : m_decoders(decoders) {}
 
     void next() { m_counted = false; } ///< another message
+    /// Counts this message as unread, unless it has been counted.
+    void countUnread(const QString& why);
+    void ignoreFailures() { m_counted = true; } ///< It lasts until next().
+    [[nodiscard]] const Decoders& decoders() const { return m_decoders; }
+    /// The number of values that anyValue() could not decode and has not counted as unread, and the first reason.
+    [[nodiscard]] std::pair<qint64, QString> searchedAsBytes() const { return m_searchedAsBytes; }
     /// True: values() are what the path leads to, at least one. False: it is JSON, from `begin` on.
     bool read(const wire::RawRecord& record, bool ofKey, const std::vector<PathStep>& path, bool raw, qsizetype* begin);
     /// Follows the path into the JSON that a field's text holds. Then values() are what it leads to.
@@ -84,13 +92,13 @@ private:
     /// Its headers are valid until the next call.
     serdes::Part partOf(const wire::RawRecord& record, bool ofKey);
     serdes::Decoder::Outcome decode(const serdes::Part& part, serdes::Sink& sink);
-    void countUnread(const QString& why);
 
     const Decoders m_decoders;
     FieldFinder m_finder;
     serdes::Decoder::Memory m_keyMemory, m_valueMemory;
     std::vector<serdes::HeaderView> m_headers;
     bool m_counted = false;
+    std::pair<qint64, QString> m_searchedAsBytes;
 };
 
 /// Starts and ends like JSON: no decoder is asked. The start alone proves nothing, because a Protobuf message whose

@@ -2,6 +2,7 @@
 #include "models/search/expression.h"
 #include "models/search/json_document.h"
 #include "models/search/program.h"
+#include "models/search/spelling.h"
 #include "models/search/text_converter.h"
 #include "models/search/text_finder.h"
 #include "models/serdes/connect_json.h"
@@ -17,6 +18,7 @@ namespace {
 
 constexpr int kCostOfLikely = 1000;
 constexpr std::size_t kElementsMax = 10'000; ///< of [*] on the left of another place
+constexpr std::int64_t kNameChecksMax = 1000, kSpellingChecksMax = 20; ///< Of each evaluator.
 
 /// A text without which a key or a value cannot fulfil the condition, so that most JSON is never parsed. JSON may write
 /// a character in other ways, but never without a backslash: where one stands, the text proves nothing.
@@ -147,6 +149,11 @@ struct Evaluator::Private {
         envelopePaths.reserve(program.operands.size());
         for (const auto& operand : program.operands) {
             envelopePaths.push_back(serdes::envelopePathOf(operand.path));
+            auto& finder = legacyFinders.emplace_back();
+            if (decoders && !converter.isChosen() && operand.kind == Operand::Kind::Literal)
+                finder = LegacyTextFinder::ifNeededFor(operand.name);
+            if (!operand.isBare && (operand.kind == Operand::Kind::Header || !operand.path.empty()))
+                sought.push_back(&operand);
             if (!operand.isBare)
                 continue;
             // An empty list is there, too.
@@ -169,6 +176,8 @@ struct Evaluator::Private {
         serdes::EnvelopePath other;
     };
     std::vector<BareName> unseen; ///< No message has had these fields yet.
+    std::vector<const Operand*> sought; ///< The other fields and the headers that are still looked for.
+    std::vector<std::optional<LegacyTextFinder>> legacyFinders; ///< One for each operand.
     const wire::RawRecord* record = nullptr;
     int partition = 0;
     Document key, value;
@@ -178,6 +187,7 @@ struct Evaluator::Private {
     std::vector<std::string> texts;
     std::string keyHex;
     SkipCounts aside;
+    std::int64_t namesChecked = 0;                   ///< The messages that lookForNames() has seen.
     bool comparesFields = false;                     ///< no literal tells which kind is meant
     bool asksPresence = false, asksEquality = false; ///< of the test under way
     bool asksQuotedNumber = false;
@@ -244,6 +254,18 @@ struct Evaluator::Private {
         return anyAt(ofKey, path, false, false,
                      [](const Scalar& scalar) { return scalar.kind != Scalar::Kind::Missing; });
     }
+    bool has(const Operand& place) {
+        if (place.kind == Operand::Kind::Header) {
+            wire::HeaderCursor headers(*record);
+            for (std::string_view name, bytes; headers.next(name, bytes);)
+                if (name == place.name)
+                    return true;
+            return false;
+        }
+        const bool ofKey = place.kind == Operand::Kind::Key;
+        const auto& other = envelopePaths[static_cast<std::size_t>(&place - program.operands.data())];
+        return has(ofKey, needs(other, ofKey) ? other.path : place.path);
+    }
     /// Whether this message's envelope needs the other spelling of a path, with or without `payload`.
     bool needs(const serdes::EnvelopePath& other, bool ofKey) {
         if (other.path.empty() || (other.isWrapped && !mayHaveEnvelope(ofKey)))
@@ -257,6 +279,41 @@ struct Evaluator::Private {
         const auto begin = serdes::jsonBegin(bytes);
         return begin >= 0 ? serdes::mayBeEnvelope(bytes.substr(static_cast<std::size_t>(begin)))
                           : serdes::mayBeWrapped(bytes) || decoded->hasProgram(ofKey);
+    }
+    void turnTo(const wire::RawRecord& next, int inPartition) {
+        if (decoded)
+            decoded->next();
+        valueHasNoFields = false;
+        record = &next;
+        partition = inPartition;
+        key.reset(next.key);
+        value.reset(next.value);
+    }
+    /// The condition may never get to these names in this message, so a failure to decode it does not count here.
+    void lookForNames() {
+        if (decoded)
+            decoded->ignoreFailures();
+        valueHasNoFields = true;
+        std::erase_if(sought, [this](const Operand* place) {
+            const std::string name = nameOf(*place);
+            auto& found = aside.names[name];
+            found.isSeen = found.isSeen || has(*place);
+            if (!found.isSeen && found.similar.isEmpty() && namesChecked < kSpellingChecksMax)
+                found.similar = similarName(QString::fromStdString(name), place->kind, *record,
+                                            decoded ? decoded->decoders() : Decoders());
+            found.messages = namesChecked + 1;
+            return found.isSeen || found.messages == kNameChecksMax;
+        });
+        ++namesChecked;
+    }
+    /// A text that was not found may be there in an encoding that is not detected.
+    void doubtEncoding(const Operand& place, LegacyTextFinder& finder) {
+        const bool ofKey = place.kind == Operand::Kind::Key;
+        if ((!ofKey && place.kind != Operand::Kind::Value) || decoded->hasProgram(ofKey))
+            return;
+        const auto finding = finder.lookIn(ofKey ? record->key : record->value);
+        if (finding == LegacyTextFinder::Finding::Present || (finding == LegacyTextFinder::Finding::Unknown && !ofKey))
+            decoded->countUnread(LegacyTextFinder::problem());
     }
     /// A mistyped name must not pass for a field that is merely missing. This costs nothing once each has been seen.
     void lookForBareNames() {
@@ -478,6 +535,8 @@ struct Evaluator::Private {
                     note(left, scalar, literal);
                 return compare(node.op, scalar, literal, finder);
             });
+            if (auto& legacy = legacyFinders[static_cast<std::size_t>(node.right)]; legacy && !found)
+                doubtEncoding(left, *legacy);
         } else {
             // Two places: the document can only be walked for one of them at a time.
             const QScopedValueRollback both(comparesFields, true);
@@ -553,6 +612,13 @@ void Evaluator::SkipCounts::add(const SkipCounts& other) {
     hasReadUtc = hasReadUtc || other.hasReadUtc;
     for (const auto& [name, isSeen] : other.bareNames)
         bareNames[name] = bareNames[name] || isSeen;
+    for (const auto& [name, theirs] : other.names) {
+        auto& ours = names[name];
+        ours = {ours.isSeen || theirs.isSeen, ours.messages + theirs.messages,
+                ours.similar.isEmpty() ? theirs.similar : ours.similar};
+    }
+    searchedAsBytes += other.searchedAsBytes;
+    whyAsBytes = whyAsBytes.isEmpty() ? other.whyAsBytes : whyAsBytes;
 }
 
 const Evaluator::SkipCounts& Evaluator::aside() const {
@@ -562,6 +628,10 @@ const Evaluator::SkipCounts& Evaluator::aside() const {
 bool Evaluator::matches(const wire::RawRecord& record, int partition) {
     if (d->needsValue && !d->decoded && !record.value.empty() && !mayHaveFields(record.value))
         ++d->aside.withoutFields;
+    if (!d->sought.empty()) [[unlikely]] {
+        d->turnTo(record, partition);
+        d->lookForNames();
+    }
     const auto lacks = [&](const Need& need) {
         const auto bytes = need.ofKey ? record.key : record.value;
         // Other formats write texts in other ways.
@@ -571,13 +641,7 @@ bool Evaluator::matches(const wire::RawRecord& record, int partition) {
     };
     if (d->unseen.empty() && ((d->need && lacks(*d->need)) || (d->numberNeed && lacks(*d->numberNeed))))
         return false;
-    if (d->decoded)
-        d->decoded->next();
-    d->valueHasNoFields = false;
-    d->record = &record;
-    d->partition = partition;
-    d->key.reset(record.key);
-    d->value.reset(record.value);
+    d->turnTo(record, partition);
     if (!d->unseen.empty() && record.hasValue())
         d->lookForBareNames();
     const Verdict verdict = d->ask(d->program.root(), false);

@@ -125,6 +125,15 @@ public:
         std::string missing;      ///< One of those fields.
         /// The fields that the condition names without `value.`, and whether any message had them.
         std::map<std::string, bool> bareNames;
+        /// Only the first messages are checked for a name, so that a rare field does not slow a search down.
+        struct SoughtName {
+            bool isSeen = false;
+            std::int64_t messages = 0; ///< How many were checked.
+            QString similar = {};      ///< A name that some message has, and that may be meant.
+        };
+        std::map<std::string, SoughtName> names; ///< The headers and the other fields that the condition names.
+        std::int64_t searchedAsBytes = 0;        ///< Values in which a text was sought without decoding them.
+        QString whyAsBytes;
 
         void add(const SkipCounts& other);
         /// A translated sentence if the messages so far show that the condition is mistyped, or else nothing.

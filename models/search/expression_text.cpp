@@ -84,7 +84,7 @@ public:
                               ? tr("1 message was left out only because %1 is missing or null.").arg(field)
                               : tr("%1 messages were left out only because a field such as %2 is missing or null.")
                                     .arg(format::count(aside.unknown), field))
-                      << tr("To include such messages, ask for null too, as in (%1 != 5 || %1 == null).").arg(field);
+                      << tr("To include such messages, add \"|| %1 == null\" to the comparison.").arg(field);
         }
         if (aside.withoutFields > 0)
             sentences << (aside.withoutFields == 1

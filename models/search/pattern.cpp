@@ -84,6 +84,28 @@ Matcher::Matcher(const Pattern& pattern)
     }
     if (!m_evaluator && pattern.decoders())
         m_decoded.emplace(pattern.decoders());
+    if (m_decoded && !m_converter.isChosen() && !m_decoded->hasProgram(false))
+        m_legacy = LegacyTextFinder::ifNeededFor(pattern.source().toStdString());
+}
+
+Evaluator::SkipCounts Matcher::aside() const {
+    if (m_evaluator)
+        return m_evaluator->aside();
+    Evaluator::SkipCounts counts;
+    if (m_decoded)
+        std::tie(counts.searchedAsBytes, counts.whyAsBytes) = m_decoded->searchedAsBytes();
+    return counts;
+}
+
+bool Matcher::matchesLegacyText(const wire::RawRecord& record) {
+    using Finding = LegacyTextFinder::Finding;
+    const Finding inValue = m_legacy->lookIn(record.value);
+    const bool isPresent = inValue == Finding::Present || m_legacy->lookIn(record.key) == Finding::Present;
+    if (isPresent && m_pattern.kind() == PatternKind::Text)
+        return true;
+    if (isPresent || inValue == Finding::Unknown)
+        m_decoded->countUnread(LegacyTextFinder::problem());
+    return false;
 }
 
 bool Matcher::matchesBytes(const wire::RawRecord& record) const {
@@ -124,7 +146,10 @@ bool Matcher::matchesAsShown(const wire::RawRecord& record) {
                                                           *std::get<std::shared_ptr<const re2::RE2>>(m_pattern.m_what));
     };
     const bool seeksNumber = finder != nullptr && finder->text().find_first_not_of("-.0123456789") == std::string::npos;
-    return m_decoded && m_decoded->anyValue(record, test, seeksNumber);
+    if (!m_decoded)
+        return false;
+    m_decoded->next();
+    return (m_legacy && matchesLegacyText(record)) || m_decoded->anyValue(record, test, seeksNumber);
 }
 
 bool Matcher::needsEachRecord(const wire::ScanBatch& batch) {
@@ -148,6 +173,9 @@ bool Matcher::needsEachRecord(const wire::ScanBatch& batch) {
     for (wire::RawRecord record; cursor.next(record);) {
         if (m_decoded && (serdes::mayBeWrapped(record.value) || isBinary(record, false, hasSeenValue) ||
                           isBinary(record, true, hasSeenKey)))
+            return true;
+        if (m_legacy && (m_legacy->lookIn(record.value) != LegacyTextFinder::Finding::Absent ||
+                         m_legacy->lookIn(record.key) == LegacyTextFinder::Finding::Present))
             return true;
         hasHeaders = hasHeaders || record.headerCount > 0;
         mayDiffer = mayDiffer || serdes::mayBeUtf16(record.value) || serdes::mayBeUtf16(record.key);

@@ -54,9 +54,7 @@ public:
     Result<qint64> search(const wire::ScanBatch& batch, const Found& found);
     /// The timestamps of the records that the last search() has met in the time range. The caller may reorder them.
     [[nodiscard]] std::vector<qint64>& timestamps() { return m_timestamps; }
-    [[nodiscard]] Evaluator::SkipCounts aside() const {
-        return m_evaluator ? m_evaluator->aside() : Evaluator::SkipCounts();
-    }
+    [[nodiscard]] Evaluator::SkipCounts aside() const;
 
 private:
     Result<qint64> searchText(const wire::ScanBatch& batch, const EscapedTextFinder& text, const Found& found);
@@ -66,6 +64,8 @@ private:
     [[nodiscard]] bool matchesBytes(const wire::RawRecord& record) const;
     /// Text or a regular expression, also in other encodings and in the values of binary formats.
     bool matchesAsShown(const wire::RawRecord& record);
+    /// The last step of matchesAsShown(). It counts a value that may match as unread.
+    bool matchesLegacyText(const wire::RawRecord& record);
     template <class Test>
     Result<qint64> searchEach(const wire::ScanBatch& batch, const Found& found, Test&& test);
     const Pattern m_pattern;
@@ -75,6 +75,7 @@ private:
     std::optional<DecodedFields> m_decoded;
     std::vector<TextFinder> m_otherEncodings; ///< of a text
     std::vector<TextFinder> m_binaryHeaders;  ///< The bytes of a text that is a number or a UUID.
+    std::optional<LegacyTextFinder> m_legacy;
     std::unique_ptr<Evaluator> m_evaluator;
 };
 

@@ -151,6 +151,7 @@ struct Profiler::Private final : MatchSink {
             (profile.formats.size() < kProfiledFormatsMax || profile.formats.contains(ofValue.format)))
             ++profile.formats[ofValue.format];
         profile.withheld += record ? 0 : 1;
+        profile.isMasked = profile.isMasked || (record && record->mask);
         if (!record)
             return;
         tally.add("key", ofKey.json);
@@ -158,14 +159,6 @@ struct Profiler::Private final : MatchSink {
         if (!headers.children.empty())
             tally.add("headers", headers);
         tally.endMessage();
-    }
-    void flush(int /*worker*/) override {}
-    void problem(const wire::ScanProblem& problem) override {
-        const std::lock_guard lock(mutex);
-        if (profile.gaps.isEmpty())
-            profile.gaps.append(ProfileText::tr("partition %1 could not be read completely (%2)")
-                                    .arg(problem.partition)
-                                    .arg(problem.error.why));
     }
     void remoteData(qint64 /*offsets*/) override { profile.isSample = true; }
 
@@ -227,7 +220,11 @@ Result<Profile> Profiler::run(const operations::Context& context) {
                 options.from.insert(partition, spans->value(partition).end -
                                                    std::llround(std::ceil(static_cast<double>(count) * share)));
         SearchRun search(scan, *Pattern::make(PatternKind::Text, {}), d);
-        if (TRY(search.run(topic, options)) != SearchEnd::Finished)
+        const SearchEnd end = TRY(search.run(topic, options));
+        Coverage coverage = search.coverage();
+        coverage.remoteOffsets = 0; // They only make the profile a sample.
+        profile.gaps += caveatsOf({coverage}, profile.messages).gaps;
+        if (end != SearchEnd::Finished)
             profile.gaps.append(ProfileText::tr("reading was stopped"));
         profile.times = search.histogram();
         if (!isPart || !profile.gaps.isEmpty() || profile.messages >= d.order.sampleSize / kSampleGrowth)
@@ -238,7 +235,7 @@ Result<Profile> Profiler::run(const operations::Context& context) {
                                 .arg(format::count(d.unread->count()), d.unread->reasons().first().first));
     if (d.tally.hasMoreFields())
         profile.gaps.append(ProfileText::tr("the topic has more fields than are listed"));
-    profile.isMasked = d.masks.appliesTo(topic);
+    profile.isMasked = profile.isMasked || d.masks.appliesTo(topic);
     profile.fields = d.tally.fields();
     return profile;
 }

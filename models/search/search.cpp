@@ -1,7 +1,6 @@
 #include "models/search/search.h"
 
 #include "models/base/task.h"
-#include "models/masking/masker.h"
 
 #include <QTimer>
 
@@ -16,8 +15,6 @@ constexpr qsizetype kChunkSize = 2000; ///< records a turn of the interface thre
 struct Search::Run : public MatchSink, public std::enable_shared_from_this<Search::Run> {
     std::unique_ptr<SearchRun> run;
     std::vector<QList<client::Record>> byWorker = std::vector<QList<client::Record>>(wire::TopicScan::kWorkersMax);
-    std::function<std::unique_ptr<masking::Masker>()> makeMasker; ///< Null if the topic is not masked.
-    std::array<std::unique_ptr<masking::Masker>, wire::TopicScan::kWorkersMax> maskers;
     std::atomic<qint64> rowsLeft{0};
     std::atomic<qint64> bytesLeft{0};
     std::atomic<bool> full{false};
@@ -27,7 +24,7 @@ struct Search::Run : public MatchSink, public std::enable_shared_from_this<Searc
     Search* owner = nullptr;
     bool posted = false;
     QList<client::Record> found;
-    QList<wire::ScanProblem> problems;
+    messages::Transactions transactions;
 
     void match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& record) override {
         if (rowsLeft.fetch_sub(1, std::memory_order_relaxed) <= 0 || bytesLeft.fetch_sub(static_cast<qint64>(record.body.size()), std::memory_order_relaxed) <= 0) {
@@ -35,27 +32,20 @@ struct Search::Run : public MatchSink, public std::enable_shared_from_this<Searc
             return;
         }
         byWorker[static_cast<std::size_t>(worker)].append(recordOf(batch, record));
+        if (batch.transaction != wire::TransactionState::Settled) {
+            const std::lock_guard lock(mutex);
+            transactions.insert({batch.partition, record.offset}, batch.transaction);
+        }
     }
     void flush(int worker) override {
         auto& records = byWorker[static_cast<std::size_t>(worker)];
         if (records.isEmpty())
             return;
-        if (makeMasker) {
-            auto& masker = maskers[static_cast<std::size_t>(worker)];
-            if (!masker)
-                masker = makeMasker();
-            for (auto& record : records)
-                record = masker->maskOrWithhold(record);
-        }
+        for (auto& record : records)
+            record = masked(worker, std::move(record));
         const std::lock_guard lock(mutex);
         found.append(std::move(records));
         records = {};
-        post();
-    }
-    void problem(const wire::ScanProblem& problem) override {
-        const std::lock_guard lock(mutex);
-        if (problems.size() < kProblemsMax)
-            problems.append(problem);
         post();
     }
     void remoteData(qint64 offsets) override { remoteOffsets = offsets; }
@@ -118,8 +108,10 @@ void Search::start(const client::ClientConfig& config, const QList<Topic>& topic
     m_topics = topics;
     m_runMasks = m_masks;
     QStringList names;
-    for (const auto& topic : topics)
+    for (const auto& topic : topics) {
         names.append(topic.name);
+        m_covered.append({topic.name});
+    }
     m_results->setTopics(names);
     m_pattern = pattern;
     m_options = options;
@@ -136,11 +128,11 @@ void Search::clear() {
     m_positions.clear();
     m_at = 0;
     m_bytesAtStart = 0;
-    m_wasFull = m_hasSkippedRemoteData = false;
+    m_wasFull = false;
     m_remoteOffsets = 0;
-    m_problems.clear();
+    m_covered.clear();
+    m_transactions.clear();
     m_resultBytes = 0;
-    m_skipCounts = {};
     m_end.reset();
     m_error = {};
     m_routeReason.clear();
@@ -178,10 +170,8 @@ void Search::begin() {
     m_routeReason = (*scan)->routeReason();
     m_run = std::make_shared<Run>();
     m_run->owner = this;
-    if (const auto& topic = m_topics[m_at]; !topic.showsOriginals && m_runMasks.mayApplyTo(topic.name))
-        m_run->makeMasker = [masks = m_runMasks, name = topic.name, decoders = pattern.decoders()] {
-            return std::make_unique<masking::Masker>(masks, name, decoders.key, decoders.value);
-        };
+    if (const auto& topic = m_topics[m_at]; !topic.showsOriginals)
+        m_run->maskWith(m_runMasks, topic.name, pattern.decoders());
     m_run->rowsLeft = kRowsMax - m_results->rowCount();
     m_run->bytesLeft = kBytesMax - m_resultBytes;
     m_run->run = std::make_unique<SearchRun>(std::move(*scan), std::move(pattern), *m_run);
@@ -203,10 +193,8 @@ void Search::goOn() {
         return;
     if (m_end == SearchEnd::Finished) {
         m_at = 0;
-        // The next run reads what open transactions held back, or reports them again. A full list may have dropped
-        // other problems, so it stays.
-        if (m_problems.size() < kProblemsMax)
-            m_before.problems -= m_problems.removeIf(isOpenTransaction);
+        for (auto& read : m_covered) // The next run reads what open transactions held back, or reports them again.
+            read.heldBack.clear();
     }
     m_bytesAtStart = progress().bytes;
     begin();
@@ -224,9 +212,7 @@ void Search::takeFound() {
     {
         const std::lock_guard lock(m_run->mutex);
         m_run->posted = false;
-        for (const auto& problem : std::exchange(m_run->problems, {}))
-            if (m_problems.size() < kProblemsMax)
-                m_problems.append({problem, m_topics[m_at].name});
+        m_transactions[m_at].insert(std::exchange(m_run->transactions, {}));
         if (m_run->found.size() <= kChunkSize) {
             portion = std::exchange(m_run->found, {});
         } else {
@@ -251,15 +237,12 @@ void Search::takeEnd(Result<SearchEnd> end) {
         m_positions[m_at].insert(it.key(), it.value());
     if (m_options.remote == RemoteData::Ask)
         m_remoteOffsets = m_run->remoteOffsets;
-    else if (m_options.remote == RemoteData::Skip && m_run->remoteOffsets > 0)
-        m_hasSkippedRemoteData = true;
-    m_skipCounts.add(m_run->run->aside());
+    m_covered[m_at].add(m_run->run->coverage());
     if (!end && end.error().code == ErrorCode::Cancelled && m_state == State::Stopping)
         end = SearchEnd::Stopped;
     if (!end && m_topics.size() > 1 &&
         (end.error().code == ErrorCode::NotFound || end.error().code == ErrorCode::NotAuthorized)) {
-        m_problems.append({{.error = end.error()}, m_topics[m_at].name});
-        ++m_before.problems;
+        m_covered[m_at].addProblem({.error = end.error()});
         end = SearchEnd::Finished;
     }
     if (end && *end == SearchEnd::Finished && m_at + 1 < m_topics.size()) {
@@ -284,7 +267,6 @@ SearchProgress Search::progress() const {
     now.matched += m_before.matched;
     now.bytes += m_before.bytes;
     now.elapsedMs += m_before.elapsedMs;
-    now.problems += m_before.problems;
     now.total += m_before.total - m_before.left;
     if (m_before.oldestMs >= 0 && (now.oldestMs < 0 || m_before.oldestMs < now.oldestMs))
         now.oldestMs = m_before.oldestMs;
@@ -308,8 +290,15 @@ TimeHistogram Search::histogram() const {
     return all;
 }
 
-QString Search::explanation() const {
-    return toText(m_skipCounts, progress().matched);
+QList<Coverage> Search::coverage() const {
+    auto all = m_covered;
+    if (isRunning() && m_run)
+        all[m_at].add(m_run->run->coverage());
+    return all;
+}
+
+bool Search::hasUnreadParts() const {
+    return std::ranges::any_of(m_covered, &Coverage::hasUnreadParts);
 }
 
 bool Search::resultsFull() const {

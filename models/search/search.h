@@ -2,6 +2,7 @@
 // A search as the window sees it: starts, stops, goes on, says how far it is and why it is not running. It runs on threads of its own; matches come in
 // portions, the first ones at once, numbers ten times a second. Interface thread; stopping and destroying wait for nobody.
 
+#include "models/messages/message_export.h"
 #include "models/search/found_records.h"
 #include "models/search/search_run.h"
 
@@ -20,16 +21,11 @@ public:
     enum class State { Idle, Running, Stopping, Over };
     static constexpr qint64 kRowsMax = 100'000;     ///< kept and shown; further ones are counted
     static constexpr qint64 kBytesMax = 128 << 20;
-    static constexpr int kProblemsMax = 100;        ///< kept; further ones are counted
 
     struct Topic {
         QString name;
         Decoders decoders = {};      ///< none: those of the pattern
         bool showsOriginals = false; ///< The masks do not apply to it.
-    };
-    /// Partition -1: none of the topic was read.
-    struct Problem : wire::ScanProblem {
-        QString topic;
     };
 
     explicit Search(QObject* parent = nullptr);
@@ -58,7 +54,12 @@ public:
     [[nodiscard]] const Error& error() const { return m_error; }
     [[nodiscard]] SearchProgress progress() const;
     [[nodiscard]] TimeHistogram histogram() const;
-    [[nodiscard]] const QList<Problem>& problems() const { return m_problems; }
+    /// Of all runs so far, in the order of topics().
+    [[nodiscard]] QList<Coverage> coverage() const;
+    /// Whether goOn() could find more among the messages that are stored, although the search has finished.
+    [[nodiscard]] bool hasUnreadParts() const;
+    /// Those of the results in one of topics(), as they were when the results were found.
+    [[nodiscard]] messages::Transactions transactions(int source) const { return m_transactions.value(source); }
     [[nodiscard]] QStringList topics() const { return m_results->topics(); }
     [[nodiscard]] int topicIndex() const { return m_at; } ///< of the one that is being read, or was last
     [[nodiscard]] double shareDone() const;               ///< 0 to 1; each topic counts the same
@@ -67,17 +68,10 @@ public:
     [[nodiscard]] bool committed() const { return m_options.scan.readCommitted; } ///< only committed messages are looked at
     /// Through librdkafka: why. Empty = our own reader.
     [[nodiscard]] const QString& routeReason() const { return m_routeReason; }
-    /// When Over: what may have kept it from finding more; empty = nothing.
-    [[nodiscard]] QString explanation() const;
-    /// Values without fields, while a condition asked for some.
-    [[nodiscard]] qint64 notRead() const { return m_skipCounts.withoutFields; }
-    [[nodiscard]] bool hasCutLists() const { return m_skipCounts.hasCutLists; }
-    [[nodiscard]] bool isMistyped() const { return !isRunning() && !m_skipCounts.mistake().isEmpty(); }
     /// Matches were found that are not among the results.
     [[nodiscard]] bool resultsFull() const;
     /// With RemoteData::Ask: the search has stopped before so many remote offsets of the topic at topicIndex().
     [[nodiscard]] qint64 remoteOffsets() const { return m_remoteOffsets; }
-    [[nodiscard]] bool hasSkippedRemoteData() const { return m_hasSkippedRemoteData; }
     [[nodiscard]] FoundRecords* results() { return m_results; }
 
 signals:
@@ -103,17 +97,16 @@ private:
     std::optional<SearchEnd> m_end;
     Error m_error;
     QString m_routeReason;
-    QList<Problem> m_problems;
+    QList<Coverage> m_covered; ///< Of the runs that have ended, by topic.
+    QHash<int, messages::Transactions> m_transactions;
     FoundRecords* m_results;
     qint64 m_resultBytes = 0;
-    Evaluator::SkipCounts m_skipCounts;
     std::shared_ptr<Run> m_run;
     SearchProgress m_before;   ///< of the runs before this one
     TimeHistogram m_beforeOverTime;
     QHash<int, QMap<int, qint64>> m_positions; ///< by index of the topic
     bool m_wasFull = false;
     qint64 m_remoteOffsets = 0;
-    bool m_hasSkippedRemoteData = false;
     QTimer* m_tick;
 };
 

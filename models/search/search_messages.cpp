@@ -1,8 +1,8 @@
 // `topic search`: a search with a bounded answer. `samsa search` and `samsa consume` stream all matches instead.
 #include "models/base/moment.h"
 #include "models/base/stop_after.h"
-#include "models/masking/masker.h"
 #include "models/masking/saved_masks.h"
+#include "models/messages/json_lines.h"
 #include "models/messages/topic_decoding.h"
 #include "models/operations/count_argument.h"
 #include "models/registry/registry.h"
@@ -32,70 +32,50 @@ constexpr qsizetype kSampleCharactersMax = 8000; ///< Of one key, value or heade
 class SampleSink : public MatchSink {
 public:
     SampleSink(Decoders decoders, const masking::Masks& masks, const QString& topic)
-        : m_decoders(std::move(decoders))
-        , m_workers(wire::TopicScan::kWorkersMax) {
-        for (auto& worker : m_workers)
-            worker.masker = std::make_unique<masking::Masker>(masks, topic, m_decoders.key, m_decoders.value);
+        : m_decoders(std::move(decoders)) {
+        maskWith(masks, topic, m_decoders);
     }
 
     /// The search must then pass on every message, and `stop` is called at the limit. Whether a condition holds for an
     /// original would give that original away bit by bit, so only the masked message is asked.
     void matchAfterMasking(const Pattern& pattern, qint64 limit, std::function<void()> stop) {
-        for (auto& worker : m_workers)
-            worker.matcher = std::make_unique<MaskedMatcher>(pattern);
+        for (auto& matcher : m_matchers)
+            matcher = std::make_unique<MaskedMatcher>(pattern);
         m_limit = limit;
         m_stop = std::move(stop);
     }
 
     void match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& raw) override {
-        auto& [masker, matcher] = m_workers[static_cast<std::size_t>(worker)];
-        const auto record = masker->maskOrWithhold(wire::recordOf(batch, raw));
+        const auto& matcher = m_matchers.at(static_cast<std::size_t>(worker));
+        const auto record = masked(worker, wire::recordOf(batch, raw));
         const bool isWithheld = record.mask && !record.mask->withheld.isEmpty();
-        m_withheld += isWithheld ? 1 : 0;
-        if (record.mask)
-            m_hasMasked = true;
         if (matcher && (isWithheld || !matcher->matches(record)))
             return;
-        const PlainRow row = rowOf(record);
+        const PlainRow row = rowOf(record, batch.transaction);
         const std::lock_guard lock(m_mutex);
         if (isFull())
             return;
         m_rows.insert({record.partition, record.offset}, row);
+        m_aborted += batch.transaction == wire::TransactionState::Aborted ? 1 : 0;
+        m_open += batch.transaction == wire::TransactionState::Open ? 1 : 0;
         if (isFull())
             m_stop();
     }
-    void flush(int /*worker*/) override {}
-    void problem(const wire::ScanProblem& problem) override {
-        const std::lock_guard lock(m_mutex);
-        if (m_firstProblem.isEmpty())
-            m_firstProblem = SampleText::tr("partition %1 could not be read completely (%2)")
-                                 .arg(problem.partition)
-                                 .arg(problem.error.why);
-    }
-    void remoteData(qint64 offsets) override { m_remoteOffsets = offsets; }
 
     // Call these after the search has ended.
-    [[nodiscard]] qint64 remoteOffsets() const { return m_remoteOffsets; }
     [[nodiscard]] QList<PlainRow> rows() const { return m_rows.values(); }
-    [[nodiscard]] const QString& firstProblem() const { return m_firstProblem; }
-    [[nodiscard]] qint64 withheld() const { return m_withheld; }
-    [[nodiscard]] bool hasMasked() const { return m_hasMasked; }
     [[nodiscard]] bool isFull() const { return m_limit > 0 && m_rows.size() >= m_limit; }
-    [[nodiscard]] Evaluator::SkipCounts aside() const {
-        Evaluator::SkipCounts all;
-        for (const auto& worker : m_workers)
-            if (worker.matcher)
-                all.add(worker.matcher->aside());
-        return all;
+    /// After matchAfterMasking(), the search has taken every message for a match, and only the sink knows better.
+    void correct(Coverage& coverage) const {
+        coverage.unchecked = Reasons::of(*m_decoders.unread);
+        coverage.aborted = m_aborted;
+        coverage.open = m_open;
+        for (const auto& matcher : m_matchers)
+            coverage.skipped.add(matcher->aside());
     }
 
 private:
-    struct Worker {
-        std::unique_ptr<masking::Masker> masker;
-        std::unique_ptr<MaskedMatcher> matcher;
-    };
-
-    [[nodiscard]] PlainRow rowOf(const client::Record& record) const {
+    [[nodiscard]] PlainRow rowOf(const client::Record& record, wire::TransactionState transaction) const {
         const messages::PartOf keyPart(record, true), valuePart(record, false);
         QStringList problems;
         QStringList headerTexts;
@@ -119,11 +99,13 @@ private:
         if (!note.withheld.isEmpty())
             problems.append(SampleText::tr("Withheld by masking. %1").arg(note.withheld));
         problems.removeDuplicates();
+        const QString transactionId = QLatin1String(messages::idOf(transaction));
         return {u"%1-%2"_s.arg(record.partition).arg(record.offset),
                 {idCell(record.partition), idCell(record.offset), operations::timeCell(record.timestampMs), key, value,
                  PlainCell{.text = headerTexts.join(u", "), .json = headerJson},
                  problems.isEmpty() ? operations::nullCell() : PlainCell{problems.join(u' ')},
-                 operations::listCell(note.fields)}};
+                 operations::listCell(note.fields),
+                 transactionId.isEmpty() ? operations::nullCell() : PlainCell{transactionId}}};
     }
     static QString textOf(std::string_view bytes, QStringList& problems) {
         const auto raw = QByteArray::fromRawData(bytes.data(), static_cast<qsizetype>(bytes.size()));
@@ -152,15 +134,12 @@ private:
     }
 
     const Decoders m_decoders;
-    std::vector<Worker> m_workers;
+    std::array<std::unique_ptr<MaskedMatcher>, wire::TopicScan::kWorkersMax> m_matchers;
     qint64 m_limit = 0; ///< 0 if the search keeps to the limit itself.
     std::function<void()> m_stop;
-    qint64 m_remoteOffsets = 0;
-    std::atomic<qint64> m_withheld{0};
-    std::atomic<bool> m_hasMasked{false};
     std::mutex m_mutex; ///< Guards the members below.
     QMap<std::pair<int, qint64>, PlainRow> m_rows;
-    QString m_firstProblem;
+    qint64 m_aborted = 0, m_open = 0;
 };
 
 Result<Pattern> samplePattern(const Arguments& arguments) {
@@ -199,6 +178,27 @@ Result<SearchEnd> runForAtMost(SearchRun& search, const QString& topic, const Se
     return search.run(topic, options);
 }
 
+/// The columns `masked` and `transaction` are there only where they can have something to say.
+PlainTable sampleTable(const QList<PlainRow>& rows, bool hasMasks, bool hasTransactions) {
+    PlainTable table{{{u"partition"_s, SampleText::tr("Partition"), true},
+                      {u"offset"_s, SampleText::tr("Offset"), true},
+                      {u"timestamp"_s, SampleText::tr("Timestamp")},
+                      {u"key"_s, SampleText::tr("Key")},
+                      {u"value"_s, SampleText::tr("Value")},
+                      {u"headers"_s, SampleText::tr("Headers")},
+                      {u"problem"_s, SampleText::tr("Problem")}},
+                     rows};
+    const auto addIf = [&table](bool isWanted, const Column& column) {
+        if (isWanted)
+            return table.columns.append(column);
+        for (auto& row : table.rows)
+            row.cells.removeAt(table.columns.size());
+    };
+    addIf(hasMasks, {u"masked"_s, SampleText::tr("Masked")});
+    addIf(hasTransactions, {u"transaction"_s, SampleText::tr("Transaction")});
+    return table;
+}
+
 Result<operations::Answer> sampleMessages(const Arguments& arguments, operations::Context& context) {
     const QString topic = arguments.text(u"topic"_s);
     const int seconds = TRY(operations::countUpTo(arguments, u"seconds"_s, kSampleSecondsMax));
@@ -220,53 +220,28 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
         sink.matchAfterMasking(pattern, std::exchange(options.matchesMax, 0), [&search] { search.stop(); });
     const auto end = TRY(runForAtMost(search, topic, options, seconds));
 
-    const bool isMasked = masks.appliesTo(topic) || sink.hasMasked();
-    QStringList gaps;
+    Coverage coverage = search.coverage();
+    if (matchesMasked)
+        sink.correct(coverage);
+    const auto rows = sink.rows();
+    Caveats caveats = caveatsOf({coverage}, rows.size());
     const bool isAtLimit = end == SearchEnd::Enough || sink.isFull();
+    if (!isAtLimit && end != SearchEnd::Finished)
+        caveats.gaps.prepend(SampleText::tr("the search stopped after %1 s").arg(seconds));
+    const bool isOk = caveats.isComplete(); // The limit was asked for.
     if (isAtLimit)
-        gaps.append(SampleText::tr("the search stopped at its limit of %1").arg(limit));
-    else if (end != SearchEnd::Finished)
-        gaps.append(SampleText::tr("the search stopped after %1 s").arg(seconds));
-    if (sink.remoteOffsets() > 0)
-        gaps.append(SampleText::tr("the oldest %1 offsets are in remote storage and were not searched (--remote reads "
-                                   "them, which is slow and may be billed)")
-                        .arg(format::count(sink.remoteOffsets())));
-    if (!sink.firstProblem().isEmpty())
-        gaps.append(sink.firstProblem());
-    if (sink.withheld() > 0)
-        gaps.append(SampleText::tr("%n message(s) could not be masked and (is) withheld", nullptr,
-                                   static_cast<int>(sink.withheld())));
-    if (decoders.unread->count() > 0)
-        gaps.append(
-            SampleText::tr("%n message(s) could not be decoded", nullptr, static_cast<int>(decoders.unread->count())));
-    const auto aside = matchesMasked ? sink.aside() : search.aside();
-    if (const QString mistake = aside.mistake(); gaps.isEmpty() && !mistake.isEmpty())
+        caveats.gaps.prepend(SampleText::tr("the search stopped at its limit of %1").arg(limit));
+    if (const QString mistake = coverage.skipped.mistake(); caveats.isComplete() && !mistake.isEmpty())
         return fail(ErrorCode::Invalid, pattern.source(), mistake);
-    if (aside.hasCutLists)
-        gaps.append(SampleText::tr("a list was too long to compare"));
 
+    const bool isMasked = masks.appliesTo(topic) || !coverage.inheritedMasks.isEmpty();
     operations::Section section{u"messages"_s, SampleText::tr("Messages"),
-                                PlainTable{{{u"partition"_s, SampleText::tr("Partition"), true},
-                                            {u"offset"_s, SampleText::tr("Offset"), true},
-                                            {u"timestamp"_s, SampleText::tr("Timestamp")},
-                                            {u"key"_s, SampleText::tr("Key")},
-                                            {u"value"_s, SampleText::tr("Value")},
-                                            {u"headers"_s, SampleText::tr("Headers")},
-                                            {u"problem"_s, SampleText::tr("Problem")}},
-                                           sink.rows()}};
-    if (isMasked)
-        section.table.columns.append({u"masked"_s, SampleText::tr("Masked")});
-    for (auto& row : section.table.rows)
-        row.cells.resize(section.table.columns.size());
+                                sampleTable(rows, isMasked, coverage.aborted + coverage.open > 0)};
     section.emptyText = SampleText::tr("No message that was searched matches.");
-    if (!gaps.isEmpty())
-        section.certainty = Certainty::atLeast(gaps.join(u", and "));
-    const auto progress = search.progress();
-    operations::Answer answer{{section},
-                              {SampleText::tr("Messages searched: %1.").arg(format::count(progress.scanned))}};
-    answer.ok = gaps.size() == (isAtLimit ? 1 : 0); // The limit was asked for.
-    if (const QString skipped = toText(aside, progress.matched); !skipped.isEmpty())
-        answer.notes.append(skipped);
+    if (!caveats.isComplete())
+        section.certainty = Certainty::atLeast(caveats.gaps.join(u", and "));
+    caveats.notes.prepend(SampleText::tr("Messages searched: %1.").arg(format::count(search.progress().scanned)));
+    operations::Answer answer{{section}, caveats.notes, isOk};
     if (matchesMasked && isMasked)
         answer.notes.append(SampleText::tr("This topic has masking rules, so the search sees only masked values."));
     return answer;

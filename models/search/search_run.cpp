@@ -10,6 +10,17 @@ namespace models::search {
 
 using Clock = std::chrono::steady_clock;
 
+namespace {
+
+/// The caller's decoders may be shared with other runs, whose undecoded messages must not count for this one.
+Pattern withOwnUnread(Pattern pattern) {
+    if (const Decoders decoders = pattern.decoders())
+        pattern.setDecoders({decoders.key, decoders.value, std::make_shared<serdes::Unread>()});
+    return pattern;
+}
+
+} // namespace
+
 /// What one worker has seen. On lines of its own: workers never wait for each other.
 struct alignas(64) SearchRun::Tally {
     explicit Tally(const Pattern& pattern) : matcher(pattern) {}
@@ -44,7 +55,7 @@ struct alignas(64) SearchRun::Tally {
 
 SearchRun::SearchRun(std::shared_ptr<wire::TopicScan> scan, Pattern pattern, MatchSink& sink)
     : m_scan(std::move(scan))
-    , m_pattern(std::move(pattern))
+    , m_pattern(withOwnUnread(std::move(pattern)))
     , m_sink(sink) {
     for (int i = 0; i < wire::TopicScan::kWorkersMax; ++i)
         m_tallies.push_back(std::make_unique<Tally>(m_pattern));
@@ -56,7 +67,7 @@ void SearchRun::stop() { m_scan->cancel(); }
 
 Result<void> SearchRun::take(int worker, const wire::ScanBatch& batch) {
     auto& tally = *m_tallies[static_cast<std::size_t>(worker)];
-    bool any = false;
+    qint64 matches = 0;
     std::unique_lock<std::mutex> lock;
     const auto seen = tally.matcher.search(batch, [&](const wire::RawRecord& record) {
         if (m_enough.load(std::memory_order_relaxed) || (m_accepts && !m_accepts(batch.partition, record.offset)))
@@ -70,15 +81,23 @@ Result<void> SearchRun::take(int worker, const wire::ScanBatch& batch) {
         if (max > 0 && number == max)
             m_enough = true;
         m_sink.match(worker, batch, record);
-        any = true;
+        ++matches;
         if (!lock.owns_lock())
             lock = std::unique_lock(tally.mutex);
         tally.histogram.add(TimeHistogram::Matched, record.timestampMs);
     });
     if (lock.owns_lock())
         lock.unlock();
-    if (any)
+    if (matches > 0)
         m_sink.flush(worker);
+    if (matches > 0 && batch.transaction != wire::TransactionState::Settled) {
+        const std::lock_guard guard(m_mutex);
+        (batch.transaction == wire::TransactionState::Aborted ? m_coverage.aborted : m_coverage.open) += matches;
+    }
+    if (m_startsToSee.load(std::memory_order_relaxed) > 0) {
+        const std::lock_guard guard(m_mutex);
+        m_startsToSee -= m_coverage.takeOldest(batch) ? 1 : 0;
+    }
     if (m_enough.load(std::memory_order_relaxed))
         m_scan->cancel();
     if (!seen)
@@ -88,12 +107,20 @@ Result<void> SearchRun::take(int worker, const wire::ScanBatch& batch) {
 }
 
 void SearchRun::problem(const wire::ScanProblem& problem) {
-    m_problems.fetch_add(1, std::memory_order_relaxed);
-    m_sink.problem(problem);
+    if (m_sink.waitsFor(problem))
+        return;
+    const std::lock_guard lock(m_mutex);
+    m_coverage.addProblem(problem);
 }
 
-bool isOpenTransaction(const wire::ScanProblem& problem) {
-    return problem.error.code == ErrorCode::Busy && problem.error.kafkaCode == 0;
+void SearchRun::noteDeletedStarts(const QList<wire::ScanRange>& ranges, const Spans& spans) {
+    const std::lock_guard lock(m_mutex);
+    for (const auto& range : ranges) {
+        if (range.from == 0 || range.from != spans[range.partition].logBegin)
+            continue;
+        m_coverage.oldestMs.insert(range.partition, -1);
+        m_startsToSee += range.from < range.to ? 1 : 0;
+    }
 }
 
 void SearchRun::reportHeldBack(const QList<wire::ScanRange>& searched,
@@ -103,13 +130,15 @@ void SearchRun::reportHeldBack(const QList<wire::ScanRange>& searched,
         if (span == written.cend())
             continue;
         const qint64 from = std::max(range.to, span->begin);
-        if (span->error)
+        const Error heldBack{ErrorCode::Busy,
+                             {},
+                             QCoreApplication::translate("Search", "an open transaction holds these messages back")};
+        if (span->error) {
             problem({range.partition, range.to, -1, *span->error});
-        else if (from < span->end)
-            problem({range.partition, from, span->end,
-                     Error{ErrorCode::Busy,
-                           {},
-                           QCoreApplication::translate("Search", "an open transaction holds these messages back")}});
+        } else if (from < span->end && !m_sink.waitsFor({range.partition, from, -1, heldBack})) {
+            const std::lock_guard lock(m_mutex);
+            m_coverage.heldBack.insert(range.partition);
+        }
     }
 }
 
@@ -120,6 +149,10 @@ Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& opti
         tally->matcher.limitTo(m_times);
     {
         const std::lock_guard lock(m_mutex);
+        m_coverage.topic = topic;
+        m_coverage.hasTimeRange = m_times.isLimited();
+        m_coverage.isLocalByChoice = options.remote == RemoteData::LocalOnly;
+        m_coverage.knowsTransactions = options.scan.readCommitted || m_scan->route() == wire::TopicScan::Route::Native;
         m_began = Clock::now();
         m_ended = Clock::time_point::min();
     }
@@ -173,7 +206,8 @@ Result<SearchEnd> SearchRun::readStored(const QString& topic, const SearchOption
                                                   options.remote != RemoteData::Unchecked}));
     const auto wanted = TRY(rangesIn(spans, topic, options));
     auto ranges = wanted;
-    if (options.remote == RemoteData::Skip)
+    const bool skipsRemote = options.remote == RemoteData::Skip || options.remote == RemoteData::LocalOnly;
+    if (skipsRemote)
         for (auto& range : ranges)
             range.from = std::max(range.from, spans[range.partition].localBegin);
     const auto readable = ranges;
@@ -193,6 +227,12 @@ Result<SearchEnd> SearchRun::readStored(const QString& topic, const SearchOption
         m_sink.remoteData(remoteOffsets);
     if (remoteOffsets > 0 && options.remote == RemoteData::Ask)
         return SearchEnd::Stopped;
+    if (skipsRemote) {
+        const std::lock_guard lock(m_mutex);
+        m_coverage.remoteOffsets = remoteOffsets;
+    }
+    if (const bool wantsOnlyNew = options.tail && options.tail->count == 0; !wantsOnlyNew)
+        noteDeletedStarts(ranges, spans);
     const SearchEnd end = TRY(read(topic, ranges, options));
     if (end == SearchEnd::Finished)
         reportHeldBack(ranges, written);
@@ -231,7 +271,15 @@ Result<SearchEnd> SearchRun::read(const QString& topic, const QList<wire::ScanRa
         }
         m_ended = Clock::time_point::min();
     }
-    const auto end = m_scan->run(topic, ranges, options.scan, *this);
+    auto scanOptions = options.scan;
+    scanOptions.marksTransactions = true;
+    const auto end = m_scan->run(topic, ranges, scanOptions, *this);
+    {
+        const std::lock_guard lock(m_mutex);
+        m_coverage.skipped = {};
+        for (const auto& tally : m_tallies)
+            m_coverage.skipped.add(tally->matcher.aside());
+    }
     m_next.insert(m_scan->positions());
     if (!end)
         return std::unexpected(end.error());
@@ -253,7 +301,6 @@ SearchProgress SearchRun::progress() const {
     }
     progress.matched = m_matched.load(std::memory_order_relaxed);
     progress.bytes = m_scan->bytesRead();
-    progress.problems = m_problems.load(std::memory_order_relaxed);
     const auto positions = m_scan->positions();
     const std::lock_guard lock(m_mutex);
     for (auto it = positions.begin(); it != positions.end(); ++it)
@@ -276,10 +323,13 @@ TimeHistogram SearchRun::histogram() const {
     return all;
 }
 
-Evaluator::SkipCounts SearchRun::aside() const {
-    Evaluator::SkipCounts all;
-    for (const auto& tally : m_tallies)
-        all.add(tally->matcher.aside());
+Coverage SearchRun::coverage() const {
+    std::unique_lock lock(m_mutex);
+    Coverage all = m_coverage;
+    lock.unlock();
+    all.add(m_sink.coverage());
+    if (m_pattern.decoders())
+        all.unchecked = Reasons::of(*m_pattern.decoders().unread);
     return all;
 }
 

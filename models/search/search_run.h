@@ -3,6 +3,7 @@
 // thread may ask for the progress or stop it. It never ends without a reason, and positions() is where another run goes on.
 
 #include "models/client/kafka_types.h"
+#include "models/search/match_sink.h"
 #include "models/search/pattern.h"
 #include "models/search/time_histogram.h"
 #include "models/wire/record_copy.h"
@@ -21,7 +22,8 @@ enum class RemoteData {
     Unchecked, ///< It reads them without finding out that they are remote.
     Read,      ///< It tells the sink, and then reads them.
     Ask,       ///< It tells the sink, and ends as Stopped before it reads anything.
-    Skip,      ///< It tells the sink, and leaves them out.
+    Skip,      ///< It tells the sink, and leaves them out. The result is then partial.
+    LocalOnly, ///< The same, but the user has asked for it, so the result is complete.
 };
 
 struct SearchOptions {
@@ -53,24 +55,7 @@ struct SearchProgress {
     qint64 elapsedMs = 0;
     qint64 oldestMs = -1, newestMs = -1; ///< of the messages scanned; -1 = none with a timestamp
     int partitions = 0;
-    qint64 problems = 0;
     [[nodiscard]] double messagesPerSecond() const { return elapsedMs <= 0 ? 0 : static_cast<double>(scanned) * 1000.0 / static_cast<double>(elapsedMs); }
-};
-
-/// Whether the problem says that a search of committed messages ended at an open transaction. Later messages may be
-/// committed already, but no consumer gets them until that transaction ends.
-bool isOpenTransaction(const wire::ScanProblem& problem);
-
-/// What takes the matches; called on the scan's threads, those of one worker one after another.
-class MatchSink {
-public:
-    virtual ~MatchSink() = default;
-    virtual void match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& record) = 0;
-    /// A batch with matches is done: what was kept back may be shown.
-    virtual void flush(int worker) = 0;
-    virtual void problem(const wire::ScanProblem& problem) = 0;
-    /// Called once before anything is read, if so many offsets of the search are only in remote storage.
-    virtual void remoteData(qint64 /*offsets*/) {}
 };
 
 class SearchRun : private wire::ScanSink {
@@ -87,8 +72,8 @@ public:
     [[nodiscard]] SearchProgress progress() const;
     [[nodiscard]] TimeHistogram histogram() const;
     [[nodiscard]] QMap<int, qint64> positions() const;
-    /// Of all messages, when run() has returned.
-    [[nodiscard]] Evaluator::SkipCounts aside() const;
+    /// It includes what the sink has counted. While a read is under way, `skipped` is that of the earlier reads.
+    [[nodiscard]] Coverage coverage() const;
     [[nodiscard]] const wire::TopicScan& scan() const { return *m_scan; }
 
 private:
@@ -99,6 +84,7 @@ private:
     Result<SearchEnd> readStored(const QString& topic, const SearchOptions& options);
     Result<QList<wire::ScanRange>> rangesIn(const Spans& spans, const QString& topic, const SearchOptions& options);
     Result<SearchEnd> read(const QString& topic, const QList<wire::ScanRange>& ranges, const SearchOptions& options);
+    void noteDeletedStarts(const QList<wire::ScanRange>& ranges, const Spans& spans);
     void reportHeldBack(const QList<wire::ScanRange>& searched, const QMap<int, wire::TopicScan::Span>& written);
 
     const std::shared_ptr<wire::TopicScan> m_scan;
@@ -111,8 +97,9 @@ private:
     std::atomic<qint64> m_matchesMax{0};
     std::atomic<qint64> m_matched{0};
     std::atomic<bool> m_enough{false};
-    std::atomic<qint64> m_problems{0};
+    std::atomic<int> m_startsToSee{0}; ///< The partitions in Coverage::oldestMs whose first message is still to come.
     mutable std::mutex m_mutex; ///< guards what follows
+    Coverage m_coverage;
     QMap<int, qint64> m_ends;
     qint64 m_total = 0;
     std::chrono::steady_clock::time_point m_began;

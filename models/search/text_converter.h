@@ -21,4 +21,23 @@ private:
     std::string m_keyEncoding, m_valueEncoding;
 };
 
+/// Looks for a text in messages whose encoding cannot be detected, such as Windows-1251. One thread.
+class LegacyTextFinder {
+public:
+    /// Unknown: the bytes look like text, but in no encoding that is detected, so they may have it in yet another one.
+    enum class Finding { Absent, Present, Unknown };
+
+    explicit LegacyTextFinder(std::string utf8)
+        : m_text(std::move(utf8)) {}
+    /// It is empty for ASCII, which has the same bytes in these encodings.
+    static std::optional<LegacyTextFinder> ifNeededFor(const std::string& utf8);
+    Finding lookIn(std::string_view bytes);
+    /// Why such a message could not be decoded, as a translated sentence.
+    static QString problem();
+
+private:
+    std::string m_text;
+    std::optional<std::vector<std::string>> m_forms; ///< They are made late, because loading the encodings is slow.
+};
+
 } // namespace models::search

@@ -3,7 +3,6 @@
 #include "models/base/format.h"
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
-#include "models/masking/masker.h"
 #include "models/masking/saved_masks.h"
 #include "models/messages/topic_decoding.h"
 #include "models/registry/registry.h"
@@ -95,6 +94,9 @@ QStringList placesOfId(const client::Record& record, std::string_view id, const 
             finder.leaf({.kind = serdes::Leaf::Kind::Text, .text = text}, {});
         else if (out.guessed && finder.places.isEmpty())
             finder.leaf({.kind = serdes::Leaf::Kind::Text, .text = part.bytes}, {});
+        if (finder.places.isEmpty() &&
+            LegacyTextFinder(std::string(id)).lookIn(part.bytes) == LegacyTextFinder::Finding::Present)
+            finder.places.append(ofKey ? u"key"_s : u"value"_s);
         places += finder.places;
     }
     for (const auto& header : record.headers)
@@ -158,50 +160,32 @@ struct Trace::Private {
         Sink(Private& of, const Topic& from, Decoders with)
             : trace(of)
             , topic(from)
-            , decoders(std::move(with)) {}
+            , decoders(std::move(with)) {
+            maskWith(topic.masks, topic.name, decoders);
+        }
 
         void match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& raw) override {
             const auto original = wire::recordOf(batch, raw);
             TraceHit hit{topic.name, {}, placesOfId(original, trace.order.id.toStdString(), decoders), decoders};
-            auto& masker = maskers.at(static_cast<std::size_t>(worker));
-            if (!masker)
-                masker.emplace(topic.masks, topic.name, decoders.key, decoders.value);
             if (!hit.places.isEmpty())
-                hit.record = masker->maskOrWithhold(original);
+                hit.record = masked(worker, original);
             // The names on the way to the ID may be data, such as the keys of a map.
             if (hit.record.mask)
                 for (auto& place : hit.places)
                     place = place.left(place.indexOf(u'.', place.indexOf(u'.') + 1)).section(u'[', 0, 0);
-            if (hit.record.mask && !hit.record.mask->withheld.isEmpty()) {
+            if (hit.record.mask && !hit.record.mask->withheld.isEmpty())
                 hit.places.clear();
-                trace.addGap(TraceText::tr("the masks of %1 withhold a message that has the ID").arg(topic.name));
-            }
             hit.places.removeDuplicates();
             trace.add(std::move(hit), std::ssize(raw.body));
-        }
-        void flush(int /*worker*/) override {}
-        void problem(const wire::ScanProblem& problem) override {
-            trace.addGap(TraceText::tr("%1 was not read completely (%2)").arg(topic.name, problem.error.why));
-        }
-        void remoteData(qint64 offsets) override {
-            trace.addGap(TraceText::tr("the oldest %1 offsets of %2 are in remote storage")
-                             .arg(format::count(offsets), topic.name));
         }
 
         Private& trace;
         const Topic& topic;
         const Decoders decoders;
-        std::array<std::optional<masking::Masker>, wire::TopicScan::kWorkersMax> maskers;
     };
 
     explicit Private(TraceOrder given)
         : order(std::move(given)) {}
-
-    void addGap(const QString& gap) {
-        const std::lock_guard lock(mutex);
-        if (!result.gaps.contains(gap))
-            result.gaps.append(gap);
-    }
 
     void add(TraceHit hit, qint64 bytes) {
         std::unique_lock lock(mutex);
@@ -226,38 +210,45 @@ struct Trace::Private {
             scan->cancel();
     }
 
+    Result<SearchEnd> search(const std::shared_ptr<wire::TopicScan>& scan, const Topic& topic, const Decoders& decoders,
+                             const SearchOptions& options, Coverage& coverage) {
+        Sink sink(*this, topic, decoders);
+        Pattern own = *pattern;
+        own.setDecoders(decoders);
+        SearchRun run(scan, own, sink);
+        auto end = run.run(topic.name, options);
+        coverage.add(run.coverage());
+        if (!end && end.error().code != ErrorCode::Cancelled)
+            coverage.addProblem({.error = end.error()});
+        if (!options.accepts)
+            messages += run.progress().scanned;
+        return end;
+    }
+
     /// One scan reads topic after topic, so that it connects only once.
     void work(const std::shared_ptr<wire::TopicScan>& scan, const client::ClientConfig& config, qint64 share) {
         const auto schemas = registry::Registry::of(config);
         for (qsizetype index = next++; index < topics.size(); index = next++) {
             const Topic& topic = topics.at(index);
-            Sink sink(*this, topic,
-                      {std::make_shared<serdes::Decoder>(order.choices.value(topic.name).first, schemas, topic.name),
-                       std::make_shared<serdes::Decoder>(order.choices.value(topic.name).second, schemas, topic.name),
-                       std::make_shared<serdes::Unread>()});
-            Pattern own = *pattern;
-            own.setDecoders(sink.decoders);
+            const auto [key, value] = order.choices.value(topic.name);
+            const Decoders decoders{std::make_shared<serdes::Decoder>(key, schemas, topic.name),
+                                    std::make_shared<serdes::Decoder>(value, schemas, topic.name),
+                                    std::make_shared<serdes::Unread>()};
             SearchOptions options;
             options.times = order.times;
             options.remote = order.readsRemote ? RemoteData::Unchecked : RemoteData::Skip;
             options.scan.readCommitted = options.scan.keepsConnections = true;
             options.scan.bytesPerSecond = (static_cast<qint64>(order.bytesPerSecond) + share - 1) / share;
             options.scan.bytesMax = static_cast<qint64>(order.bytesMax); // A scan counts the bytes of all its runs.
-            SearchRun search(scan, own, sink);
-            auto end = search.run(topic.name, options);
+            Coverage& coverage = coverages[static_cast<std::size_t>(index)];
+            auto end = search(scan, topic, decoders, options, coverage);
             if (end == SearchEnd::Finished && !topic.late.isEmpty())
-                end = SearchRun(scan, own, sink).run(topic.name, optionsForLate(options, topic.late));
+                end = search(scan, topic, decoders, optionsForLate(options, topic.late), coverage);
             if (end ? *end == SearchEnd::Stopped : end.error().code == ErrorCode::Cancelled)
                 return;
             if (end == SearchEnd::Budget)
                 return stop(TraceText::tr("reading stopped at the limit of %1")
                                 .arg(format::bytes(static_cast<qint64>(order.bytesMax))));
-            if (!end)
-                sink.problem({.error = end.error()});
-            if (const auto reasons = sink.decoders.unread->reasons(); !reasons.isEmpty())
-                addGap(
-                    TraceText::tr("some values of %1 could not be decoded: %2").arg(topic.name, reasons.first().first));
-            messages += search.progress().scanned;
             ++done;
         }
     }
@@ -265,6 +256,7 @@ struct Trace::Private {
     const TraceOrder order;
     std::optional<Pattern> pattern;
     QList<Topic> topics;
+    std::vector<Coverage> coverages; ///< By topic. Only the worker that searches a topic writes its own.
     std::atomic<qsizetype> next{0}, done{0}, topicCount{0};
     std::atomic<qint64> messages{0};
     std::mutex mutex; ///< Guards the members below.
@@ -295,6 +287,8 @@ Result<TraceResult> Trace::run(operations::Context& context, const Result<QList<
     for (const auto& topic : TRY(topicsMatching(d.order.topics, context, gaps)))
         d.topics.append({topic, d.order.showsOriginals ? TRY(masking::masksForReading(context, topic, true)) : masks,
                          lateIn.value(topic)});
+    for (const auto& topic : std::as_const(d.topics))
+        d.coverages.push_back({topic.name});
     d.topicCount = d.topics.size();
     // A single scan can keep to a limit on bytes exactly, however they are spread over the topics.
     const qsizetype share = d.order.bytesMax > 0 ? 1 : std::min(kTopicsAtOnce, d.topics.size());
@@ -313,7 +307,9 @@ Result<TraceResult> Trace::run(operations::Context& context, const Result<QList<
     std::ranges::sort(d.result.hits, {}, [](const TraceHit& hit) {
         return std::tie(hit.record.timestampMs, hit.topic, hit.record.partition, hit.record.offset);
     });
-    d.result.gaps += gaps;
+    const Caveats caveats = caveatsOf({d.coverages.begin(), d.coverages.end()}, d.result.hits.size());
+    d.result.gaps += caveats.gaps + gaps;
+    d.result.notes = caveats.notes;
     return d.result;
 }
 

@@ -39,6 +39,7 @@ struct TraceResult {
     QList<TraceHit> hits = {}; ///< In time order.
     QStringList gaps = {};     ///< Clauses that say what was not searched or cannot be shown.
     qint64 insideWords = 0;    ///< Messages that have the ID only as a part of a longer word.
+    QStringList notes = {};    ///< Sentences, such as how far back the topics reach.
 };
 
 struct TraceProgress {

@@ -117,6 +117,19 @@ public:
         m_under.erase(name);
         return linked;
     }
+    /// An envelope does not import what its Any holds. So if there is an Any, this links the texts that are left, and
+    /// passes over those that are faulty or define a type again.
+    QList<const pb::FileDescriptor*> linkTypesForAny() {
+        QList<const pb::FileDescriptor*> linked;
+        if (m_pool.FindMessageTypeByName("google.protobuf.Any") == nullptr)
+            return linked;
+        const QStringList missingImports = missing;
+        for (const auto& name : m_texts.keys())
+            if (const auto* file = link(name.toStdString()))
+                linked.append(file);
+        missing = missingImports;
+        return linked;
+    }
     QStringList missing;
     FirstErrorCollector complaint;
 
@@ -442,7 +455,9 @@ Result<std::shared_ptr<Schema>> parseProtobuf(const SchemaText& main, const QLis
     const std::string name = main.name.isEmpty() ? "schema.proto" : main.name.toStdString();
     file->set_name(name);
     linker.add(name, std::move(*file));
-    return copyOf(linker.link(name), linker, {}, message);
+    const auto* linked = linker.link(name);
+    return copyOf(linked, linker, linked != nullptr ? linker.linkTypesForAny() : QList<const pb::FileDescriptor*>(),
+                  message);
 }
 
 Result<std::shared_ptr<Schema>> parseDescriptorSet(const QByteArray& bytes, const QString& message) {

@@ -1,5 +1,6 @@
 #include "models/serdes/number_text.h"
 #include "models/serdes/protobuf_fields.h"
+#include "models/serdes/unknown_any.h"
 
 #include <QScopeGuard>
 #include <algorithm>
@@ -338,8 +339,15 @@ private:
                 content = m_found[i];
         }
         const auto slash = url.rfind('/');
-        const auto type = m_types->byName.find(slash == std::string_view::npos ? url : url.substr(slash + 1));
-        m_sink.open(true, spot);
+        const auto name = slash == std::string_view::npos ? url : url.substr(slash + 1);
+        const auto type = m_types->byName.find(name);
+        if (type == m_types->byName.end() && !name.empty()) {
+            constexpr std::size_t kNameBytesMax = 200;
+            const std::string label = std::string(kUnknownAnyPrefix).append(name.substr(0, kNameBytesMax));
+            m_sink.open(true, {spot.begin, spot.end, label, spot.isDefault});
+        } else {
+            m_sink.open(true, spot);
+        }
         if (m_sink.field("@type"))
             leaf({.kind = Leaf::Kind::Text, .text = url}, {spot.begin, end});
         if (content.number != 0 && m_sink.field("value")) {

@@ -59,6 +59,20 @@ QList<SchemaText> importsOf(const QByteArray& text, const QDir& folder) {
     return found;
 }
 
+/// If the file or an import uses Any, the other files in its folder come along, because an Any may hold their types.
+Result<std::shared_ptr<Schema>> protobufFile(const QByteArray& text, const QFileInfo& file, const QString& message) {
+    QList<SchemaText> texts = importsOf(text, file.dir());
+    const auto usesAny = [](const QByteArray& each) { return each.contains("google/protobuf/any.proto"); };
+    if (usesAny(text) || std::ranges::any_of(texts, usesAny, &SchemaText::text))
+        for (const auto& other : file.dir().entryInfoList({QStringLiteral("*.proto")}, QDir::Files, QDir::Name)) {
+            if (texts.size() >= kSchemaFilesMax || other == file)
+                continue;
+            if (const auto bytes = bytesOf(other.filePath()))
+                texts << SchemaText{other.fileName(), *bytes} << importsOf(*bytes, file.dir());
+        }
+    return parseProtobuf({file.fileName(), text}, texts, message);
+}
+
 /// A record whose types stand in files of their own, as build tools keep them.
 Result<std::shared_ptr<Schema>> avroFile(const QByteArray& text, const QFileInfo& file) {
     auto alone = parseAvro(text);
@@ -96,7 +110,7 @@ Result<std::shared_ptr<Schema>> readSchemaFile(const QString& path, const QStrin
     if (suffix == QLatin1String("avsc"))
         return avroFile(bytes, file);
     if (suffix == QLatin1String("proto"))
-        return parseProtobuf({file.fileName(), bytes}, importsOf(bytes, file.dir()), message);
+        return protobufFile(bytes, file, message);
     if (first == '{' || first == '[' || first == '"') {
         if (isAvro(bytes))
             return avroFile(bytes, file);

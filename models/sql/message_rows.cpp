@@ -4,6 +4,7 @@
 #include "models/search/text_finder.h"
 #include "models/serdes/connect_json.h"
 #include "models/serdes/field_lookup.h"
+#include "models/serdes/unknown_any.h"
 #include "models/sql/comparison.h"
 #include "models/sql/text.h"
 #include "models/wire/record_copy.h"
@@ -47,6 +48,8 @@ public:
         return depth > 0 || m_names == nullptr || std::ranges::find(*m_names, name) != m_names->end();
     }
     void open(bool object, const serdes::ValueSpan& spot) override {
+        if (const auto type = serdes::unknownTypeIn(spot); !type.empty())
+            m_rows.remark(RemarkKind::UnknownType, QString::fromUtf8(type.data(), std::ssize(type)));
         writeName();
         ++m_depth;
         JsonWriter::open(object, spot);
@@ -213,7 +216,8 @@ void MessageRows::add(const wire::ScanBatch& batch, const wire::RawRecord& recor
     for (const auto& header : masked->headers)
         m_headers.push_back({{header.name.begin(), header.name.end()}, viewOfPart(header.value)});
     if (masked->mask && !hasOwnRules())
-        rows.remark(RemarkKind::MaskedLetter);
+        for (const auto& field : masked->mask->fields)
+            rows.remark(RemarkKind::InheritedMask, field);
     addContent(viewOfPart(masked->key), viewOfPart(masked->value), false, rows);
 }
 
@@ -292,7 +296,10 @@ QString MessageRows::setDecoded(const serdes::Part& part, Rows& rows) {
             ->tell(part, writer, serdes::SchemaSource::Wait::Yes, part.isKey ? &m_keyMemory : &m_valueMemory);
     // Protobuf without its schema has numbers in place of names.
     const bool isNameless = out.format == Format::Protobuf && !out.schema;
-    if (out.format == Format::Hex || isNameless || (!out.problem.isEmpty() && (!out.isTold() || out.guessed)) ||
+    // Many keys of LongSerializer begin like the ID of a schema that does not exist.
+    const bool isNumberKey = part.isKey && out.format == Format::Number;
+    const bool hasFailed = !out.problem.isEmpty() && (!out.isTold() || out.guessed) && !isNumberKey;
+    if (out.format == Format::Hex || isNameless || hasFailed ||
         (!out.isTold() && !serdes::isUtf8(part.bytes.substr(static_cast<std::size_t>(out.begin))))) {
         writer.restart();
         if (wantsAll)

@@ -1,6 +1,7 @@
 #include "models/sql/query.h"
 
 #include "models/changes/cluster_reads.h"
+#include "models/search/spelling.h"
 #include "models/sql/cluster_tables.h"
 #include "models/sql/dialect.h"
 #include "models/sql/functions.h"
@@ -132,19 +133,6 @@ struct Query::Private {
         return compiled;
     }
 
-    /// Whether one letter is missing, extra or wrong, or two are swapped.
-    static bool isTypoOf(const QString& typed, const QString& name) {
-        QString a = typed.toLower(), b = name.toLower();
-        while (!a.isEmpty() && !b.isEmpty() && a.back() == b.back()) {
-            a.chop(1);
-            b.chop(1);
-        }
-        const auto [inA, inB] = std::ranges::mismatch(std::as_const(a), std::as_const(b));
-        const QStringView restA(inA, a.cend()), restB(inB, b.cend());
-        const bool isSwapped = restA.size() == 2 && restB.size() == 2 && restA[0] == restB[1] && restA[1] == restB[0];
-        return typed.size() > 2 && (isSwapped || std::max(restA.size(), restB.size()) == 1);
-    }
-
     static Error noSuchTopic(const QString& name) {
         return {ErrorCode::NotFound,
                 {},
@@ -202,7 +190,7 @@ struct Query::Private {
             const QStringList fields = tables.fieldColumns();
             const QString name = error.why.section(u": "_s, 1).section(u" - "_s, 0, 0).section(u'.', -1).remove(u'"');
             const auto meant =
-                std::ranges::find_if(fields, [&name](const QString& each) { return isTypoOf(name, each); });
+                std::ranges::find_if(fields, [&name](const QString& each) { return search::isTypoOf(name, each); });
             error.why += u". "_s + (meant != fields.end() ? Text::tr("Perhaps you mean %1").arg(*meant)
                                                           : Text::tr("A text needs single quotes"));
             error.why += u". "_s + Text::tr("A field that was not in the sample is written value->>'$.name'");
@@ -365,6 +353,12 @@ int Query::scaleOf(qsizetype column) const {
 
 Result<bool> Query::step() {
     const auto stepped = m_private->connection.step(m_private->statement);
+    // A count of 0 has found as little as a query without rows.
+    for (int column = 0; stepped == true && !m_private->reads.hasFound && column < m_private->columnCount(); ++column) {
+        const Value cell = columnOf(m_private->statement, static_cast<std::size_t>(column));
+        m_private->reads.hasFound =
+            cell.kind != Value::Kind::Null && (cell.kind != Value::Kind::Integer || cell.integer != 0);
+    }
     return stepped ? stepped : std::unexpected(m_private->explained(stepped.error()));
 }
 

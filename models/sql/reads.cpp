@@ -4,14 +4,6 @@
 #include "models/sql/text.h"
 
 namespace models::sql {
-namespace {
-
-QString commonestReason(const serdes::Unread& unread) {
-    const QString why = unread.reasons().first().first;
-    return why.endsWith(u'.') ? why.chopped(1) : why;
-}
-
-} // namespace
 
 Error stoppedError() {
     return {ErrorCode::Cancelled, {}, Text::tr("the query was stopped")};
@@ -36,38 +28,42 @@ void Reads::stop() {
             scan->cancel();
 }
 
+search::Coverage& Reads::coverageOf(const QString& topic) {
+    auto& coverage = m_coverages[topic];
+    coverage.topic = topic;
+    return coverage;
+}
+
 void Reads::count(const QString& topic, const Rows::Remark& remark) {
     using Kind = Rows::Remark::Kind;
-    auto& oddities = m_oddities[topic];
-    if (remark.kind == Kind::WithoutFields)
-        ++oddities.withoutFields;
-    else if (remark.kind == Kind::MaskedLetter)
-        oddities.hasMaskedLetters = true;
-    else
-        (remark.kind == Kind::Withheld ? oddities.withheld : oddities.undecoded).add(remark.why);
+    constexpr qsizetype kUnknownTypesMax = 10;
+    auto& coverage = coverageOf(topic);
+    switch (remark.kind) {
+    case Kind::Undecoded:
+        return coverage.undecoded.add(remark.why);
+    case Kind::Withheld:
+        return coverage.withheld.add(remark.why);
+    case Kind::InheritedMask:
+        return coverage.addInheritedMasks({remark.why});
+    case Kind::WithoutFields:
+        ++m_withoutFields[topic];
+        return;
+    case Kind::UnknownType:
+        if (coverage.unknownTypes.size() < kUnknownTypesMax && !coverage.unknownTypes.contains(remark.why))
+            coverage.unknownTypes.append(remark.why);
+        return;
+    }
 }
 
 Report Reads::report() const {
     Report report = account;
-    for (const auto& [topic, odd] : m_oddities) {
-        const auto number = [](qint64 count) { return static_cast<int>(std::min<qint64>(count, INT_MAX)); };
-        if (odd.undecoded.count() > 0)
-            report.gaps.append(
-                Text::tr("%Ln message(s) of %1 could not be decoded (%2)", nullptr, number(odd.undecoded.count()))
-                    .arg(topic, commonestReason(odd.undecoded)));
-        if (odd.withheld.count() > 0)
-            report.gaps.append(
-                Text::tr("the masks of %1 withhold %Ln message(s) (%2)", nullptr, number(odd.withheld.count()))
-                    .arg(topic, commonestReason(odd.withheld)));
-        if (odd.hasMaskedLetters)
-            report.notes.append(Text::tr("%1 holds dead letters of masked topics, so the query sees substitutes in "
-                                         "them. Comparing those with an original finds nothing.")
-                                    .arg(topic));
-        if (odd.withoutFields > 0)
-            report.notes.append(Text::tr("The fields are NULL for %Ln message(s) of %1 without an object as the value.",
-                                         nullptr, number(odd.withoutFields))
-                                    .arg(topic));
-    }
+    const auto caveats = search::caveatsOf(m_coverages.values(), hasFound ? 1 : 0);
+    report.gaps += caveats.gaps;
+    report.notes += caveats.notes;
+    for (const auto& [topic, count] : m_withoutFields.asKeyValueRange())
+        report.notes.append(Text::tr("The fields are NULL for %Ln message(s) of %1 without an object as the value.",
+                                     nullptr, static_cast<int>(std::min<qint64>(count, INT_MAX)))
+                                .arg(topic));
     if (!findings.closedField.isEmpty())
         report.gaps.append(Text::tr("a wrapped field could not be opened (%1)").arg(findings.closedField));
     for (const auto& doubt : findings.doubts) // The window shows only the first note.

@@ -2,6 +2,7 @@
 // What all reads of one query share: its limits, its progress, and the account of what they saw. The query's thread
 // uses it, unless a member says otherwise.
 
+#include "models/search/coverage.h"
 #include "models/sql/findings.h"
 #include "models/sql/query.h"
 #include "models/wire/topic_scan.h"
@@ -20,6 +21,7 @@ public:
     void keep(std::shared_ptr<wire::TopicScan> scan) { m_idle = std::move(scan); }
     void stop(); ///< Any thread.
 
+    search::Coverage& coverageOf(const QString& topic);
     void count(const QString& topic, const Rows::Remark& remark);
     [[nodiscard]] Report report() const;
 
@@ -27,16 +29,13 @@ public:
     const Options options;
     Report account;
     Findings findings;
+    bool hasFound = false; ///< Whether the result has anything but nulls and zeros.
     std::atomic<bool> isStopped{false};
     std::atomic<qint64> messages{0}, bytes{0}, offsetsDone{0}, offsets{0}; ///< Any thread.
 
 private:
-    struct Oddities {
-        serdes::Unread undecoded, withheld;
-        qint64 withoutFields = 0;
-        bool hasMaskedLetters = false;
-    };
-    std::map<QString, Oddities> m_oddities;
+    QMap<QString, search::Coverage> m_coverages; ///< By topic, as is the next one.
+    QMap<QString, qint64> m_withoutFields;
     std::mutex m_mutex; ///< Guards m_scans.
     std::vector<std::weak_ptr<wire::TopicScan>> m_scans;
     std::shared_ptr<wire::TopicScan> m_idle;

@@ -10,14 +10,8 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::size_t kQueuedBytesMax = 8 << 20;
-constexpr qsizetype kStreamGapsMax = 10;
 
 } // namespace
-
-QString unreadPartition(const QString& topic, int partition, const Error& error) {
-    return Text::tr("partition %1 of %2 could not be read completely (%3)")
-        .arg(QString::number(partition), topic, error.why);
-}
 
 RowStream::RowStream(Reads& reads, const TopicFormat& format, std::shared_ptr<wire::TopicScan> scan, StreamOrder order)
     : m_reads(reads)
@@ -25,7 +19,8 @@ RowStream::RowStream(Reads& reads, const TopicFormat& format, std::shared_ptr<wi
     , m_scan(std::move(scan))
     , m_order(std::move(order))
     , m_makers(wire::TopicScan::kWorkersMax)
-    , m_counted(m_order.isSample ? m_given : reads.account.messages[format.topic]) {
+    , m_counted(m_order.isSample ? m_given : reads.account.messages[format.topic])
+    , m_coverage(m_order.coverage) {
     m_bytesCounted = m_scan->bytesRead(); // A scan counts the bytes of all its runs.
     for (const auto& range : m_order.ranges) {
         m_positions.insert(range.partition, range.from);
@@ -88,6 +83,7 @@ Result<void> RowStream::take(int worker, const wire::ScanBatch& batch) {
         m_reads.offsetsDone += position - std::exchange(m_positions[batch.partition], position);
         m_reads.messages += std::ssize(rows) + static_cast<qint64>(rows.rejected);
         m_rejected += static_cast<qint64>(rows.rejected);
+        m_coverage.takeOldest(batch);
     }
     if (rows.size() > 0) {
         m_changed.wait(lock, [this] { return m_isClosed || m_queuedBytes < kQueuedBytesMax; });
@@ -104,8 +100,7 @@ Result<void> RowStream::take(int worker, const wire::ScanBatch& batch) {
 
 void RowStream::problem(const wire::ScanProblem& problem) {
     const std::lock_guard lock(m_mutex);
-    if (m_gaps.size() < kStreamGapsMax)
-        m_gaps.append(unreadPartition(m_format.topic, problem.partition, problem.error));
+    m_coverage.addProblem(problem);
 }
 
 Result<bool> RowStream::next() {
@@ -115,11 +110,15 @@ Result<bool> RowStream::next() {
     if (m_order.isSample)
         m_problem.clear();
     m_order.shape.noteStrays(m_rows, m_row, m_reads.findings);
-    for (const auto& all = m_rows.remarks(); m_remark < all.size() && all[m_remark].row == m_row; ++m_remark)
-        if (!m_order.isSample)
-            m_reads.count(m_format.topic, all[m_remark]);
-        else
-            m_problem = all[m_remark].why.section(u'\n', 0, 0); // A decoder's own words may quote a masked value.
+    for (const auto& all = m_rows.remarks(); m_remark < all.size() && all[m_remark].row == m_row; ++m_remark) {
+        using Kind = Rows::Remark::Kind;
+        const auto& remark = all[m_remark];
+        // The sample tells the query which masks to name in its result, before the first row is read.
+        if (!m_order.isSample || remark.kind == Kind::InheritedMask)
+            m_reads.count(m_format.topic, remark);
+        else if (remark.kind != Kind::UnknownType)
+            m_problem = remark.why.section(u'\n', 0, 0); // A decoder's own words may quote a masked value.
+    }
     return true;
 }
 
@@ -150,10 +149,13 @@ Result<void> RowStream::finish() {
     const auto end = TRY(Result<wire::ScanEnd>(*m_end));
     if (end == wire::ScanEnd::Cancelled)
         return std::unexpected(stoppedError());
-    if (m_order.isSample) // Otherwise the query would only hear that its columns do not exist.
-        return m_given == 0 && !m_gaps.isEmpty() ? fail(ErrorCode::Refused, {}, m_gaps.first()) : Result<void>();
+    const auto& problems = m_coverage.problems;
+    if (m_order.isSample && m_given == 0 && !problems.isEmpty()) // The query would only hear that it has no columns.
+        return fail(ErrorCode::Refused, {}, search::toText(m_format.topic, problems.first()));
+    if (m_order.isSample)
+        return {};
+    m_reads.coverageOf(m_format.topic).add(m_coverage);
     auto& gaps = m_reads.account.gaps;
-    gaps += m_order.gaps + m_gaps;
     qint64 expected = 0;
     for (const auto& range : m_order.ranges) {
         m_reads.offsetsDone += range.to - m_positions[range.partition];
@@ -164,7 +166,7 @@ Result<void> RowStream::finish() {
     }
     if (end == wire::ScanEnd::Budget)
         gaps.append(Text::tr("reading stopped at the limit of %1").arg(format::bytes(m_reads.options.bytesMax)));
-    else if (m_given < expected && m_gaps.isEmpty())
+    else if (m_given < expected && problems.isEmpty())
         gaps.append(Text::tr("some messages of %1 were deleted while the query ran").arg(m_format.topic));
     return {};
 }

@@ -19,7 +19,7 @@ struct StreamOrder {
     QList<wire::ScanRange> ranges = {};
     TimeRange times = {};
     const OffsetLists* only = nullptr;
-    QStringList gaps = {}; ///< They count only if the query reads to the end.
+    search::Coverage coverage = {}; ///< What the ranges leave out. It counts only if the query reads to the end.
     /// A sample is in no report, and the limit on bytes does not apply to it.
     bool isSample = false;
 };
@@ -65,13 +65,10 @@ private:
     qint64 m_bytesCounted = 0;
     qint64 m_rejected = 0; ///< Since the query last took rows.
     QMap<int, qint64> m_positions;
-    QStringList m_gaps;
+    search::Coverage m_coverage;
     bool m_isClosed = false;
     std::optional<Result<wire::ScanEnd>> m_end;
     std::thread m_thread;
 };
-
-/// "partition 3 of orders could not be read (…)"
-QString unreadPartition(const QString& topic, int partition, const Error& error);
 
 } // namespace models::sql

@@ -15,12 +15,12 @@ constexpr qint64 kSampledOffsets = 200; ///< At each end of a partition.
 constexpr qsizetype kSampledPartitionsMax = 16;
 
 /// Sorts the keys on disk, because a topic may have more of them than memory holds.
-Result<OffsetLists> latestOf(RowStream& stream, const Connection& keys, qint64& withoutKey) {
+Result<OffsetLists> latestOf(RowStream& stream, const Connection& keys, search::Coverage& coverage) {
     TRY(keys.execute(u"CREATE TABLE keys(partition, offset, timestamp, key, deleted)"_s));
     const auto insert = TRY(keys.prepare(u"INSERT INTO keys VALUES(?, ?, ?, ?, ?)"_s));
     while (TRY(stream.next())) {
         if (stream.at(kKey).kind == Value::Kind::Null) {
-            ++withoutKey;
+            ++coverage.withoutKey;
             continue;
         }
         for (std::size_t column = kPartition; column <= kValue; ++column)
@@ -33,17 +33,24 @@ Result<OffsetLists> latestOf(RowStream& stream, const Connection& keys, qint64& 
     OffsetLists latest;
     std::optional<std::string> key;
     std::array<qint64, kValue + 1> newest{};
+    bool hasValue = false; // Whether the key ends with a value in any partition.
     const auto finishKey = [&] {
         if (key && newest[kValue] == 0)
             latest[static_cast<int>(newest[kPartition])].push_back(newest[kOffset]);
+        else if (hasValue)
+            ++coverage.halfDeletedKeys;
+        hasValue = false;
     };
     while (TRY(keys.step(select))) {
-        if (const auto bytes = columnOf(select, kKey).bytes; key != bytes) {
+        const auto bytes = columnOf(select, kKey).bytes;
+        const bool isNextKey = key != bytes;
+        if (isNextKey) {
             finishKey();
             key = bytes;
-        } else if (columnOf(select, kTimestamp).integer < newest[kTimestamp]) {
-            continue;
         }
+        hasValue = hasValue || columnOf(select, kValue).integer == 0;
+        if (!isNextKey && columnOf(select, kTimestamp).integer < newest[kTimestamp])
+            continue;
         for (std::size_t column = kPartition; column <= kValue; ++column)
             newest[column] = columnOf(select, column).integer;
     }
@@ -77,6 +84,13 @@ Result<std::unique_ptr<TopicSource>> TopicSource::open(Reads& reads, const QStri
     if (!spans.isEmpty() && std::ranges::all_of(spans, [](const auto& span) { return span.error.has_value(); }))
         return std::unexpected(*spans.first().error);
     return source;
+}
+
+QList<masking::Rule> TopicSource::maskRules() const {
+    auto rules = m_format.masks.rulesFor(topic());
+    for (const auto& field : std::as_const(m_reads.coverageOf(topic()).inheritedMasks))
+        rules.append({topic(), field});
+    return rules;
 }
 
 Result<const TopicSample*> TopicSource::sample() {
@@ -132,34 +146,28 @@ Result<std::unique_ptr<RowStream>> TopicSource::read(const RowShape& shape, cons
         order.times.untilMs = times.most + 1;
     const auto scan = TRY(m_reads.openScan());
     const Spans byTime = order.times.fromMs ? TRY(scan->spans(topic(), {order.times.fromMs, {}, false})) : Spans();
-    qint64 remote = 0;
-    int heldBack = 0;
+    auto& coverage = order.coverage;
+    coverage.hasTimeRange = order.times.isLimited();
     for (const auto& [partition, span] : m_committed.asKeyValueRange()) {
         if (!partitions.covers({partition, partition}) ||
             (narrowing.partitions && !narrowing.partitions->contains(partition)))
             continue;
         if (span.error) {
-            order.gaps.append(unreadPartition(topic(), partition, *span.error));
+            coverage.addProblem({.partition = partition, .error = *span.error});
             continue;
         }
         const auto timed = byTime.value(partition);
         const qint64 wanted = std::max({span.begin, offsets.least, timed.error ? 0 : timed.begin});
         const qint64 from = std::max(wanted, span.localBegin);
         const qint64 to = std::min(span.end - 1, offsets.most) + 1;
-        remote += std::max<qint64>(0, std::min(from, std::max(to, wanted)) - wanted);
-        heldBack += offsets.most >= span.end && std::max(wanted, span.end) < m_written.value(partition).end ? 1 : 0;
+        coverage.remoteOffsets += std::max<qint64>(0, std::min(from, std::max(to, wanted)) - wanted);
+        if (offsets.most >= span.end && std::max(wanted, span.end) < m_written.value(partition).end)
+            coverage.heldBack.insert(partition);
+        if (from > 0 && from == span.logBegin)
+            coverage.oldestMs.insert(partition, -1);
         if (from < to && (order.only == nullptr || order.only->contains(partition)))
             order.ranges.append({partition, from, to});
     }
-    if (remote > 0)
-        order.gaps.append(
-            Text::tr("the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow "
-                     "and may be billed)")
-                .arg(format::count(remote), topic()));
-    if (heldBack > 0)
-        order.gaps.append(
-            Text::tr("an open transaction holds back the newest messages of %1 in %n partition(s)", nullptr, heldBack)
-                .arg(topic()));
     if (m_format.masks.appliesTo(topic()) &&
         (shape.hasKey || shape.hasValue || shape.hasHeaders || !shape.fields.empty())) {
         QStringList masked;
@@ -178,12 +186,10 @@ Result<std::unique_ptr<RowStream>> TopicSource::read(const RowShape& shape, cons
 Result<const OffsetLists*> TopicSource::latest() {
     if (m_latest)
         return &*m_latest;
-    qint64 withoutKey = 0;
+    search::Coverage coverage;
     const auto stream = TRY(read({.identifiesKeys = true}, {}, false));
-    m_latest = TRY(latestOf(*stream, TRY(Connection::open(m_reads.isStopped)), withoutKey));
-    if (withoutKey > 0)
-        m_reads.account.notes.append(Text::tr("The latest values of %1 leave out %2 messages without a key.")
-                                         .arg(topic(), format::count(withoutKey)));
+    m_latest = TRY(latestOf(*stream, TRY(Connection::open(m_reads.isStopped)), coverage));
+    m_reads.coverageOf(topic()).add(coverage);
     return &*m_latest;
 }
 

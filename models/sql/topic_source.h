@@ -39,7 +39,8 @@ public:
         , m_format(std::move(format)) {}
 
     [[nodiscard]] const QString& topic() const { return m_format.topic; }
-    [[nodiscard]] QList<masking::Rule> maskRules() const { return m_format.masks.rulesFor(topic()); }
+    /// They include the fields that were masked so far in dead letters of other topics.
+    [[nodiscard]] QList<masking::Rule> maskRules() const;
     /// The first call reads it.
     Result<const TopicSample*> sample();
     /// With `onlyLatest`, it delivers only the messages that latest() names.

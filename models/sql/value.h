@@ -40,10 +40,10 @@ class Rows {
 public:
     /// Why a row is not simply its message.
     struct Remark {
-        enum class Kind : std::uint8_t { Undecoded, Withheld, WithoutFields, MaskedLetter };
+        enum class Kind : std::uint8_t { Undecoded, Withheld, WithoutFields, UnknownType, InheritedMask };
         std::size_t row = 0;
         Kind kind = Kind::Undecoded;
-        QString why = {};
+        QString why = {}; ///< For the last two kinds, the name of the type or of the field.
     };
 
     std::size_t rejected = 0; ///< The messages among these that got no row.

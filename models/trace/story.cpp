@@ -215,7 +215,7 @@ Story storyOf(const search::TraceResult& found, const Sendings& sendings) {
     for (const auto& arrival : sendings.arrivals)
         sequencer.markSent(arrival);
     sequencer.linkFailures(sendings.letters);
-    return {sequencer.steps(), found.gaps, found.insideWords};
+    return {sequencer.steps(), found.gaps, found.insideWords, found.notes};
 }
 
 Story readStory(search::TraceResult found, operations::Context& context) {

@@ -38,6 +38,7 @@ struct Story {
     QList<Step> steps = {};
     QStringList gaps = {}; ///< Clauses that say what was not searched or cannot be shown.
     qint64 insideWords = 0;
+    QStringList notes = {}; ///< Sentences, such as how far back the topics reach.
     QList<Waiting> waiting = {};
     bool knowsAllGroups = false;
 };

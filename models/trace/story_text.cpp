@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
+#include "models/serdes/decode.h"
 #include "models/trace/hit_fields.h"
 
 #include <QCoreApplication>
@@ -309,6 +310,32 @@ QList<Line> linesOf(const Story& story, const QString& id, qint64 nowMs) {
     for (const auto& waiting : story.waiting)
         lines.append(waitingLine(story, waiting));
     return lines;
+}
+
+QString toText(const Story& story, const QString& id, qint64 nowMs) {
+    const QList<Line> lines = linesOf(story, id, nowMs);
+    qsizetype timeWidth = 0;
+    for (const Line& line : lines)
+        timeWidth = std::max(timeWidth, line.time.size());
+    QString text;
+    const auto addRow = [&](const QString& time, QStringList parts) {
+        parts.removeAll(QString());
+        if (!parts.isEmpty())
+            text += time.leftJustified(timeWidth + 2) + serdes::safeText(parts.join(u" · ")) + u'\n';
+    };
+    for (const Line& line : lines) {
+        if (!text.isEmpty())
+            text += u'\n';
+        if (!line.day.isEmpty())
+            text += line.day + u'\n';
+        const auto& mask = story.steps[line.step].hit.record.mask;
+        const bool isMasked = line.waitingGroup.isEmpty() && mask && !mask->fields.isEmpty();
+        addRow(line.time, {line.title, line.place, line.delay});
+        addRow({}, {line.detail});
+        addRow({}, {line.foundIn, isMasked ? StoryText::tr("Masked: %1").arg(mask->fields.join(u", ")) : QString(),
+                    line.readers});
+    }
+    return text;
 }
 
 } // namespace models::trace

@@ -28,5 +28,7 @@ struct Line {
 };
 /// It may wait for a schema.
 QList<Line> linesOf(const Story& story, const QString& id, qint64 nowMs);
+/// The same lines as one text, which is safe for a terminal.
+QString toText(const Story& story, const QString& id, qint64 nowMs);
 
 } // namespace models::trace

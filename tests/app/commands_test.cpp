@@ -236,14 +236,14 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!window.isRunning(), 60'000);
         window.goOn();
         QTRY_VERIFY_WITH_TIMEOUT(!window.isRunning(), 60'000);
-        QVERIFY(window.problems().size() == 1 && window.progress().problems == 1 && window.progress().matched == 1);
+        QVERIFY(models::search::caveatsOf(window.coverage(), 1).gaps.size() == 1 && window.progress().matched == 1);
 
         QVERIFY(rd_kafka_commit_transaction(producer.get(), 60'000) == nullptr);
         QTRY_COMPARE_WITH_TIMEOUT(typed(search + u" --committed"_s).out, "2\n", 60'000);
         QCOMPARE(typed(search + u" --committed"_s).code, 0);
         window.goOn();
         QTRY_VERIFY_WITH_TIMEOUT(!window.isRunning(), 60'000);
-        QVERIFY(window.problems().isEmpty() && window.progress().problems == 0 && window.progress().matched == 2);
+        QVERIFY(models::search::caveatsOf(window.coverage(), 2).isComplete() && window.progress().matched == 2);
     }
 
     void anInterruptEndsAWaitingCommand() {

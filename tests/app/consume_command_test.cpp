@@ -158,6 +158,10 @@ private slots:
         writer.abort();
         QTRY_COMPARE_WITH_TIMEOUT(printedBy("consume payments --tail 2"), "pay-2\npay-3\n", kConsumeWaitMs);
         QCOMPARE(printedBy("consume payments --tail 1 --uncommitted"), "aborted\n");
+        QVERIFY(onDev("consume payments --tail 1 --uncommitted").err.contains("from aborted transactions"));
+        QCOMPARE(onDev("search payments --tail 1").json().value(u"transaction"), u"aborted"_s);
+        QCOMPARE(onDev("topic search payments --tail 1 --json").json().value(u"messages")[0][u"transaction"],
+                 u"aborted"_s);
         const auto newest = onDev("topic search payments --tail 1 --committed --json");
         QCOMPARE(newest.code, 0);
         QCOMPARE(newest.json().value(u"messages").toArray().size(), 1);
@@ -169,6 +173,22 @@ private slots:
         QVERIFY2(heldBack.code == 3 && heldBack.out == "pay-3\n" && heldBack.err.contains("open transaction"),
                  heldBack.out + heldBack.err);
         QCOMPARE(onDev("topic search payments --committed").code, 3);
+    }
+
+    void latestNotesAKeyThatIsDeletedInOnlyOnePartition() {
+        QCOMPARE(onDev("topic create customers --partitions 2 --replicas 1 --yes").code, 0);
+        StampedWriter writer(m_servers);
+        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+        const QByteArray longKey = QByteArray::fromHex("0000000005f5e100"); // It begins like the ID of schema 5.
+        writer.send("customers", 0, "gone", "old", nowMs - 2000);
+        writer.send("customers", 0, longKey, "active", nowMs - 2000);
+        writer.send("customers", 1, "gone", {}, nowMs - 1000);
+        const auto consumed = onDev("consume customers --latest");
+        QVERIFY2(consumed.code == 0 && consumed.out == "active\n" && consumed.err.contains("older value in another"),
+                 consumed.out + consumed.err);
+        const auto queried = onDev("sql --format csv \"SELECT key FROM latest('customers')\"");
+        QVERIFY2(queried.code == 0 && queried.out.contains("100000000") && queried.err.contains("older value in"),
+                 queried.out + queried.err);
     }
 
     void tailLooksBehindCompaction() {

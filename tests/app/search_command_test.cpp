@@ -107,7 +107,7 @@ private slots:
         QCOMPARE(samsa(anyAvro).code, 0);
         const auto undecoded = samsa(anyAvro + QStringList{u"--decode"_s});
         QCOMPARE(undecoded.code, 3);
-        QVERIFY2(undecoded.err.contains("1 match could not be decoded") && undecoded.err.contains("schema 7"),
+        QVERIFY2(undecoded.err.contains("of avro could not be decoded") && undecoded.err.contains("schema 7"),
                  undecoded.err);
         QCOMPARE(samsa(here + QStringList{u"--text"_s, u"k-7"_s, u"--decode"_s}).code, 0);
 
@@ -159,7 +159,7 @@ private slots:
             const auto found = command(u"search -t orders --text @mail.test --decode "_s + cluster);
             QCOMPARE(found.code, 3);
             QVERIFY2(!(found.out + found.err).contains("mail.test") &&
-                         found.err.contains("1 match could not be masked"),
+                         found.err.contains("of orders could not be masked"),
                      found.out + found.err);
             QCOMPARE(lines(found.out).size(), 2);
             for (const auto& line : lines(found.out)) {

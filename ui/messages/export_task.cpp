@@ -34,14 +34,24 @@ public:
 struct Exported {
     QMap<QString, qint64> counts; ///< By topic.
     qint64 withheld = 0;
+    qint64 unsettled = 0;     ///< The messages of aborted and open transactions.
+    QString whyUnmarked = {}; ///< Why those are unknown.
 };
 
-models::Result<Exported> writeExport(ExportOrder order, models::JobControl& control) {
+models::Result<Exported> writeExport(ExportOrder order, const models::client::ClientConfig& config,
+                                     models::JobControl& control) {
     auto& rows = order.rows;
     std::optional<models::masking::Masker> masker;
     if (const auto& first = rows.topics.first(); order.masks)
         masker.emplace(*order.masks, first.name, first.decoders.key, first.decoders.value);
     Exported exported;
+    if (auto& first = rows.topics.first(); order.readsTransactions) {
+        if (const auto found = models::messages::readTransactions(config, first.name, rows.records))
+            first.transactions = *found;
+        else
+            exported.whyUnmarked = found.error().why;
+    }
+    exported.unsettled = models::messages::countUnsettled(rows.records, rows.sources, rows.topics);
     for (qsizetype row = 0; row < rows.records.size(); ++row) {
         if (control.cancelled())
             return models::JobControl::cancelledError();
@@ -104,6 +114,12 @@ shell::RunningTask startExport(const ExportOrder& order, const models::session::
         if (exported->withheld > 0)
             state->warn(ExportTask::tr("Withheld the contents of %Ln message(s) that could not be masked", nullptr,
                                        widgets::many(exported->withheld)));
+        if (exported->unsettled > 0)
+            state->warn(ExportTask::tr("Marked %Ln message(s) of aborted or open transactions", nullptr,
+                                       widgets::many(exported->unsettled)));
+        if (!exported->whyUnmarked.isEmpty())
+            state->warn(ExportTask::tr("Messages of aborted or open transactions could not be marked: %1")
+                            .arg(exported->whyUnmarked));
         if (audit == nullptr)
             return;
         for (const auto& [topic, count] : exported->counts.asKeyValueRange()) {
@@ -124,7 +140,11 @@ shell::RunningTask startExport(const ExportOrder& order, const models::session::
         }
     };
     const QPointer<models::Job> job = jobs.start<Exported>(
-        title, [order](models::JobControl& control) { return writeExport(order, control); }, &jobs, written);
+        title,
+        [order, config = session.config().client](models::JobControl& control) {
+            return writeExport(order, config, control);
+        },
+        &jobs, written);
     return {.cluster = session.key(),
             .title = title,
             .progress =

@@ -24,6 +24,7 @@ struct ExportOrder {
     qint64 notLoaded = 0;
     std::optional<models::masking::Masks> masks = {}; ///< Still to be applied to the rows of the first topic.
     bool hasOriginals = false;                        ///< The user chose to export masked fields unmasked.
+    bool readsTransactions = false; ///< The cluster must first be asked which rows are aborted or not committed.
 };
 
 /// `audit` may be null.

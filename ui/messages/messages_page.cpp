@@ -345,9 +345,8 @@ void MessagesPage::refresh() {
     const bool asksAboutRemote = hasSearch && m_search.remoteOffsets() > 0;
     for (auto* button : std::as_const(m_remoteButtons))
         button->setVisible(asksAboutRemote && m_search.results()->rowCount() > 0);
-    m_continueButton->setVisible(
-        hasSearch && !m_search.isRunning() && !asksAboutRemote &&
-        (m_search.end() != models::search::SearchEnd::Finished || !m_search.problems().isEmpty()));
+    m_continueButton->setVisible(hasSearch && !m_search.isRunning() && !asksAboutRemote &&
+                                 (m_search.end() != models::search::SearchEnd::Finished || m_search.hasUnreadParts()));
     m_closeButton->setVisible(m_mode != Mode::Browsing && !isSearching());
     const qint64 newer = m_mode == Mode::Browsing ? m_window->newCount() : 0;
     m_newer->setText(tr("%1 newer").arg(format::countShort(static_cast<double>(newer))));

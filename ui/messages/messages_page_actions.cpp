@@ -65,7 +65,7 @@ void MessagesPage::makeSearchActions() {
                [this] { m_search.goOn(); });
     addCommand("searchLocal"_L1, tr("Search only local data"), {},
                tr("Skip the messages that tiered storage has moved off the brokers"),
-               [this] { m_search.continueWith(models::search::RemoteData::Skip); });
+               [this] { m_search.continueWith(models::search::RemoteData::LocalOnly); });
     addCommand("searchRemote"_L1, tr("Search remote data too"), {}, tr("Also read the messages in remote storage"),
                [this] { m_search.continueWith(models::search::RemoteData::Unchecked); });
     addCommand("searchClose"_L1, tr("Clear the search"), tr("Ctrl+Backspace"),

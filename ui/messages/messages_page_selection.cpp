@@ -298,7 +298,13 @@ void MessagesPage::exportMessages() {
     ExportOffer offer{.description = m_pinned.sentence(), .listed = view->rows(false), .selected = view->rows(true)};
     const int rows = view->window()->rowCount();
     const bool isComplete = m_search.end() == models::search::SearchEnd::Finished && !m_search.resultsFull() &&
-                            m_search.problems().isEmpty();
+                            models::search::caveatsOf(m_search.coverage(), rows).isComplete();
+    // A search has noted the transactions of its results, unless it read through librdkafka.
+    const bool knowsTransactions = m_mode == Mode::Searching && m_search.routeReason().isEmpty();
+    for (auto* set : {&offer.listed, &offer.selected})
+        for (int source = 0; knowsTransactions && source < set->topics.size(); ++source)
+            set->topics[source].transactions = m_search.transactions(source);
+    const bool readsTransactions = !knowsTransactions && !m_pinned.committed;
     offer.listedText = m_mode != Mode::Searching ? tr("%Ln loaded message(s)", nullptr, rows)
                        : isComplete              ? tr("%Ln search result(s)", nullptr, rows)
                                                  : tr("%Ln listed result(s); the topic may have more", nullptr, rows);
@@ -319,7 +325,8 @@ void MessagesPage::exportMessages() {
         offer.liftedMasks = masks();
     if (auto* rules = m_actions.value("masks"_L1); rules->isEnabled())
         offer.editRules = [rules] { rules->trigger(); };
-    m_exportDialog = openExportDialog(offer, this, [this](const ExportOrder& order) {
+    m_exportDialog = openExportDialog(offer, this, [this, readsTransactions](ExportOrder order) {
+        order.readsTransactions = readsTransactions;
         context().addTask(startExport(order, *m_session, *m_tools.jobs, m_tools.audit));
     });
 }

@@ -1,5 +1,6 @@
 #include "ui/sql/trace_page.h"
 
+#include "models/base/flag_hints.h"
 #include "models/base/task.h"
 #include "models/base/typed_words.h"
 #include "models/masking/cluster_masks.h"
@@ -30,8 +31,9 @@ struct TracePage::Story {
         using Kind = models::trace::Step::Kind;
         const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
         headline = models::trace::headline(story, nowMs);
-        summary = models::trace::summary(story, nowMs);
-        gaps = story.gaps;
+        summary = (QStringList{models::trace::summary(story, nowMs)} + story.notes).join(u' ');
+        for (const auto& gap : story.gaps)
+            gaps.append(models::withoutFlagHints(gap));
         decisive = models::trace::decisiveStep(story);
         for (const auto& line : models::trace::linesOf(story, id, nowMs)) {
             const auto& step = story.steps[line.step];
@@ -295,8 +297,9 @@ void TracePage::showStory(const models::Result<Story>& story) {
     m_headline->setText(story->headline);
     m_summary->setText(story->summary);
     if (story->rows.isEmpty()) {
-        m_stack->state()->showEmpty(story->headline, story->gaps.isEmpty() ? story->summary : m_gaps->text(), nullptr,
-                                    u"search"_s);
+        m_stack->state()->showEmpty(
+            story->headline, story->gaps.isEmpty() ? story->summary : QString(m_gaps->text() + u' ' + story->summary),
+            nullptr, u"search"_s);
     } else {
         m_places = story->places;
         m_links = story->links;

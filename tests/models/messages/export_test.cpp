@@ -1,6 +1,7 @@
 // Messages into files: every byte comes back from lines of JSON, and no spreadsheet runs a message.
 #include "models/base/csv.h"
 #include "models/messages/message_export.h"
+#include "models/messages/record_cells.h"
 #include "tests/support/test_registry.h"
 
 #include <QFile>
@@ -57,6 +58,28 @@ private slots:
         QCOMPARE(second[QStringLiteral("valueEncoding")].toString(), QStringLiteral("base64"));
         QCOMPARE(second[QStringLiteral("offset")].toInteger(), 9'876'543'210);
         QVERIFY(QJsonDocument::fromJson(lines[2]).object()[QStringLiteral("value")].isNull());
+    }
+
+    void everyFormatMarksAbortedAndOpenMessages() {
+        const Transactions marks{{{0, 1}, wire::TransactionState::Aborted}, {{0, 0}, wire::TransactionState::Open}};
+        const RowSet rows{records(), {0, 0, 0}, {{QStringLiteral("orders"), {}, marks}}};
+        JobControl control;
+        const QString path = m_home.filePath(QStringLiteral("marked"));
+        const auto written = [&path](const Result<qint64>& count) {
+            QFile file(path);
+            return count && file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+        };
+        const auto whole = [&](ExportFormat format) {
+            return written(exportMessages(rows.records, rows.sources, rows.topics, path, format, control));
+        };
+        const QList<messages::Column> offset{{messages::Column::Kind::Offset, QStringLiteral("offset")}};
+        const QByteArray lines = whole(ExportFormat::JsonLines), csv = whole(ExportFormat::ExactCsv);
+        QVERIFY2(lines.count("\"transaction\":") == 2 && lines.contains("\"transaction\":\"aborted\""), lines);
+        QVERIFY2(csv.contains(",headers,transaction\r\n") && csv.contains(",aborted\r\n") && csv.endsWith(",open\r\n"),
+                 csv);
+        QVERIFY(written(exportColumns(rows, offset, path, TableFormat::Spreadsheet, control))
+                    .contains("offset,transaction\r\n1,aborted\r\n"));
+        QVERIFY(!exported(ExportFormat::Csv).contains("transaction"));
     }
 
     void cellsForSpreadsheets() {

@@ -193,9 +193,10 @@ private slots:
         search.start(configOf(broker), QStringLiteral("orders"), condition("value.n >= 0"), {});
         QTRY_VERIFY_WITH_TIMEOUT(!search.isRunning(), kWaitMs);
         QVERIFY(search.end() == SearchEnd::Finished);
-        QCOMPARE(search.problems().size(), 1);
-        QCOMPARE(search.problems()[0].from, 10);
-        QCOMPARE(search.problems()[0].to, 20);
+        const auto problems = search.coverage().first().problems;
+        QCOMPARE(problems.size(), 1);
+        QCOMPARE(problems[0].from, 10);
+        QCOMPARE(problems[0].to, 20);
         QCOMPARE(search.results()->rowCount(), 50);
     }
 

@@ -132,6 +132,15 @@ private slots:
         QCOMPARE(headline(story, kNowMs), u"Last seen in orders at 14:38."_s);
     }
 
+    void aTerminalGetsDecodedValuesAndTimes() {
+        const auto story =
+            storyOf({{hitAt(u"orders"_s, 5, kPlacedMs, "{\"total\":219.60,\"note\":\"\\u001b[2J\"}")}}, {});
+        const QString text = toText(story, u"O-1"_s, kNowMs);
+        QVERIFY2(text.startsWith(u"14:28:05.000  orders · partition 0, offset 5\n              total: 219.60, note: "),
+                 qPrintable(text));
+        QVERIFY(text.endsWith(u"ID in key\n") && !text.contains(u'\x1b'));
+    }
+
     void whatIsUnknownIsSaid() {
         auto story = storyOf({{hitAt(u"orders"_s, 5)}, {u"the trace was stopped"_s}}, {});
         addReaders(story, nullptr);
