@@ -46,7 +46,7 @@ QVBoxLayout* MessagesSection::clear() {
 }
 
 void MessagesSection::follow(models::replay::Order order) {
-    order.ranges = firstOffsets(order.ranges, kOffsetsRead);
+    order.ranges = models::replay::firstOffsets(order.ranges, kOffsetsRead);
     const auto shownBy = [](const models::replay::Order& each) {
         return std::tie(each.source, each.sourceTopic, each.ranges, each.sourceMasks, each.options.masks,
                         each.options.key, each.options.value, each.options.registry);
