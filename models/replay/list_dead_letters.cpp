@@ -55,6 +55,8 @@ session::TopicsSnapshot letterTopicsIn(const client::ClusterMetadata& metadata, 
         topic.id = state->topicId;
         topic.messages = held.messages().value;
         topic.messageCertainty = held.messages().certainty;
+        if (topic.messages > 0 && topic.messageCertainty.isExact())
+            topic.messageCertainty = Certainty::atMost(Text::tr("offsets also count the markers of transactions"));
         topic.bytes = held.bytes().value;
         for (const auto& [id, offsets] : held.partitions.asKeyValueRange()) {
             auto& partition = topic.partitions.emplace_back();

@@ -118,7 +118,8 @@ private slots:
         QVERIFY(answer[u"notes"].toArray().last().toString().contains(u"samsa replay visits.DLT --to-original --open"));
         const auto topics = QJsonDocument::fromJson(run(u"topic dead-letters --json -c dev"_s).out)[u"topics"];
         QCOMPARE(topics.toArray().size(), 1);
-        QCOMPARE(topics[0][u"messages"][u"value"].toInt(), 3);
+        QCOMPARE(topics[0][u"messages"][u"value"].toInt(), 4); // The import's transaction has left a marker.
+        QCOMPARE(topics[0][u"messages"][u"certainty"].toString(), u"at-most"_s);
         QCOMPARE(topics[0][u"open"][u"value"].toInt(), 2);
     }
 
