@@ -3,8 +3,10 @@
 #include "app/common/current_cluster.h"
 #include "app/common/open_cluster.h"
 #include "app/common/text.h"
+#include "models/backup/keep_copy.h"
 #include "models/changes/undo_entry.h"
 #include "models/changes/undo_record.h"
+#include "models/operations/shell_text.h"
 #include "models/workbench/all_operations.h"
 #include "models/workbench/server_locks.h"
 
@@ -44,6 +46,20 @@ models::operations::Change peekUndo(models::workbench::Workbench& workbench, Clu
     return undo.value_or(models::operations::Change());
 }
 
+models::Result<models::operations::Plan> planWithSettings(const models::changes::Pipeline& pipeline,
+                                                          models::audit::AuditEntry entry,
+                                                          const QStringList& settings) {
+    if (settings.isEmpty())
+        return pipeline.planUndo(entry);
+    TRY(models::changes::checkUndoable(entry));
+    const auto stored = TRY(models::changes::changeFromText(entry.undo, models::workbench::allOperations()));
+    entry.undo = models::changes::toText(TRY(models::backup::undoWithSettings(stored, settings)));
+    auto plan = TRY(pipeline.planUndo(entry));
+    for (const auto& setting : settings)
+        plan.samsaCommand += u' ' + models::operations::shellLine({u"--set"_s, setting});
+    return plan;
+}
+
 } // namespace
 
 models::Result<int> runUndo(const Parsed& parsed) {
@@ -72,7 +88,10 @@ models::Result<int> runUndo(const Parsed& parsed) {
     const auto pipeline = TRY(cluster->pipeline());
     auto* log = TRY(cluster->backend<models::audit::AuditLog>());
     const auto entry = TRY(models::changes::entryToUndo(*log, pipeline.setup().cluster.key, id));
-    return confirmAndApply(*cluster, pipeline, TRY(pipeline.planUndo(entry)), parsed);
+    const auto plan = TRY(planWithSettings(pipeline, entry, parsed.own.texts(u"set"_s)));
+    if (!parsed.builtIn.flag(u"plan"_s))
+        TRY(models::backup::checkUndoLasts(plan));
+    return confirmAndApply(*cluster, pipeline, plan, parsed);
 }
 
 Syntax undoSyntax() {
@@ -85,6 +104,10 @@ Syntax undoSyntax() {
                          .help = Text::tr("An entry that 'samsa audit list' shows; it needs no cluster option. The "
                                           "default is the last change to the cluster."),
                          .positional = true});
+    syntax.addParameter({.name = u"set"_s,
+                         .help = Text::tr("A setting for the topics that get messages back from a copy, such as "
+                                          "retention.ms=-1."),
+                         .repeated = true});
     syntax.addClusterOptions();
     syntax.addOutputOptions(true);
     return syntax;

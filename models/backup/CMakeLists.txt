@@ -3,7 +3,7 @@ samsa_qt_library(models_backup
   OPERATIONS create_backup.cpp backup_queries.cpp restore_backup.cpp open_backup.cpp prune_backup.cpp keep_copy.cpp
   SOURCES address.cpp bucket.cpp journal.cpp originals.cpp place.cpp point.cpp restore_target.cpp restore_topic.cpp selection.cpp
           survey.cpp work.cpp archive.cpp batches.cpp restore_messages.cpp save.cpp saved_schemas.cpp
-          continuity.cpp cut.cpp probes.cpp
+          busy_cut.cpp continuity.cpp cut.cpp probes.cpp transaction_cut.cpp
           archive_points.cpp bucket_settings.cpp bucket_xml.cpp catalog.cpp copy_coverage.cpp schema_translation.cpp segments.cpp
           restore_groups.cpp restore_limits.cpp
   LINKS models_base models_operations Qt6::Core

@@ -1,14 +1,22 @@
 #include "models/backup/batches.h"
 
+#include "embedded-broker/protocol/unpacker.h"
 #include "models/backup/text.h"
 #include "models/base/engine_errors.h"
 #include "models/wire/record_copy.h"
+
+#include <QtEndian>
 
 namespace models::backup {
 
 namespace protocol = broker::protocol;
 
 namespace {
+
+namespace layout = protocol::batch_layout;
+
+/// A batch that holds more is unpacked one message at a time, which is slower.
+constexpr std::size_t kUnpackedAtOnceMax = 16 << 20;
 
 std::optional<QByteArray> copyOf(const std::optional<broker::Bytes>& bytes) {
     if (!bytes)
@@ -18,6 +26,60 @@ std::optional<QByteArray> copyOf(const std::optional<broker::Bytes>& bytes) {
 
 std::optional<broker::Bytes> viewOf(const std::optional<QByteArray>& bytes) {
     return bytes ? std::optional(std::as_bytes(std::span(*bytes))) : std::nullopt;
+}
+
+/// Appends exactly `count` bytes.
+broker::Result<void> unpackMore(protocol::Unpacker& unpacker, std::size_t count, std::vector<std::byte>& bytes) {
+    constexpr std::size_t kStepBytes = 1 << 20;
+    bytes.reserve(bytes.size() + count); // It takes memory only when it is filled, so a wrong count does no harm.
+    while (count > 0) {
+        const std::size_t at = bytes.size();
+        bytes.resize(at + std::min(count, kStepBytes));
+        const std::size_t read = TRY(unpacker.read(std::span(bytes).subspan(at)));
+        if (read == 0)
+            return broker::fail(broker::ErrorCode::Corrupt, "A record batch ends inside a record.");
+        bytes.resize(at + read);
+        count -= read;
+    }
+    return {};
+}
+
+/// Appends the next record, with its length.
+broker::Result<void> unpackRecord(protocol::Unpacker& unpacker, std::vector<std::byte>& bytes) {
+    constexpr std::size_t kLengthBytesMax = 5;
+    constexpr std::byte kContinues{0x80};
+    const std::size_t at = bytes.size();
+    do
+        TRY(unpackMore(unpacker, 1, bytes));
+    while ((bytes.back() & kContinues) == kContinues && bytes.size() - at < kLengthBytesMax);
+    const auto text = broker::asText(broker::Bytes(bytes).subspan(at));
+    wire::VarReader reader(text.data(), text.data() + text.size());
+    const qint64 length = reader.number();
+    if (reader.failed() || !std::in_range<std::int32_t>(length + std::ssize(bytes)) || length < 0)
+        return broker::fail(broker::ErrorCode::Corrupt, "The length of a record is damaged.");
+    return unpackMore(unpacker, static_cast<std::size_t>(length), bytes);
+}
+
+/// Reads each record as an uncompressed batch of its own, so that only one is in memory.
+broker::Result<void> forEachRecordAlone(const protocol::RecordBatchView& batch,
+                                        const std::function<bool(const protocol::RecordView&)>& visit) {
+    const auto unpacker = TRY(protocol::Unpacker::open(batch.codec(), batch.compressedRecords()));
+    const auto header = batch.bytes().first(layout::kHeaderBytes);
+    std::vector<std::byte> single(header.begin(), header.end());
+    qToBigEndian(static_cast<qint16>(batch.attributes() & ~protocol::kCodecMask), &single[layout::kAttributes]);
+    qToBigEndian(qint32{1}, &single[layout::kRecordCount]);
+    bool continues = true;
+    for (int i = 0; i < batch.recordCount() && continues; ++i) {
+        single.resize(layout::kHeaderBytes);
+        TRY(unpackRecord(*unpacker, single));
+        qToBigEndian(static_cast<qint32>(single.size() - layout::kLogOverhead), &single[layout::kLength]);
+        const auto alone = TRY(protocol::RecordBatchView::parse(single));
+        TRY(protocol::forEachRecord(alone,
+                                    [&](const protocol::RecordView& record) { return continues = visit(record); }));
+    }
+    if (continues && TRY(unpacker->read(single)) > 0)
+        return broker::fail(broker::ErrorCode::Corrupt, "A record batch has bytes after its last record.");
+    return {};
 }
 
 } // namespace
@@ -33,8 +95,10 @@ client::Record recordOf(const protocol::RecordView& view) {
 Result<void> forEachMessage(const protocol::RecordBatchView& batch,
                             const std::function<Result<void>(const protocol::RecordView&)>& visit) {
     Result<void> outcome;
-    const auto read = protocol::forEachRecord(
-        batch, [&](const protocol::RecordView& record) { return (outcome = visit(record)).has_value(); });
+    const auto take = [&](const protocol::RecordView& record) { return (outcome = visit(record)).has_value(); };
+    auto read = protocol::forEachRecord(batch, take, kUnpackedAtOnceMax);
+    if (!read && read.error().code == broker::ErrorCode::OutOfRange)
+        read = forEachRecordAlone(batch, take);
     if (!read)
         return fail(ErrorCode::Corrupt, Text::tr("the batch at offset %1").arg(batch.baseOffset()),
                     translatedLibraryMessage(read.error().message));

@@ -8,6 +8,9 @@ namespace models::backup {
 
 namespace {
 
+/// librdkafka hides markers, so it needs a few offsets to find a message.
+constexpr qint64 kTipOffsets = 4;
+
 /// librdkafka tells no leader epoch, and one of the two may have been read with it.
 bool isSameMessage(const LastMessage& saved, const client::Record& record, int leaderEpoch) {
     const bool hasEpochs = saved.leaderEpoch >= 0 && leaderEpoch >= 0;
@@ -68,6 +71,44 @@ LastMessage lastMessageOf(const client::Record& record, int leaderEpoch, bool wi
     return {record.offset, leaderEpoch, record.timestampMs, QString::fromLatin1(digest.left(16))};
 }
 
+Result<void> readTips(wire::TopicScan& scan, SavedTopic& topic, const QList<qint64>& ends, bool withDigest) {
+    Probe probe{.readCommitted = false, .takesMarkers = true};
+    for (int i = 0; i < ends.size(); ++i)
+        if (const qint64 start = topic.partitions.at(i).start; start < ends[i])
+            probe.ranges.append({i, std::max(start, ends[i] - kTipOffsets), ends[i]});
+    probe.take = [&](const wire::ScanBatch& batch) -> Result<void> {
+        if (const auto records = TRY(recordsIn(batch)); !records.isEmpty())
+            topic.partitions[batch.partition].tip = lastMessageOf(records.last(), batch.leaderEpoch, withDigest);
+        return {};
+    };
+    return probe.run(scan, topic.name);
+}
+
+Result<QSet<int>> truncatedPartitions(wire::TopicScan& scan, const SavedTopic& saved,
+                                      const QMap<int, wire::TopicScan::Span>& spans) {
+    QSet<int> truncated;
+    Probe probe{.readCommitted = false, .takesMarkers = true};
+    for (int i = 0; i < saved.partitions.size(); ++i) {
+        const SavedPartition& partition = saved.partitions[i];
+        const auto span = spans.value(i);
+        if (span.error)
+            return std::unexpected(*span.error);
+        const auto& tip = partition.tip;
+        if (continuityOf(partition, span) == Continuity::Rewound || (tip && tip->offset >= span.end))
+            truncated.insert(i);
+        else if (tip && tip->offset >= span.begin)
+            probe.ranges.append({i, tip->offset, tip->offset + 1});
+    }
+    probe.take = [&](const wire::ScanBatch& batch) -> Result<void> {
+        for (const auto& record : TRY(recordsIn(batch)))
+            if (!isSameMessage(*saved.partitions[batch.partition].tip, record, batch.leaderEpoch))
+                truncated.insert(batch.partition);
+        return {};
+    };
+    TRY(probe.run(scan, saved.name));
+    return truncated;
+}
+
 Continuity continuityOf(const SavedPartition& saved, const wire::TopicScan::Span& span) {
     if (span.end < saved.end || span.begin < saved.start)
         return Continuity::Rewound;
@@ -83,6 +124,9 @@ Result<QMap<int, Continuity>> continuityOf(wire::TopicScan& scan, const SavedTop
                 return std::unexpected(*span->error);
             found.insert(i, continuityOf(saved.partitions[i], *span));
         }
+    for (const int truncated : TRY(truncatedPartitions(scan, saved, spans)))
+        if (found.contains(truncated))
+            found[truncated] = Continuity::Rewound;
     TRY(compareLastMessages(scan, saved, found));
     TRY(findTombstones(scan, saved, spans, found));
     return found;

@@ -16,6 +16,12 @@ enum class Continuity {
 /// Without `withDigest`, it reveals nothing of the key and the value.
 LastMessage lastMessageOf(const client::Record& record, int leaderEpoch, bool withDigest);
 
+/// Gives each partition the tip that lies before its entry in `ends`, unless compaction has removed that. It blocks.
+Result<void> readTips(wire::TopicScan& scan, SavedTopic& topic, const QList<qint64>& ends, bool withDigest);
+/// The partitions whose log ends before their tip, or has something else there. It blocks.
+Result<QSet<int>> truncatedPartitions(wire::TopicScan& scan, const SavedTopic& saved,
+                                      const QMap<int, wire::TopicScan::Span>& spans);
+
 /// What the offsets alone say. `span` ends before the first open transaction.
 Continuity continuityOf(const SavedPartition& saved, const wire::TopicScan::Span& span);
 /// It judges each saved partition that has a span, and reads about one batch of it. It blocks.

@@ -1,5 +1,6 @@
 #include "models/backup/cut.h"
 
+#include "models/backup/busy_cut.h"
 #include "models/changes/cluster_reads.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
@@ -15,6 +16,7 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr auto kCutWaitMax = 3s;
+constexpr auto kBusyCutWaitMax = 10s; ///< It applies while transactions keep ending.
 constexpr auto kCutPause = 70ms; ///< It is out of step with the usual commit interval of 100 ms.
 /// So many offsets after the start of an open transaction are read, to see whether it holds back other messages.
 constexpr qint64 kOpenOffsetsMax = 10'000;
@@ -34,6 +36,7 @@ public:
 
     Result<void> estimate() {
         m_isQuick = true;
+        m_readMs = QDateTime::currentMSecsSinceEpoch();
         m_ends = TRY(ask(client::OffsetAt::Latest, false));
         return setBounds();
     }
@@ -41,13 +44,21 @@ public:
     Result<void> read(Probes& probes) {
         m_metadata = TRY(changes::metadataOf(m_context));
         m_atFirst = TRY(ask(client::OffsetAt::Latest, false));
-        for (const QDeadlineTimer deadline(kCutWaitMax); !TRY(attempt(probes)) && !deadline.hasExpired();)
+        QDeadlineTimer deadline(kCutWaitMax);
+        const QDeadlineTimer busyDeadline(kBusyCutWaitMax);
+        while (!TRY(attempt(probes)) && !deadline.hasExpired()) {
+            const BusyCut busy = TRY(cutBetweenTransactions(probes, busyDeadline));
+            if (busy.ends)
+                break;
+            if (busy.sawMarkers)
+                deadline = busyDeadline;
             TRY(probes.stopper().wait(kCutPause));
+        }
         return setBounds();
     }
 
 private:
-    using Offsets = QHash<QString, QList<qint64>>; ///< By topic and partition.
+    using Offsets = TopicOffsets;
 
     /// A transaction is in the point as a whole, or not at all, if it has not ended between m_before and m_after.
     /// Returns whether that holds for all, and no open one holds messages back.
@@ -59,9 +70,11 @@ private:
         }
         m_committing.clear();
         m_before = TRY(ask(client::OffsetAt::Latest, true));
+        m_beforeGroups = TRY(ask(client::OffsetAt::Latest, false));
         readTransactions();
         const bool hasAllGroups = readGroups(); // They come before the ends, so that none is ahead of the messages.
         m_ends = TRY(ask(client::OffsetAt::Latest, true));
+        m_readMs = QDateTime::currentMSecsSinceEpoch();
         readTransactions();
         m_after = TRY(ask(client::OffsetAt::Latest, false));
 
@@ -78,6 +91,46 @@ private:
         return std::ranges::none_of(m_surveys, [](const TopicSurvey& each) {
             return !each.heldBack.isEmpty() || each.topic.unread.contains(u"split-transaction");
         });
+    }
+
+    /// Moves the ends of the last attempt forward, to where they split no transaction.
+    Result<BusyCut> cutBetweenTransactions(Probes& probes, QDeadlineTimer deadline) {
+        const auto isSplit = [](const TopicSurvey& each) { return each.topic.unread.contains(u"split-transaction"); };
+        const auto hasError = [](const TopicSurvey& each) { return each.error.has_value(); };
+        if (!m_request.limits.isEmpty() || std::ranges::none_of(m_surveys, isSplit) ||
+            std::ranges::any_of(m_surveys, hasError))
+            return BusyCut();
+        const BusyLogs logs{m_atFirst,
+                            m_before,
+                            m_beforeGroups,
+                            m_after,
+                            [this] { return ask(client::OffsetAt::Latest, false); },
+                            [this] { return readProducers(); }};
+        const BusyCut cut = TRY(findBusyCut(logs, probes, deadline));
+        if (!cut.ends)
+            return cut;
+        m_ends = *cut.ends;
+        for (auto& survey : m_surveys) {
+            survey.topic.unread.removeIf([](const QString& kind) { return kind.endsWith(u"-transaction"); });
+            survey.heldBack.clear();
+        }
+        return cut;
+    }
+
+    /// A producer whose transactions hold offsets has written to __consumer_offsets. That matters only if a group
+    /// reads a saved topic.
+    TransactionCut::Producers readProducers() {
+        TransactionCut::Producers producers{m_ongoing, m_committing};
+        if (std::ranges::all_of(m_surveys, [](const TopicSurvey& each) { return each.topic.groups.isEmpty(); }))
+            return producers;
+        auto offsets = m_metadata;
+        offsets.topics.removeIf([](const client::TopicState& each) { return each.name != u"__consumer_offsets"; });
+        const auto found = m_admin.maintenance().producers(offsets);
+        producers.allHaveOffsets =
+            found.missing || offsets.topics.isEmpty() || offsets.topics.first().partitions.isEmpty();
+        for (const auto& each : found.items)
+            producers.withOffsets.insert(each.id);
+        return producers;
     }
 
     Result<Offsets> ask(client::OffsetAt at, bool committed) {
@@ -108,10 +161,9 @@ private:
     }
 
     Result<void> setBounds() {
-        const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
         const Offsets starts = TRY(ask(client::OffsetAt::Earliest, false));
         for (auto& survey : m_surveys) {
-            survey.topic.readMs = survey.topic.wholeMs = nowMs;
+            survey.topic.readMs = survey.topic.wholeMs = m_readMs;
             for (int i = 0; i < survey.ends.size(); ++i) {
                 const qint64 start = starts.value(survey.topic.name).at(i);
                 survey.topic.partitions[i] = {start, start};
@@ -210,17 +262,22 @@ private:
             survey.topic.unread.append(u"split-transaction"_s);
     }
 
-    /// A transaction that is being committed may have reached a topic, but not yet another one or its group.
+    /// A transaction that is being committed may have reached a topic, but not yet another one or its group. This
+    /// leaves only the producers of the saved topics in m_committing.
     void judgeCommitting() {
         if (m_committing.isEmpty())
             return;
         auto saved = m_metadata;
         saved.topics.removeIf([this](const client::TopicState& each) { return !m_byName.contains(each.name); });
-        for (const auto& producer : m_admin.maintenance().producers(saved).items)
-            if (auto* survey = m_byName.value(producer.partition.topic);
-                survey != nullptr && m_committing.contains(producer.id) &&
-                !survey->topic.unread.contains(u"split-transaction"))
+        const auto committing = std::exchange(m_committing, {});
+        for (const auto& producer : m_admin.maintenance().producers(saved).items) {
+            auto* survey = m_byName.value(producer.partition.topic);
+            if (survey == nullptr || !committing.contains(producer.id))
+                continue;
+            m_committing.insert(producer.id);
+            if (!survey->topic.unread.contains(u"split-transaction"))
                 survey->topic.unread.append(u"split-transaction"_s);
+        }
     }
 
     operations::Context& m_context;
@@ -232,7 +289,9 @@ private:
     client::ClusterMetadata m_metadata;
     Offsets m_atFirst;        ///< The high watermarks before the first attempt.
     Offsets m_before, m_ends; ///< The last stable offsets before and after the groups were read.
-    Offsets m_after;          ///< The high watermarks after that.
+    Offsets m_beforeGroups;   ///< The high watermarks right after m_before.
+    Offsets m_after;          ///< The high watermarks after m_ends.
+    qint64 m_readMs = 0;      ///< When m_ends were read.
     QSet<qint64> m_ongoing;   ///< The producers whose transaction has nothing to commit yet.
     QSet<qint64> m_committing;
 };

@@ -18,6 +18,7 @@
 #include "models/topics/alter_config.h"
 #include "models/topics/delete_records.h"
 #include "models/topics/delete_topic.h"
+#include "models/topics/setting_arguments.h"
 #include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
 
@@ -106,14 +107,18 @@ struct BringBack {
         return (others ? others->commands() : QList<QStringList>()) + restore.commands();
     }
 
-    /// What the shorter retention has deleted beyond the copy.
-    Result<QList<Gap>> findLacks(Context& context) const {
+    [[nodiscard]] QStringList shortenedTopics() const {
         QStringList shortened;
         for (const auto& part : others ? changes::partsOf(others) : QList<Change>())
             if (const auto* settings = part.as<topics::AlterConfig>();
                 settings != nullptr && restore.survivors.contains(settings->resource.name))
                 shortened.append(settings->resource.name);
-        return deletedAfterCopy(context, restore.address.place, shortened);
+        return shortened;
+    }
+
+    /// What the shorter retention has deleted beyond the copy.
+    Result<QList<Gap>> findLacks(Context& context) const {
+        return deletedAfterCopy(context, restore.address.place, shortenedTopics());
     }
 
     /// Whether the topics have their old settings again, as after an undo that was interrupted. `first` plans `others`.
@@ -130,7 +135,11 @@ struct BringBack {
         if (!QFileInfo::exists(restore.address.place))
             return fail(ErrorCode::NotFound, {}, Text::tr("the copy of the messages has expired, or was deleted"));
         const Plan first = others ? TRY(others->plan(context)) : Plan();
-        const auto messages = restore.plan(context);
+        RestoreBackup afterOthers = restore;
+        afterOthers.shortened = shortenedTopics();
+        const auto messages = afterOthers.plan(context);
+        if (!messages && messages.error().code == ErrorCode::NothingToDo && others && !restore.settings.isEmpty())
+            return fail(ErrorCode::Invalid, u"--set"_s, Text::tr("this undo has no messages to bring back"));
         if (!messages && (messages.error().code != ErrorCode::NothingToDo || !others))
             return messages;
         const auto gaps = TRY(findLacks(context));
@@ -341,6 +350,26 @@ Result<Change> readBringBack(const QJsonObject& json, const operations::Registry
 
 Change withCopy(const Change& change) {
     return KeepCopy{change};
+}
+
+Result<Change> undoWithSettings(const Change& undo, const QStringList& settings) {
+    const auto* found = undo.as<BringBack>();
+    if (found == nullptr)
+        return fail(ErrorCode::Invalid, u"--set"_s, Text::tr("this undo has no messages to bring back"));
+    BringBack changed = *found;
+    for (const auto& setting : TRY(topics::parseSettings(settings)))
+        changed.restore.settings.insert(setting.name, setting.value);
+    return changed;
+}
+
+Result<void> checkUndoLasts(const Plan& plan) {
+    const auto* undo = plan.change.as<BringBack>();
+    if (undo == nullptr || undo->restore.expiring.isEmpty() || undo->restore.settings.contains(u"retention.ms"_s))
+        return {};
+    return fail(ErrorCode::Refused, {},
+                Text::tr("retention would delete all restored messages of %1 at once, and an undo works only once; add "
+                         "--set retention.ms=-1 to keep them, or choose another retention in that way")
+                    .arg(changes::someOf(undo->restore.expiring)));
 }
 
 void provideCopyOffer(operations::Backends& backends) {

@@ -80,6 +80,20 @@ Chunk readChunk(const QJsonObject& json) {
             json[u"firstTombstone"].toInteger(-1)};
 }
 
+QJsonObject messageJson(const LastMessage& message) {
+    return {{u"offset"_s, message.offset},
+            {u"leaderEpoch"_s, message.leaderEpoch},
+            {u"timestampMs"_s, message.timestampMs},
+            {u"digest"_s, message.digest}};
+}
+
+std::optional<LastMessage> readMessage(const QJsonValue& json) {
+    if (!json.isObject())
+        return std::nullopt;
+    return LastMessage{json[u"offset"].toInteger(-1), json[u"leaderEpoch"].toInt(-1),
+                       json[u"timestampMs"].toInteger(-1), json[u"digest"].toString()};
+}
+
 QJsonObject partitionJson(const SavedPartition& partition) {
     QJsonObject json{{u"start"_s, partition.start},
                      {u"end"_s, partition.end},
@@ -88,11 +102,10 @@ QJsonObject partitionJson(const SavedPartition& partition) {
                      {u"rewinds"_s, partition.rewinds},
                      {u"withheld"_s, partition.withheld},
                      {u"chunks"_s, arrayOf(partition.chunks, chunkJson)}};
-    if (const auto& last = partition.last)
-        json.insert(u"last"_s, QJsonObject{{u"offset"_s, last->offset},
-                                           {u"leaderEpoch"_s, last->leaderEpoch},
-                                           {u"timestampMs"_s, last->timestampMs},
-                                           {u"digest"_s, last->digest}});
+    if (partition.last)
+        json.insert(u"last"_s, messageJson(*partition.last));
+    if (partition.tip)
+        json.insert(u"tip"_s, messageJson(*partition.tip));
     return json;
 }
 
@@ -100,9 +113,8 @@ SavedPartition readPartition(const QJsonObject& json) {
     SavedPartition partition{json[u"start"].toInteger(-1),       json[u"end"].toInteger(-1),
                              listOf(json[u"chunks"], readChunk), json[u"missed"].toInteger(),
                              json[u"compactedTo"].toInteger(),   json[u"rewinds"].toInt()};
-    if (const QJsonValue last = json[u"last"]; last.isObject())
-        partition.last = LastMessage{last[u"offset"].toInteger(-1), last[u"leaderEpoch"].toInt(-1),
-                                     last[u"timestampMs"].toInteger(-1), last[u"digest"].toString()};
+    partition.last = readMessage(json[u"last"]);
+    partition.tip = readMessage(json[u"tip"]);
     partition.withheld = json[u"withheld"].toInteger();
     return partition;
 }
@@ -252,6 +264,10 @@ QString sentenceFor(const QString& kind, const QString& topic) {
             .arg(topic);
     if (kind == u"split-transaction")
         return Text::tr("The backup may hold only a part of a transaction that has written to %1.").arg(topic);
+    if (kind == u"compacted")
+        return Text::tr("%1 was compacted faster than it could be saved, so the backup may lack keys that were updated "
+                        "while it ran.")
+            .arg(topic);
     return Text::tr("%1 has a gap that a newer version of Samsa has noted: %2.").arg(topic, kind);
 }
 

@@ -62,6 +62,9 @@ struct SavedPartition {
     int rewinds = 0;
     std::optional<LastMessage> last = {};
     qint64 withheld = 0; ///< Its part of SavedTopic::withheld.
+    /// The last message or marker of the cut, read before anything was saved. While the log still has it, all that the
+    /// run has read is from one history. Only unfinished manifests keep it.
+    std::optional<LastMessage> tip = {};
 };
 
 struct SavedGroup {

@@ -56,7 +56,10 @@ Result<void> Probe::run(wire::TopicScan& scan, const QString& topic) const {
     if (ranges.isEmpty())
         return {};
     ProbeSink sink(*this);
-    const wire::ScanOptions options{.readCommitted = readCommitted, .keepsConnections = true, .leavesCompressed = true};
+    const wire::ScanOptions options{.readCommitted = readCommitted,
+                                    .keepsConnections = true,
+                                    .leavesCompressed = true,
+                                    .takesMarkers = takesMarkers};
     if (TRY(scan.run(topic, ranges, options, sink)) != wire::ScanEnd::Finished)
         return fail(ErrorCode::Cancelled, topic, Text::tr("it was not read to its end"));
     return sink.outcome();

@@ -26,6 +26,7 @@ private:
 struct Probe {
     QList<wire::ScanRange> ranges = {};
     bool readCommitted = true;
+    bool takesMarkers = false; ///< See ScanOptions.
     std::function<Result<void>(const wire::ScanBatch&)> take = {};
     /// It gets the offsets [first, next) of a marker or an aborted batch, unless librdkafka reads.
     std::function<void(int partition, qint64 first, qint64 next)> skip = {};

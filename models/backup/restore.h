@@ -12,16 +12,18 @@ struct RestoreBackup {
     Address address;
     Choice choice = {};
     QMap<QString, QString> renames = {};
-    QMap<QString, QString> settings = {}; ///< For the topics that it creates.
+    QMap<QString, QString> settings = {}; ///< For the topics that it creates. An undo gives them to all its topics.
     QStringList skipped = {};             ///< Any of "groups", "acls" and "schemas".
     bool appends = false;                 ///< It may write to a topic that has messages.
     bool mayReveal = false;               ///< The originals of masked topics may go where no rule covers them.
     bool isUndo = false;                  ///< A deleted topic gets its settings back even if it was created again.
-    /// For an undo: the topics that were not deleted, and get their saved retention back before the restore.
+    /// For an undo: the topics that were not deleted.
     QStringList survivors = {};
     bool allowsMasked = false; ///< A protected cluster may get masked messages.
     std::shared_ptr<Stopper> stopper = std::make_shared<Stopper>();
     QJsonArray differences = {}; ///< What its plan has found, for the plan's JSON.
+    QStringList shortened = {};  ///< Those of `survivors` that get their saved retention back before the restore.
+    QStringList expiring = {};   ///< Its plan has found that retention deletes all restored messages of these topics.
     void stop() const { stopper->stop(); }
     SAMSA_CHANGE(RestoreBackup);
 };

@@ -48,14 +48,43 @@ QMap<QString, QString> ownSettings(Context& context, const TopicRestore& topic) 
                              .value_or(QList<client::ConfigEntry>()));
 }
 
-/// The settings under which the restored messages will be kept.
-QMap<QString, QString> targetSettings(Context& context, const RestoreBackup& request, const TopicRestore& topic) {
-    if (topic.takesSettings || request.survivors.contains(topic.target))
-        return topic.settingsWith(request);
-    return ownSettings(context, topic);
+bool hasSettings(Context& context, const TopicRestore& topic, const QMap<QString, QString>& wanted) {
+    const auto own = wanted.isEmpty() ? wanted : ownSettings(context, topic);
+    return std::ranges::all_of(wanted.keys(), [&](const QString& name) { return own.value(name) == wanted[name]; });
 }
 
-void warnOfRetention(const TopicRestore& topic, const QMap<QString, QString>& settings, Differences& differences) {
+/// The settings under which the restored messages will be kept.
+QMap<QString, QString> targetSettings(Context& context, const RestoreBackup& request, const TopicRestore& topic) {
+    if (topic.takesSettings || request.shortened.contains(topic.target))
+        return topic.settingsWith(request);
+    auto settings = ownSettings(context, topic);
+    settings.insert(request.settings);
+    return settings;
+}
+
+/// Whether all messages that are left to restore are older than retention.ms.
+bool areAllExpired(const TopicRestore& topic, const QMap<QString, QString>& settings) {
+    const qint64 retentionMs = settings.value(u"retention.ms"_s, u"-1"_s).toLongLong();
+    if (retentionMs < 0 || !settings.value(u"cleanup.policy"_s, u"delete"_s).contains("delete"_L1))
+        return false;
+    qint64 newestMs = -1;
+    for (int i = 0; i < topic.bounds.size(); ++i)
+        for (const auto& chunk : topic.chosen.topic.partitions[i].chunks)
+            if (topic.bounds[i].reaches(chunk))
+                newestMs = std::max(newestMs, chunk.newestMs);
+    return newestMs >= 0 && QDateTime::currentMSecsSinceEpoch() - newestMs > retentionMs;
+}
+
+QString retentionAdvice(const RestoreBackup& request, const TopicRestore& topic, const QString& setting) {
+    if (request.isUndo)
+        return Text::tr("To keep them, run 'samsa undo' with --set %1=-1.").arg(setting);
+    return topic.journal.createsTopic
+               ? Text::tr("To keep them, give the new topic the setting %1=-1 (--set).").arg(setting)
+               : Text::tr("To keep them, raise that setting first.");
+}
+
+void warnOfRetention(const RestoreBackup& request, const TopicRestore& topic, const QMap<QString, QString>& settings,
+                     Differences& differences) {
     if (!settings.value(u"cleanup.policy"_s, u"delete"_s).contains("delete"_L1))
         return;
     if (!settings.contains(u"retention.ms"_s))
@@ -78,13 +107,9 @@ void warnOfRetention(const TopicRestore& topic, const QMap<QString, QString>& se
     }
     const auto warn = [&](const QString& setting, const QString& limit) {
         differences.append(
-            {u"retention"_s,
-             Text::tr("Retention will delete restored messages of %1, because its %2 is %3.")
-                     .arg(topic.target, setting, limit) +
-                 u' ' +
-                 (topic.journal.createsTopic
-                      ? Text::tr("To keep them, give the new topic the setting %1=-1 (--set).").arg(setting)
-                      : Text::tr("To keep them, raise that setting first."))});
+            {u"retention"_s, Text::tr("Retention will delete restored messages of %1, because its %2 is %3.")
+                                     .arg(topic.target, setting, limit) +
+                                 u' ' + retentionAdvice(request, topic, setting)});
     };
     if (isTooOld)
         warn(u"retention.ms"_s, format::duration(retentionMs));
@@ -275,7 +300,10 @@ Result<bool> describeTopic(Context& context, const RestoreBackup& request, const
                                       : u"%1, %2"_s.arg(messages, changes::partitionCount(saved.partitions.size())),
                        Text::tr("%1 as saved at %2").arg(saved.name, format::dateTime(saved.readMs))});
     const auto settings = targetSettings(context, request, topic);
-    warnOfRetention(topic, settings, differences);
+    warnOfRetention(request, topic, settings, differences);
+    if (request.isUndo && !request.settings.isEmpty())
+        plan.consequences.append(
+            Text::tr("%1 gets these settings: %2.").arg(topic.target, pairsOf(request.settings).join(u", ")));
     describeMixing(topic, settings, plan, differences);
     describeReplicas(topic, settings, brokers, differences);
     auto meanwhile = topic.existing ? ownSettings(context, topic) : settings;
@@ -377,6 +405,7 @@ Result<Plan> RestoreBackup::plan(Context& context) const {
     RestoreBackup decided = *this;
     decided.choice.newestPoint = restore.selection.newestPoint;
     decided.differences = {};
+    decided.expiring = {};
     QStringList targets, groups, facts{u"restore"_s};
     for (const auto& topic : restore.topics) {
         facts << topic.target << topic.journal.source;
@@ -388,6 +417,8 @@ Result<Plan> RestoreBackup::plan(Context& context) const {
         if (!hasWork)
             continue;
         targets.append(topic.target);
+        if (isUndo && areAllExpired(topic, targetSettings(context, *this, topic)))
+            decided.expiring.append(topic.target);
         for (const auto& group : topic.groupsLeft(*this))
             if (topic.chosen.topic.groups.contains(group))
                 groups.append(group);
@@ -395,7 +426,7 @@ Result<Plan> RestoreBackup::plan(Context& context) const {
                 plan.consequences.append(
                     Text::tr("%1 has outdated offsets in %2, which are moved back so that it skips nothing.")
                         .arg(group, topic.target));
-        if (topic.existing && !topic.journal.createsTopic && !settings.isEmpty())
+        if (topic.existing && !topic.journal.createsTopic && !isUndo && !hasSettings(context, topic, settings))
             return fail(ErrorCode::Invalid, u"--set"_s,
                         Text::tr("it applies only to new topics, and %1 exists").arg(topic.target));
     }

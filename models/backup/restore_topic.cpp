@@ -113,7 +113,8 @@ private:
     Result<void> prepare() {
         const auto state = TRY(awaitLeaders());
         m_journal.topicId = state.topicId;
-        if (m_topic.takesSettings && m_journal.partitions.isEmpty() && m_journal.putBack.isEmpty())
+        const bool hasSettings = m_topic.takesSettings || (m_request.isUndo && !m_request.settings.isEmpty());
+        if (hasSettings && m_journal.partitions.isEmpty() && m_journal.putBack.isEmpty())
             TRY(giveSettings(static_cast<int>(state.partitions.first().replicas.size())));
         TRY(giveAcls());
         TRY(liftLimits());
@@ -163,7 +164,7 @@ private:
 
     Result<void> giveSettings(int replicas) {
         const auto entries = TRY(settings());
-        auto wanted = m_topic.settingsWith(m_request);
+        auto wanted = m_topic.takesSettings ? m_topic.settingsWith(m_request) : m_request.settings;
         if (const auto least = wanted.find(u"min.insync.replicas"_s);
             least != wanted.end() && least->toInt() > replicas)
             *least = QString::number(replicas);

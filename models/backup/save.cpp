@@ -14,6 +14,7 @@
 #include "models/wire/topic_scan.h"
 
 #include <QDateTime>
+#include <QDeadlineTimer>
 #include <QScopeGuard>
 #include <future>
 
@@ -28,6 +29,8 @@ namespace {
 constexpr std::size_t kChunkBytes = 4 << 20;
 constexpr int kPartitionsAtOnce = 8;
 constexpr qint64 kCheckpointMs = 2000;
+/// A run moves to a new cut if a log has changed under it. Each pass reads only what has arrived during the one before.
+constexpr int kPassesMax = 6;
 
 Result<LastMessage> lastMessageIn(const protocol::RecordBatchView& batch) {
     LastMessage last;
@@ -48,12 +51,11 @@ public:
         , m_survey(std::move(survey))
         , m_stopper(stopper)
         , m_activity(activity)
+        , m_firstCutMs(m_survey.topics.first().topic.readMs)
         , m_lastMs(m_survey.lastMs) {}
 
-    Result<Saved> run() {
+    Result<Saved> run(const SaveRequest& request, Probes& probes) {
         m_scan = TRY(wire::TopicScan::open(m_context.cluster().config));
-        m_stopper.onStop([this] { m_scan->cancel(); });
-        const auto detach = qScopeGuard([this] { m_stopper.onStop({}); });
         m_hasRegistry = m_survey.topics.first().topic.hadRegistry;
         if (m_hasRegistry) {
             const auto isTopic = [this](const QString& name) { return m_survey.allTopics.contains(name); };
@@ -67,18 +69,7 @@ public:
         m_saved.point = m_survey.point;
         m_saved.notes = m_survey.notes;
         m_saved.problems = m_survey.warnings;
-        m_activity.expect(std::accumulate(m_survey.topics.cbegin(), m_survey.topics.cend(), qint64{0},
-                                          [](qint64 sum, const auto& each) { return sum + each.newOffsets(); }));
-        // A topic that cannot be read does not keep the others from being saved for the next run.
-        Result<void> outcome;
-        for (const auto& topic : std::as_const(m_survey.topics)) {
-            const auto done = topic.error ? std::unexpected(*topic.error) : saveTopic(topic);
-            outcome = outcome ? done : outcome;
-            m_saved.notes += topic.warnings;
-            if (m_fatal || !m_stopper.check())
-                break;
-        }
-        if (!outcome) {
+        if (const auto outcome = saveUntilSettled(request, probes); !outcome) {
             (void)checkpoint(true);
             return std::unexpected(outcome.error());
         }
@@ -158,12 +149,63 @@ private:
     }
 
     /// What compaction has removed since the last run may have been the tombstone of a key that an earlier chunk has.
-    [[nodiscard]] bool isOutdated(const Lane& lane) const { return lane.hasEarlierChunks && compactedTo(lane) > 0; }
+    /// Later passes read only what was written during this run, and a tombstone lives for delete.retention.ms.
+    [[nodiscard]] bool isOutdated(const Lane& lane) const {
+        return lane.hasEarlierChunks && compactedTo(lane) > 0 && (m_pass == 1 || m_tombstonesLive.hasExpired());
+    }
+
+    Result<void> saveUntilSettled(const SaveRequest& request, Probes& probes) {
+        const auto hasError = [](const TopicSurvey& each) { return each.error.has_value(); };
+        for (;; ++m_pass) {
+            const auto read = saveTopics();
+            if (!read && (m_fatal || !m_stopper.check() || std::ranges::any_of(m_survey.topics, hasError)))
+                return read;
+            const auto disturbed = findDisturbed(request, m_survey, m_saved.point, probes);
+            if (!read && (!disturbed || disturbed->truncated.isEmpty())) // Only a truncation explains the failure.
+                return read;
+            if (TRY(disturbed).isEmpty())
+                return {};
+            if (m_pass == kPassesMax)
+                return giveUp(*disturbed);
+            TRY(surveyAgain(m_context, request, m_survey, m_saved.point, probes));
+        }
+    }
+
+    Result<void> giveUp(const Disturbed& disturbed) {
+        if (const QString topic = disturbed.truncated.value(0); !topic.isEmpty())
+            return fail(ErrorCode::ChangedMeanwhile, topic,
+                        Text::tr("%1 was truncated while it was being saved").arg(topic));
+        for (const auto& topic : disturbed.compacted)
+            m_saved.point.topics[topic].unread.append(u"compacted"_s);
+        return {};
+    }
+
+    /// A topic that cannot be read does not keep the others from being saved for the next run.
+    Result<void> saveTopics() {
+        m_stopper.onStop([this] { m_scan->cancel(); });
+        const auto detach = qScopeGuard([this] { m_stopper.onStop({}); });
+        m_activity.expect(std::accumulate(m_survey.topics.cbegin(), m_survey.topics.cend(), qint64{0},
+                                          [](qint64 sum, const auto& each) { return sum + each.newOffsets(); }));
+        m_saved.stuckSinceMs = 0;
+        Result<void> outcome;
+        for (const auto& topic : std::as_const(m_survey.topics)) {
+            const auto done = topic.error ? std::unexpected(*topic.error) : saveTopic(topic);
+            outcome = outcome ? done : outcome;
+            m_saved.notes += topic.warnings;
+            if (m_fatal || !m_stopper.check())
+                break;
+        }
+        TRY(outcome);
+        return m_stopper.check();
+    }
 
     Result<void> saveTopic(const TopicSurvey& survey) {
         m_topic = &m_saved.point.topics.insert(survey.topic.name, survey.topic).value();
         m_samples.emplace(survey.topic);
         m_mayBeCompacted = mayBeCompacted(survey.topic);
+        const qint64 tombstonesLiveMs = survey.topic.setting(u"delete.retention.ms"_s).toLongLong();
+        m_tombstonesLive.setRemainingTime(
+            std::max<qint64>(0, tombstonesLiveMs - (QDateTime::currentMSecsSinceEpoch() - m_firstCutMs)));
         m_problem.reset();
         m_maskers = {};
         m_makeMasker = {};
@@ -238,8 +280,11 @@ private:
         auto& partition = m_topic->partitions[number];
         m_activity.expect(partition.end - partition.start);
         m_topic->withheld -= partition.withheld;
-        partition = {
-            .start = partition.start, .end = partition.start, .missed = partition.missed, .rewinds = partition.rewinds};
+        partition = {.start = partition.start,
+                     .end = partition.start,
+                     .missed = partition.missed,
+                     .rewinds = partition.rewinds,
+                     .tip = partition.tip};
         m_saved.notes.append(compactedSentence(m_topic->name));
         return partition.start;
     }
@@ -406,6 +451,9 @@ private:
             if (const auto* now = changes::topicIn(metadata, topic.name); now != nullptr && now->topicId != topic.id)
                 return fail(ErrorCode::ChangedMeanwhile, topic.name,
                             Text::tr("%1 was created again while it was being saved").arg(topic.name));
+        for (auto& topic : m_saved.point.topics)
+            for (auto& partition : topic.partitions)
+                partition.tip.reset();
         const AddedPoint added = TRY(m_archive.addPoint(m_saved.point, nextTime()));
         m_saved.id = added.id;
         m_saved.problems += sentencesOf(m_saved.point.gaps());
@@ -418,9 +466,11 @@ private:
 
     operations::Context& m_context;
     const Archive& m_archive;
-    const Survey m_survey;
+    Survey m_survey;
     Stopper& m_stopper;
     Activity& m_activity;
+    const qint64 m_firstCutMs;
+    int m_pass = 1;
     const QString m_run = QString::fromLatin1(secrets::randomBytes(6).toHex());
     std::atomic<qint64> m_files = 0;
     std::unique_ptr<wire::TopicScan> m_scan;
@@ -432,6 +482,7 @@ private:
     std::array<std::vector<std::byte>, wire::TopicScan::kWorkersMax> m_buffers;
     std::optional<SchemaSamples> m_samples;
     bool m_mayBeCompacted = false;
+    QDeadlineTimer m_tombstonesLive; ///< Until then, compaction keeps all that were written after the first cut.
     replay::MakeMasker m_makeMasker;
     std::array<std::unique_ptr<masking::Masker>, wire::TopicScan::kWorkersMax> m_maskers;
 
@@ -457,7 +508,8 @@ QStringList revealedTopics(const Survey& survey) {
 
 Result<Saved> save(operations::Context& context, Archive& archive, const SaveRequest& request, Stopper& stopper,
                    Activity& activity) {
-    Survey survey = TRY(surveyCluster(context, archive, request, &stopper));
+    Probes probes(context.cluster().config, stopper);
+    Survey survey = TRY(surveyCluster(context, archive, request, &probes));
     for (const auto& topic : revealedTopics(survey)) {
         if (!request.mayReveal || TRY(context.backend<masking::MaskSource>())->forAssistant)
             return fail(ErrorCode::Refused, topic,
@@ -465,7 +517,7 @@ Result<Saved> save(operations::Context& context, Archive& archive, const SaveReq
         TRY(recordReveal(context, topic, u"a backup in "_s + archive.name()));
     }
     TRY(archive.initialize());
-    return Saver(context, archive, std::move(survey), stopper, activity).run();
+    return Saver(context, archive, std::move(survey), stopper, activity).run(request, probes);
 }
 
 } // namespace models::backup

@@ -119,12 +119,39 @@ Result<QHash<QString, SavedTopic>> earlierTopics(const Archive& archive, Survey&
     return earlier;
 }
 
+QMap<int, wire::TopicScan::Span> spansOf(const TopicSurvey& survey) {
+    QMap<int, wire::TopicScan::Span> spans;
+    for (int i = 0; i < survey.ends.size(); ++i)
+        spans.insert(i, {survey.topic.partitions[i].start, survey.ends[i], {}});
+    return spans;
+}
+
+/// Reads the cut and what belongs to it. The tips come before any other look at the logs, so they cover all of those.
+Result<void> readState(operations::Context& context, const SaveRequest& request, QList<TopicSurvey>& surveys,
+                       Probes& probes) {
+    TRY(readCut(context, request, surveys, probes));
+    TopicSurvey* const all = surveys.data();
+    TRY(probes.forEach(surveys.size(), [&](qsizetype i, wire::TopicScan& scan) {
+        if (all[i].error)
+            return;
+        if (const auto read = readTips(scan, all[i].topic, all[i].ends, !request.isMasked); !read)
+            all[i].error = read.error();
+    }));
+    readAcls(context, surveys);
+    return {};
+}
+
+QString rewoundSentence(const QString& topic) {
+    return Text::tr("%1 was rewound or truncated, so it is saved from its start. Earlier points still hold what it "
+                    "has lost.")
+        .arg(topic);
+}
+
 /// Without a scan, only the offsets are compared.
 Result<QMap<int, Continuity>> compareLogs(const TopicSurvey& now, const SavedTopic& earlier, wire::TopicScan* scan) {
     QMap<int, Continuity> found;
-    QMap<int, wire::TopicScan::Span> spans;
+    const auto spans = spansOf(now);
     for (int i = 0; i < std::min(now.ends.size(), earlier.partitions.size()); ++i) {
-        spans.insert(i, {now.topic.partitions[i].start, now.ends[i], {}});
         found.insert(i, earlier.partitions.size() > now.ends.size() ? Continuity::Rewound
                                                                     : continuityOf(earlier.partitions[i], spans[i]));
     }
@@ -137,9 +164,7 @@ Result<QMap<int, Continuity>> compareLogs(const TopicSurvey& now, const SavedTop
 QString whyStartOver(const SavedTopic& now, const SavedTopic& earlier, const SavedPartition& kept,
                      Continuity continuity, const QHash<QString, qint64>& files) {
     if (continuity == Continuity::Rewound)
-        return Text::tr("%1 was rewound or truncated, so it is saved from its start. Earlier points still hold what it "
-                        "has lost.")
-            .arg(now.name);
+        return rewoundSentence(now.name);
     if (continuity == Continuity::Compacted)
         return compactedSentence(now.name);
     for (const auto& chunk : kept.chunks) {
@@ -171,6 +196,7 @@ void buildOn(TopicSurvey& now, const SavedTopic& earlier, const QMap<int, Contin
         } else if (continuity == Continuity::Same) {
             kept.start = partition.start;
             kept.missed = partition.missed;
+            kept.tip = partition.tip;
             partition = kept;
             topic.withheld += kept.withheld;
         }
@@ -186,6 +212,28 @@ void buildOn(TopicSurvey& now, const SavedTopic& earlier, const QMap<int, Contin
         topic.schemaIds = earlier.schemaIds;
         topic.schemaIdsUntilMs = earlier.schemaIdsUntilMs;
     }
+}
+
+/// Takes over what this run has saved of the topic, apart from the partitions that were truncated.
+void continueRun(TopicSurvey& now, const SavedTopic& saved, const QSet<int>& truncated) {
+    SavedTopic& topic = now.topic;
+    for (int i = 0; i < topic.partitions.size(); ++i) {
+        SavedPartition& partition = topic.partitions[i];
+        SavedPartition kept = saved.partitions[i];
+        if (truncated.contains(i)) {
+            partition.missed = kept.missed;
+            partition.rewinds = kept.rewinds + 1;
+            topic.withheld -= kept.withheld;
+        } else {
+            kept.tip = partition.tip;
+            partition = kept;
+        }
+    }
+    if (!truncated.isEmpty())
+        now.warnings.append(rewoundSentence(topic.name));
+    if (now.heldBack.isEmpty())
+        now.stuckSinceMs = 0;
+    topic.wholeMs = saved.wholeMs;
 }
 
 void countMissed(SavedTopic& topic, const SavedTopic& earlier, bool wasInterrupted) {
@@ -278,7 +326,7 @@ qint64 TopicSurvey::newOffsets() const {
 }
 
 Result<Survey> surveyCluster(operations::Context& context, const Archive& archive, const SaveRequest& request,
-                             Stopper* saving) {
+                             Probes* saving) {
     auto* admin = TRY(context.backend<wire::AdminClient>());
     const auto metadata = TRY(changes::metadataOf(context));
     const auto states = TRY(matchingTopics(metadata, request.topics));
@@ -315,11 +363,58 @@ Result<Survey> surveyCluster(operations::Context& context, const Archive& archiv
             estimateBytes(context, *states[i], survey.topics[i]);
         return survey;
     }
-    Probes probes(context.cluster().config, *saving);
-    TRY(readCut(context, request, survey.topics, probes));
-    readAcls(context, survey.topics);
-    TRY(compareWithPlace(archive, request.isFull, &probes, survey));
+    TRY(readState(context, request, survey.topics, *saving));
+    TRY(compareWithPlace(archive, request.isFull, saving, survey));
     return survey;
+}
+
+Result<Disturbed> findDisturbed(const SaveRequest& request, const Survey& survey, const Point& saved, Probes& probes) {
+    Disturbed disturbed;
+    Result<void> outcome;
+    std::mutex mutex;
+    const auto look = [&](const SavedTopic& before, wire::TopicScan& scan) -> Result<void> {
+        const SavedTopic after = saved.topics.value(before.name);
+        const auto spans = TRY(scan.spans(before.name, {.readCommitted = true}));
+        const bool isTruncated = !TRY(truncatedPartitions(scan, after, spans)).isEmpty();
+        bool isCompacted = false;
+        for (int i = 0; i < after.partitions.size(); ++i) {
+            const bool hasMetHoles = after.partitions[i].compactedTo > before.partitions[i].end;
+            isCompacted = isCompacted || (hasMetHoles && spans.value(i).end > after.partitions[i].end);
+        }
+        const std::scoped_lock lock(mutex);
+        if (isTruncated)
+            disturbed.truncated.append(before.name);
+        if (isCompacted && !request.limits.contains(before.name)) // A purge leaves the newer values in the topic.
+            disturbed.compacted.append(before.name);
+        return {};
+    };
+    TRY(probes.forEach(survey.topics.size(), [&](qsizetype i, wire::TopicScan& scan) {
+        const auto done = look(survey.topics.at(i).topic, scan);
+        const std::scoped_lock lock(mutex);
+        outcome = outcome ? done : outcome;
+    }));
+    TRY(outcome);
+    return disturbed;
+}
+
+Result<void> surveyAgain(operations::Context& context, const SaveRequest& request, Survey& survey, const Point& saved,
+                         Probes& probes) {
+    for (auto& each : survey.topics) {
+        each.topic = saved.topics.value(each.topic.name);
+        each.topic.acls.clear();
+    }
+    TRY(readState(context, request, survey.topics, probes));
+    TopicSurvey* const all = survey.topics.data();
+    return probes.forEach(survey.topics.size(), [&](qsizetype i, wire::TopicScan& scan) {
+        TopicSurvey& each = all[i];
+        if (each.error)
+            return;
+        const SavedTopic before = saved.topics.value(each.topic.name);
+        if (const auto truncated = truncatedPartitions(scan, before, spansOf(each)))
+            continueRun(each, before, *truncated);
+        else
+            each.error = truncated.error();
+    });
 }
 
 bool mayBeCompacted(const SavedTopic& topic) {

@@ -2,6 +2,7 @@
 // What the next backup has to read: the cluster's topics, compared with what the place already holds. It blocks.
 
 #include "models/backup/archive.h"
+#include "models/backup/probes.h"
 #include "models/backup/work.h"
 
 namespace models::backup {
@@ -39,10 +40,23 @@ struct Survey {
     qint64 lastMs = 0;            ///< The time of the place's newest manifest.
 };
 
-/// For saving, it takes a stopper, and reads the groups, the ACLs and the evidence in the logs. Without one, it only
+/// The topics that have changed under a run, so that what it has read is not their state at its cut.
+struct Disturbed {
+    QStringList truncated = {};
+    /// Compaction may have removed a value for the sake of a newer one, which lies after the cut.
+    QStringList compacted = {};
+    [[nodiscard]] bool isEmpty() const { return truncated.isEmpty() && compacted.isEmpty(); }
+};
+
+/// For saving, it takes probes, and reads the groups, the ACLs and the evidence in the logs. Without them, it only
 /// estimates what there is to save.
 Result<Survey> surveyCluster(operations::Context& context, const Archive& archive, const SaveRequest& request,
-                             Stopper* saving);
+                             Probes* saving);
+/// Looks at the logs again. `saved` is what the run has made of the survey.
+Result<Disturbed> findDisturbed(const SaveRequest& request, const Survey& survey, const Point& saved, Probes& probes);
+/// Moves the survey to a new cut, and builds on `saved` where the log has not been truncated.
+Result<void> surveyAgain(operations::Context& context, const SaveRequest& request, Survey& survey, const Point& saved,
+                         Probes& probes);
 /// Whether compaction may be at work in the topic, as far as its settings say.
 bool mayBeCompacted(const SavedTopic& topic);
 QString compactedSentence(const QString& topic);

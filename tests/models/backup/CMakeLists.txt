@@ -1,6 +1,7 @@
 if(TARGET samsa-broker AND TARGET samsa)
   samsa_test(models_backup_test LABEL cluster TIMEOUT 300
     SOURCES backup_test.cpp bucket_test.cpp keep_copy_test.cpp place_test.cpp restore_test.cpp
+            batches_test.cpp transaction_cut_test.cpp
             ../../ui/maintenance/raw_clients.cpp
     LIBS broker_protocol models_backup models_wire test_cluster_home PkgConfig::RDKAFKA)
   target_compile_definitions(models_backup_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")

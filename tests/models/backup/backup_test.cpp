@@ -182,7 +182,7 @@ private slots:
                       "fails 'no backup here' samsa backup verify photos\n"
                       "dev backup create n -t any; sed -i 's/\"format\": 1/\"format\": 9/' n/samsa-backup.json\n"
                       "fails 'newer version' dev backup create n -t any\n"
-                      "fails 'no topic matches' dev backup create e -t ''; fails 'give a folder' dev backup create "
+                      "fails 'no topic matches' dev backup create e -t none; fails 'give a folder' dev backup create "
                       "gs://a/b -t any\n");
     }
 

@@ -7,7 +7,10 @@ class KeepCopyTest : public QObject {
     std::unique_ptr<tests::BackupHome> m_home;
 
 private slots:
-    void initTestCase() { m_home = std::make_unique<tests::BackupHome>(); }
+    void initTestCase() {
+        m_home = std::make_unique<tests::BackupHome>(
+            QStringLiteral("--brokers 1 --set log.retention.check.interval.ms=1800000"));
+    }
     void cleanupTestCase() { m_home.reset(); }
 
     void aDeletedTopicComesBack() {
@@ -54,6 +57,18 @@ private slots:
             "done\n"
             "dev undo $id; same $(get short) 1,2,3,4; same \"$(samsa state export -c dev | grep 'retention.ms')\" "
             "''\n");
+    }
+
+    void anUndoIsNotSpentOnExpiredMessages() {
+        VERIFY_SCRIPT(
+            "for verb in delete purge; do\n"
+            "put old-$verb 1 3; dev topic set old-$verb retention.ms=1; dev topic $verb old-$verb --keep-copy\n"
+            "says 'with --set retention.ms=-1' dev undo --plan; fails 'works only once' dev undo\n"
+            "says 'gets these settings' dev undo --set retention.ms=-1; same $(get old-$verb) 1,2,3\n"
+            "says 'from no limit' dev topic set old-$verb retention.ms=1h --plan\n"
+            "done\n"
+            "dev topic set old-purge segment.ms=2h; fails 'no messages to bring back' dev undo --set "
+            "retention.ms=-1\n");
     }
 
     void aRetentionThatDeletesNothingYetKeepsACopy() {

@@ -1,9 +1,11 @@
 """The steps in which Samsa saves, deletes and restores. Each asks the model what should happen, and the judge."""
 import contextlib
+import json
 import time
 
-from cluster import subject_of
+from cluster import subject_of, wait
 from commands import Samsa, differences_in, gaps_in
+from gate import Gate
 from judge import effective, judge_notices, judge_restore, justified_notices, numbers, require
 from model import Expectation
 from steps import TOPICS
@@ -64,18 +66,59 @@ class Player(World):
             gaps = gaps_in(row for row in answer["gaps"] if row["point"] == point.id)
             require(gaps == point.gaps, "verify and list show other gaps", f"{gaps} and {point.gaps}")
 
-    def backup(self, full=False, kill=None, down=None, busy=None):
+    def disturb(self, during, topics):
+        if during == "rewind":
+            self.rewind()
+        for topic in topics:
+            if during == "rewind":
+                self.write(topic, count=9, value="huge" if topic == topics[0] else None)
+            else:
+                self.write(topic, partition="all", key="a")
+                self.compact(topic)
+
+    def run_disturbed(self, words, topics, during, after):
+        """Holds a backup after so many fetches, and compacts or rewinds the cluster. Returns its answer, and the
+        moment after the disturbance unless the backup was over before."""
+        settings, later = self.folder / "gate.properties", None
+        with Gate(self.home.servers, after) as gate:
+            settings.write_text(gate.setting)
+            process = self.samsa.start(*words, "-F", settings, "--yes")
+            try:
+                wait("the backup reads", lambda: gate.holding.is_set() or process.poll() is not None)
+                if gate.holding.is_set():
+                    self.disturb(during, topics)
+                    later = self.moment()
+            finally:
+                gate.opened.set()
+                answer = self.samsa.finish(process)
+        return answer, later
+
+    def cut_ms(self, point_id):
+        (manifest,) = self.place.glob(f"points/{point_id}-*")
+        return json.loads(manifest.read_text())["topics"][0]["readMs"]
+
+    def backup(self, full=False, kill=None, down=None, busy=None, producers=1, during=None, after=0):
+        """With `during`, the point may be of the moment before the disturbance or after it, but of no mixture."""
         if not (topics := self.existing()):
             return
         busy = busy if busy in topics and not down else None
-        point = self.moment()
+        if during:
+            self.abort_in(None)
+        if during == "rewind":
+            self.snapshot()
+            self.write(topics[0], count=8, value="huge")
+        point, later = self.moment(), None
         point.causes |= {("outage", topic) for topic in topics if down}
         words = ["backup", "create", self.place, "-c", "home", *(f"--topic={each}" for each in topics)]
-        with self.outage(down), self.busy_producer(busy) if busy else contextlib.nullcontext():
-            answer = self.attempt(words + ["--full"] * full, kill)
+        words += ["--full"] * full
+        if during:
+            answer, later = self.run_disturbed(words, topics, during, after)
+        else:
+            with self.outage(down), self.busy_producers(busy, producers) if busy else contextlib.nullcontext():
+                answer = self.attempt(words, kill)
         if busy:
-            point.afterwards = self.moment().topics
-            point.causes |= {("open transaction", each) for each in topics if ("transactions", each) in self.causes}
+            end = self.moment()
+            point.afterwards, point.causes = end.topics, point.causes | end.causes
         has_succeeded = answer is not None and answer["exit"] == 0
         require(has_succeeded or answer is None or down, "a backup fails", answer)
         listed, known = self.listed(), [each.id for each in self.points]
@@ -85,6 +128,8 @@ class Player(World):
         self.last_backup_ended = has_succeeded
         if not new:
             return
+        if later and self.cut_ms(new[0]) >= later.ms:
+            point = later
         point.id, point.gaps = new[0], listed[new[0]]
         self.points.append(point)
         for topic in {each.topic for each in point.gaps}:

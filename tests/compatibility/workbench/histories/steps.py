@@ -55,6 +55,7 @@ class Author:
             self.features += self.draw.sample(["copies", "appends"], 1)
         self.spread, self.tombstones = self.draw.choice([0, 0.3, 0.7]), self.draw.choice([0.2, 0.5])
         self.copies = 0
+        self.meanwhile = random.Random(f"meanwhile {seed}")  # It draws what happens while a backup runs.
 
     def maybe(self, feature, chance, *choices):
         """One of the choices now and then, if the history has the feature."""
@@ -80,9 +81,16 @@ class Author:
                          txn=self.maybe("transactions", 0.6, 1, 2))
 
     def backup(self):
-        return self.step("backup", full=self.maybe("upkeep", 0.2), kill=self.kill(),
-                         down=self.maybe("outages", 0.4, "coordinator", "other"),
-                         busy=self.maybe("transactions", 0.15, *self.topics))
+        options = {"full": self.maybe("upkeep", 0.2), "kill": self.kill(),
+                   "down": self.maybe("outages", 0.4, "coordinator", "other"),
+                   "busy": self.maybe("transactions", 0.15, *self.topics)}
+        events = [event for feature, event in (("compaction", "compaction"), ("rewinds", "rewind"))
+                  if feature in self.features]
+        if options["busy"]:
+            options["producers"] = self.meanwhile.choice([None, 2, 3])
+        elif events and not options["kill"] and not options["down"] and self.meanwhile.random() < 0.3:
+            options |= {"during": self.meanwhile.choice(events), "after": self.meanwhile.choice([None, 1, 2, 4])}
+        return self.step("backup", **options)
 
     def restore(self):
         until = self.maybe("times", 0.8, 1, 1, 2)

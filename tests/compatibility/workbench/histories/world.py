@@ -2,6 +2,7 @@
 import contextlib
 import functools
 import itertools
+import random
 import threading
 import time
 
@@ -103,6 +104,7 @@ class World:
         for partition in partitions:
             number = next(self.counter)
             body = (None if value == "tombstone" else b"x" * 1500 if value == "large"
+                    else b"x" * 450_000 if value == "huge"  # A fetch brings only a few of these.
                     else framed(schema_id, "ok") if value == "short"  # Its eight bytes could also be a number.
                     else framed(schema_id, f"message {number}") if value == "typed" else f"message {number}")
             producer.produce(topic, body, key, partition, lambda *report: reports.append(report),
@@ -171,27 +173,34 @@ class World:
         self.producers = {}
 
     @contextlib.contextmanager
-    def busy_producer(self, topic):
-        """Commits one transaction after the other, each with a message for the first two partitions."""
-        producer, stop, errors = self.home.producer(f"busy-{next(self.counter)}"), threading.Event(), []
+    def busy_producers(self, topic, count):
+        """Each commits one transaction after the other, with a message for the first two partitions."""
+        producers = [self.home.producer(f"busy-{next(self.counter)}") for _ in range(count)]
+        stop, started, errors = threading.Event(), set(), []
 
-        def run():
+        def run(producer):
             try:
                 while not stop.is_set():
                     producer.begin_transaction()
                     self.send(producer, topic, [0, 1], "a", transaction=next(self.counter))
+                    if count > 1:  # Then nearly always one of them has a transaction open.
+                        stop.wait(random.uniform(0.02, 0.06))
                     producer.commit_transaction(PATIENCE)
+                    started.add(id(producer))
             except Exception as error:
                 errors.append(error)
 
         self.causes.add(("transactions", topic))
-        thread = threading.Thread(target=run)
-        thread.start()
+        threads = [threading.Thread(target=run, args=[each]) for each in producers]
+        for thread in threads:
+            thread.start()
         try:
+            wait("the producers are busy", lambda: errors or len(started) == count)
             yield
         finally:
             stop.set()
-            thread.join()
+            for thread in threads:
+                thread.join()
         assert not errors, errors
         self.home.await_transactions(len(self.transactions))
 
