@@ -62,6 +62,15 @@ models::Result<Arguments> withInputs(const Syntax& syntax, const Parsed& parsed)
                 arguments.add(u'@' + parameter.name, value);
         }
     }
+    // A command that saves a registry's address lists --registry too, and must not drop it.
+    const QString registry = parsed.builtIn.text(u"registry"_s), ownName = u"registry-url"_s;
+    if (registry.isEmpty() || syntax.named(u"--"_s + ownName) == nullptr)
+        return arguments;
+    if (!arguments.has(ownName))
+        arguments.add(ownName, registry);
+    else if (arguments.text(ownName) != registry)
+        return models::fail(models::ErrorCode::Invalid, u"--registry"_s,
+                            Text::tr("--registry-url names another registry; give only one of them"));
     return arguments;
 }
 

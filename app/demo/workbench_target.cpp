@@ -96,7 +96,8 @@ int Target::open(TargetOptions wanted, LoadOptions& options) {
                                       .settingsFile = QString::fromStdString(wanted.settingsFile)};
     std::string configured = takeServers(wanted.properties);
     if (!address.settingsFile.isEmpty()) {
-        const auto settings = client::readPropertiesFile(address.settingsFile);
+        const bool hasCluster = !(wanted.name + wanted.localCluster + wanted.servers + configured).empty();
+        const auto settings = client::readPropertiesFile(address.settingsFile, !hasCluster);
         if (!settings)
             return failWithError(kUsage, settings.error());
         if (!settings->bootstrapServers.isEmpty())

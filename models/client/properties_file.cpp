@@ -4,15 +4,18 @@
 #include "embedded-broker/base/java_properties.h"
 #include "models/base/engine_errors.h"
 #include "models/base/reason.h"
+#include "models/client/env_settings.h"
 #include "models/client/google_settings.h"
 #include "models/client/key_store.h"
 #include "models/client/native.h"
 #include "models/client/platform_settings.h"
 #include "models/client/registry_settings.h"
 #include "models/client/route_settings.h"
+#include "models/client/spring_settings.h"
 #include "models/client/token_settings.h"
 
 #include <QFile>
+#include <QFileInfo>
 #include <QRegularExpression>
 #include <QStringDecoder>
 #include <QUrl>
@@ -50,59 +53,114 @@ bool isWindowsPath(const QString& name, const QString& written) {
     return name.endsWith(QLatin1String(".location")) && written.contains(drive);
 }
 
-/// Spring Boot's name for a setting as Kafka calls it; others stay.
-QString withoutSpring(QString name) {
-    static const QLatin1String spring("spring.kafka."), properties("spring.kafka.properties.");
-    if (name.startsWith(QLatin1String("spring.kafka.properties[")) && name.endsWith(u']'))
-        return name.sliced(24).chopped(1);
-    if (name.startsWith(properties))
-        return name.sliced(properties.size());
-    if (!name.startsWith(spring))
-        return name;
-    static const QMap<QString, QString> known{
-        {QStringLiteral("bootstrap-servers"), QStringLiteral("bootstrap.servers")},
-        {QStringLiteral("bootstrapServers"), QStringLiteral("bootstrap.servers")},
-        {QStringLiteral("security.protocol"), QStringLiteral("security.protocol")},
-        {QStringLiteral("ssl.protocol"), QStringLiteral("ssl.protocol")},
-        {QStringLiteral("ssl.key-password"), QStringLiteral("ssl.key.password")},
-        {QStringLiteral("ssl.key-store-location"), QStringLiteral("ssl.keystore.location")},
-        {QStringLiteral("ssl.key-store-password"), QStringLiteral("ssl.keystore.password")},
-        {QStringLiteral("ssl.key-store-type"), QStringLiteral("ssl.keystore.type")},
-        {QStringLiteral("ssl.trust-store-location"), QStringLiteral("ssl.truststore.location")},
-        {QStringLiteral("ssl.trust-store-password"), QStringLiteral("ssl.truststore.password")},
-        {QStringLiteral("ssl.trust-store-type"), QStringLiteral("ssl.truststore.type")}};
-    return known.value(name.sliced(spring.size()), name);
+/// Java has no comments at the end of a line, but people write them. A secret keeps its #, as it does in Java. In a
+/// name or a path, the # must have a space on both sides.
+QString withoutComment(const QString& name, const QString& value, const QString& written) {
+    static const QRegularExpression comment(QStringLiteral(R"(\s#|\A#\s)"));
+    static const QRegularExpression spacedComment(QStringLiteral(R"((?:\A|\s)#(?:\s|\z))"));
+    static const QRegularExpression freeText(QStringLiteral(R"(\.(?:username|principal|id|location|keytab)\z)"));
+    const auto& start = name.contains(freeText) ? spacedComment : comment;
+    if (ClientConfig::isSecretName(name) || !written.contains(start) || QFileInfo::exists(value))
+        return value;
+    return value.left(value.indexOf(start));
+}
+
+bool isKnown(const QString& name) {
+    return name == kServersSetting || isServiceSetting(name) || isPlatformSetting(name) ||
+           native::judge(name, {}) != native::PropertyValidity::Unknown;
+}
+
+SettingsText readJava(const QString& from, const QProcessEnvironment& environment) {
+    static const QRegularExpression springSeparator(QStringLiteral("^[#!]---$"), QRegularExpression::MultilineOption);
+    QList<SettingsDocument> documents;
+    SettingsText unreadable;
+    int earlierLines = 0;
+    for (const QString& part : from.split(springSeparator)) {
+        auto& document = documents.emplaceBack();
+        for (const auto& property : broker::readJavaProperties(part.toStdString())) {
+            const QString ownName = text(property.name).trimmed(), name = withoutSpring(ownName);
+            const QString written = text(property.written);
+            const int line = earlierLines + property.line;
+            const bool isVerbatim = isLibrdkafkas(name) || isWindowsPath(name, written);
+            const QString value = isVerbatim ? written : text(property.value);
+            if (!property.separated && !isKnown(name))
+                unreadable.unused.append(Attempt::tr("line %1").arg(line));
+            else if (!property.valid && !isVerbatim)
+                unreadable.problems.append(
+                    {ErrorCode::Invalid, name,
+                     Reason::tr("line %1 has a \\u without four hexadecimal digits after it; write a backslash as \\\\")
+                         .arg(line)});
+            else
+                document.append({ownName, withoutComment(name, value, written).trimmed(), line, {}, written});
+        }
+        earlierLines += static_cast<int>(part.count(u'\n'));
+    }
+    SettingsText read = readSpring(documents, environment);
+    read.unused += unreadable.unused;
+    read.problems += unreadable.problems;
+    return read;
+}
+
+Result<QString> textOfFile(const QString& path) {
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly))
+        return fail(file.exists() ? ErrorCode::Invalid : ErrorCode::NotFound, path, file.errorString());
+    const QByteArray bytes = file.read(kFileBytesMax + 1);
+    if (bytes.size() > kFileBytesMax)
+        return fail(ErrorCode::Invalid, path, Reason::tr("this is too large to be client settings"));
+    if (const auto encoding = QStringConverter::encodingForData(bytes); encoding && encoding != QStringConverter::Utf8)
+        return QString(QStringDecoder(*encoding)(bytes)); // PowerShell writes UTF-16.
+    return text(broker::utf8OfProperties({bytes.constData(), static_cast<std::size_t>(bytes.size())}));
+}
+
+/// The registry of a secure local cluster has the users and the CA of its brokers.
+void addLocalLogin(SettingsText& read, const QString& path) {
+    const auto content = QFileInfo(path).isFile() ? textOfFile(path) : fail(ErrorCode::NotFound, {}, {});
+    if (!content)
+        return read.problems.append({ErrorCode::NotFound, path, Reason::tr("this file with the login cannot be read")});
+    const bool hasRegistry = std::ranges::any_of(read.settings, isServiceSetting, &Setting::name);
+    for (const auto& setting : readJava(*content, {}).settings) {
+        if (!isConnectionSetting(setting.name) || isServiceSetting(setting.name) || setting.name == kServersSetting)
+            continue;
+        read.settings.append(setting);
+        if (hasRegistry && setting.name == u"ssl.truststore.location") {
+            read.settings.append({QStringLiteral("schema.registry.ssl.ca.location"), setting.value});
+            read.settings.append({QStringLiteral("basic.auth.credentials.source"), QStringLiteral("SASL_INHERIT")});
+        }
+    }
+    read.notes.append(Reason::tr("The login comes from %1.").arg(path));
+}
+
+SettingsText readAnyFormat(QString from, const QProcessEnvironment& environment) {
+    from.replace(QLatin1String("\r\n"), QLatin1String("\n")).replace(u'\r', u'\n');
+    if (from.startsWith(QChar::ByteOrderMark))
+        from.remove(0, 1);
+    if (isSpringYaml(from))
+        return readSpringYaml(from, environment);
+    if (!isEnvText(from))
+        return readJava(from, environment);
+    EnvSettings read = readEnv(from, environment);
+    if (!read.loginFile.isEmpty())
+        addLocalLogin(read.text, read.loginFile);
+    return read.text;
 }
 
 /// One file on its way from Java's names to librdkafka's.
 class Translation {
 public:
-    explicit Translation(const QString& from) {
-        const QByteArray utf8 = from.toUtf8();
-        for (const auto& property : broker::readJavaProperties(
-                 broker::utf8OfProperties({utf8.constData(), static_cast<std::size_t>(utf8.size())}))) {
-            const QString name = withoutSpring(text(property.name).trimmed());
-            if (!property.separated && !isKnown(name)) {
-                m_read.ignored.append(Attempt::tr("line %1").arg(property.line));
-                continue;
-            }
-            const bool isVerbatim = isLibrdkafkas(name) || isWindowsPath(name, text(property.written));
-            if (!property.valid && !isVerbatim) {
-                problem(
-                    name,
-                    Reason::tr("line %1 has a \\u without four hexadecimal digits after it; write a backslash as \\\\")
-                        .arg(property.line));
-                continue;
-            }
-            m_java.insert(name, text(isVerbatim ? property.written : property.value).trimmed());
-            if (name == QLatin1String("sasl.jaas.config"))
-                m_writtenJaas = property.written;
-            m_lines.insert(name, property.line);
+    explicit Translation(const SettingsText& from)
+        : m_read{.config = {}, .problems = from.problems, .ignored = {}, .notes = from.notes}
+        , m_unused(from.unused) {
+        for (const auto& setting : from.settings) {
+            m_java.insert(setting.name, setting.value);
+            m_sources.insert(setting.name, setting);
         }
+        m_writtenJaas = m_sources.value(QStringLiteral("sasl.jaas.config")).written.toStdString();
     }
 
     PropertiesRead run() {
         fillIn();
+        checkServers();
         login();
         cloudLoginOverOAuth(QLatin1String(".IAMOAuthBearerLoginCallbackHandler"), kMskIam);
         cloudLoginOverOAuth(QLatin1String(".GcpLoginCallbackHandler"), kGoogleIam);
@@ -111,6 +169,8 @@ public:
         certificates();
         registry();
         others();
+        m_read.ignored += m_unused;
+        m_read.ignored.removeDuplicates();
         // Java's client names no method: an address that gives tokens is one.
         auto& config = m_read.config;
         const bool askedFor = config.properties.contains(QStringLiteral("sasl.oauthbearer.token.endpoint.url")) &&
@@ -129,11 +189,6 @@ private:
     }
     void problem(const QString& what, const QString& why, ErrorCode code = ErrorCode::Invalid) {
         m_read.problems.append({code, what, why, 0});
-    }
-
-    static bool isKnown(const QString& name) {
-        return name == QLatin1String("bootstrap.servers") || isServiceSetting(name) || isPlatformSetting(name) ||
-               native::judge(name, {}) != native::PropertyValidity::Unknown;
     }
 
     /// Java fills in ${provider:key} only where providers are named; else it is what it says.
@@ -163,6 +218,16 @@ private:
                 ++it;
             }
         }
+    }
+
+    /// Spaces may separate servers, but a word without a port after one is a remark and no host.
+    void checkServers() {
+        static const QRegularExpression remark(QStringLiteral(R"([^,\s]\s+[^,\s:]+(?:[,\s]|\z))"));
+        if (!m_java.value(kServersSetting).contains(remark))
+            return;
+        take(kServersSetting);
+        problem(kServersSetting, Reason::tr("line %1 has more than HOST:PORT,...; a comment starts with #")
+                                     .arg(m_sources.value(kServersSetting).line));
     }
 
     void login() {
@@ -339,44 +404,44 @@ private:
     }
     void ignore(const QString& name) {
         static const QRegularExpression likeOne(QStringLiteral("^[a-z][A-Za-z0-9_-]*(?:\\.[A-Za-z0-9_-]+)+$"));
-        m_read.ignored.append(name.size() < 100 && likeOne.match(name).hasMatch()
-                                  ? name
-                                  : Attempt::tr("line %1").arg(m_lines.value(name)));
+        const Setting source = m_sources.value(name);
+        if (name.size() >= 100 || !name.contains(likeOne))
+            m_read.ignored.append(Attempt::tr("line %1").arg(source.line));
+        else
+            m_read.ignored.append(source.nameInFile.isEmpty() ? name : source.nameInFile);
     }
 
     PropertiesRead m_read;
+    const QStringList m_unused;
     QMap<QString, QString> m_java;
-    QMap<QString, int> m_lines;
+    QMap<QString, Setting> m_sources;
     std::string m_writtenJaas;
 };
 
 } // namespace
 
-PropertiesRead readProperties(const QString& text) {
-    return Translation(text).run();
+PropertiesRead readProperties(const QString& text, const QProcessEnvironment& environment) {
+    return Translation(readAnyFormat(text, environment)).run();
 }
 
-Result<ClientConfig> parseProperties(const QString& text, const QString& name) {
-    auto read = readProperties(text);
-    if (read.problems.isEmpty())
+std::optional<Error> PropertiesRead::firstProblem(bool needsServers) const {
+    for (const auto& problem : problems)
+        if (needsServers || problem.what != kServersSetting)
+            return problem;
+    return std::nullopt;
+}
+
+Result<ClientConfig> parseProperties(const QString& text, const QString& name, bool needsServers) {
+    auto read = readProperties(text, QProcessEnvironment::systemEnvironment());
+    auto problem = read.firstProblem(needsServers);
+    if (!problem)
         return std::move(read.config);
-    Error first = read.problems.first();
-    first.what = name + QStringLiteral(", ") + first.what;
-    return std::unexpected(first);
+    problem->what = name + QStringLiteral(", ") + problem->what;
+    return std::unexpected(*problem);
 }
 
-Result<ClientConfig> readPropertiesFile(const QString& path) {
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return fail(file.exists() ? ErrorCode::Invalid : ErrorCode::NotFound, path, file.errorString());
-    const QByteArray bytes = file.read(kFileBytesMax + 1);
-    if (bytes.size() > kFileBytesMax)
-        return fail(ErrorCode::Invalid, path, Reason::tr("this is too large to be client settings"));
-    if (const auto encoding = QStringConverter::encodingForData(bytes); encoding && encoding != QStringConverter::Utf8)
-        return parseProperties(QStringDecoder(*encoding)(bytes), path); // PowerShell writes UTF-16.
-    return parseProperties(
-        QString::fromStdString(broker::utf8OfProperties({bytes.constData(), static_cast<std::size_t>(bytes.size())})),
-        path);
+Result<ClientConfig> readPropertiesFile(const QString& path, bool needsServers) {
+    return parseProperties(TRY(textOfFile(path)), path, needsServers);
 }
 
 } // namespace models::client

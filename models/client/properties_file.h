@@ -1,9 +1,13 @@
 #pragma once
 // Client settings from a file as people have them: a client.properties of Java, of Spring or of Confluent Cloud, kcat's
 // and librdkafka's, and what `samsa cluster up --secure` writes. Read as java.util.Properties reads them
-// (embedded-broker/base/java_properties.h).
+// (embedded-broker/base/java_properties.h). It also recognizes Spring's YAML (spring_settings.h) and .env files
+// (env_settings.h).
 
 #include "models/client/client_config.h"
+
+#include <QProcessEnvironment>
+#include <optional>
 
 namespace models::client {
 
@@ -16,13 +20,18 @@ struct PropertiesRead {
     /// Names that mean nothing here, as serializers, and "line 7" for a word that looks like no name: it may be part of
     /// a secret.
     QStringList ignored;
+    QStringList notes; ///< Sentences about where values came from, such as the profile.
+
+    /// Without `needsServers`, the caller has servers of its own, and a problem with those of the file does not count.
+    [[nodiscard]] std::optional<Error> firstProblem(bool needsServers) const;
 };
 
-/// Nothing in a file of settings is a reason to refuse the others.
-PropertiesRead readProperties(const QString& text);
+/// Nothing in a file of settings is a reason to refuse the others. `environment` fills in placeholders and chooses a
+/// profile. Leave it empty for text that may be a stranger's, which could send any variable to its own server.
+PropertiesRead readProperties(const QString& text, const QProcessEnvironment& environment = {});
 
-/// The same for whoever needs all of it: the first problem is the error. NotFound: no such file.
-Result<ClientConfig> readPropertiesFile(const QString& path);
-Result<ClientConfig> parseProperties(const QString& text, const QString& name);
+/// The same with the environment of this process. The first problem is the error. NotFound: no such file.
+Result<ClientConfig> readPropertiesFile(const QString& path, bool needsServers = true);
+Result<ClientConfig> parseProperties(const QString& text, const QString& name, bool needsServers = true);
 
 } // namespace models::client

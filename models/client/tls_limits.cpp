@@ -31,6 +31,8 @@ void limitHandshake(const SSL* connection, int event, int) {
         return;
     auto* ssl = const_cast<SSL*>(connection);
     const auto& limits = *static_cast<TlsLimits*>(::SSL_CTX_get_ex_data(::SSL_get_SSL_CTX(ssl), imposedLimitsIndex()));
+    if (limits.trustsIssuingCa)
+        ::X509_VERIFY_PARAM_set_flags(::SSL_get0_param(ssl), X509_V_FLAG_PARTIAL_CHAIN);
     if (!limits.suites13.isEmpty())
         ::SSL_set_ciphersuites(ssl, limits.suites13.constData());
     ::SSL_set_options(ssl, SSL_OP_NO_TLSv1 | SSL_OP_NO_TLSv1_1 | (limits.allows12 ? 0 : SSL_OP_NO_TLSv1_2) |
@@ -63,6 +65,9 @@ Result<TlsLimits> TlsLimits::of(const ClientConfig& config) {
     TlsLimits limits;
     if (!config.properties.value(QStringLiteral("security.protocol")).endsWith(u"ssl", Qt::CaseInsensitive))
         return limits;
+    const QString authorities = config.properties.value(QStringLiteral("ssl.ca.location"));
+    limits.trustsIssuingCa = (!authorities.isEmpty() && authorities != u"probe") ||
+                             !config.properties.value(QStringLiteral("ssl.ca.pem")).isEmpty();
     const auto versions = tlsNamesIn(config, kEnabledProtocols);
     const QString newest = config.properties.value(kTlsProtocol).trimmed().toLower();
     if (!QStringList{{},
@@ -113,18 +118,21 @@ Result<void> TlsLimits::applyTo(ssl_ctx_st* context) const {
         return noUsableSuite();
     }
     ::SSL_CTX_set_min_proto_version(context, allows12 ? TLS1_2_VERSION : TLS1_3_VERSION);
+    if (trustsIssuingCa)
+        ::X509_VERIFY_PARAM_set_flags(::SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
     if (!allows13)
         ::SSL_CTX_set_max_proto_version(context, TLS1_2_VERSION);
     return {};
 }
 
 bool TlsLimits::imposeOn(const std::function<void()>& create) const {
-    if (!suites13.isEmpty() || !allows12 || !allows13) {
+    const bool isLimited = !suites13.isEmpty() || !allows12 || !allows13;
+    if (isLimited || trustsIssuingCa) {
         imposedLimitsIndex();
         awaitedLimits = this;
     }
     create();
-    return std::exchange(awaitedLimits, nullptr) == nullptr;
+    return std::exchange(awaitedLimits, nullptr) == nullptr || !isLimited;
 }
 
 } // namespace models::client

@@ -17,6 +17,8 @@ struct TlsLimits {
     QByteArray suites13; ///< The same for TLS 1.3.
     bool allows12 = true;
     bool allows13 = true;
+    /// The settings name CAs. Each is then trusted as it is in Java, even if it is an issuing CA without its root.
+    bool trustsIssuingCa = false;
 
     /// Invalid, with the setting's name, if a value is wrong or nothing is left to connect with.
     static Result<TlsLimits> of(const ClientConfig& config);
@@ -24,7 +26,7 @@ struct TlsLimits {
 
     [[nodiscard]] Result<void> applyTo(ssl_ctx_st* context) const;
     /// librdkafka has a setting only for `ciphers`. This imposes the other limits on the TLS context that `create`
-    /// makes on this thread. Returns false if that was needed and OpenSSL saw no such context.
+    /// makes on this thread. Returns false if a version or a suite had to be limited and OpenSSL saw no such context.
     [[nodiscard]] bool imposeOn(const std::function<void()>& create) const;
 };
 

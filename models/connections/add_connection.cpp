@@ -26,10 +26,11 @@ Result<PastedConnection> readSettings(const operations::Arguments& arguments) {
     PastedConnection pasted;
     if (arguments.has(u"file"_s)) {
         const QString text = arguments.fileText(u"file"_s);
+        const auto environment = QProcessEnvironment::systemEnvironment();
         // The form lets the user repair these afterwards; a command would save a connection that cannot work.
-        if (const auto problems = client::readProperties(text).problems; !problems.isEmpty())
-            return std::unexpected(problems.first());
-        const auto read = parsePasted(text);
+        if (const auto problem = client::readProperties(text, environment).firstProblem(!arguments.has(u"servers"_s)))
+            return std::unexpected(*problem);
+        const auto read = parsePasted(text, environment);
         if (!read)
             return fail(read.error().code, u"--file"_s, read.error().why);
         pasted = *read;
@@ -206,7 +207,7 @@ Result<operations::Plan> AddConnection::plan(operations::Context& context) const
         plan.undoText = Text::tr("An undo never lifts a lock. Remove the connection by its name instead.");
     } else {
         plan.undo = RemoveConnection{decided.profile.id, profile.name};
-        plan.undoText = Text::tr("Remove the connection again.");
+        plan.undoText = Text::tr("Undo removes the connection.");
     }
     return plan;
 }
@@ -218,7 +219,8 @@ Result<QString> AddConnection::apply(const client::ApprovedPlan&, operations::Co
         secrets = TRY(context.backend<secrets::SecretClient>());
         TRY(secrets->keep(profile.place, profile.id, profile.config.secrets));
     }
-    if (const auto stored = storeProfile(*database, profile).result(); !stored) {
+    const auto stored = (restores ? storeProfile(*database, profile) : storeNewProfile(*database, profile)).result();
+    if (!stored) {
         if (secrets != nullptr)
             (void)secrets->forget(profile.place, profile.id);
         return std::unexpected(stored.error());
@@ -249,8 +251,8 @@ void declareAddConnection(operations::Registry& registry) {
                .help = Text::tr("The bootstrap servers, HOST:PORT,... They replace those in the file.")},
               {.name = u"file"_s,
                .type = Type::File,
-               .help =
-                   Text::tr("Client settings: a client.properties file, or anything else that the form can paste.")},
+               .help = Text::tr("Client settings: a client.properties or .env file, Spring's application.yml, or "
+                                "anything else that the form can paste.")},
               routeParameter(),
               {.name = u"registry-url"_s, .help = Text::tr("The address of its schema registry.")},
               connectUrlParameter(),

@@ -1,6 +1,8 @@
 #include "models/connections/connection_text.h"
 
+#include "models/client/env_settings.h"
 #include "models/client/properties_file.h"
+#include "models/connections/connection_form.h"
 #include "models/connections/services.h"
 #include "models/connections/text.h"
 #include "models/http/endpoint.h"
@@ -12,30 +14,6 @@ namespace models::connections {
 namespace {
 
 QString what() { return Text::tr("pasted text"); }
-
-/// Without schemes and spaces: "kafka+ssl://a:1, SASL_SSL://b:2" -> "a:1,b:2", and the protocol that the first scheme says ("" = none).
-QString withoutSchemes(const QString& servers, QString* protocol) {
-    static const QRegularExpression scheme(QStringLiteral("^([A-Za-z][A-Za-z0-9+_]*)://"));
-    QStringList clean;
-    for (QString server : servers.split(QRegularExpression(QStringLiteral("[,\\s]+")), Qt::SkipEmptyParts)) {
-        const auto match = scheme.match(server);
-        if (match.hasMatch()) {
-            const QString name = match.captured(1).toLower();
-            if (protocol != nullptr && protocol->isEmpty())
-                *protocol = name == QLatin1String("kafka+ssl") ? QStringLiteral("ssl") : name;
-            server = server.mid(match.capturedLength());
-        }
-        while (server.endsWith(u'/'))
-            server.chop(1);
-        if (!server.isEmpty())
-            clean.append(server);
-    }
-    return clean.join(u',');
-}
-
-bool isProtocol(const QString& name) {
-    return name == QLatin1String("plaintext") || name == QLatin1String("ssl") || name == QLatin1String("sasl_plaintext") || name == QLatin1String("sasl_ssl");
-}
 
 Result<PastedConnection> eventHubs(const QString& line) {
     static const QRegularExpression endpoint(QStringLiteral("Endpoint=sb://([^/;]+)/?"), QRegularExpression::CaseInsensitiveOption);
@@ -53,23 +31,8 @@ Result<PastedConnection> eventHubs(const QString& line) {
     return pasted;
 }
 
-/// NAME='…' or NAME="…", over several lines, as `heroku config -s` and .env files have them.
-QMap<QString, QString> variables(const QString& text) {
-    static const QRegularExpression one(QStringLiteral("^(?:export\\s+)?([A-Z][A-Z0-9_]*)=(?:'([^']*)'|\"([^\"]*)\"|([^\\n]*))$"), QRegularExpression::MultilineOption);
-    QMap<QString, QString> all;
-    auto matches = one.globalMatch(text);
-    while (matches.hasNext()) {
-        const auto match = matches.next();
-        QString value = match.captured(2) + match.captured(3) + match.captured(4);
-        if (!match.captured(3).isEmpty() || !match.captured(4).isEmpty())
-            value.replace(QLatin1String("\\n"), QLatin1String("\n"));
-        all.insert(match.captured(1), value.trimmed());
-    }
-    return all;
-}
-
 Result<PastedConnection> heroku(const QString& text) {
-    const auto all = variables(text);
+    const auto all = client::variablesIn(text);
     QString prefix; // KAFKA, or HEROKU_KAFKA_COBALT
     for (auto it = all.begin(); it != all.end(); ++it)
         if (it.key().endsWith(QLatin1String("_TRUSTED_CERT")) && all.contains(it.key().chopped(13) + QStringLiteral("_URL")))
@@ -77,10 +40,12 @@ Result<PastedConnection> heroku(const QString& text) {
     if (prefix.isEmpty())
         return fail(ErrorCode::Invalid, what(),
                     Text::tr("KAFKA_URL and KAFKA_TRUSTED_CERT are both required: paste both"));
-    const auto value = [&](const char* name) { return all.value(prefix + QLatin1String(name)); };
+    const auto value = [&](const char* name) {
+        return all.value(prefix + QLatin1String(name)).replace(QLatin1String("\\n"), QLatin1String("\n"));
+    };
     PastedConnection pasted;
     pasted.service = QStringLiteral("heroku");
-    pasted.config.bootstrapServers = withoutSchemes(value("_URL"), nullptr);
+    pasted.config.bootstrapServers = client::withoutSchemes(value("_URL"), nullptr);
     applyService(pasted.service, pasted.config);
     pasted.config.set(QStringLiteral("ssl.ca.pem"), value("_TRUSTED_CERT"));
     pasted.config.set(QStringLiteral("ssl.certificate.pem"), value("_CLIENT_CERT"));
@@ -92,42 +57,54 @@ Result<PastedConnection> heroku(const QString& text) {
 
 /// What is left out, for people: names, at most a few.
 QString leftOut(const QStringList& names) {
-    constexpr qsizetype kShown = 6;
+    constexpr qsizetype kShown = 20;
     const QString some = names.mid(0, kShown).join(QStringLiteral(", "));
     return names.size() > kShown
                ? Text::tr("Not used here: %1 and %n more.", nullptr, static_cast<int>(names.size() - kShown)).arg(some)
                : Text::tr("Not used here: %1.").arg(some);
 }
 
-Result<PastedConnection> properties(const QString& text) {
-    auto read = client::readProperties(text);
+Result<PastedConnection> properties(const QString& text, const QProcessEnvironment& environment) {
+    auto read = client::readProperties(text, environment);
+    if (const auto problem = read.firstProblem(true); problem && read.config == client::ClientConfig())
+        return std::unexpected(*problem);
+    if (read.config == client::ClientConfig())
+        return fail(ErrorCode::Invalid, what(),
+                    Text::tr("it has no setting for Kafka, such as bootstrap.servers, spring.kafka.bootstrap-servers "
+                             "or KAFKA_BOOTSTRAP_SERVERS"));
     PastedConnection pasted;
     for (const auto* map : {&read.config.properties, &read.config.secrets})
         for (auto it = map->begin(); it != map->end(); ++it)
             if (const QString why = refusedSetting(it.key(), it.value()); !why.isEmpty())
                 return fail(ErrorCode::Invalid, it.key(), why);
+    // The form would put its default in the place of a mechanism that it does not know.
+    if (const QString mechanism = read.config.properties.value(QStringLiteral("sasl.mechanisms"));
+        read.config.properties.value(QStringLiteral("security.protocol")).startsWith(u"sasl", Qt::CaseInsensitive) &&
+        !mechanism.isEmpty() && nameOf(formOf(read.config).mechanism).compare(mechanism, Qt::CaseInsensitive) != 0)
+        return fail(ErrorCode::Invalid, what(), Text::tr("%1 is not a SASL mechanism that Samsa knows").arg(mechanism));
     QStringList notes;
     for (const auto& problem : read.problems)
         notes.append(QStringLiteral("%1: %2.").arg(problem.what, problem.why));
+    notes += read.notes;
     if (!read.ignored.isEmpty())
         notes.append(leftOut(read.ignored));
     QString protocol;
     pasted.config = read.config;
-    pasted.config.bootstrapServers = withoutSchemes(read.config.bootstrapServers, &protocol);
+    pasted.config.bootstrapServers = client::withoutSchemes(read.config.bootstrapServers, &protocol);
     if (pasted.config.servers().isEmpty())
         notes.prepend(Text::tr("The text contains no bootstrap servers. Enter them manually."));
     pasted.note = notes.join(u' ');
-    if (isProtocol(protocol) && !pasted.config.properties.contains(QStringLiteral("security.protocol")))
-        pasted.config.set(QStringLiteral("security.protocol"), protocol.toUpper());
+    if (!protocol.isEmpty() && !pasted.config.properties.contains(QStringLiteral("security.protocol")))
+        pasted.config.set(QStringLiteral("security.protocol"), protocol);
     return pasted;
 }
 
 Result<PastedConnection> serversOnly(const QString& text) {
     QString protocol;
     PastedConnection pasted;
-    pasted.config.bootstrapServers = withoutSchemes(text, &protocol);
-    if (isProtocol(protocol))
-        pasted.config.set(QStringLiteral("security.protocol"), protocol.toUpper());
+    pasted.config.bootstrapServers = client::withoutSchemes(text, &protocol);
+    if (!protocol.isEmpty())
+        pasted.config.set(QStringLiteral("security.protocol"), protocol);
     static const QRegularExpression server(QStringLiteral("^(\\[[0-9A-Fa-f:.]+\\]|[^:\\[\\]]+)(:\\d{1,5})?$"));
     for (const auto& one : pasted.config.servers())
         if (!server.match(one).hasMatch() || (!one.contains(u':') && !one.contains(u'.')))
@@ -159,23 +136,27 @@ QString refusedSetting(const QString& name, const QString& value) {
     return {};
 }
 
-Result<PastedConnection> parsePasted(const QString& text) {
-    const QString clean =
-        QString(text).remove(QChar(0xFEFF)).replace(QLatin1String("\r\n"), QLatin1String("\n")).trimmed();
+Result<PastedConnection> parsePasted(const QString& text, const QProcessEnvironment& environment) {
+    const QString clean = QString(text)
+                              .remove(QChar(0xFEFF))
+                              .replace(QLatin1String("\r\n"), QLatin1String("\n"))
+                              .replace(u'\r', u'\n')
+                              .trimmed();
     if (clean.isEmpty())
         return fail(ErrorCode::Invalid, what(), Text::tr("it is empty"));
     static const QRegularExpression herokuName(QStringLiteral("(^|\\n)(export\\s+)?[A-Z][A-Z0-9_]*_TRUSTED_CERT="));
-    static const QRegularExpression setting(QStringLiteral(
-        "(^|\\n)\\s*(bootstrap\\.servers|security\\.protocol|sasl\\.[a-z.]+|ssl\\.[a-z.]+)[\\s:]")); // Java takes a
-                                                                                                     // colon or a blank
-                                                                                                     // for '='
+    static const QRegularExpression setting(
+        QStringLiteral("(^|\\n)\\s*(spring[a-z.-]*|bootstrap\\.servers|security\\.protocol|sasl\\.[a-z.]+|ssl\\.[a-z.]+"
+                       ")[\\s:]")); // Java takes a
+                                    // colon or a blank
+                                    // for '='
     Result<PastedConnection> pasted;
     if (clean.startsWith(QLatin1String("Endpoint=sb://"), Qt::CaseInsensitive))
         pasted = eventHubs(clean);
     else if (herokuName.match(clean).hasMatch())
         pasted = heroku(clean);
     else if (clean.contains(u'=') || setting.match(clean).hasMatch())
-        pasted = properties(clean);
+        pasted = properties(text, environment); // YAML needs the indentation of its first line.
     else
         pasted = serversOnly(clean);
     if (!pasted)

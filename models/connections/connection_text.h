@@ -3,6 +3,7 @@
 
 #include "models/client/client_config.h"
 
+#include <QProcessEnvironment>
 #include <QString>
 
 namespace models::connections {
@@ -16,15 +17,15 @@ struct PastedConnection {
 
 /// Understands
 ///   - "host:port,host:port", with or without a scheme ("kafka+ssl://host:9096", "SASL_SSL://host:9093")
-///   - settings: a client.properties of Java, Spring or Confluent Cloud, a kcat or librdkafka configuration
-///   (properties_file.h). What is missing or cannot be used
-///     is in the note; the server may be empty
+///   - settings: a client.properties of Java, Spring or Confluent Cloud, a kcat or librdkafka configuration, Spring's
+///     YAML or a .env file (properties_file.h, which also explains `environment`). What is missing or cannot be used is
+///     in the note; the server may be empty
 ///   - an Event Hubs connection string: "Endpoint=sb://...;SharedAccessKeyName=...;SharedAccessKey=..."
 ///   - the variables of Heroku: KAFKA_URL, KAFKA_TRUSTED_CERT, KAFKA_CLIENT_CERT, KAFKA_CLIENT_CERT_KEY, KAFKA_PREFIX,
 ///   as `heroku config -s` prints them
 /// Fails with the line that it did not understand (never its text: it may be a secret), and on settings that would run
 /// code or read files on the word of whoever wrote the text (refusedSetting).
-Result<PastedConnection> parsePasted(const QString& text);
+Result<PastedConnection> parsePasted(const QString& text, const QProcessEnvironment& environment = {});
 
 /// Why a setting is not taken from pasted text or from the form: it loads libraries, starts commands, or sends what
 /// nobody should. Empty = taken.

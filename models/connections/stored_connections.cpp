@@ -1,6 +1,7 @@
 #include "models/connections/stored_connections.h"
 
 #include "models/client/route_settings.h"
+#include "models/connections/text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -70,6 +71,23 @@ bool readStoredProperties(const QJsonObject& object, ConnectionProfile& profile)
     return found;
 }
 
+constexpr const char* kStoreProfile =
+    "INSERT INTO connection(id, position, name, servers, properties, colour, production, read_only)"
+    " VALUES(?1,coalesce(?2,(SELECT position FROM connection WHERE id=?1),"
+    "(SELECT max(position)+1 FROM connection),0),?3,?4,?5,?6,?7,?8)"
+    " ON CONFLICT(id) DO UPDATE SET position=excluded.position, name=excluded.name,"
+    " servers=excluded.servers, properties=excluded.properties, colour=excluded.colour,"
+    " production=excluded.production, read_only=excluded.read_only";
+
+/// The values of kStoreProfile.
+QList<QVariant> rowOf(const ConnectionProfile& profile, std::optional<int> position) {
+    const QString properties = QString::fromUtf8(QJsonDocument(propertiesOf(profile)).toJson(QJsonDocument::Compact));
+    return {profile.id,         position ? QVariant(*position) : QVariant(),
+            profile.name,       profile.config.bootstrapServers,
+            properties,         profile.colour,
+            profile.production, profile.readOnly};
+}
+
 QFuture<Result<void*>> execute(store::Database& database, const char* sql, const QList<QVariant>& values) {
     return database.run<void*>([sql, values](store::Connection& connection) -> Result<void*> {
         TRY(connection.execute(sql, values));
@@ -127,16 +145,20 @@ Result<QList<ConnectionProfile>> storedProfiles(store::Database& database) {
 
 QFuture<Result<void*>> storeProfile(store::Database& database, const ConnectionProfile& profile,
                                     std::optional<int> position) {
-    const QString properties = QString::fromUtf8(QJsonDocument(propertiesOf(profile)).toJson(QJsonDocument::Compact));
-    return execute(database,
-                   "INSERT INTO connection(id, position, name, servers, properties, colour, production, read_only)"
-                   " VALUES(?1,coalesce(?2,(SELECT position FROM connection WHERE id=?1),"
-                   "(SELECT max(position)+1 FROM connection),0),?3,?4,?5,?6,?7,?8)"
-                   " ON CONFLICT(id) DO UPDATE SET position=excluded.position, name=excluded.name,"
-                   " servers=excluded.servers, properties=excluded.properties, colour=excluded.colour,"
-                   " production=excluded.production, read_only=excluded.read_only",
-                   {profile.id, position ? QVariant(*position) : QVariant(), profile.name,
-                    profile.config.bootstrapServers, properties, profile.colour, profile.production, profile.readOnly});
+    return execute(database, kStoreProfile, rowOf(profile, position));
+}
+
+QFuture<Result<void*>> storeNewProfile(store::Database& database, const ConnectionProfile& profile) {
+    const auto add = [name = profile.name, row = rowOf(profile, {})](store::Connection& connection) -> Result<void> {
+        if (!TRY(connection.query("SELECT 1 FROM connection WHERE name=?", {name})).isEmpty())
+            return std::unexpected(
+                Error{ErrorCode::AlreadyExists, name, Text::tr("a connection with this name already exists"), 0, true});
+        return connection.execute(kStoreProfile, row);
+    };
+    return database.run<void*>([add](store::Connection& connection) -> Result<void*> {
+        TRY(connection.transaction(add));
+        return nullptr;
+    });
 }
 
 QFuture<Result<void*>> storeSettings(store::Database& database, const ConnectionProfile& profile) {

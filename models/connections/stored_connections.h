@@ -22,6 +22,8 @@ bool readProfile(const store::Row& row, ConnectionProfile& profile);
 /// Adds or replaces the connection. Without a position, a new one goes to the end of the list.
 QFuture<Result<void*>> storeProfile(store::Database& database, const ConnectionProfile& profile,
                                     std::optional<int> position = {});
+/// AlreadyExists if a connection has its name, even one that another process is adding at the same moment.
+QFuture<Result<void*>> storeNewProfile(store::Database& database, const ConnectionProfile& profile);
 /// Replaces the settings of a connection, and leaves its name, access and position alone.
 QFuture<Result<void*>> storeSettings(store::Database& database, const ConnectionProfile& profile);
 QFuture<Result<void*>> storeAccess(store::Database& database, const QString& id, Access access);

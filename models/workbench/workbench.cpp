@@ -59,7 +59,7 @@ QString plainUrls(const QString& urls) {
 Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
     operations::ClusterInfo info;
     if (!address.settingsFile.isEmpty())
-        info.config = TRY(client::readPropertiesFile(address.settingsFile));
+        info.config = TRY(client::readPropertiesFile(address.settingsFile, address.servers.isEmpty()));
     if (!address.servers.isEmpty()) {
         info.config.bootstrapServers = address.servers;
         info.commandOptions << u"-b"_s << address.servers;
@@ -105,8 +105,8 @@ Result<ResolvedCluster> resolveLocal(const QString& name, const ClusterAddress& 
     if (!cluster.up)
         return fail(ErrorCode::Unreachable, name,
                     Text::tr("this local cluster is stopped; start it with samsa cluster up %1").arg(name));
-    auto config =
-        TRY(address.settingsFile.isEmpty() ? localConfig(cluster) : client::readPropertiesFile(address.settingsFile));
+    auto config = TRY(address.settingsFile.isEmpty() ? localConfig(cluster)
+                                                     : client::readPropertiesFile(address.settingsFile, false));
     config.bootstrapServers = cluster.bootstrapServers;
     addLocalRegistry(config, cluster, address);
     TRY(addServicesOfLocal(config, name, address));

@@ -165,6 +165,19 @@ class GrammarTest(unittest.TestCase):
             self.assertFalse(any(map(refuses, lines)))
         self.assertIn("takes no name", samsa("cluster down local --all --delete").stderr)
 
+    def test_a_connection_saves_the_registry_that_it_is_given(self):
+        self.addCleanup(samsa, "connection remove typed -y")
+        added = samsa("connection add typed --file - --registry http://localhost:2 -y", "KAFKA_BROKERS=localhost:1 # a")
+        self.assertEqual(added.returncode, 0, added.stderr)
+        self.assertIn("http://localhost:2", samsa("connection describe typed").stdout)
+
+    def test_simultaneous_commands_save_a_name_once(self):
+        self.addCleanup(samsa, "connection remove twin -y")
+        with ThreadPoolExecutor(8) as pool:
+            outcomes = list(pool.map(samsa, ["connection add twin --servers localhost:1 -y"] * 8))
+        self.assertEqual(sum(each.returncode == 0 for each in outcomes), 1)
+        self.assertEqual(samsa("connection list").stdout.count("twin"), 1)
+
     def test_wrong_usage_is_explained(self):
         for line, advice in {
             "search a --text a --regex b": "--text cannot be combined with --regex",

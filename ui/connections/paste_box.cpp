@@ -10,8 +10,8 @@ namespace ui::connections {
 PasteBox::PasteBox(QWidget* parent)
     : QPlainTextEdit(parent) {
     setAccessibleName(tr("Paste anything"));
-    setPlaceholderText(tr("Paste anything: an address, a client.properties file, a connection string or Heroku's "
-                          "variables. You can also drop a file here."));
+    setPlaceholderText(tr("Paste anything: an address, a connection string, or a client.properties, "
+                          "application.yml or .env file. You can also drop a file here."));
     setTabChangesFocus(true);
 }
 

@@ -269,6 +269,7 @@ private slots:
             QCOMPARE(setting(text.config, "security.protocol"), u"SASL_SSL"_qs);
         }
         QVERIFY(!parsePasted(u"a = b"_qs));
+        QVERIFY(!parsePasted(u"bootstrap.servers=a:1\nsecurity.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA256"_qs));
     }
 
     // ---- the form ---------------------------------------------------------------------------------------------------------------

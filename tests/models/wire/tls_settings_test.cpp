@@ -1,6 +1,7 @@
 // Samsa's own client and librdkafka both obey the TLS lines of a settings file. The server reports real handshakes.
 #include "models/client/cluster_handle.h"
 #include "models/client/properties_file.h"
+#include "models/http/client.h"
 #include "models/wire/access_client.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/connection_test.h"
@@ -15,6 +16,7 @@
 #include <future>
 #include <openssl/pem.h>
 #include <openssl/ssl.h>
+#include <openssl/x509v3.h>
 #include <thread>
 #include <unistd.h>
 
@@ -78,19 +80,33 @@ private slots:
         const auto later = owned<::ASN1_TIME_free>(::X509_gmtime_adj(nullptr, 3600));
         // Newer releases of OpenSSL do not look up a self-signed certificate in a revocation list.
         const auto authority = owned<::X509_free>(::X509_new()), leaf = owned<::X509_free>(::X509_new());
-        for (const auto& [made, name, serial] : {std::tuple{authority.get(), "ca", 1}, {leaf.get(), "broker", 7}}) {
+        const auto root = owned<::X509_free>(::X509_new()), issuing = owned<::X509_free>(::X509_new());
+        const auto sibling = owned<::X509_free>(::X509_new());
+        const auto ofAuthority =
+            owned<::X509_EXTENSION_free>(::X509V3_EXT_conf_nid(nullptr, nullptr, NID_basic_constraints, "CA:TRUE"));
+        // The broker's CA exists twice: signed by itself, and issued by a root that no client gets.
+        for (const auto& [made, name, serial, issuer] : {std::tuple{authority.get(), "ca", 1, authority.get()},
+                                                         {root.get(), "root", 2, root.get()},
+                                                         {issuing.get(), "ca", 3, root.get()},
+                                                         {sibling.get(), "another ca", 4, root.get()},
+                                                         {leaf.get(), "broker", 7, authority.get()}}) {
+            ::X509_set_version(made, X509_VERSION_3);
+            if (made != leaf.get())
+                ::X509_add_ext(made, ofAuthority.get(), -1);
             ::ASN1_INTEGER_set(::X509_get_serialNumber(made), serial);
             ::X509_set1_notBefore(made, now.get());
             ::X509_set1_notAfter(made, later.get());
             ::X509_set_pubkey(made, key.get());
             ::X509_NAME_add_entry_by_txt(::X509_get_subject_name(made), "CN", MBSTRING_ASC,
                                          reinterpret_cast<const unsigned char*>(name), -1, -1, 0);
-            ::X509_set_issuer_name(made, ::X509_get_subject_name(authority.get()));
+            ::X509_set_issuer_name(made, ::X509_get_subject_name(issuer));
             QVERIFY(::X509_sign(made, key.get(), ::EVP_sha256()) > 0);
         }
         QVERIFY(::SSL_CTX_use_cert_and_key(m_server.get(), leaf.get(), key.get(), nullptr, 1) == 1);
         ::SSL_CTX_set_num_tickets(m_server.get(), 0);
         ::PEM_write_bio_X509(written("ca.pem").get(), authority.get());
+        ::PEM_write_bio_X509(written("issuing.pem").get(), issuing.get());
+        ::PEM_write_bio_X509(written("sibling.pem").get(), sibling.get());
         for (const auto& [name, serial] : {std::pair{"revoked.crl", 7}, {"other.crl", 8}}) {
             const auto list = owned<::X509_CRL_free>(::X509_CRL_new());
             ::X509_CRL_set_issuer_name(list.get(), ::X509_get_subject_name(authority.get()));
@@ -127,6 +143,10 @@ private slots:
         row("ssl.sigalgs.list=ECDSA+SHA256", "refused");
         row("ssl.crl.location=DIR/other.crl", "TLSv1.3");
         row("ssl.crl.location=DIR/revoked.crl", "refused");
+        row("ssl.ca.location=DIR/issuing.pem", "TLSv1.3");
+        row("ssl.ca.location=DIR/sibling.pem", "refused");
+        row("ssl.ca.location=DIR/issuing.pem\nssl.crl.location=DIR/revoked.crl", "refused");
+        row("ssl.ca.location=DIR/issuing.pem\nssl.endpoint.identification.algorithm=https", "refused");
     }
     void bothClientsObey() {
         QFETCH(const QString, expected);
@@ -143,6 +163,21 @@ private slots:
             return handle;
         });
         QVERIFY2(library.contains(expected), qPrintable(library));
+    }
+
+    void theHttpClientTrustsAnIssuingCa() {
+        const auto handshakeWith = [this](const QString& authority) {
+            return handshakeOf(u"ssl.ca.location=DIR/"_s + authority, [](const client::ClientConfig& config) {
+                QFile file(config.properties.value(u"ssl.ca.location"_s));
+                const QByteArray pem = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+                (void)http::Client({.tls = {.authorities = {pem}, .checkHostName = false}})
+                    .send({u"https://"_s + config.bootstrapServers},
+                          {std::chrono::steady_clock::now() + std::chrono::seconds(30)});
+                return nullptr;
+            });
+        };
+        QVERIFY(handshakeWith(u"issuing.pem"_s).startsWith(u"TLS"));
+        QCOMPARE(handshakeWith(u"sibling.pem"_s), u"refused"_s);
     }
 
     void theConnectionTestNamesTheCause() {

@@ -1,0 +1,103 @@
+#include "models/client/settings_text.h"
+
+#include "models/base/reason.h"
+#include "models/client/service_settings.h"
+
+#include <QRegularExpression>
+
+namespace models::client {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// It ends placeholders that refer to each other.
+constexpr int kReplacementsMax = 64;
+
+/// The position of the brace that closes the placeholder at `start`, or -1.
+qsizetype endOfPlaceholder(const QString& text, qsizetype start) {
+    int depth = 0;
+    for (qsizetype at = start; at < text.size(); ++at) {
+        if (text[at] == u'{')
+            ++depth;
+        else if (text[at] == u'}' && --depth == 0)
+            return at;
+    }
+    return -1;
+}
+
+Result<QString> fillWithin(const Placeholders& placeholders, const QString& text, int& replacementsLeft) {
+    static const QRegularExpression kStart(uR"(\$\{([A-Za-z_][\w.\[\]]*(?:-[\w.]+)*)(?=[:}]))"_s);
+    static const QRegularExpression kShellStart(uR"(\$\{([A-Za-z_]\w*)(?=:?[-?]|\}))"_s);
+    static const QRegularExpression kShellDefault(u"\\A:?-"_s), kDefault(u"\\A:"_s);
+    QString filled;
+    for (qsizetype at = 0;;) {
+        const auto start = (placeholders.isShell ? kShellStart : kStart).match(text, at);
+        const qsizetype end = start.hasMatch() ? endOfPlaceholder(text, start.capturedStart()) : -1;
+        if (end < 0)
+            return QString(filled + text.sliced(at));
+        if (--replacementsLeft < 0)
+            return fail(ErrorCode::Invalid, {}, Reason::tr("its placeholders refer to each other, or are too many"));
+        filled += text.sliced(at, start.capturedStart() - at);
+        const QString rest = text.sliced(start.capturedEnd(), end - start.capturedEnd());
+        auto value = placeholders.valueOf(start.captured(1));
+        if (placeholders.isShell && value && value->isEmpty() && rest.startsWith(u':'))
+            value.reset();
+        const auto sign = (placeholders.isShell ? kShellDefault : kDefault).match(rest);
+        if (!value && !sign.hasMatch())
+            return fail(ErrorCode::Invalid, {},
+                        Reason::tr("${%1} has no value; set that variable for the command, or write the value itself")
+                            .arg(start.captured(1)));
+        if (value && placeholders.isShell)
+            filled += *value;
+        else
+            filled += TRY(fillWithin(placeholders, value ? *value : rest.sliced(sign.capturedEnd()), replacementsLeft));
+        at = end + 1;
+    }
+}
+
+} // namespace
+
+bool isConnectionSetting(const QString& name) {
+    static const QRegularExpression kName(
+        uR"(\A(?:bootstrap\.servers\z|(?:security|sasl|ssl|basic\.auth|bearer\.auth)\.|)"
+        uR"(schema\.registry\.(?:url\z|(?:ssl|basic\.auth|bearer\.auth)\.)))"_s);
+    return name.contains(kName);
+}
+
+QString withoutSchemes(const QString& servers, QString* protocol) {
+    static const QRegularExpression kScheme(u"^([A-Za-z][A-Za-z0-9+_]*)://"_s), kSeparator(u"[,\\s]+"_s);
+    static const QStringList kProtocols{u"PLAINTEXT"_s, u"SSL"_s, u"SASL_PLAINTEXT"_s, u"SASL_SSL"_s};
+    QStringList clean, schemes;
+    for (QString server : servers.split(kSeparator, Qt::SkipEmptyParts)) {
+        if (const auto scheme = kScheme.match(server); scheme.hasMatch()) {
+            schemes.append(scheme.captured(1).toUpper().replace(u"KAFKA+SSL"_s, u"SSL"_s));
+            server = server.sliced(scheme.capturedLength());
+        }
+        while (server.endsWith(u'/'))
+            server.chop(1);
+        if (!server.isEmpty())
+            clean.append(server);
+    }
+    if (protocol != nullptr && kProtocols.contains(schemes.value(0)))
+        *protocol = schemes.first();
+    return clean.join(u',');
+}
+
+Result<QString> Placeholders::fill(const QString& text) const {
+    int replacementsLeft = kReplacementsMax;
+    return fillWithin(*this, text, replacementsLeft);
+}
+
+void addFilled(SettingsText& text, Setting setting, const Result<QString>& value) {
+    if (value) {
+        setting.value = value->trimmed();
+        text.settings.append(setting);
+    } else if (isConnectionSetting(setting.name) && !isServiceSetting(setting.name)) {
+        text.problems.append({value.error().code, setting.name, value.error().why});
+    } else {
+        text.notes.append(Reason::tr("%1 is not used: %2.").arg(setting.name, value.error().why));
+    }
+}
+
+} // namespace models::client

@@ -1,0 +1,228 @@
+// Settings as applications keep them: .env files, Spring's files, and comments at the end of a line.
+#include "models/client/properties_file.h"
+#include "tests/support/test_registry.h"
+
+#include <QTemporaryFile>
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+
+class ApplicationSettingsTest : public QObject {
+    Q_OBJECT
+
+    static void addColumns() {
+        QTest::addColumn<QString>("text");
+        QTest::addColumn<QString>("expected");
+    }
+    static void row(const char* name, const char* text, const char* expected) {
+        QTest::newRow(name) << QString::fromUtf8(text) << QString::fromUtf8(expected);
+    }
+
+    /// The servers, and then all settings by name.
+    static QString summaryOf(const models::client::ClientConfig& config) {
+        auto all = config.properties;
+        all.insert(config.secrets);
+        QString summary = config.bootstrapServers;
+        for (const auto& [name, value] : all.asKeyValueRange())
+            summary += u' ' + name + u'=' + value;
+        return summary;
+    }
+
+private slots:
+    void aFileIsUnderstood_data() {
+        addColumns();
+        row("a comment",
+            "bootstrap.servers=a:1  # staging\n"
+            "security.protocol=SSL\t#TLS",
+            "a:1 security.protocol=SSL");
+        row("a # in a password",
+            "bootstrap.servers=a:1\n"
+            "sasl.username=team #1\n"
+            "sasl.password=p # q",
+            "a:1 sasl.password=p # q sasl.username=team #1");
+        row("a # in JAAS",
+            "bootstrap.servers=a:1,b:2\n"
+            "security.protocol=SASL_SSL\n"
+            "sasl.mechanism=PLAIN # old\n"
+            "sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=\"me\" "
+            "password=\"p #1\";",
+            "a:1,b:2 sasl.mechanisms=PLAIN sasl.password=p #1 sasl.username=me security.protocol=SASL_SSL");
+        row("variables",
+            "# Kafka\r\n"
+            "export KAFKA_BOOTSTRAP_SERVERS=\"a:1,b:2\" # both\r\n"
+            "KAFKA_SECURITY_PROTOCOL=SASL_SSL # TLS\r\n"
+            "KAFKA_SASL_MECHANISM=PLAIN\r\n"
+            "KAFKA_USERNAME=me\r\n"
+            "KAFKA_PASSWORD='p #1'",
+            "a:1,b:2 sasl.mechanisms=PLAIN sasl.password=p #1 sasl.username=me security.protocol=SASL_SSL");
+        row("Spring's variables",
+            "SPRING_KAFKA_BOOTSTRAPSERVERS=a:1,b:2\n"
+            "SPRING_KAFKA_SECURITY_PROTOCOL=SASL_SSL\n"
+            "SPRING_KAFKA_PROPERTIES_SASL_MECHANISM=PLAIN\n"
+            "SPRING_KAFKA_PROPERTIES_SASL_JAAS_CONFIG=org.apache.kafka.common.security.plain.PlainLoginModule required "
+            "username=\"me\" password=\"p #1\";",
+            "a:1,b:2 sasl.mechanisms=PLAIN sasl.password=p #1 sasl.username=me security.protocol=SASL_SSL");
+        row("cluster env",
+            "BOOTSTRAP_SERVERS=a:1\n"
+            "SAMSA_CLUSTER=dev\n"
+            "BOOTSTRAP_SERVERS_EXTERNAL=b:2\n"
+            "SCHEMA_REGISTRY_URL=http://r\n"
+            "SCHEMA_REGISTRY_URL_EXTERNAL=http://s",
+            "a:1 schema.registry.url=http://r");
+        row("a prefix and a scheme",
+            "HOST=a\n"
+            "SHOP_KAFKA_BROKERS=SSL://${HOST}:${PORT:-1}",
+            "a:1 security.protocol=SSL");
+        row("a host and a port",
+            "KAFKA_HOST=a\n"
+            "KAFKA_PORT=1",
+            "a:1");
+        row("a $ in a login",
+            "KAFKA_BROKERS=SASL_SSL://a:1\n"
+            "SASL_USERNAME=$ConnectionString\n"
+            "SASL_PASSWORD=\"a$b\\\"\\${c}\"",
+            "a:1 sasl.password=a$b\"${c} sasl.username=$ConnectionString security.protocol=SASL_SSL");
+        row("YAML",
+            "version: @project.version@\n"
+            "spring:\n"
+            "  kafka:\n"
+            "    bootstrapServers:\n"
+            "      - a:1 # first\n"
+            "      - b:2\n"
+            "    security.protocol: SASL_SSL\n"
+            "    properties:\n"
+            "      sasl:\n"
+            "        mechanism: PLAIN\n"
+            "      \"[sasl.jaas.config]\": >-\n"
+            "        org.apache.kafka.common.security.plain.PlainLoginModule required username=\"me\" password=\"p "
+            "#1\";",
+            "a:1,b:2 sasl.mechanisms=PLAIN sasl.password=p #1 sasl.username=me security.protocol=SASL_SSL");
+        row("placeholders",
+            "spring.kafka.bootstrap-servers[0]=${NONE:${GIVEN}}\n"
+            "spring.kafka.bootstrap-servers[1]=${app.host:x}:${NONE:2}\n"
+            "app.host=b",
+            "given:1,b:2");
+        row("clients that agree",
+            "spring.kafka.consumer.bootstrap-servers=a:1\n"
+            "spring.kafka.producer.bootstrap-servers=a:1\n"
+            "spring.kafka.ssl.trust-store-location=file:/no/ca.pem",
+            "a:1 ssl.ca.location=/no/ca.pem");
+        row("profiles that agree",
+            "spring:\n"
+            "  kafka:\n"
+            "    bootstrap-servers: ${servers}\n"
+            "servers: dev:1\n"
+            "---\n"
+            "spring.config.activate.on-profile: test\n"
+            "servers: dev:1\n",
+            "dev:1");
+        row("a chosen profile",
+            "spring:\n"
+            "  kafka:\n"
+            "    bootstrap-servers: ${servers}\n"
+            "servers: dev:1\n"
+            "---\n"
+            "spring.config.activate.on-profile: chosen\n"
+            "servers: prod:1\n",
+            "prod:1");
+    }
+    void aFileIsUnderstood() {
+        QFETCH(const QString, text);
+        QFETCH(const QString, expected);
+        QProcessEnvironment environment;
+        environment.insert(u"GIVEN"_s, u"given:1"_s);
+        environment.insert(u"SPRING_PROFILES_ACTIVE"_s, u"chosen"_s);
+        const auto read = models::client::readProperties(text, environment);
+        QVERIFY2(read.problems.isEmpty(), qPrintable(read.problems.value(0).toString()));
+        QCOMPARE(summaryOf(read.config), expected);
+    }
+
+    void nothingIsGuessed_data() {
+        addColumns();
+        row("a remark", "bootstrap.servers=a:1 // staging", "a comment starts with #");
+        row("profiles",
+            "spring:\n"
+            "  kafka:\n"
+            "    bootstrap-servers: ${servers}\n"
+            "servers: dev:1\n"
+            "---\n"
+            "spring.config.activate.on-profile: prod\n"
+            "servers: prod:1\n",
+            "default, prod");
+        row("profiles in properties",
+            "spring.kafka.bootstrap-servers=a:1\n"
+            "#---\n"
+            "spring.profiles=prod\n"
+            "spring.kafka.bootstrap-servers=b:1",
+            "default, prod");
+        row("no value", "spring.kafka.bootstrap-servers=${NONE}", "${NONE} has no value");
+        row("a loop",
+            "spring.kafka.bootstrap-servers=${a}\n"
+            "a=${a}${a}",
+            "refer to each other");
+        row("clients that differ",
+            "spring.kafka.consumer.bootstrap-servers=a:1\n"
+            "spring.kafka.producer.bootstrap-servers=b:1",
+            "differ");
+        row("spellings that differ",
+            "KAFKA_BROKERS=a:1\n"
+            "SPRING_KAFKA_BOOTSTRAP_SERVERS=b:1",
+            "differ");
+        row("two clusters",
+            "SOURCE_KAFKA_BROKERS=a:1\n"
+            "TARGET_KAFKA_BROKERS=b:1",
+            "different clusters");
+        row("no protocol",
+            "KAFKA_BROKERS=a:1\n"
+            "KAFKA_PASSWORD=planted",
+            "no protocol");
+        row("an open quote",
+            "KAFKA_BROKERS=SSL://a:1\n"
+            "KAFKA_PASSWORD=\"planted",
+            "line 2");
+        row("bad YAML",
+            "spring:\n"
+            "  kafka: {}\n"
+            "---\n"
+            "spring:\n"
+            "  kafka: [\n",
+            "line 5");
+    }
+    void nothingIsGuessed() {
+        QFETCH(const QString, text);
+        QFETCH(const QString, expected);
+        const QString problem = models::client::readProperties(text).problems.value(0).toString();
+        QVERIFY2(problem.contains(expected) && !problem.contains(u"planted"), qPrintable(problem));
+    }
+
+    void whatIsNotUsedIsNamedWithoutItsValue() {
+        auto read = models::client::readProperties(
+            u"DB_PASSWORD=planted\nKAFKA_BROKERS=a:1\nplanted\ncGxhbnRlZA==\nKAFKA_TOPIC=t"_s);
+        QCOMPARE(read.ignored.join(u", "), u"KAFKA_TOPIC, DB_PASSWORD, line 3, line 4"_s);
+        read = models::client::readProperties(
+            u"spring:\n  datasource: {password: planted}\n  kafka:\n    bootstrap-servers: a:1\n    consumer: {group-id: g, bootstrap-servers: b}"_s);
+        QCOMPARE(read.ignored.join(u", "),
+                 u"spring.kafka.consumer.group-id, spring.kafka.consumer.bootstrap-servers, spring.datasource.*"_s);
+    }
+
+    void otherServersExcuseThoseOfTheFile() {
+        const QString text = u"spring.kafka.bootstrap-servers=${SAMSA_TEST_UNSET}"_s;
+        QVERIFY(!models::client::parseProperties(text, u"file"_s));
+        QVERIFY(models::client::parseProperties(text, u"file"_s, false));
+    }
+
+    void theLoginOfALocalClusterStaysOnThisComputer() {
+        QTemporaryFile login;
+        QVERIFY(login.open() && login.write("sasl.password=planted\n") > 0 && login.flush());
+        const auto summaryFor = [&login](const QString& servers) {
+            return summaryOf(models::client::readProperties(
+                                 u"BOOTSTRAP_SERVERS=%1\nKAFKA_CLIENT_PROPERTIES=%2"_s.arg(servers, login.fileName()))
+                                 .config);
+        };
+        QCOMPARE(summaryFor(u"localhost:1"_s), u"localhost:1 sasl.password=planted"_s);
+        QCOMPARE(summaryFor(u"localhost:1,a:1"_s), u"localhost:1,a:1"_s);
+    }
+};
+
+SAMSA_TEST(ApplicationSettingsTest)
+#include "application_settings_test.moc"
