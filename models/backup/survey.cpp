@@ -374,7 +374,7 @@ Result<Disturbed> findDisturbed(const SaveRequest& request, const Survey& survey
     std::mutex mutex;
     const auto look = [&](const SavedTopic& before, wire::TopicScan& scan) -> Result<void> {
         const SavedTopic after = saved.topics.value(before.name);
-        const auto spans = TRY(scan.spans(before.name, {.readCommitted = true}));
+        const auto spans = TRY(scan.spans(before.name, {.fromMs = {}, .partitions = {}, .readCommitted = true}));
         const bool isTruncated = !TRY(truncatedPartitions(scan, after, spans)).isEmpty();
         bool isCompacted = false;
         for (int i = 0; i < after.partitions.size(); ++i) {

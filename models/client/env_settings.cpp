@@ -26,9 +26,9 @@ class VariableReader {
 public:
     VariableReader(const QString& text, const QProcessEnvironment& environment)
         : m_environment(environment) {
-        static const QRegularExpression kLine(
-            uR"re([ \t]*(?:(?:export[ \t]+)?([A-Za-z_]\w*)[ \t]*=)re"
-            uR"re((?:[ \t]*(?:'((?:[^']++|'\\'')*+)'|"((?:[^"\\]++|\\[\s\S])*+)")[ \t]*(?:#.*)?(?=\n|\z)|(.*))|(.*))\n?)re"_s);
+        static const QRegularExpression kLine(uR"re([ \t]*(?:(?:export[ \t]+)?([A-Za-z_]\w*)[ \t]*=)re"
+                                              uR"re((?:[ \t]*(?:'((?:[^']++|'\\'')*+)'|"((?:[^"\\]++|\\[\s\S])*+)"))re"
+                                              uR"re([ \t]*(?:#.*)?(?=\n|\z)|(.*))|(.*))\n?)re"_s);
         int line = 1;
         for (const auto& match : kLine.globalMatch(text)) {
             if (match.hasCaptured(1))

@@ -200,7 +200,8 @@ private slots:
             u"DB_PASSWORD=planted\nKAFKA_BROKERS=a:1\nplanted\ncGxhbnRlZA==\nKAFKA_TOPIC=t"_s);
         QCOMPARE(read.ignored.join(u", "), u"KAFKA_TOPIC, DB_PASSWORD, line 3, line 4"_s);
         read = models::client::readProperties(
-            u"spring:\n  datasource: {password: planted}\n  kafka:\n    bootstrap-servers: a:1\n    consumer: {group-id: g, bootstrap-servers: b}"_s);
+            u"spring:\n  datasource: {password: planted}\n  kafka:\n"
+            u"    bootstrap-servers: a:1\n    consumer: {group-id: g, bootstrap-servers: b}"_s);
         QCOMPARE(read.ignored.join(u", "),
                  u"spring.kafka.consumer.group-id, spring.kafka.consumer.bootstrap-servers, spring.datasource.*"_s);
     }
