@@ -46,7 +46,7 @@ void warnOfEmptyValues(const Syntax& syntax, const Parsed& parsed) {
         if (const QString& name = option.parameter.name; !option.parameter.required &&
                                                          parsed.own.texts(name).contains(QString()) &&
                                                          !common::mayBeEmpty(syntax.command, name))
-            common::printToStderr(Text::tr("%1 is empty, so it may not narrow the result").arg(option.displayName()));
+            common::printToStderr(Text::tr("%1 is empty, so it might not narrow the result").arg(option.displayName()));
 }
 
 } // namespace

@@ -113,6 +113,8 @@ struct PlaceholderWriter {
             to += "  key ";
             part(true);
         }
+        if (message.transaction != wire::TransactionState::Settled)
+            to.append("  transaction ").append(idOf(message.transaction));
         const char* separator = "  headers ";
         for (const auto& each : message.headers)
             if (!letter || !isOfFailure(each))

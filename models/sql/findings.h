@@ -2,6 +2,7 @@
 // What the functions of a query or a repair have met in its values.
 
 #include <QString>
+#include <map>
 #include <set>
 #include <string>
 
@@ -22,6 +23,11 @@ struct Findings {
     bool hasLongNumbers = false; ///< A function has returned a number as a text.
     QString closedField = {};    ///< Why a wrapped field could not be opened.
     std::set<Doubt> doubts = {};
+    struct SoughtPath {
+        bool isSeen = false;
+        std::int64_t documents = 0; ///< It was looked for in at least this many.
+    };
+    std::map<std::string, SoughtPath> paths = {}; ///< The first few paths that `->` and `->>` have followed.
 };
 
 } // namespace models::sql

@@ -48,32 +48,58 @@ JsonPaths pathsOf(const Value& selector) {
     return paths;
 }
 
+/// What SQLite keeps for one `->` or `->>` of a query, as long as its selector stays the same.
+struct Selector {
+    explicit Selector(const Value& given)
+        : paths(pathsOf(given))
+        , text(given.kind == Value::Kind::Text ? given.bytes : std::string_view()) {}
+
+    /// Keeps count until a document has the path, so that an empty result can name a path that none has.
+    void note(bool isFound, Findings& findings) {
+        constexpr std::size_t kPathsNotedMax = 50;
+        if (isSeen || text.empty() || (findings.paths.size() >= kPathsNotedMax && !findings.paths.contains(text)))
+            return;
+        isSeen = isFound;
+        auto& sought = findings.paths[text];
+        sought.isSeen |= isFound;
+        sought.documents = std::max(sought.documents, ++documents);
+    }
+
+    JsonPaths paths;
+    std::string text;
+    std::int64_t documents = 0;
+    bool isSeen = false;
+};
+
 template <bool kWantsJson>
 void arrowOperator(sqlite3_context* context, int /*count*/, sqlite3_value** arguments) {
     constexpr unsigned kJsonSubtype = 'J'; // With it, json_object() and others embed a text as JSON.
     const Value json = valueOf(arguments[0]);
     if (json.kind != Value::Kind::Text || sqlite3_value_type(arguments[1]) == SQLITE_NULL)
         return;
-    std::unique_ptr<JsonPaths> parsed;
-    const auto* paths = static_cast<const JsonPaths*>(sqlite3_get_auxdata(context, 1));
-    if (paths == nullptr) {
-        parsed = std::make_unique<JsonPaths>(pathsOf(valueOf(arguments[1])));
-        paths = parsed.get();
+    std::unique_ptr<Selector> parsed;
+    auto* selector = static_cast<Selector*>(sqlite3_get_auxdata(context, 1));
+    if (selector == nullptr) {
+        parsed = std::make_unique<Selector>(valueOf(arguments[1]));
+        selector = parsed.get();
     }
-    if (paths->empty())
+    if (selector->paths.empty())
         return failWith(context, Text::tr("%1 is not a path. Write it like $.lines[0].sku")
                                      .arg(QString::fromUtf8(valueOf(arguments[1]).bytes)));
-    for (const auto& path : *paths)
+    bool isFound = false;
+    for (const auto& path : selector->paths)
         if (const auto reached = stateOf(context).json.at(json.bytes, path, kWantsJson)) {
             setExactResult(context, reached->value);
             if (kWantsJson)
                 sqlite3_result_subtype(context, kJsonSubtype);
+            isFound = true;
             break;
         }
+    selector->note(isFound, stateOf(context).findings);
     if (QString problem = stateOf(context).json.takeProblem(); !problem.isEmpty())
         stateOf(context).findings.closedField = std::move(problem);
     if (parsed)
-        sqlite3_set_auxdata(context, 1, parsed.release(), [](void* kept) { delete static_cast<JsonPaths*>(kept); });
+        sqlite3_set_auxdata(context, 1, parsed.release(), [](void* kept) { delete static_cast<Selector*>(kept); });
 }
 
 void momentFunction(sqlite3_context* context, int /*count*/, sqlite3_value** arguments) {

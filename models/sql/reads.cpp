@@ -57,7 +57,10 @@ void Reads::count(const QString& topic, const Rows::Remark& remark) {
 
 Report Reads::report() const {
     Report report = account;
-    const auto caveats = search::caveatsOf(m_coverages.values(), hasFound ? 1 : 0);
+    search::Coverage ofPaths; // A path is followed in a row, which no longer shows its topic.
+    for (const auto& [path, sought] : findings.paths)
+        ofPaths.skipped.names[path] = {sought.isSeen, sought.documents};
+    const auto caveats = search::caveatsOf(m_coverages.values() << ofPaths, hasFound ? 1 : 0);
     report.gaps += caveats.gaps;
     report.notes += caveats.notes;
     for (const auto& [topic, count] : m_withoutFields.asKeyValueRange())

@@ -50,6 +50,11 @@ Result<operations::Plan> WindowDoor::plan(const QString& operation, const operat
     });
 }
 
+Result<operations::Plan> WindowDoor::plan(const operations::Change& change) {
+    return awaited<operations::Plan>(
+        [&](QObject* receiver, auto deliver) { changes->plan(change, receiver, deliver); });
+}
+
 Result<changes::Applied> WindowDoor::apply(const operations::Plan& plan) {
     return awaited<changes::Applied>([&](QObject* receiver, auto deliver) { changes->apply(plan, receiver, deliver); });
 }

@@ -13,6 +13,7 @@ public:
 
     models::Result<models::operations::Plan> plan(const QString& operation,
                                                   const models::operations::Arguments& arguments);
+    models::Result<models::operations::Plan> plan(const models::operations::Change& change);
     models::Result<models::changes::Applied> apply(const models::operations::Plan& plan);
     /// Plans and applies it. `service` is that of the cluster, unless one is given.
     models::Result<models::changes::Applied> run(const models::operations::Change& change,

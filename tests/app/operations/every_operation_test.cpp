@@ -6,6 +6,7 @@
 #include "models/workbench/all_operations.h"
 #include "tests/app/operations/declared_parts.h"
 #include "tests/app/operations/doors.h"
+#include "tests/app/operations/message_doors.h"
 #include "tests/app/operations/other_language.h"
 #include "tests/app/operations/prepare_applications.h"
 #include "tests/app/operations/prepare_connect.h"
@@ -507,6 +508,7 @@ private slots:
         const bool prepared = prepare(operation);
         bool admitsMessages = false;
         checkPlan(operation, admitsMessages);
+        QVERIFY2(!admitsMessages || tests::isSendingDoor(id), "It sends messages, so message_doors.cpp must have it.");
         if (QTest::currentTestFailed())
             return;
 
