@@ -273,6 +273,35 @@
     <translation><numerusform>Not used here: %1 and %n more.</numerusform><numerusform>Not used here: %1 and %n more.</numerusform></translation></message>
 </context>
 <context>
+  <name>Coverage</name>
+  <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
+    <translation><numerusform>%Ln message of %1 could not be decoded (%2)</numerusform><numerusform>%Ln messages of %1 could not be decoded (%2)</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, and may match (%2)</source>
+    <translation><numerusform>%Ln message of %1 could not be decoded, and may match (%2)</numerusform><numerusform>%Ln messages of %1 could not be decoded, and may match (%2)</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, so only the stored bytes were searched (%2).</source>
+    <translation><numerusform>%Ln message of %1 could not be decoded, so only the stored bytes were searched (%2).</numerusform><numerusform>%Ln messages of %1 could not be decoded, so only the stored bytes were searched (%2).</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) of %1 could not be masked, and had to be withheld (%2)</source>
+    <translation><numerusform>%Ln message of %1 could not be masked, and had to be withheld (%2)</numerusform><numerusform>%Ln messages of %1 could not be masked, and had to be withheld (%2)</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln more part(s) of %1 could not be read</source>
+    <translation><numerusform>%Ln more part of %1 could not be read</numerusform><numerusform>%Ln more parts of %1 could not be read</numerusform></translation></message>
+  <message numerus="yes"><source>Earlier messages were also deleted from %Ln more topic(s).</source>
+    <translation><numerusform>Earlier messages were also deleted from %Ln more topic.</numerusform><numerusform>Earlier messages were also deleted from %Ln more topics.</numerusform></translation></message>
+  <message numerus="yes"><source>No message has %1, among the %Ln message(s) that Samsa checked.</source>
+    <translation><numerusform>No message has %1, among the %Ln message that Samsa checked.</numerusform><numerusform>No message has %1, among the %Ln messages that Samsa checked.</numerusform></translation></message>
+  <message numerus="yes"><source>Samsa does not know the format of %Ln message(s) of %1, so the result has only the stored bytes.</source>
+    <translation><numerusform>Samsa does not know the format of %Ln message of %1, so the result has only the stored bytes.</numerusform><numerusform>Samsa does not know the format of %Ln messages of %1, so the result has only the stored bytes.</numerusform></translation></message>
+  <message numerus="yes"><source>The latest values of %1 leave out %Ln key(s) with a tombstone in one partition and an older value in another. Kafka compacts each partition separately, so such a value stays until its own partition gets a tombstone.</source>
+    <translation><numerusform>The latest values of %1 leave out %Ln key with a tombstone in one partition and an older value in another. Kafka compacts each partition separately, so such a value stays until its own partition gets a tombstone.</numerusform><numerusform>The latest values of %1 leave out %Ln keys with a tombstone in one partition and an older value in another. Kafka compacts each partition separately, so such a value stays until its own partition gets a tombstone.</numerusform></translation></message>
+  <message numerus="yes"><source>The latest values of %1 leave out %Ln message(s) without a key.</source>
+    <translation><numerusform>The latest values of %1 leave out %Ln message without a key.</numerusform><numerusform>The latest values of %1 leave out %Ln messages without a key.</numerusform></translation></message>
+  <message numerus="yes"><source>The result includes %Ln message(s) of %1 from aborted transactions, which consumers of committed messages never get.</source>
+    <translation><numerusform>The result includes %Ln message of %1 from aborted transactions, which consumers of committed messages never get.</numerusform><numerusform>The result includes %Ln messages of %1 from aborted transactions, which consumers of committed messages never get.</numerusform></translation></message>
+  <message numerus="yes"><source>The result includes %Ln message(s) of %1 from open transactions, which may still be aborted.</source>
+    <translation><numerusform>The result includes %Ln message of %1 from open transactions, which may still be aborted.</numerusform><numerusform>The result includes %Ln messages of %1 from open transactions, which may still be aborted.</numerusform></translation></message>
+  <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
+    <translation><numerusform>an open transaction holds back the newest messages of %1 in %n partition</numerusform><numerusform>an open transaction holds back the newest messages of %1 in %n partitions</numerusform></translation></message>
+</context>
+<context>
   <name>Decoder</name>
   <message numerus="yes"><source>%n byte(s) are left over</source>
     <translation><numerusform>%n byte is left over</numerusform><numerusform>%n bytes are left over</numerusform></translation></message>
@@ -381,6 +410,8 @@
     <translation><numerusform>%Ln selected message could not be included: no longer loaded</numerusform><numerusform>%Ln selected messages could not be included: no longer loaded</numerusform></translation></message>
   <message numerus="yes"><source>Exporting %n topic(s)</source>
     <translation><numerusform>Exporting %n topic</numerusform><numerusform>Exporting %n topics</numerusform></translation></message>
+  <message numerus="yes"><source>Marked %Ln message(s) of aborted or open transactions</source>
+    <translation><numerusform>Marked %Ln message of aborted or open transactions</numerusform><numerusform>Marked %Ln messages of aborted or open transactions</numerusform></translation></message>
   <message numerus="yes"><source>Saved %1 message(s) to %2</source>
     <translation><numerusform>Saved %1 message to %2</numerusform><numerusform>Saved %1 messages to %2</numerusform></translation></message>
   <message numerus="yes"><source>Withheld the contents of %Ln message(s) that could not be masked</source>
@@ -618,6 +649,8 @@
     <translation><numerusform>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</numerusform><numerusform>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</numerusform></translation></message>
   <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</source>
     <translation><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</numerusform><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</numerusform></translation></message>
+  <message numerus="yes"><source>masking withholds %Ln dead letter(s) of %1</source>
+    <translation><numerusform>masking withholds %Ln dead letter of %1</numerusform><numerusform>masking withholds %Ln dead letters of %1</numerusform></translation></message>
 </context>
 <context>
   <name>ReplayCard</name>
@@ -638,18 +671,9 @@
     <translation><numerusform>Stopped after %1 message. You can continue it.</numerusform><numerusform>Stopped after %1 messages. You can continue it.</numerusform></translation></message>
 </context>
 <context>
-  <name>SearchMessages</name>
-  <message numerus="yes"><source>%n message(s) could not be decoded</source>
-    <translation><numerusform>%n message could not be decoded</numerusform><numerusform>%n messages could not be decoded</numerusform></translation></message>
-  <message numerus="yes"><source>%n message(s) could not be masked and (is) withheld</source>
-    <translation><numerusform>%n message could not be masked and is withheld</numerusform><numerusform>%n messages could not be masked and are withheld</numerusform></translation></message>
-</context>
-<context>
   <name>SearchReport</name>
-  <message numerus="yes"><source>%1 message(s) could not be decoded: %2</source>
-    <translation><numerusform>%1 message could not be decoded: %2</numerusform><numerusform>%1 messages could not be decoded: %2</numerusform></translation></message>
-  <message numerus="yes"><source>%1 more range(s) could not be read.</source>
-    <translation><numerusform>%1 more range could not be read.</numerusform><numerusform>%1 more ranges could not be read.</numerusform></translation></message>
+  <message numerus="yes"><source>The search has %n more gap(s).</source>
+    <translation><numerusform>The search has %n more gap.</numerusform><numerusform>The search has %n more gaps.</numerusform></translation></message>
   <message numerus="yes"><source>in %1 message(s).</source>
     <translation><numerusform>in %1 message.</numerusform><numerusform>in %1 messages.</numerusform></translation></message>
 </context>
@@ -660,14 +684,8 @@
 </context>
 <context>
   <name>Sql</name>
-  <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
-    <translation><numerusform>%Ln message of %1 could not be decoded (%2)</numerusform><numerusform>%Ln messages of %1 could not be decoded (%2)</numerusform></translation></message>
   <message numerus="yes"><source>The fields are NULL for %Ln message(s) of %1 without an object as the value.</source>
     <translation><numerusform>The fields are NULL for %Ln message of %1 without an object as the value.</numerusform><numerusform>The fields are NULL for %Ln messages of %1 without an object as the value.</numerusform></translation></message>
-  <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
-    <translation><numerusform>an open transaction holds back the newest messages of %1 in %n partition</numerusform><numerusform>an open transaction holds back the newest messages of %1 in %n partitions</numerusform></translation></message>
-  <message numerus="yes"><source>the masks of %1 withhold %Ln message(s) (%2)</source>
-    <translation><numerusform>the masks of %1 withhold %Ln message (%2)</numerusform><numerusform>the masks of %1 withhold %Ln messages (%2)</numerusform></translation></message>
 </context>
 <context>
   <name>State</name>
@@ -925,8 +943,6 @@
     <translation><numerusform>%n selected partition: %1</numerusform><numerusform>%n selected partitions: %1</numerusform></translation></message>
   <message numerus="yes"><source>This group has %n active member(s): %1. Stop them first: Kafka accepts new offsets only for an inactive group.</source>
     <translation><numerusform>This group has %n active member: %1. Stop them first: Kafka accepts new offsets only for an inactive group.</numerusform><numerusform>This group has %n active members: %1. Stop them first: Kafka accepts new offsets only for an inactive group.</numerusform></translation></message>
-  <message numerus="yes"><source>all partitions with offsets (%n)</source>
-    <translation><numerusform>all partitions with offsets (%n)</numerusform><numerusform>all partitions with offsets (%n)</numerusform></translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
 </context>

@@ -1738,6 +1738,8 @@
     <translation><numerusform>由于没有更多在线的 Broker，%1 将有 %n 个副本，而不是 %2 个。</numerusform></translation></message>
   <message><source>%1 gets the originals of masked fields, which the audit log records.</source>
     <translation>%1 将获得脱敏字段的原始值，审计日志会记录此操作。</translation></message>
+  <message><source>%1 gets these settings: %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 got old messages after %2, as from an undo or a restore, so some may come twice. To avoid that, choose one point (--point).</source>
     <translation>%1 在 %2 之后收到过旧消息（例如来自撤销或恢复），因此部分消息可能重复。要避免这种情况，请选择一个备份点（--point）。</translation></message>
   <message><source>%1 has a gap that a newer version of Samsa has noted: %2.</source>
@@ -1786,6 +1788,8 @@
     <translation>%1 已不存在，因此只有较早的备份点包含该主题。</translation></message>
   <message><source>%1 removed</source>
     <translation>已移除 %1</translation></message>
+  <message><source>%1 was compacted faster than it could be saved, so the backup may lack keys that were updated while it ran.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 was compacted, so it is saved from its start. Only earlier points hold the keys that it has erased.</source>
     <translation>%1 已被压实，因此将从头备份。被清除的键只存在于更早的备份点中。</translation></message>
   <message><source>%1 was created again or lost messages later on, and this takes the earlier topic. For the later one, choose the point %2 (--point).</source>
@@ -1804,6 +1808,8 @@
     <translation>%1 已被回退或截断，因此将从头备份。更早的备份点中仍保存着丢失的内容。</translation></message>
   <message><source>%1 was saved only at %2, so messages that it had deleted by then are missing.</source>
     <translation>%1 直到 %2 才备份，因此缺少此前已删除的消息。</translation></message>
+  <message><source>%1 was truncated while it was being saved</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1, offsets %2 to %3</source>
     <translation>%1，偏移量 %2 至 %3</translation></message>
   <message><source>%1, so it is unknown which files are still needed</source>
@@ -2230,6 +2236,8 @@
     <translation>要保留它们，请为新主题设置 %1=-1（--set）。</translation></message>
   <message><source>To keep them, raise that setting first.</source>
     <translation>要保留这些消息，请先调高该配置。</translation></message>
+  <message><source>To keep them, run 'samsa undo' with --set %1=-1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
   <message><source>Topics</source>
@@ -2382,6 +2390,8 @@
     <translation>读取 Schema</translation></message>
   <message><source>restoring, %1</source>
     <translation>正在恢复，%1</translation></message>
+  <message><source>retention would delete all restored messages of %1 at once, and an undo works only once; add --set retention.ms=-1 to keep them, or choose another retention in that way</source>
+    <translation type="unfinished"></translation></message>
   <message><source>saving, %1</source>
     <translation>正在备份，%1</translation></message>
   <message><source>subject %1</source>
@@ -2424,6 +2434,8 @@
     <translation>此处没有备份：缺少 %1</translation></message>
   <message><source>there is no such copy; 'samsa backup copies' lists them</source>
     <translation>该数据拷贝不存在；可用“samsa backup copies”列出所有数据拷贝</translation></message>
+  <message><source>this undo has no messages to bring back</source>
+    <translation type="unfinished"></translation></message>
   <message><source>two topics would both be restored to %1</source>
     <translation>两个主题都将恢复到 %1</translation></message>
   <message><source>unfinished</source>
@@ -2681,6 +2693,8 @@
     <translation>ID</translation></message>
   <message><source>It lists the entries of all clusters unless you name one. It includes unlocks and refused changes.</source>
     <translation>未指定集群时列出所有集群的条目。其中包括解锁和被拒绝的更改。</translation></message>
+  <message><source>Its consumers would take the substitutes for real values.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Kafka command</source>
     <translation>Kafka 命令</translation></message>
   <message><source>Kill it again.</source>
@@ -2725,12 +2739,18 @@
     <translation>条目的 ID，来自 samsa audit list。</translation></message>
   <message><source>The most entries to list.</source>
     <translation>最多列出的条目数。</translation></message>
-  <message><source>The source holds a masked copy, and %1 is protected. Allow it to get substitutes in place of real values (--allow-masked).</source>
-    <translation>来源是脱敏后的数据拷贝，而 %1 受保护。请允许它接收替代值而非真实值（--allow-masked）。</translation></message>
-  <message><source>These messages are masked, and %1 is protected. Allow it to get substitutes in place of real values (--allow-masked).</source>
-    <translation>这些消息已脱敏，而 %1 受保护。请允许它接收替代值而非真实值（--allow-masked）。</translation></message>
+  <message><source>The source holds a masked copy, and %1 is protected.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These messages are masked, and %1 is protected.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These messages have masked values in %1, and %2 is protected.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
+  <message><source>To repair messages and keep their real values, use samsa replay --set.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>To send the substitutes anyway, allow masked messages (--allow-masked).</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Undo</source>
     <translation>撤销</translation></message>
   <message><source>Undo entry %1 of %2 instead.</source>
@@ -2763,6 +2783,8 @@
     <translation>Broker %1 无响应</translation></message>
   <message><source>it is not known whether this login sees everything (%1)</source>
     <translation>不确定此登录身份能否看到全部内容（%1）</translation></message>
+  <message><source>it was interrupted</source>
+    <translation type="unfinished"></translation></message>
   <message><source>it would now affect clients</source>
     <translation>现在会影响客户端</translation></message>
   <message><source>it would now delete data</source>
@@ -3324,12 +3346,8 @@
     <translation>%1（如仍要发送纯文本，请使用 --%2 text）</translation></message>
   <message><source>%1 has a schema, so its consumers may fail on plain text.</source>
     <translation>%1 有 Schema，因此其消费者遇到纯文本可能会失败。</translation></message>
-  <message><source>%1 has no partition %2.</source>
-    <translation>%1 没有分区 %2。</translation></message>
   <message><source>%1 has no schema to generate values from; give --subject, or a VALUE with placeholders such as '{"id": {{sequence}}}'</source>
     <translation>%1 没有可用于生成值的 Schema；请指定 --subject，或带占位符的 VALUE，例如 '{"id": {{sequence}}}'</translation></message>
-  <message><source>%1 is compacted, so each message needs a key.</source>
-    <translation>%1 启用了压实，因此每条消息都需要键。</translation></message>
   <message><source>%1 is not a %2.</source>
     <translation>%1 不是 %2。</translation></message>
   <message><source>%1 is not allowed here.</source>
@@ -3344,14 +3362,22 @@
     <translation>%1，从第 %2 条消息起</translation></message>
   <message><source>%1, which takes %2</source>
     <translation>%1，需时 %2</translation></message>
+  <message><source>%1. %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1; %2 arrived</source>
     <translation>%1；%2 已送达</translation></message>
   <message><source>%1; %2 arrived, and up to %3 more may have</source>
     <translation>%1；%2 已送达，另有最多 %3 可能已送达</translation></message>
+  <message><source>%1; these messages did not arrive: %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1; these messages may have arrived: %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1; without idempotence, a retry may have repeated or reordered some</source>
     <translation>%1；未使用幂等性，重试可能已造成部分消息重复或顺序改变</translation></message>
   <message><source>%1; without idempotence, a retry may have stored it twice</source>
     <translation>%1；未使用幂等性，重试可能已将该消息存储两次</translation></message>
+  <message><source>'%1' is not a line's number or a range, as in 5-9,12,40-</source>
+    <translation type="unfinished"></translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
     <translation>--%1 %2 不能与 Schema 的选项同时使用</translation></message>
   <message><source>--%1 must be a whole number from %2 to %3</source>
@@ -3394,6 +3420,8 @@
     <translation>消息头，格式为 NAME=VALUE。</translation></message>
   <message><source>A header as NAME=VALUE. The value may have placeholders.</source>
     <translation>NAME=VALUE 形式的消息头。值可包含占位符。</translation></message>
+  <message><source>A header has both a colon and an equals sign, and Samsa takes %1 as its name. To leave no doubt, write NAME=VALUE.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>A header's name cannot contain a zero byte.</source>
     <translation>消息头的名称不能包含零字节。</translation></message>
   <message><source>A house number and street</source>
@@ -3404,8 +3432,6 @@
     <translation>登录名</translation></message>
   <message><source>A new random UUID</source>
     <translation>新的随机 UUID</translation></message>
-  <message><source>A null value is a tombstone: in a compacted topic it deletes its key.</source>
-    <translation>null 值是墓碑消息：在启用压实的主题中会删除其键。</translation></message>
   <message><source>A number. The same seed gives the same messages; without it, they differ each time.</source>
     <translation>一个数字。相同的种子生成相同的消息；未指定时每次都不同。</translation></message>
   <message><source>A page at example.com</source>
@@ -3462,10 +3488,10 @@
     <translation>该消息已重新发送过。再次发送会产生重复。</translation></message>
   <message><source>It names a schema already.</source>
     <translation>该行已指定 Schema。</translation></message>
-  <message><source>Kafka or one of its services keeps its own data in this topic, and may fail on other messages.</source>
-    <translation>Kafka 或其某个服务在此主题中保存自身数据，遇到其他消息可能会出错。</translation></message>
   <message><source>Like --%1, for the key.</source>
     <translation>同 --%1，用于键。</translation></message>
+  <message><source>Line %1 seems to begin JSON over several lines, but each line is sent as a message of its own.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Messages may have arrived anyway.</source>
     <translation>消息仍有可能已送达。</translation></message>
   <message><source>One of the listed values</source>
@@ -3502,6 +3528,8 @@
     <translation>发送一条消息</translation></message>
   <message><source>Send this many messages. Without a value, they are made up from the schema.</source>
     <translation>发送指定数量的消息。未提供值时，根据 Schema 生成。</translation></message>
+  <message><source>Send {{ and }} as they are, instead of filling in placeholders.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Sending to %1</source>
     <translation>正在发送到 %1</translation></message>
   <message><source>Sent a message to %1</source>
@@ -3514,8 +3542,6 @@
     <translation>以“发送”页面的此模板为基础。其他选项会覆盖它。</translation></message>
   <message><source>Stopped sending to %1 after %2 of %3</source>
     <translation>已停止向 %1 发送，已发送 %2，共 %3</translation></message>
-  <message><source>Take no text for a placeholder.</source>
-    <translation>不将任何文本视为占位符。</translation></message>
   <message><source>Take the key from this field of the value, such as customer.id. Values that are made up from the schema use their ID field by default.</source>
     <translation>从值的此字段取键，例如 customer.id。根据 Schema 生成的值默认使用其 ID 字段。</translation></message>
   <message><source>Text that matches the regular expression</source>
@@ -3548,8 +3574,6 @@
     <translation>消息的时间戳，例如 2026-11-26T14:00。未指定时为当前时间。</translation></message>
   <message><source>The number of messages to skip cannot be negative.</source>
     <translation>要跳过的消息数不能为负。</translation></message>
-  <message><source>The partition. Without it, the key decides, as in Java's producer.</source>
-    <translation>分区。未指定时由键决定，与 Java 生产者相同。</translation></message>
   <message><source>The partition. Without it, the key decides.</source>
     <translation>分区。未指定时由键决定。</translation></message>
   <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
@@ -3600,8 +3624,6 @@
     <translation>命令无法从编辑过的消息中取键；请保存模板并使用 samsa send --template</translation></message>
   <message><source>a command takes only headers of the form NAME=TEXT; save a template and use samsa send --template</source>
     <translation>命令只接受 NAME=TEXT 形式的消息头；请保存模板并使用 samsa send --template</translation></message>
-  <message><source>a message has %1, but the topic's max.message.bytes allows %2</source>
-    <translation>有一条消息为 %1，但主题的 max.message.bytes 只允许 %2</translation></message>
   <message><source>a partition cannot be negative</source>
     <translation>分区不能为负数</translation></message>
   <message><source>about %1</source>
@@ -3638,10 +3660,14 @@
     <translation>消息头 %1：%2</translation></message>
   <message><source>headers</source>
     <translation>消息头</translation></message>
+  <message><source>it begins JSON over several lines, which would be cut into pieces. Use 'samsa import -' or 'jq -c'. To send each line as it is, add --format text</source>
+    <translation type="unfinished"></translation></message>
   <message><source>it does not fit the schema</source>
     <translation>该行不符合 Schema</translation></message>
   <message><source>it does not have the key separator</source>
     <translation>该行没有键分隔符</translation></message>
+  <message><source>it has not been planned</source>
+    <translation>尚未生成计划</translation></message>
   <message><source>it is a whole exported message. To send such messages with their keys and headers, use 'samsa import -'. To send each line as a value, add --format text</source>
     <translation>该行是一条完整的导出消息。要连同键和消息头一起发送此类消息，请使用“samsa import -”。要将每行作为值发送，请加上 --format text</translation></message>
   <message><source>it is larger than 16 MB. To send a file of many messages, use Import</source>
@@ -3668,6 +3694,8 @@
     <translation>第 %1 行未发送：%2</translation></message>
   <message><source>message %1 does not fit the schema (to see why, plan the same with --skip %2)</source>
     <translation>消息 %1 不符合 Schema（要查看原因，请用 --skip %2 生成同样的计划）</translation></message>
+  <message><source>message %1 was not sent: %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>message %1: %2</source>
     <translation>消息 %1：%2</translation></message>
   <message><source>messages</source>
@@ -3716,14 +3744,12 @@
     <translation>输入为空，没有可发送的内容</translation></message>
   <message><source>the input looks like JSON over several lines, but is not one valid value; to send several such values, use samsa import</source>
     <translation>输入看起来是多行 JSON，但不是单个有效值；要发送多个这样的值，请使用 samsa import</translation></message>
+  <message><source>the list of lines is empty</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the message does not fit the schema</source>
     <translation>消息不符合 Schema</translation></message>
   <message><source>the number of its partitions has changed, so keys go elsewhere; refresh and send again</source>
     <translation>分区数已更改，键会进入其他分区；请刷新后重新发送</translation></message>
-  <message><source>the topic is compacted, so each message needs a key</source>
-    <translation>该主题启用了压实，因此每条消息都需要键</translation></message>
-  <message><source>the topic is compacted, so each message needs a key (--key-separator or --key)</source>
-    <translation>该主题启用了压实，因此每条消息都必须有键（--key-separator 或 --key）</translation></message>
   <message><source>the value must be JSON for the subject %1; to send plain text, use --format text</source>
     <translation>值必须是符合 Subject %1 的 JSON；要发送纯文本，请使用 --format text</translation></message>
   <message><source>this cluster has no templates; save one on the Send page</source>
@@ -3738,6 +3764,8 @@
     <translation>值</translation></message>
   <message><source>value schema</source>
     <translation>值 Schema</translation></message>
+  <message><source>where the key is stored</source>
+    <translation type="unfinished"></translation></message>
   <message><source>write each header as NAME=VALUE</source>
     <translation>请将每个消息头写成 NAME=VALUE</translation></message>
   <message><source>{{%1}} is not valid.</source>
@@ -4782,6 +4810,8 @@
     <translation>%1 会用于命令中，因此只能包含字母、数字和 . _ / @ : + -</translation></message>
   <message><source>%1 has no effect, because no Connect cluster is named %2.</source>
     <translation>%1 不起作用，因为没有名为 %2 的 Connect 集群。</translation></message>
+  <message><source>%1 is not a SASL mechanism that Samsa knows</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 needs a password</source>
     <translation>%1 需要密码</translation></message>
   <message><source>%1 needs a user</source>
@@ -4850,8 +4880,8 @@
     <translation>请检查 %1 的登录信息。它与 Broker 的不同。</translation></message>
   <message><source>Choose SCRAM-SHA-256 or SCRAM-SHA-512 to match how the user was created.</source>
     <translation>请根据用户的创建方式选择 SCRAM-SHA-256 或 SCRAM-SHA-512。</translation></message>
-  <message><source>Client settings: a client.properties file, or anything else that the form can paste.</source>
-    <translation>客户端配置：client.properties 文件，或任何可粘贴到表单中的内容。</translation></message>
+  <message><source>Client settings: a client.properties or .env file, Spring's application.yml, or anything else that the form can paste.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Cluster ID</source>
     <translation>集群 ID</translation></message>
   <message><source>Commands cannot use this connection, because %1.</source>
@@ -4976,8 +5006,6 @@
     <translation>按 connection describe 显示的名称移除其中一项。</translation></message>
   <message><source>Remove the connection %1</source>
     <translation>移除连接 %1</translation></message>
-  <message><source>Remove the connection again.</source>
-    <translation>再次移除该连接。</translation></message>
   <message><source>Removed the connection %1</source>
     <translation>已移除连接 %1</translation></message>
   <message><source>Restore the previous addresses.</source>
@@ -5122,6 +5150,8 @@
     <translation>撤销会重新添加该连接。</translation></message>
   <message><source>Undo adds the connection again. Its passwords and keys must then be entered again.</source>
     <translation>撤销会重新添加该连接，之后必须重新输入其密码和密钥。</translation></message>
+  <message><source>Undo removes the connection.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Use the CA and a user's certificate and key. This computer's address must be on the service's allowlist, or the cluster will not respond.</source>
     <translation>请使用 CA 以及某个用户的证书和密钥。本机地址必须在服务的允许列表中，否则集群不会响应。</translation></message>
   <message><source>Use the Kafka cluster's key and secret, not the schema registry's. No certificates are needed.</source>
@@ -5170,6 +5200,8 @@
     <translation>已有这些地址</translation></message>
   <message><source>it already has these settings</source>
     <translation>已有这些配置</translation></message>
+  <message><source>it has no setting for Kafka, such as bootstrap.servers, spring.kafka.bootstrap-servers or KAFKA_BOOTSTRAP_SERVERS</source>
+    <translation type="unfinished"></translation></message>
   <message><source>it is already marked %1</source>
     <translation>已标记为%1</translation></message>
   <message><source>it is empty</source>
@@ -5353,6 +5385,63 @@
     <translation>模板</translation></message>
 </context>
 <context>
+  <name>Coverage</name>
+  <message><source>%1 could not be read (%2)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 does not reach back to its first message; earlier messages were deleted.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 holds dead letters of masked topics, so the result has substitutes for %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 reaches back to %2 in partition %3; earlier messages were deleted.</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
+    <translation><numerusform>%1 的 %Ln 条消息无法解码（%2）</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, and may match (%2)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, so only the stored bytes were searched (%2).</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln message(s) of %1 could not be masked, and had to be withheld (%2)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln more part(s) of %1 could not be read</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>Check its spelling.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Did you mean %1?</source>
+    <translation>是否指 %1？</translation></message>
+  <message numerus="yes"><source>Earlier messages were also deleted from %Ln more topic(s).</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>No message has %1, among the %Ln message(s) that Samsa checked.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>On this connection, Samsa cannot mark the messages of aborted and open transactions. Read only committed messages to leave them out.</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>Samsa does not know the format of %Ln message(s) of %1, so the result has only the stored bytes.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>The latest values of %1 leave out %Ln key(s) with a tombstone in one partition and an older value in another. Kafka compacts each partition separately, so such a value stays until its own partition gets a tombstone.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>The latest values of %1 leave out %Ln message(s) without a key.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>The oldest %1 offsets of %2 are in remote storage, and were skipped.</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>The result includes %Ln message(s) of %1 from aborted transactions, which consumers of committed messages never get.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>The result includes %Ln message(s) of %1 from open transactions, which may still be aborted.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>The schema of %1 lacks %2, which a Protobuf Any holds, so those fields have numbers instead of names.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>a list in %1 was too long to compare</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
+    <translation><numerusform>未结束的事务挡住了 %1 在 %n 个分区中的最新消息</numerusform></translation></message>
+  <message><source>partition %1 of %2 could not be read (%3)</source>
+    <translation>无法读取 %2 的分区 %1（%3）</translation></message>
+  <message><source>partition %1 of %2 could not be read from offset %3 on (%4)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>partition %1 of %2 could not be read from offset %3 to %4 (%5)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow and may be billed)</source>
+    <translation>%2 最早的 %1 个偏移量位于远程存储（--remote 可读取它们，但速度慢且可能产生费用）</translation></message>
+</context>
+<context>
   <name>DeadLetters</name>
   <message><source>The message and its error text are withheld, because it could not be masked. %1</source>
     <translation>该消息无法脱敏，因此不显示消息及其错误文本。%1</translation></message>
@@ -5370,6 +5459,8 @@
     <translation>仅显示开头部分</translation></message>
   <message><source>read %1</source>
     <translation>读取 %1</translation></message>
+  <message><source>the time limit was reached</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>Decoder</name>
@@ -5429,6 +5520,10 @@
     <translation>程序 %1 报告了错误。</translation></message>
   <message><source>The program %1 was not chosen on this computer, so Samsa does not run it. Choose it as the topic's decoder if you trust it.</source>
     <translation>程序 %1 不是在这台计算机上选择的，因此 Samsa 不会运行它。如果信任它，请将其选为该主题的解码器。</translation></message>
+  <message><source>The schema lacks %1, which a Protobuf Any holds. Use a schema file, and put the .proto file of that type into its folder.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The text is not UTF-8, and its encoding is unknown.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The value is %1, but it is damaged or cut off.</source>
     <translation>该值是 %1，但已损坏或被截断。</translation></message>
   <message><source>The value is wrapped more than %1 times.</source>
@@ -8131,6 +8226,10 @@
     <translation>正在导出 %1</translation></message>
   <message numerus="yes"><source>Exporting %n topic(s)</source>
     <translation><numerusform>正在导出 %n 个主题</numerusform></translation></message>
+  <message numerus="yes"><source>Marked %Ln message(s) of aborted or open transactions</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>Messages of aborted or open transactions could not be marked: %1</source>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>Saved %1 message(s) to %2</source>
     <translation><numerusform>已将 %1 条消息保存到 %2</numerusform></translation></message>
   <message><source>The audit log could not record the export: %1</source>
@@ -8168,8 +8267,8 @@
     <translation>已读取的消息都没有字段 %1。请检查拼写。如果该字段确实可能在所有消息中都不存在，请写成 value.%1。</translation></message>
   <message><source>Only the first 10,000 elements of a list were compared with the other field, so the result may be wrong for that message.</source>
     <translation>列表中只有前 10,000 个元素与另一字段进行了比较，因此该消息的结果可能有误。</translation></message>
-  <message><source>To include such messages, ask for null too, as in (%1 != 5 || %1 == null).</source>
-    <translation>要包含此类消息，请同时匹配 null，例如 (%1 != 5 || %1 == null)。</translation></message>
+  <message><source>To include such messages, add "|| %1 == null" to the comparison.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>a condition can have at most %1 characters</source>
     <translation>条件最多只能有 %1 个字符</translation></message>
   <message><source>a condition is missing, for example value.amount &gt; 990</source>
@@ -8729,6 +8828,8 @@
     <translation>%1 尚未列出</translation></message>
   <message><source>%1 keeps running, and its offsets in topics that it no longer reads are deleted.</source>
     <translation>%1 将继续运行，其在不再读取的主题中的偏移量将被删除。</translation></message>
+  <message><source>%1 may have offsets in other topics, which are not copied, because %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 messages</source>
     <translation>%1 条消息</translation></message>
   <message><source>%1 of %2 partitions as planned</source>
@@ -8781,8 +8882,8 @@
     <translation>无法撤销：没有可恢复的偏移量。</translation></message>
   <message><source>Changelogs</source>
     <translation>变更日志</translation></message>
-  <message><source>Changes where the group continues reading. Its consumers must be stopped. Without --topic, it covers every partition in which the group has an offset.</source>
-    <translation>更改组继续读取的位置。其消费者必须已停止。不指定 --topic 时，涵盖该组有偏移量的所有分区。</translation></message>
+  <message><source>Changes where the group continues reading. Its consumers must be stopped. Without --topic, it covers the topics in which the group has an offset.</source>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>Commits an offset for %n partition(s) that had none.</source>
     <translation><numerusform>为 %n 个原本没有偏移量的分区提交偏移量。</numerusform></translation></message>
   <message><source>Consumers can join it.</source>
@@ -8829,6 +8930,8 @@
     <translation>删除其起始偏移量、确认记录和投递次数。</translation></message>
   <message><source>Deliveries</source>
     <translation>投递次数</translation></message>
+  <message><source>Each line has a topic, a partition and an offset. Both samsa group reset and kafka-consumer-groups.sh read such a file with --from-file.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>From offset</source>
     <translation>起始偏移量</translation></message>
   <message><source>Group</source>
@@ -8875,6 +8978,8 @@
     <translation>未找到组。</translation></message>
   <message><source>No message is waiting to be delivered again.</source>
     <translation>没有等待再次投递的消息。</translation></message>
+  <message><source>Offsets</source>
+    <translation type="unfinished"></translation></message>
   <message><source>On Heroku's shared plans, a group has to be created before consumers can join it. Elsewhere, create one so that it gets every message that arrives from now on.</source>
     <translation>在 Heroku 的共享套餐中，必须先创建组，消费者才能加入。在其他地方，创建组可使其收到从现在起到达的每条消息。</translation></message>
   <message><source>On this %1 plan, every group's name begins with “%2”. Clients use the whole name.</source>
@@ -8887,6 +8992,8 @@
     <translation>分区</translation></message>
   <message><source>Partitions</source>
     <translation>分区</translation></message>
+  <message><source>Print a group's offsets as CSV</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Protocol</source>
     <translation>协议</translation></message>
   <message><source>Read all messages again.</source>
@@ -8925,6 +9032,12 @@
     <translation>状况</translation></message>
   <message><source>Subtopology</source>
     <translation>子拓扑</translation></message>
+  <message><source>Take the offsets from a CSV file, as samsa group export and kafka-consumer-groups.sh write it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Take the offsets that this other group has now.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Text</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The cluster does not report this group's lag, so the numbers ignore messages that were acknowledged after the start offset.</source>
     <translation>集群不报告该组的积压，因此这些数字未考虑起始偏移量之后已确认的消息。</translation></message>
   <message><source>The consumers of this group commit without joining it, as Flink's do, and Samsa could not check whether they are running. Stop them first, or their next commit overwrites this change.</source>
@@ -8935,12 +9048,18 @@
     <translation>将删除组 %1，它在所有主题中的消费位置都将丢失。</translation></message>
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
     <translation>该组会忘记其投递次数，以及之后哪些消息已被确认。</translation></message>
+  <message><source>The group gets no offset in %1, so auto.offset.reset decides where consumers start there.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group has no members but still commits, most recently %1. A job such as Flink's is probably running. Stop it first, or its next commit overwrites this change.</source>
     <translation>该组没有成员但仍在提交，最近一次是 %1。可能有 Flink 之类的作业正在运行。请先停止它，否则其下一次提交会覆盖此更改。</translation></message>
   <message><source>The group has no topology yet.</source>
     <translation>该组尚无拓扑。</translation></message>
+  <message><source>The group keeps its own offsets in %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group may have more offsets than are listed, because %1. They are deleted too, and undo cannot restore them.</source>
     <translation>该组的偏移量可能多于所列。原因：%1。它们也会被删除，且撤销无法恢复。</translation></message>
+  <message><source>The group may have offsets in other topics, because %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group may have offsets in other topics, which are not reset, because %1.</source>
     <translation>该组可能在其他主题中还有偏移量，它们不会被重置。原因：%1。</translation></message>
   <message><source>The group rebalances. Messages that the member has read but not committed will be read again.</source>
@@ -8951,8 +9070,8 @@
     <translation>该组从此主题当前的末尾开始。</translation></message>
   <message><source>The group.</source>
     <translation>组。</translation></message>
-  <message><source>The group. It is created if --topic is given and it does not exist.</source>
-    <translation>组。如果指定了 --topic 且该组不存在，则会创建它。</translation></message>
+  <message><source>The group. If it does not exist, it is created with offsets in the topics that you name.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The groups to delete.</source>
     <translation>要删除的组。</translation></message>
   <message><source>The lag is the number of messages that a group can still read. Behind is the age of the oldest of them.</source>
@@ -9039,6 +9158,8 @@
     <translation>查询组 %1</translation></message>
   <message><source>empty</source>
     <translation>空</translation></message>
+  <message><source>every partition is already as near to that offset as its range allows</source>
+    <translation type="unfinished"></translation></message>
   <message><source>every partition is already at that offset</source>
     <translation>所有分区都已位于该偏移量</translation></message>
   <message><source>gone</source>
@@ -9051,8 +9172,16 @@
     <translation><numerusform>该组有 %n 个成员：请先停止它们</numerusform></translation></message>
   <message><source>it has already left the group</source>
     <translation>它已离开该组</translation></message>
+  <message><source>line %1 gives %2 a second offset</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>line %1 has other columns than the lines before it</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>line %1 is not TOPIC,PARTITION,OFFSET, such as orders,0,42</source>
+    <translation type="unfinished"></translation></message>
   <message><source>no offsets</source>
     <translation>无偏移量</translation></message>
+  <message><source>none of the offsets is in %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>none skipped or read again</source>
     <translation>无跳过，也无重新读取</translation></message>
   <message><source>not acknowledged</source>
@@ -9075,6 +9204,10 @@
     <translation>有多个成员名为 %1；请使用 `samsa group describe` 中的成员 ID</translation></message>
   <message><source>stable</source>
     <translation>稳定</translation></message>
+  <message><source>the file has no offsets</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the file has no offsets of %1; the groups in its first column are %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the group exists, but %1</source>
     <translation>该组存在，但%1</translation></message>
   <message numerus="yes"><source>the group has %n member(s)</source>
@@ -9083,6 +9216,8 @@
     <translation>该组有活动成员（%1）</translation></message>
   <message><source>the group has no member %1</source>
     <translation>该组没有成员 %1</translation></message>
+  <message><source>the group has no offset to shift there</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the group has no offsets; choose a topic to give it some</source>
     <translation>该组没有偏移量；请选择一个主题来为其设置偏移量</translation></message>
   <message><source>the group is %1; offsets can only be reset while it has no members</source>
@@ -9101,6 +9236,8 @@
     <translation>分区 %1 不存在</translation></message>
   <message><source>there is no such group</source>
     <translation>该组不存在</translation></message>
+  <message><source>there is no such group, or it has no offsets that this login may see</source>
+    <translation type="unfinished"></translation></message>
   <message><source>there is no such group; choose a topic to create the group with offsets for that topic</source>
     <translation>该组不存在；请选择一个主题，以创建带有该主题偏移量的组</translation></message>
   <message><source>there is no topic %1</source>
@@ -10190,6 +10327,8 @@
 </context>
 <context>
   <name>LocalCluster</name>
+  <message><source>%1 cannot start, because its port %2 is not free. It can move to other ports with its data; your programs then need its new address.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 is empty</source>
     <translation>%1 已清空</translation></message>
   <message><source>%1 is gone</source>
@@ -10278,6 +10417,8 @@
     <translation>启动 Broker</translation></message>
   <message><source>Start broker %1</source>
     <translation>启动 Broker %1</translation></message>
+  <message><source>Start on other ports</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Started broker %1</source>
     <translation>已启动 Broker %1</translation></message>
   <message><source>Stop or start broker</source>
@@ -10416,6 +10557,10 @@
     <translation>--timeout 需要 --wait 以及大于零的秒数。</translation></message>
   <message><source>A broker is up only if it answers.</source>
     <translation>Broker 只有在响应时才算在线。</translation></message>
+  <message><source>A coordinator on broker %1 could not be checked (%2).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A coordinator on broker %1 is out of service (%2). The broker's log says why.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>A move cannot finish while its partitions grow faster than the throttle.</source>
     <translation>只要分区的增长速度超过限流速率，迁移就无法完成。</translation></message>
   <message><source>A partition and its brokers, as in orders-0=2,3.</source>
@@ -10504,8 +10649,8 @@
     <translation>更改 %1 的 Leader。客户端会自行切换，不会复制任何数据。</translation></message>
   <message><source>Check the cluster's health</source>
     <translation>检查集群的健康状况</translation></message>
-  <message><source>Checks that every broker answers, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login may not see every topic.</source>
-    <translation>检查每个 Broker 是否响应、仲裁是否有 Leader，以及所有副本是否已同步。如果无法查明（例如登录身份无权查看所有主题），检查同样会失败。</translation></message>
+  <message><source>Checks that every broker answers and serves its groups and transactions, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login may not see every topic.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Choose the brokers of partitions</source>
     <translation>为分区选择 Broker</translation></message>
   <message><source>Cluster</source>
@@ -13062,8 +13207,6 @@
     <translation>只读取了样本</translation></message>
   <message><source>partition %1</source>
     <translation>分区 %1</translation></message>
-  <message><source>partition %1 could not be read completely (%2)</source>
-    <translation>未能完整读取分区 %1（%2）</translation></message>
   <message><source>reading was stopped</source>
     <translation>读取已停止</translation></message>
   <message><source>reading was stopped before the cluster answered</source>
@@ -13949,6 +14092,8 @@
     <translation>%1（%2 条消息）</translation></message>
   <message><source>%1 (%2 messages)</source>
     <translation>%1（%2 条消息）</translation></message>
+  <message><source>%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 and %2</source>
     <translation>%1 和 %2</translation></message>
   <message><source>%1 arrived, %2</source>
@@ -13961,6 +14106,8 @@
     <translation>%1 在 %2 条消息中改变了类型。不是 JSON 的值（例如 12,5）会写为文本。</translation></message>
   <message><source>%1 contains secrets of Kafka Connect. Samsa masks them on screen, but the copy has them in clear, so that it works.</source>
     <translation>%1 包含 Kafka Connect 的机密信息。Samsa 在屏幕上会对其脱敏，但为保证可用，复制出的数据中是明文。</translation></message>
+  <message><source>%1 dead letters name the same partition and offset as another, but differ in content or time, as they do if their topic was created again. They are all sent.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms): old messages are deleted soon after they arrive.</source>
     <translation>%1 会删除超过 %2 的消息（retention.ms）：旧消息到达后很快就会被删除。</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
@@ -13969,10 +14116,14 @@
     <translation>%1 的分区比消息失败时少。分区已不存在的消息将按消息键分区。</translation></message>
   <message numerus="yes"><source>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</source>
     <translation><numerusform>%1 有 %n 个分区没有 Leader。发送将等待，如果未选出 Leader 则会失败。</numerusform></translation></message>
+  <message><source>%1 has no partition %2.</source>
+    <translation>%1 没有分区 %2。</translation></message>
+  <message><source>%1 holds dead letters of masked topics. The copy masks them by the rules of those topics.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 is a number, which may count days from 1900 as spreadsheets do. Format the column as 2026-11-26 or 2026-11-26T14:05:00Z.</source>
     <translation>%1 是数字，可能像电子表格那样表示自 1900 年起的天数。请将该列格式设为 2026-11-26 或 2026-11-26T14:05:00Z。</translation></message>
-  <message><source>%1 is compacted and refuses messages without a key. Some of these have none.</source>
-    <translation>%1 是压实主题，会拒绝没有键的消息。其中有些消息没有键。</translation></message>
+  <message><source>%1 is compacted, so each message needs a key.</source>
+    <translation>%1 启用了压实，因此每条消息都需要键。</translation></message>
   <message><source>%1 is compacted: only the newest message per key is kept, and a message without a key stops the sending.</source>
     <translation>%1 是压实主题：每个键只保留最新的消息，遇到没有键的消息时发送会停止。</translation></message>
   <message><source>%1 is created through %2's API, with the settings that %2 allows.</source>
@@ -13983,6 +14134,10 @@
     <translation>有 %2 条消息缺少 %1，将予以添加。</translation></message>
   <message><source>%1 is missing, null or empty in %2 of the messages. They are all sent.</source>
     <translation>有 %2 条消息缺少 %1，或其值为 null 或空。这些消息都会发送。</translation></message>
+  <message><source>%1 is not compacted, so a tombstone deletes nothing. Consumers receive it as a null value.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 is not named as a dead-letter topic, so only its newest messages were read</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 left out, by %2</source>
     <translation>按 %2 略过 %1 条</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
@@ -14009,6 +14164,8 @@
     <translation>%1 条消息来自 %2，而它已不存在。</translation></message>
   <message><source>%1 messages have no partition and are partitioned by key.</source>
     <translation>%1 条消息没有分区，将按消息键分区。</translation></message>
+  <message><source>%1 messages, the first in line %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 more line is not a message.</source>
     <translation>另有 %1 行不是消息。</translation></message>
   <message><source>%1 more lines are not messages.</source>
@@ -14029,6 +14186,8 @@
     <translation>%1 拒绝时间戳在未来的消息（message.timestamp.after.max.ms）。</translation></message>
   <message><source>%1 refuses messages older than %2 (message.timestamp.before.max.ms).</source>
     <translation>%1 拒绝超过 %2 的旧消息（message.timestamp.before.max.ms）。</translation></message>
+  <message><source>%1 tombstones delete nothing, because Samsa found no such keys with a value in %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 was deleted and created again since sending began. Start over under a new name (--id), or forget this task in Running tasks</source>
     <translation>发送开始后，%1 已被删除并重新创建。请使用新名称从头开始（--id），或在“运行中的任务”中放弃此任务</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
@@ -14061,10 +14220,14 @@
     <translation>%1，版本 %2 和 %3</translation></message>
   <message><source>%1, versions %2 to %3</source>
     <translation>%1，版本 %2 至 %3</translation></message>
+  <message><source>%1, written %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1. If the target or this login cannot use transactions, send without them (--without-transactions).</source>
     <translation>%1。如果目标或此登录身份无法使用事务，请不使用事务发送（--without-transactions）。</translation></message>
   <message><source>%1. To send each line as it is, read the file as lines (--lines)</source>
     <translation>%1。要原样发送每一行，请按行读取文件（--lines）</translation></message>
+  <message><source>%1: %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1: %2.</source>
     <translation>%1：%2。</translation></message>
   <message><source>%1; up to %2 may have arrived twice</source>
@@ -14075,6 +14238,8 @@
     <translation>1 个分区</translation></message>
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>有单元格以引号开头却未以引号结尾。请给整个单元格加引号，并将其中的引号写两次。</translation></message>
+  <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>A header has no “key”.</source>
     <translation>有消息头缺少“key”。</translation></message>
   <message><source>A header has “%1” twice.</source>
@@ -14083,30 +14248,44 @@
     <translation>列表中有消息头不是包含“key”和“value”的对象。</translation></message>
   <message><source>A header is not valid JSON.</source>
     <translation>有消息头不是有效的 JSON。</translation></message>
-  <message><source>A message can land in a different partition than earlier ones with its key, and a tombstone then deletes nothing.</source>
-    <translation>消息可能与同键的早期消息落入不同分区，届时墓碑消息不会删除任何内容。</translation></message>
+  <message><source>A letter counts as sent back only if Samsa sent it from this computer.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A long number was moved and rounded. Use a tool that keeps all digits.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A message can land in a different partition than earlier ones with its key.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>A row begins with “Total”. It is sent like the others.</source>
     <translation>有一行以“Total”开头。它将与其他行一样发送。</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
     <translation>表格无法标记墓碑消息。空值或“null”会作为文本发送，不会删除任何键。</translation></message>
+  <message><source>A tombstone deletes its key's value in %1 (%2).</source>
+    <translation type="unfinished"></translation></message>
   <message><source>A transaction is open in %1. Sending ends where the transaction begins and leaves out everything written to the same partition since, by any producer (up to %2 in all).</source>
     <translation>%1 中有未完成的事务。发送将在该事务开始处结束，此后任何生产者写入同一分区的内容都不会发送（总计最多 %2）。</translation></message>
   <message><source>An apostrophe before a number or a formula, as in '01067, only keeps it as text in a spreadsheet. It is not sent.</source>
     <translation>数字或公式前的撇号（如 '01067）仅用于使其在电子表格中保持为文本，不会被发送。</translation></message>
   <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
     <translation>此次发送由较早版本的 Samsa 开始，其选定的偏移量将沿用。时间戳乱序时，可能遗漏该时间范围内的消息，或包含范围外的消息。</translation></message>
+  <message><source>An example of each cause</source>
+    <translation type="unfinished"></translation></message>
   <message><source>An offset cannot be negative.</source>
     <translation>偏移量不能为负数。</translation></message>
+  <message><source>At least %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>At most %1 message</source>
     <translation>最多 %1 条消息</translation></message>
   <message><source>At most %1 messages</source>
     <translation>最多 %1 条消息</translation></message>
   <message><source>Cannot be undone: individual messages cannot be deleted from a topic.</source>
     <translation>无法撤销：不能从主题中删除单条消息。</translation></message>
+  <message><source>Cause</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Cell %1 is in a column without a name. Put a value that contains the separator in quotes.</source>
     <translation>第 %1 个单元格所在的列没有名称。包含分隔符的值请加引号。</translation></message>
   <message><source>Checking timestamps: %1 of at most %2</source>
     <translation>正在检查时间戳：%1 / 最多 %2</translation></message>
+  <message><source>Comparing dead letters: %1 of at most %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Continues replay %1, which was interrupted after %2.</source>
     <translation>继续重放 %1，该重放在 %2 后中断。</translation></message>
   <message><source>Copied %1 to %2</source>
@@ -14117,16 +14296,36 @@
     <translation>将 %1 复制到 %2</translation></message>
   <message><source>Copy the schemas and rewrite the IDs (--copy-schemas), or keep the IDs as they are (--keep-schema-ids).</source>
     <translation>请复制 Schema 并改写 ID（--copy-schemas），或保持 ID 不变（--keep-schema-ids）。</translation></message>
+  <message><source>Count</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Dead letters by cause</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Dead letters whose original was sent back before are left out (%1).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Dead-letter topics</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Each original is sent once. Dead letters that repeat the original of another are left out (%1).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Edits of “decodedKey” and “decodedValue” are encoded in each message's own format and schema (%1).</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Entries without a key or a partition are read as whole messages, so only their value field becomes the value. To send all their fields, read the entries as values (--values).</source>
     <translation>没有键或分区的条目会按完整消息读取，因此只有其 value 字段成为值。要发送所有字段，请将条目按值读取（--values）。</translation></message>
+  <message><source>Error</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Export with samsa search, kcat -J or the tool's JSON output instead</source>
     <translation>请改用 samsa search、kcat -J 或该工具的 JSON 输出来导出</translation></message>
   <message><source>Failed on it, and gets it again.</source>
     <translation>曾处理失败，将再次收到它。</translation></message>
-  <message><source>Failed on some of them, and gets all that are in its topics again.</source>
-    <translation>曾对其中部分消息处理失败，将再次收到其主题中的所有这些消息。</translation></message>
+  <message><source>Failed on some of these messages. It also gets the others again, if it reads their topics.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Failed on them, and gets them again.</source>
     <translation>曾处理失败，将再次收到它们。</translation></message>
+  <message><source>First</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Give --key-separator or --key.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Group</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Groups</source>
     <translation>组</translation></message>
   <message><source>Headers must be JSON, or NAME=VALUE separated by semicolons.</source>
@@ -14139,6 +14338,8 @@
     <translation>幂等性已关闭或被目标拒绝，因此重试可能已造成消息重复。</translation></message>
   <message><source>If a message cannot be masked, the copy stops before sending it.</source>
     <translation>如果某条消息无法脱敏，复制会在发送该消息之前停止。</translation></message>
+  <message><source>If you choose a new name, all of this input is sent, including what has arrived before.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Import</source>
     <translation>导入</translation></message>
   <message><source>Import %1 into %2</source>
@@ -14173,6 +14374,8 @@
     <translation>这不是有效的 JSON：%1。</translation></message>
   <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or read the whole object as a value (--values).</source>
     <translation>这看起来像导出的消息，但 Samsa 不认识其字段“%1”。请删除该字段，或将整个对象按值读取（--values）。</translation></message>
+  <message><source>It shows how many dead letters each cause has, and how many of them are open, which means not yet sent back. Without a topic, it lists the dead-letter topics.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
     <translation>此前曾中断：最多 %1 条消息可能送达了两次。</translation></message>
   <message><source>It was interrupted before: up to %1 messages may have arrived twice.</source>
@@ -14181,6 +14384,8 @@
     <translation>此前限速为 %1，现在将不限速继续。</translation></message>
   <message><source>Its headers are not NAME:VALUE, separated by commas.</source>
     <translation>其消息头不是以逗号分隔的 NAME:VALUE。</translation></message>
+  <message><source>Its input is not kept, so only the very same input continues it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>JSON begins in line %1, but line %2 is not JSON: remove the text in front of the JSON</source>
     <translation>JSON 从第 %1 行开始，但第 %2 行不是 JSON：请删除 JSON 前面的文本</translation></message>
   <message><source>JSON messages</source>
@@ -14189,8 +14394,12 @@
     <translation>JSON 消息，每行一条</translation></message>
   <message><source>JSON values</source>
     <translation>JSON 值</translation></message>
+  <message><source>JSON values 1 to %1 arrived.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>JSON values, one per line</source>
     <translation>JSON 值，每行一个</translation></message>
+  <message><source>Kafka or one of its services keeps its own data in this topic, and may fail on other messages.</source>
+    <translation>Kafka 或其某个服务在此主题中保存自身数据，遇到其他消息可能会出错。</translation></message>
   <message><source>Kafka's console consumer</source>
     <translation>Kafka 控制台消费者</translation></message>
   <message><source>Keys of %1 are not where Samsa's partitioner, %2, puts them (%3 of %4 sampled). Its producers choose partitions in another way, or partitions were added.</source>
@@ -14201,22 +14410,44 @@
     <translation>键落入的分区将与该主题的生产者所选的不同。</translation></message>
   <message><source>Keys without a schema ID, such as plain text, would be sent as they are, and its consumers may fail on them.</source>
     <translation>没有 Schema ID 的键（如纯文本）将按原样发送，消费者可能因此出错。</translation></message>
+  <message><source>Last</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Line %1 was not sent: %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Line %1: %2</source>
     <translation>第 %1 行：%2</translation></message>
+  <message><source>Lines 1 to %1 arrived.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>List dead letters by cause</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Long numbers were rounded in the decoded form, as jq 1.6 does (%1). They keep their original digits.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Masking %1 this way can make different keys equal. A compacted topic then keeps only one of them. A pseudonym avoids that.</source>
     <translation>以这种方式对 %1 脱敏可能使不同的键变得相同，压实主题届时只会保留其中之一。使用假名可以避免。</translation></message>
   <message><source>Matches %1 of %2 sampled keys; %3 matches %4.</source>
     <translation>匹配抽样的 %2 个键中的 %1 个；%3 匹配 %4 个。</translation></message>
   <message><source>Matches all %1 sampled keys; %2 matches %3.</source>
     <translation>匹配抽样的全部 %1 个键；%2 匹配 %3 个。</translation></message>
+  <message><source>Messages</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Messages of %1 without headers that name a failure: %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Messages of aborted transactions are left out (%1).</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Messages that arrived before that: %1.</source>
     <translation>此前已送达的消息：%1。</translation></message>
   <message><source>Messages that arrived before that: at least %1.</source>
     <translation>此前已送达的消息：至少 %1。</translation></message>
+  <message><source>Messages whose transaction was still open during the export are left out, because it may have been aborted since (%1). Export them again when it has ended.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Messages without a value are sent as tombstones. %1 may also have left out empty values.</source>
     <translation>没有值的消息将作为墓碑消息发送。%1 也可能略去了空值。</translation></message>
+  <message><source>Messages without failure headers are left out (%1).</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Messages without the field “%1” are sent without a key. Check its spelling.</source>
     <translation>没有字段“%1”的消息将不带键发送。请检查拼写。</translation></message>
+  <message><source>No dead letter was found.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No group reads %1.</source>
     <translation>没有组读取 %1。</translation></message>
   <message><source>No known partitioner explains the %1 sampled keys; %2 matches %3.</source>
@@ -14225,16 +14456,34 @@
     <translation>没有消息送达。</translation></message>
   <message><source>No sampled message has %1 (%2 were read). Check its spelling. If the field is only rare, add it to the source's masking rules.</source>
     <translation>抽样的消息中都没有 %1（已读取 %2 条）。请检查拼写。如果该字段只是很少出现，请将其加入源的脱敏规则。</translation></message>
+  <message><source>No topic is named as a dead-letter topic.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No topic is named as the dead-letter topic of %1. If its dead letters go to a topic with another name, give that topic.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>None of the messages has %1.</source>
     <translation>这些消息中都没有 %1。</translation></message>
+  <message><source>Nothing arrived.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Of the %2 chosen offsets, only %1 will be sent. The others hold aborted messages or no message.</source>
     <translation>所选的 %2 个偏移量中只有 %1 个会被发送。其余的是已中止的消息或没有消息。</translation></message>
+  <message><source>Offset</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>One tombstone deletes nothing, because Samsa found no such key with a value in %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Only the first %1 schema IDs were checked.</source>
     <translation>只检查了前 %1 个 Schema ID。</translation></message>
+  <message><source>Only topics with names such as orders.DLT or orders-dlq are listed. To see the causes in any topic: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Open</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Open %1</source>
     <translation>打开 %1</translation></message>
+  <message><source>Origin</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Other groups</source>
     <translation>其他组</translation></message>
+  <message><source>Partition</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Reads %1, and gets it a second time.</source>
     <translation>读取 %1，将再次收到它。</translation></message>
   <message><source>Reads %1, and gets them a second time.</source>
@@ -14249,14 +14498,26 @@
     <translation>Redpanda Console 未保存其全部字节。%1</translation></message>
   <message><source>Redpanda Console has reformatted some JSON, which changes spacing and can change large numbers. For the exact bytes, save the messages with “Include raw data”.</source>
     <translation>Redpanda Console 重新格式化了部分 JSON，这会改变空白，还可能改变大数。如需精确的字节，请勾选“Include raw data”保存消息。</translation></message>
+  <message><source>Replay %1 of these dead letters is unfinished. Its last batch and the rest count as open and could arrive twice, so continue or forget it first.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Row %1 is taken as the header, although it has numbers.</source>
     <translation>第 %1 行虽含数字，仍被视为表头。</translation></message>
   <message><source>Row %1 is taken as the header, and the text above it is not sent.</source>
     <translation>第 %1 行被视为表头，其上方的文本不会发送。</translation></message>
+  <message><source>Rows 1 to %1 arrived.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa assumes murmur2, as in Java's producer. If you know the partitioner, choose it (--partitioner).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa cannot decode “key” or “value” with the target's schemas (%1). It sends them as they are, so an edit of “decodedKey” or “decodedValue” would be lost.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Samsa cannot query the registries of AWS Glue and Azure, so it could not check the messages' schema IDs.</source>
     <translation>Samsa 无法查询 AWS Glue 和 Azure 的 Registry，因此无法检查消息的 Schema ID。</translation></message>
+  <message><source>Samsa cannot tell whether %1 is compacted. If it is not, a tombstone deletes nothing.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Samsa cannot tell whether the file is still the same: import it again</source>
     <translation>Samsa 无法判断文件是否未变：请重新导入</translation></message>
+  <message><source>Samsa cannot write %1 from its decoded form.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Samsa compares at most %1 messages. Choose a shorter range</source>
     <translation>Samsa 最多比较 %1 条消息。请选择更短的范围</translation></message>
   <message><source>Samsa could not check schema ID %1 on the target: %2</source>
@@ -14271,10 +14532,16 @@
     <translation>Samsa 无法读取该主题，因此无法检查 %1 的键是由哪个分区器分配的：%2</translation></message>
   <message><source>Samsa could not list them: %1.</source>
     <translation>Samsa 无法列出它们：%1。</translation></message>
+  <message><source>Samsa could not look for the keys of tombstones in all of %1 (%2). A value in another partition or under another schema ID may stay.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa could not look for unfinished imports: %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Samsa could not read a sample of the messages, so their schemas and the partitions of their keys were not checked.</source>
     <translation>Samsa 无法读取消息样本，因此未检查其 Schema 和键所在的分区。</translation></message>
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
     <translation>Samsa 无法读取 %1 的最新消息（%2），因此假定其 Schema ID 位于数据之前。</translation></message>
+  <message><source>Samsa knows only what it has sent back from this computer. What a colleague or another tool has sent back still counts as open.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
     <translation>请勾选“Include raw data”，重新将消息保存为 JSON。</translation></message>
   <message><source>Schema ID %1 (%2) has a different definition in the target's registry than in the source's. IDs are sent unchanged, so its consumers may misread these messages.</source>
@@ -14309,10 +14576,14 @@
     <translation>发送开始时未使用事务，并将照此继续：崩溃后最多 %1 条消息可能重复到达，但不会丢失。</translation></message>
   <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
     <translation>发送曾被中断。使用 isolation.level=read_uncommitted（Java 客户端的默认值）的消费者也会读取已中止的事务，因此可能重复看到部分消息。</translation></message>
+  <message><source>Sent back</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Sent messages from %1 again</source>
     <translation>已重新发送 %1 中的消息</translation></message>
   <message><source>Sent messages from %1 again, to %2</source>
     <translation>已将 %1 中的消息重新发送到 %2</translation></message>
+  <message><source>Some dead letters (%1) do not name their original's partition and offset, so Samsa cannot tell whether they repeat one. They are all sent.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Some headers contain commas, which the console consumer also puts between headers. Check that they were split correctly.</source>
     <translation>部分消息头包含逗号，而控制台消费者也用逗号分隔消息头。请检查拆分是否正确。</translation></message>
   <message><source>Some keys or values (%1) seem to carry an ID of AWS Glue, Azure or Apicurio's own interface. Samsa cannot copy those schemas, so the IDs stay unchanged.</source>
@@ -14327,10 +14598,18 @@
     <translation>部分消息可能乱序，因为发送曾被中断或未使用幂等性。</translation></message>
   <message><source>Some messages may have arrived.</source>
     <translation>部分消息可能已送达。</translation></message>
+  <message><source>Some of the next ones may have, too.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Some of these have none.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Some rows have fewer cells than the header. The missing cells are taken as empty.</source>
     <translation>部分行的单元格少于表头。缺少的单元格视为空。</translation></message>
+  <message><source>Some values may be masked substitutes, and %1 is protected. If they come from Samsa's masked output, they would be stored in place of the real values. To repair messages and keep their real values, use samsa replay --set.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Source and target are the same topic: its messages will be duplicated.</source>
     <translation>源和目标是同一个主题：其消息将被重复写入。</translation></message>
+  <message><source>Stop reading after this many seconds.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>That partitioner puts this key in partition %1.</source>
     <translation>该分区器会将此键放入分区 %1。</translation></message>
   <message><source>The client settings have enable.idempotence=false, so a retry may repeat messages or change their order, even without a crash.</source>
@@ -14339,6 +14618,10 @@
     <translation>控制台消费者将墓碑消息和文本“null”都输出为 null。这些消息将作为墓碑消息发送。</translation></message>
   <message><source>The consumer group %1, which failed on these messages, has no members: it will not read them until it runs again.</source>
     <translation>处理这些消息失败的消费者组 %1 没有成员：它再次运行之前不会读取这些消息。</translation></message>
+  <message><source>The dead letters of %1 are masked, including their error texts.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The dead letters of %1 were read from %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The exporting tool decoded it (%1), so the original bytes are not in the file.</source>
     <translation>导出工具已将其解码（%1），因此文件中没有原始字节。</translation></message>
   <message><source>The exporting tool decoded it with a schema, so the original bytes are not in the file. Export with samsa search, or with kcat -J without -s.</source>
@@ -14355,18 +14638,28 @@
     <translation>过滤器无法解码其中 %1 条消息：%2</translation></message>
   <message><source>The first %1 messages were checked. Sending stops if a later one cannot be changed.</source>
     <translation>已检查前 %1 条消息。如果之后有消息无法修改，发送将停止。</translation></message>
+  <message><source>The first messages may have arrived.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group %1, which stored how far sending had come, could not be deleted. It disappears when its offsets expire.</source>
     <translation>无法删除保存发送进度的组 %1。其偏移量过期后，该组会消失。</translation></message>
   <message><source>The headers that describe the failure are left out. The dead letters stay in %1.</source>
     <translation>描述失败的消息头会被省略。死信仍保留在 %1 中。</translation></message>
+  <message><source>The import %1 from standard input into %2 is unfinished since %3.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The input ends in the middle of a line. If the program that wrote it was stopped early, the last message is cut and others are missing.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The key changes, but each message goes back to its original partition, where the new key may not belong.</source>
     <translation>键会改变，但每条消息仍会回到原分区，新键可能不属于该分区。</translation></message>
   <message><source>The key does not fit %1: %2</source>
     <translation>键不符合 %1：%2</translation></message>
+  <message><source>The key of a tombstone has a value in another partition or under another schema ID, which stays in %1 (%2).</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The keys are masked but keep their partitions, so they will not be where a producer would put them.</source>
     <translation>键已脱敏但保留原分区，因此不会位于生产者会放置的位置。</translation></message>
   <message><source>The keys of %1 were placed by the %2 partitioner, but Samsa uses %3.</source>
     <translation>%1 的键由 %2 分区器分配，但 Samsa 使用 %3。</translation></message>
+  <message><source>The keys of tombstones have %1 values in other partitions or under other schema IDs, which stay in %2 (partitions: %3).</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The last header has no value.</source>
     <translation>最后一个消息头没有值。</translation></message>
   <message><source>The message at partition %1, offset %2 cannot be changed. A plan for it alone (--offsets %1:%2 --plan) says why.</source>
@@ -14375,6 +14668,8 @@
     <translation>分区 %1、偏移量 %2 处的消息无法脱敏。%3</translation></message>
   <message><source>The message at partition %1, offset %2 has schema ID %3, which the source's registry does not know and which means another schema on the target.</source>
     <translation>分区 %1、偏移量 %2 处的消息带有 Schema ID %3，源端的 Registry 不认识该 ID，而它在目标上表示另一个 Schema。</translation></message>
+  <message><source>The message at partition %1, offset %2 was not sent: %3</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The message is withheld, because it could not be masked.</source>
     <translation>该消息无法脱敏，因此不予显示。</translation></message>
   <message><source>The messages appear to carry schema IDs, which are sent unchanged. Samsa knows no schema registry for the target, so it could not check what they mean there.</source>
@@ -14387,6 +14682,10 @@
     <translation>%1 中最新的消息是使用 Schema 写入的。</translation></message>
   <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
     <translation>%1 中最新的值是二进制的：数字，或带 Schema 的短值。文本与它们不匹配，请为值选择 Subject 或 base64。</translation></message>
+  <message><source>The originals of some dead letters (%1) were already sent back through other dead letters: they will be duplicated.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The others did not.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
     <translation>%1 的分区数为 %2，而源为 %3，因此只有键相同的消息之间能保持顺序。</translation></message>
   <message><source>The position saved on the target has expired, so the one saved on this machine was used.</source>
@@ -14431,12 +14730,16 @@
     <translation>目标上不存在主题 %1。请检查名称，或让 Samsa 创建它（--create-topics）。</translation></message>
   <message><source>The topic accepts messages of at most %1 (max.message.bytes), the source up to %2: sending stops at the first one that is larger.</source>
     <translation>该主题接受的消息最大为 %1（max.message.bytes），而源最大为 %2：遇到第一条更大的消息时发送将停止。</translation></message>
-  <message><source>The topic accepts messages of at most %1 (max.message.bytes); one of these is %2.</source>
-    <translation>该主题接受的消息最大为 %1（max.message.bytes）；其中一条为 %2。</translation></message>
   <message><source>The value does not fit %1: %2</source>
     <translation>值不符合 %1：%2</translation></message>
+  <message><source>There is no example.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>可能还有更多，原因：%1。</translation></message>
+  <message><source>This input repeats messages that have already arrived (%1).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This input starts a new import, which may repeat messages of an earlier one.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>这既不是偏移量也不是时间。%1</translation></message>
   <message><source>This login may not use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
@@ -14447,16 +14750,28 @@
     <translation>时间戳不会保留：%1 会写入自己的时间戳（message.timestamp.type=LogAppendTime）。</translation></message>
   <message><source>To avoid that, copy the schemas too (--copy-schemas).</source>
     <translation>为避免这种情况，请同时复制 Schema（--copy-schemas）。</translation></message>
+  <message><source>To continue it, leave out the pipe and import %1 in place of the dash.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>To delete a key wherever it is, use samsa send --tombstone without a partition.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>To encode them, choose a subject (--encode).</source>
     <translation>如需编码，请选择 Subject（--encode）。</translation></message>
   <message><source>To follow it, choose that partitioner (--partitioner %1), or set partitioner=%2 in the target's client properties.</source>
     <translation>要与之保持一致，请选择该分区器（--partitioner %1），或在目标的客户端属性中设置 partitioner=%2。</translation></message>
-  <message><source>To follow it, set partitioner=%1 in the target's client properties.</source>
-    <translation>如需沿用，请在目标的客户端属性中设置 partitioner=%1。</translation></message>
   <message><source>To keep partitions, %1 needs %2; it has %3.</source>
     <translation>要保留分区，%1 需要 %2；现有 %3。</translation></message>
+  <message><source>To send all of this input anyway, give it a new name (--id).</source>
+    <translation type="unfinished"></translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>如仍要使用这些 ID 发送消息，请保留 ID（--keep-schema-ids）。</translation></message>
+  <message><source>To send the open ones back (--cause TEXT chooses one cause): %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Tombstones delete their keys in %1. Samsa looks for those keys while it sends, and then says what it has found.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topic</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
     <translation>“%2”的编码“%1”未知。请使用 base64，或省略此项。</translation></message>
   <message><source>Up to %1 of these messages had already been sent again by %2 (replay %3): they will be duplicated.</source>
@@ -14533,14 +14848,20 @@
     <translation>按脱敏后的键选择，使用 %1 分区器</translation></message>
   <message><source>comma-separated values</source>
     <translation>逗号分隔的值</translation></message>
+  <message><source>continue import %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>continue replay %1</source>
     <translation>继续重放 %1</translation></message>
   <message><source>continue the replay</source>
     <translation>继续重放</translation></message>
+  <message><source>copy %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>copy schemas</source>
     <translation>复制 Schema</translation></message>
   <message><source>create topic %1</source>
     <translation>创建主题 %1</translation></message>
+  <message><source>deletes</source>
+    <translation type="unfinished"></translation></message>
   <message><source>dropped, except those that name a schema</source>
     <translation>丢弃，指明 Schema 的除外</translation></message>
   <message><source>duplicates</source>
@@ -14555,6 +14876,8 @@
     <translation>第一条消息</translation></message>
   <message><source>format</source>
     <translation>格式</translation></message>
+  <message><source>found</source>
+    <translation type="unfinished"></translation></message>
   <message><source>from</source>
     <translation>来源</translation></message>
   <message><source>from %1</source>
@@ -14573,14 +14896,28 @@
     <translation>消息头</translation></message>
   <message><source>it began with another connection to the source, which gives other pseudonyms. Continue it with that connection, or forget it in Running tasks</source>
     <translation>它是通过另一个源连接开始的，该连接生成的假名不同。请用那个连接继续，或在“运行中的任务”中将其放弃</translation></message>
+  <message><source>it began with other options. Leave them out, and it continues as it began</source>
+    <translation type="unfinished"></translation></message>
   <message><source>it can be read only with print.timestamp=true and the default separators</source>
     <translation>只有使用 print.timestamp=true 和默认分隔符时才能读取</translation></message>
   <message><source>it ends in the middle of its %1</source>
     <translation>在其 %1 的中途结束</translation></message>
+  <message><source>it has no key, and %1 is compacted</source>
+    <translation type="unfinished"></translation></message>
   <message><source>it has no partition %1; its last is %2</source>
     <translation>没有分区 %1；最后一个分区是 %2</translation></message>
   <message><source>it has not been planned</source>
     <translation>尚未生成计划</translation></message>
+  <message><source>it has too many keys</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it is a tombstone, and Samsa can neither find its key in %1 (%2) nor tell which partitioner placed it. In another partition it would delete nothing, so give --partitioner or --partition</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it is too large to be read in full</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it was not confirmed</source>
+    <translation type="unfinished"></translation></message>
   <message><source>it was started for another cluster or with other settings: start a new one</source>
     <translation>它是针对其他集群或使用其他配置启动的：请重新开始</translation></message>
   <message><source>it was stopped before anything was sent</source>
@@ -14593,6 +14930,8 @@
     <translation>各行看起来是键后跟 JSON 值，如同 kcat -K、kafkactl 和 Kafka 控制台消费者的输出。%1</translation></message>
   <message><source>its lines look like keys followed by values, as kcat -K and kafkactl print them. %1</source>
     <translation>各行看起来是键后跟值，如同 kcat -K 和 kafkactl 的输出。%1</translation></message>
+  <message><source>its older messages are only in remote storage</source>
+    <translation type="unfinished"></translation></message>
   <message><source>its references are nested too deeply</source>
     <translation>其引用嵌套过深</translation></message>
   <message><source>its stored options are damaged, or a newer version of Samsa wrote them. Forget it in Running tasks and start a new one</source>
@@ -14601,6 +14940,8 @@
     <translation>kaf --output json 会改写 JSON：对字段排序并对大数舍入。如需精确的字节，请使用 --output json-each-row。</translation></message>
   <message><source>kcat could not decode it and left it out. Export with kcat -J without -s.</source>
     <translation>kcat 无法解码，已将其略去。请用不带 -s 的 kcat -J 导出。</translation></message>
+  <message><source>keep the input in %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>kept</source>
     <translation>保留</translation></message>
   <message><source>kept, because the keys do not show which partitioner placed them</source>
@@ -14609,16 +14950,22 @@
     <translation>键 Schema</translation></message>
   <message><source>keys</source>
     <translation>键</translation></message>
+  <message><source>keys with schema ID %1 could not be decoded</source>
+    <translation type="unfinished"></translation></message>
   <message><source>leave out duplicates</source>
     <translation>略过重复消息</translation></message>
   <message><source>left out, by %1</source>
     <translation>按 %1 略过</translation></message>
+  <message><source>line %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>line %1 of %2</source>
     <translation>%2 的第 %1 行</translation></message>
   <message><source>lines left</source>
     <translation>剩余行数</translation></message>
   <message><source>mask %1</source>
     <translation>对 %1 脱敏</translation></message>
+  <message numerus="yes"><source>masking withholds %Ln dead letter(s) of %1</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
   <message><source>matching</source>
     <translation>匹配条件</translation></message>
   <message><source>messages</source>
@@ -14639,6 +14986,8 @@
     <translation>新时间戳</translation></message>
   <message><source>new topic</source>
     <translation>新主题</translation></message>
+  <message><source>no dead letter in that range has the cause “%1”. To list the causes, run: samsa topic dead-letters %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>no line names the columns of this table, or its rows do not have as many cells as that line</source>
     <translation>没有任何一行给出此表格的列名，或各行的单元格数与该行不同</translation></message>
   <message><source>no message in that range matches</source>
@@ -14647,6 +14996,8 @@
     <translation>无</translation></message>
   <message><source>none that could be named, but the bytes differ</source>
     <translation>无法指出具体字段，但字节不同</translation></message>
+  <message><source>not found</source>
+    <translation type="unfinished"></translation></message>
   <message><source>nothing</source>
     <translation>无内容</translation></message>
   <message><source>offset %1</source>
@@ -14657,10 +15008,14 @@
     <translation>偏移量 %1 至 %2</translation></message>
   <message><source>on this %1 plan, the target has to be called %2</source>
     <translation>在此 %1 套餐中，目标必须命名为 %2</translation></message>
+  <message><source>only the first %1 dead letters of %2 were compared with those that were sent back</source>
+    <translation type="unfinished"></translation></message>
   <message><source>original</source>
     <translation>原始消息</translation></message>
   <message><source>partition %1 at offset %2: %3. Messages that the source has since deleted cannot be sent.</source>
     <translation>分区 %1，偏移量 %2：%3。源端此后已删除的消息无法发送。</translation></message>
+  <message><source>partition %1 of %2 was not read to its end (%3)</source>
+    <translation type="unfinished"></translation></message>
   <message><source>partition %1, offset %2</source>
     <translation>分区 %1，偏移量 %2</translation></message>
   <message><source>partition %1: %2</source>
@@ -14677,6 +15032,8 @@
     <translation>从源端读取 Schema %1</translation></message>
   <message><source>read the source's masking rules</source>
     <translation>读取源的脱敏规则</translation></message>
+  <message><source>reading it takes too long</source>
+    <translation type="unfinished"></translation></message>
   <message><source>register</source>
     <translation>注册</translation></message>
   <message><source>register a schema under %1</source>
@@ -14697,10 +15054,14 @@
     <translation>发送到 %1</translation></message>
   <message><source>size</source>
     <translation>大小</translation></message>
+  <message><source>some of its messages are damaged</source>
+    <translation type="unfinished"></translation></message>
   <message><source>speed</source>
     <translation>速度</translation></message>
   <message><source>start it with samsa replay, samsa import or the Copy page</source>
     <translation>请通过 samsa replay、samsa import 或“复制”页面启动</translation></message>
+  <message><source>stays</source>
+    <translation type="unfinished"></translation></message>
   <message><source>stopped</source>
     <translation>已停止</translation></message>
   <message><source>stopped after %1; it can be continued</source>
@@ -14731,6 +15092,8 @@
     <translation>过滤器</translation></message>
   <message><source>the key of a header</source>
     <translation>消息头的键</translation></message>
+  <message><source>the message at partition %1, offset %2 is a dead letter of a masked topic, and the plan did not announce masked messages. If you continue the copy, it masks them</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the messages were not read</source>
     <translation>消息未被读取</translation></message>
   <message><source>the offsets of %1 cannot be read</source>
@@ -14779,8 +15142,12 @@
     <translation>这看起来像导出的消息，但 Samsa 无法识别列“%1”。请删除该列，或将每行按值读取，作为 JSON 对象发送（--values）</translation></message>
   <message><source>this looks like kafkactl's YAML or kaf's text output. Export with kafkactl -o json or kaf --output json-each-row instead</source>
     <translation>这看起来是 kafkactl 的 YAML 或 kaf 的文本输出。请改用 kafkactl -o json 或 kaf --output json-each-row 导出</translation></message>
+  <message><source>this name belongs to an import with other input or options.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>this name belongs to another replay, from %1 to %2: choose a new name</source>
     <translation>此名称属于另一个从 %1 到 %2 的重放：请选择新名称</translation></message>
+  <message><source>this name belongs to another replay, which sends the dead letters in %1 back to their original topics: choose a new name</source>
+    <translation type="unfinished"></translation></message>
   <message><source>timestamps</source>
     <translation>时间戳</translation></message>
   <message><source>to</source>
@@ -14791,6 +15158,8 @@
     <translation>不变</translation></message>
   <message><source>unknown</source>
     <translation>未知</translation></message>
+  <message><source>unknown error</source>
+    <translation type="unfinished"></translation></message>
   <message><source>value schema</source>
     <translation>值 Schema</translation></message>
   <message><source>write PARTITION:OFFSET or PARTITION:FIRST-LAST, for example 0:5-9,2:17</source>
@@ -14807,10 +15176,20 @@
     <translation>“%1”不是 base64。</translation></message>
   <message><source>“%1” is not valid JSON.</source>
     <translation>“%1”不是有效的 JSON。</translation></message>
+  <message><source>“%1” matches %2 causes, and the dead letters of all of them are sent.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>“%1” must be a string.</source>
     <translation>“%1”必须是字符串。</translation></message>
   <message><source>“%1” must be a whole number.</source>
     <translation>“%1”必须是整数。</translation></message>
+  <message><source>“decodedKey” cannot be encoded: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>“decodedKey” or “decodedValue” differs from “key” or “value” (%1), and Samsa cannot tell which was edited. To send the decoded form, ask for it (--use-decoded). To send “key” and “value”, remove the decoded fields.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>“decodedKey” or “decodedValue” differs from “key” or “value” (%1). Samsa sends “key” and “value”. If you edited the decoded form, ask for it instead (--use-decoded).</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>“decodedValue” cannot be encoded: %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>“headers” is not valid JSON.</source>
     <translation>“headers”不是有效的 JSON。</translation></message>
   <message><source>“headers” must be a list of objects with “key” and “value”, or an object of names and values.</source>
@@ -14823,6 +15202,8 @@
     <translation>“timestamp”早于 1970 年。</translation></message>
   <message><source>“timestamp” must be a number of milliseconds since 1970, or a time like 2026-01-31T14:05:00Z.</source>
     <translation>“timestamp”必须是自 1970 年起的毫秒数，或形如 2026-01-31T14:05:00Z 的时间。</translation></message>
+  <message><source>“transaction” must be committed, aborted or open.</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ReplayCard</name>
@@ -15151,10 +15532,6 @@
 </context>
 <context>
   <name>SearchMessages</name>
-  <message numerus="yes"><source>%n message(s) could not be decoded</source>
-    <translation><numerusform>%n 条消息无法解码</numerusform></translation></message>
-  <message numerus="yes"><source>%n message(s) could not be masked and (is) withheld</source>
-    <translation><numerusform>%n 条消息无法脱敏，不予显示</numerusform></translation></message>
   <message><source>A condition, such as: value.total &gt; 100 and key == "o-17".</source>
     <translation>条件，例如：value.total &gt; 100 and key == "o-17"。</translation></message>
   <message><source>A long text is cut; `samsa search` prints all of it.</source>
@@ -15207,22 +15584,18 @@
     <translation>此主题有脱敏规则，因此搜索只能看到脱敏后的值。</translation></message>
   <message><source>Timestamp</source>
     <translation>时间戳</translation></message>
+  <message><source>Transaction</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
     <translation>使用分层存储时，也读取仅位于远程存储中的内容。</translation></message>
   <message><source>Withheld by masking. %1</source>
     <translation>因脱敏而不予显示。%1</translation></message>
-  <message><source>a list was too long to compare</source>
-    <translation>有列表过长，无法完整比较</translation></message>
   <message><source>give either a text or a condition, not both</source>
     <translation>请指定文本或条件，不能同时指定</translation></message>
   <message><source>it must be between 1 and %1</source>
     <translation>必须介于 1 和 %1 之间</translation></message>
-  <message><source>partition %1 could not be read completely (%2)</source>
-    <translation>未能完整读取分区 %1（%2）</translation></message>
-  <message><source>the oldest %1 offsets are in remote storage and were not searched (--remote reads them, which is slow and may be billed)</source>
-    <translation>最旧的 %1 个偏移量位于远程存储中，未被搜索（--remote 可读取它们，但速度慢且可能产生费用）</translation></message>
   <message><source>the search stopped after %1 s</source>
     <translation>搜索在 %1 秒后停止</translation></message>
   <message><source>the search stopped at its limit of %1</source>
@@ -15242,12 +15615,6 @@
     <translation>%1 个匹配项</translation></message>
   <message><source>%1 matches</source>
     <translation>%1 个匹配项</translation></message>
-  <message numerus="yes"><source>%1 message(s) could not be decoded: %2</source>
-    <translation><numerusform>%1 条消息无法解码：%2</numerusform></translation></message>
-  <message numerus="yes"><source>%1 more range(s) could not be read.</source>
-    <translation><numerusform>另有 %1 个范围无法读取。</numerusform></translation></message>
-  <message><source>Could not read %1 (%2).</source>
-    <translation>无法读取 %1（%2）。</translation></message>
   <message><source>No message in %1 contains this text, but it looks like a condition.</source>
     <translation>%1 中没有包含此文本的消息，但它看起来像是条件。</translation></message>
   <message><source>No message in %1 matches within these limits: %2.</source>
@@ -15258,14 +15625,10 @@
     <translation>没有结果</translation></message>
   <message><source>No results in local data</source>
     <translation>本地数据中没有结果</translation></message>
-  <message><source>No results in the messages that could be decoded</source>
-    <translation>可解码的消息中没有结果</translation></message>
-  <message><source>No results in the messages that could be read</source>
-    <translation>可读取的消息中没有结果</translation></message>
+  <message><source>No results in the messages that could be searched</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No results so far</source>
     <translation>暂无结果</translation></message>
-  <message><source>Older messages in remote storage were not searched.</source>
-    <translation>未搜索远程存储中较旧的消息。</translation></message>
   <message><source>Paused before remote storage.</source>
     <translation>已在读取远程存储之前暂停。</translation></message>
   <message><source>Reached the result limit.</source>
@@ -15278,8 +15641,6 @@
     <translation>已搜索所有消息。</translation></message>
   <message><source>Searched only local data.</source>
     <translation>只搜索了本地数据。</translation></message>
-  <message><source>Some values could not be read</source>
-    <translation>部分值无法读取</translation></message>
   <message><source>Stopped at the read limit. Continue reads the same amount again.</source>
     <translation>已达到读取上限并停止。“继续”会再读取同样的量。</translation></message>
   <message><source>Stopped before the end.</source>
@@ -15292,20 +15653,18 @@
     <translation>%2 最旧的 %1 个偏移量仅位于远程存储中。读取速度慢且可能产生费用。</translation></message>
   <message><source>The search failed: %1</source>
     <translation>搜索失败：%1</translation></message>
+  <message numerus="yes"><source>The search has %n more gap(s).</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
   <message><source>The search is incomplete.</source>
     <translation>搜索不完整。</translation></message>
   <message><source>The search stopped before the end of %1.</source>
     <translation>搜索在到达 %1 末尾之前停止。</translation></message>
   <message><source>Topic %1 of %2, %3 left.</source>
     <translation>第 %1 个主题，共 %2 个，剩余 %3。</translation></message>
+  <message><source>What is missing: %1.</source>
+    <translation>缺少的内容：%1。</translation></message>
   <message numerus="yes"><source>in %1 message(s).</source>
     <translation><numerusform>（共 %1 条消息）。</numerusform></translation></message>
-  <message><source>partition %1</source>
-    <translation>分区 %1</translation></message>
-  <message><source>partition %1 from offset %2</source>
-    <translation>分区 %1，自偏移量 %2 起</translation></message>
-  <message><source>partition %1, offsets %2 to %3</source>
-    <translation>分区 %1，偏移量 %2 至 %3</translation></message>
 </context>
 <context>
   <name>Secrets</name>
@@ -16271,12 +16630,10 @@
 </context>
 <context>
   <name>SkipMessage</name>
+  <message><source>%1 has no message at offset %2, which is a transaction marker or was removed by compaction. The group's next message is at offset %3</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 holds secrets of Kafka Connect, so skip the message without a copy</source>
     <translation>%1 包含 Kafka Connect 的机密，因此请直接跳过该消息，不要拷贝</translation></message>
-  <message><source>%1 is compacted and the message has no key; choose another topic</source>
-    <translation>%1 是压实主题，而该消息没有键；请选择其他主题</translation></message>
-  <message><source>%1 is compacted, so it keeps only the newest message with this key.</source>
-    <translation>%1 是压实主题，因此只保留具有此键的最新消息。</translation></message>
   <message><source>%1 is not named like a dead-letter topic, and its consumers will get the copy.</source>
     <translation>%1 的名称不像死信主题，其消费者将收到该拷贝。</translation></message>
   <message><source>%1 on %2</source>
@@ -16305,12 +16662,16 @@
     <translation>跳过使组卡住的消息</translation></message>
   <message><source>Skipped a message for %1</source>
     <translation>已为 %1 跳过一条消息</translation></message>
+  <message><source>The aborted messages from offset %1 on are passed too. A consumer with read_uncommitted, which is Java's default, receives them, and may be stuck on offset %1 instead.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The copy stays in %1.</source>
     <translation>拷贝仍保留在 %1 中。</translation></message>
   <message><source>The group has no offset in this partition yet. It will read every later message, whatever its auto.offset.reset says.</source>
     <translation>该组在此分区中还没有偏移量。无论 auto.offset.reset 如何设置，它都会读取之后的每条消息。</translation></message>
   <message><source>The group.</source>
     <translation>组。</translation></message>
+  <message><source>The message belongs to an aborted or open transaction, so only a consumer with read_uncommitted can be stuck on it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The message is copied to %1 first, from where it can be sent back.</source>
     <translation>该消息会先拷贝到 %1，之后可以从那里发回。</translation></message>
   <message><source>The message stays in %1, and other groups still read it.</source>
@@ -16335,8 +16696,8 @@
     <translation>从偏移量 %1 继续</translation></message>
   <message><source>names that begin with an underscore are for internal topics; choose another topic</source>
     <translation>以下划线开头的名称用于内部主题；请选择其他主题</translation></message>
-  <message><source>no committed message waits for the group in %1</source>
-    <translation>%1 中没有等待该组读取的已提交消息</translation></message>
+  <message><source>no message waits for the group in %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>on this cluster, the topic has to be called %1</source>
     <translation>在此集群上，该主题必须命名为 %1</translation></message>
   <message><source>partition %1 of %2, at offset %3</source>
@@ -16355,16 +16716,18 @@
     <translation>该组已越过 %2 的偏移量 %1，目前位于 %3</translation></message>
   <message><source>the group would get stuck on the copy; choose another topic, such as %1.DLT</source>
     <translation>该组会卡在拷贝上；请选择其他主题，例如 %1.DLT</translation></message>
+  <message><source>the group's next message in %1 is at offset %2, or at offset %3 if it reads only committed messages</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the group's next message in %1 is at offset %2; to skip several messages, reset its offsets instead</source>
     <translation>该组在 %1 中的下一条消息位于偏移量 %2；要跳过多条消息，请改为重置其偏移量</translation></message>
   <message><source>the masking rules are unknown: %1</source>
     <translation>脱敏规则未知：%1</translation></message>
   <message><source>the masking rules of %1 do not cover %2; choose a name such as %1.DLT, which they do</source>
     <translation>%1 的脱敏规则未涵盖 %2；请选择规则涵盖的名称，例如 %1.DLT</translation></message>
-  <message><source>the message at offset %1 no longer exists</source>
-    <translation>偏移量 %1 处的消息已不存在</translation></message>
   <message><source>the message at offset %1 was deleted, and %2 now begins at %3</source>
     <translation>偏移量 %1 处的消息已被删除，%2 现在从 %3 开始</translation></message>
+  <message><source>the message belongs to an aborted or open transaction, and a copy would count as committed; skip it without a copy</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the partition and the offset must be whole numbers, 0 or more</source>
     <translation>分区和偏移量必须是不小于 0 的整数</translation></message>
   <message><source>there is no partition %1</source>
@@ -16414,6 +16777,8 @@
     <translation>%1 是对象。请指定其中一个字段，如 %1.%2</translation></message>
   <message><source>%1 is compared as text because the other side is text, so '10' is less than '9'. To compare it by value, as ORDER BY does, write CAST(%1 AS DECIMAL).</source>
     <translation>由于另一侧是文本，%1 按文本比较，因此 '10' 小于 '9'。要像 ORDER BY 那样按数值比较，请写成 CAST(%1 AS DECIMAL)。</translation></message>
+  <message><source>%1 is neither in GROUP BY nor inside an aggregate, so its value comes from an arbitrary one of the combined rows.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 is neither true nor false. Compare it with a value</source>
     <translation>%1 既不是 true 也不是 false。请将其与某个值比较</translation></message>
   <message><source>%1 is not a path. Write it like $.lines[0].sku</source>
@@ -16428,8 +16793,6 @@
     <translation>%1 可能是自 1970 年起的秒数，也可能是以毫秒计的时长。要得到时间，请写 to_timestamp(x)；要得到时长的秒数，请写 x / 1000.0</translation></message>
   <message><source>%1 of the %2 sampled messages of %3 could not be read: %4</source>
     <translation>%3 的 %2 条样本消息中，有 %1 条无法读取：%4</translation></message>
-  <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
-    <translation><numerusform>%1 的 %Ln 条消息无法解码（%2）</numerusform></translation></message>
   <message><source>'%1' is neither true nor false</source>
     <translation>'%1' 既不是 true 也不是 false</translation></message>
   <message><source>'%1' is not a number. try_number(x) gives NULL for it</source>
@@ -16496,8 +16859,6 @@
     <translation><numerusform>%1 中有 %Ln 条消息的值不是对象，其字段为 NULL。</numerusform></translation></message>
   <message><source>The format is unknown. Use a schema file.</source>
     <translation>格式未知。请使用 Schema 文件。</translation></message>
-  <message><source>The latest values of %1 leave out %2 messages without a key.</source>
-    <translation>%1 的最新值不包含 %2 条没有键的消息。</translation></message>
   <message><source>The query goes through all of %1 again and again. It is faster to join on one of its columns, or to make the expression a column with WITH … AS MATERIALIZED.</source>
     <translation>查询在反复遍历整个 %1。按它的某一列连接，或用 WITH … AS MATERIALIZED 把表达式变成列，会更快。</translation></message>
   <message><source>The query has no rows.</source>
@@ -16554,8 +16915,6 @@
     <translation>一个表达式最多只能有 %1 项。请用括号分组，或使用 IN</translation></message>
   <message><source>an interval needs ORDER BY and RANGE in the same window, as in OVER (ORDER BY created RANGE INTERVAL '1 hour' PRECEDING)</source>
     <translation>使用时间间隔时，同一窗口中必须有 ORDER BY 和 RANGE，如 OVER (ORDER BY created RANGE INTERVAL '1 hour' PRECEDING)</translation></message>
-  <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
-    <translation><numerusform>未结束的事务挡住了 %1 在 %n 个分区中的最新消息</numerusform></translation></message>
   <message><source>brackets take one number. Write tags[0] for the first element, tags[-1] for the last, or tags-&gt;&gt;(n) for one that is calculated</source>
     <translation>方括号中只能写一个数字。第一个元素写作 tags[0]，最后一个写作 tags[-1]，位置需要计算时写作 tags-&gt;&gt;(n)</translation></message>
   <message><source>cannot tell whether there is a field %1, because %2</source>
@@ -16574,8 +16933,6 @@
     <translation>各月长短不一，因此月数只能与时间相加。请写成 INTERVAL '30 days'</translation></message>
   <message><source>name one topic, as in DESCRIBE orders</source>
     <translation>请指定一个主题，如 DESCRIBE orders</translation></message>
-  <message><source>partition %1 of %2 could not be read completely (%3)</source>
-    <translation>%2 的分区 %1 未能完整读取（%3）</translation></message>
   <message><source>reading stopped at the limit of %1</source>
     <translation>读取在达到 %1 的上限时停止</translation></message>
   <message><source>some messages of %1 were deleted while the query ran</source>
@@ -16584,10 +16941,6 @@
     <translation>列 %1 在查询各部分中的类型不同。请写出列名，不要使用 *</translation></message>
   <message><source>the expression takes too long</source>
     <translation>表达式耗时过长</translation></message>
-  <message numerus="yes"><source>the masks of %1 withhold %Ln message(s) (%2)</source>
-    <translation><numerusform>%1 的脱敏规则隐藏了 %Ln 条消息（%2）</numerusform></translation></message>
-  <message><source>the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow and may be billed)</source>
-    <translation>%2 最早的 %1 个偏移量位于远程存储（--remote 可读取它们，但速度慢且可能产生费用）</translation></message>
   <message><source>the parameter :%1 needs a value</source>
     <translation>参数 :%1 需要一个值</translation></message>
   <message><source>the parts of %1 and %2 have different types. Compare them one by one</source>
@@ -17685,6 +18038,8 @@
     <translation>无</translation></message>
   <message><source>not a text file</source>
     <translation>不是文本文件</translation></message>
+  <message><source>offsets also count the markers of transactions</source>
+    <translation type="unfinished"></translation></message>
   <message><source>only the first %1 groups are listed</source>
     <translation>只列出前 %1 个组</translation></message>
   <message><source>read %1</source>
@@ -18117,8 +18472,8 @@
     <translation>将创建空主题 %1。</translation></message>
   <message><source>The group.</source>
     <translation>组。</translation></message>
-  <message><source>The login needs the AlterConfigs operation on the topic. If Samsa is interrupted, the topic may keep the settings of the purge; they delete nothing.</source>
-    <translation>登录身份需要对该主题的 AlterConfigs 操作权限。如果 Samsa 被中断，主题可能保留清除期间的配置；这些配置不会删除任何内容。</translation></message>
+  <message><source>The login needs the AlterConfigs operation on the topic. If Samsa is closed or killed meanwhile, the topic may keep the settings of the purge; they delete nothing.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The messages that are only in remote storage will be permanently deleted.</source>
     <translation>仅存在于远程存储中的消息将被永久删除。</translation></message>
   <message><source>The name of the new topic.</source>
@@ -18255,8 +18610,6 @@
     <translation>查看主题 %1</translation></message>
   <message><source>each line must be NAME=VALUE, with a setting that the broker knows</source>
     <translation>每行都必须是 NAME=VALUE 形式，且为 Broker 能识别的配置</translation></message>
-  <message><source>first offsets now %1</source>
-    <translation>首个偏移量现为 %1</translation></message>
   <message><source>give a broker's ID, or "all" for the settings that all brokers share</source>
     <translation>请给出 Broker 的 ID，或用“all”表示所有 Broker 共用的配置</translation></message>
   <message><source>give at least one setting as NAME=VALUE</source>
@@ -18267,10 +18620,16 @@
     <translation>请给出 %1 的完整值</translation></message>
   <message><source>in %1, %2</source>
     <translation>在 %1 中，%2</translation></message>
+  <message><source>it already has %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>it applies to one topic, and cannot be combined with --before</source>
     <translation>只适用于单个主题，且不能与 --before 同时使用</translation></message>
   <message><source>it must be at least 1; leave it out for the broker's default</source>
     <translation>必须至少为 1；省略则使用 Broker 的默认值</translation></message>
+  <message><source>it now begins at %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>it was interrupted</source>
+    <translation type="unfinished"></translation></message>
   <message><source>line %1 is not NAME=VALUE</source>
     <translation>第 %1 行不是 NAME=VALUE 形式</translation></message>
   <message><source>no answer</source>
@@ -18289,6 +18648,8 @@
     <translation>未能删除所有消息（%1）</translation></message>
   <message><source>nothing yet</source>
     <translation>暂无</translation></message>
+  <message><source>offset %1 in partition %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>partition %1 could not be read (%2)</source>
     <translation>无法读取分区 %1（%2）</translation></message>
   <message><source>partition %1 ends at offset %2</source>
@@ -18360,8 +18721,6 @@
 </context>
 <context>
   <name>Trace</name>
-  <message><source>%1 was not read completely (%2)</source>
-    <translation>%1 未被完整读取（%2）</translation></message>
   <message><source>it is empty</source>
     <translation>内容为空</translation></message>
   <message><source>it is unknown which messages Samsa has sent again (%1)</source>
@@ -18370,12 +18729,6 @@
     <translation>此登录可见的主题中没有这样的名称</translation></message>
   <message><source>reading stopped at the limit of %1</source>
     <translation>读取在达到 %1 的上限时停止</translation></message>
-  <message><source>some values of %1 could not be decoded: %2</source>
-    <translation>%1 的部分值无法解码：%2</translation></message>
-  <message><source>the masks of %1 withhold a message that has the ID</source>
-    <translation>%1 的脱敏规则隐藏了一条含有该 ID 的消息</translation></message>
-  <message><source>the oldest %1 offsets of %2 are in remote storage</source>
-    <translation>%2 最早的 %1 个偏移量位于远程存储</translation></message>
   <message><source>the trace stopped after %1 messages with the ID</source>
     <translation>追踪在找到 %1 条含有该 ID 的消息后停止</translation></message>
   <message><source>the trace was stopped</source>
@@ -18451,6 +18804,8 @@
     <translation>最后以墓碑消息出现于 %1</translation></message>
   <message><source>Last seen in %1</source>
     <translation>最后出现于 %1</translation></message>
+  <message><source>Masked: %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No consumer is running. %1</source>
     <translation>没有正在运行的消费者。%1</translation></message>
   <message><source>No message with this ID was found</source>
@@ -19411,6 +19766,8 @@
     <translation>设置 %1 的密码</translation></message>
   <message><source>settings of %1</source>
     <translation>%1 的配置</translation></message>
+  <message><source>share groups</source>
+    <translation type="unfinished"></translation></message>
   <message><source>sizes on disk</source>
     <translation>磁盘占用</translation></message>
   <message><source>ssl.truststore.location in sasl.jaas.config</source>
@@ -19471,6 +19828,8 @@
 </context>
 <context>
   <name>models::Reason</name>
+  <message><source>${%1} has no value; set that variable for the command, or write the value itself</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 (at byte %2 of %3)</source>
     <translation>%1（位于第 %2 字节，共 %3 字节）</translation></message>
   <message><source>%1 (close the program that holds it, or check its permissions)</source>
@@ -19481,6 +19840,8 @@
     <translation>%1（请在启动集群前用“ulimit -n”提高上限）</translation></message>
   <message><source>%1 (reported by %2)</source>
     <translation>%1（报告方：%2）</translation></message>
+  <message><source>%1 and %2 differ; keep only one of them</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 and %2 may be the same account of Confluent Cloud. Name all accounts by their IDs, as samsa acl list shows them</source>
     <translation>%1 和 %2 可能是同一个 Confluent Cloud 账号。请按 samsa acl list 显示的 ID 指定所有账号</translation></message>
   <message><source>%1 at byte %2</source>
@@ -19541,6 +19902,8 @@
     <translation>%1 不是本机的地址（%2）；可用地址：%3</translation></message>
   <message><source>%1 is not an address of this machine; available addresses: %2</source>
     <translation>%1 不是本机的地址；可用地址：%2</translation></message>
+  <message><source>%1 is not used: %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 must be %2, not "%3".</source>
     <translation>配置 %1 必须是%2，不能是“%3”。</translation></message>
   <message><source>%1 must be %2.</source>
@@ -19575,6 +19938,8 @@
     <translation>%1；请将 samsa-supervisor 安装在本程序旁，或设置 SAMSA_SUPERVISOR</translation></message>
   <message><source>%1; run `gcloud auth application-default login` again</source>
     <translation>%1；请重新运行 `gcloud auth application-default login`</translation></message>
+  <message><source>%1; the cluster keeps its ports</source>
+    <translation type="unfinished"></translation></message>
   <message><source>'%1' is not a cipher suite</source>
     <translation>“%1”不是密码套件</translation></message>
   <message><source>'%1' is not a security protocol</source>
@@ -19647,16 +20012,24 @@
     <translation>数据在记录批次的中间结束。</translation></message>
   <message><source>The listener %1 needs a certificate: either ssl.keystore.location, a PEM file with key and certificates, or ssl.keystore.certificate.chain with ssl.keystore.key.</source>
     <translation>监听器 %1 需要证书：请设置 ssl.keystore.location（包含密钥和证书的 PEM 文件），或同时设置 ssl.keystore.certificate.chain 和 ssl.keystore.key。</translation></message>
+  <message><source>The login comes from %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The other nodes are running.</source>
     <translation>其他节点正在运行。</translation></message>
   <message><source>The setting %1 is given twice; keep one of the two lines.</source>
     <translation>配置 %1 出现了两次；请只保留其中一行。</translation></message>
+  <message><source>The settings are those of the profile %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The value of %1 ends before its #. If the rest belongs to it, add quotes.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>There is no per-listener setting %1.</source>
     <translation>没有针对单个监听器的配置 %1。</translation></message>
   <message><source>There is no setting %1.</source>
     <translation>没有配置 %1。</translation></message>
   <message><source>There is no setting %1. Did you mean %2?</source>
     <translation>没有配置 %1。是否要输入 %2？</translation></message>
+  <message><source>These values come from the environment: %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Value must be at least %1</source>
     <translation>值不得小于 %1</translation></message>
   <message><source>Value must be between %1 and %2 or equal to -1</source>
@@ -19907,8 +20280,6 @@
     <translation>其引擎是 %1</translation></message>
   <message><source>its entry is not one of Samsa's</source>
     <translation>其条目不是 Samsa 创建的</translation></message>
-  <message><source>its first port is %1</source>
-    <translation>其第一个端口是 %1</translation></message>
   <message><source>its leader has messages up to offset %1 only: those after it were lost</source>
     <translation>其 Leader 只有截至偏移量 %1 的消息：之后的消息已丢失</translation></message>
   <message><source>its leader is not responding</source>
@@ -19917,6 +20288,8 @@
     <translation>其长度与保存的长度不符</translation></message>
   <message><source>its master password was changed in another window: unlock it again</source>
     <translation>其主密码已在另一个窗口中更改：请重新解锁</translation></message>
+  <message><source>its placeholders refer to each other, or are too many</source>
+    <translation type="unfinished"></translation></message>
   <message><source>its timestamp is 0, which the client library would replace with the current time</source>
     <translation>其时间戳为 0，客户端库会将其替换为当前时间</translation></message>
   <message><source>killed</source>
@@ -19929,6 +20302,8 @@
     <translation>无法初始化 libcurl</translation></message>
   <message><source>line %1 has a \u without four hexadecimal digits after it; write a backslash as \\</source>
     <translation>第 %1 行的 \u 后面没有四位十六进制数字；反斜杠请写作 \\</translation></message>
+  <message><source>line %1 has more than HOST:PORT,...; a comment starts with #</source>
+    <translation type="unfinished"></translation></message>
   <message><source>list %1: %2</source>
     <translation>列出 %1：%2</translation></message>
   <message><source>listen on %1: %2</source>
@@ -19979,8 +20354,8 @@
     <translation>节点 %1 未能就绪（%2）；它没有任何输出</translation></message>
   <message><source>node %1 cannot start: %2. Run 'samsa cluster up %3' with a different --listen, or with '--listen localhost' to listen on this machine only</source>
     <translation>节点 %1 无法启动：%2。请换一个 --listen 运行“samsa cluster up %3”，或使用“--listen localhost”仅在本机监听</translation></message>
-  <message><source>node %1 cannot start: %2. Stop that program (find it with 'ss -ltnp sport = :%3'), or recreate the cluster on different ports: 'samsa cluster down %4 --delete', then 'up' with --port</source>
-    <translation>节点 %1 无法启动：%2。请停止该程序（可用“ss -ltnp sport = :%3”查找），或在其他端口上重新创建集群：先运行“samsa cluster down %4 --delete”，再带 --port 运行“up”</translation></message>
+  <message><source>node %1 cannot start: %2. Stop that program (find it with 'ss -ltnp sport = :%3'), or move the stopped cluster to free ports with 'samsa cluster up %4 --port 0', which keeps its data</source>
+    <translation type="unfinished"></translation></message>
   <message><source>node %1 is not %2: it is %3</source>
     <translation>节点 %1 的状态不是“%2”，而是“%3”</translation></message>
   <message><source>node %1 was not started: %2</source>
@@ -20011,6 +20386,8 @@
     <translation>只有 librdkafka 支持 %1</translation></message>
   <message><source>only librdkafka supports the setting %1</source>
     <translation>只有 librdkafka 支持配置 %1</translation></message>
+  <message><source>only the application can read its classpath; write the path of the file</source>
+    <translation type="unfinished"></translation></message>
   <message><source>open %1: %2</source>
     <translation>打开 %1：%2</translation></message>
   <message><source>out of memory</source>
@@ -20019,6 +20396,8 @@
     <translation>分区 %1 没有 Leader</translation></message>
   <message><source>paused</source>
     <translation>已暂停</translation></message>
+  <message><source>port %1 belongs to the cluster's schema registry</source>
+    <translation type="unfinished"></translation></message>
   <message><source>port %1 is in use by another program</source>
     <translation>端口 %1 已被其他程序占用</translation></message>
   <message><source>port %1 leaves no room for the other brokers' ports</source>
@@ -20135,6 +20514,12 @@
     <translation>某个批次的校验和错误</translation></message>
   <message><source>the client ID is missing</source>
     <translation>缺少客户端 ID</translation></message>
+  <message><source>the cluster '%1' cannot move to other ports, because it sets %2; change the ports in that setting instead</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the cluster '%1' cannot move to other ports, because its dynamic quorum stores the controllers' addresses</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the cluster '%1' cannot move to other ports, because its snapshot '%2' has a dynamic quorum, which stores the controllers' addresses; delete that snapshot first</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the cluster '%1' exists and %2; remove it with 'samsa cluster down %1 --delete', or choose another name</source>
     <translation>集群“%1”已存在（%2）；请用“samsa cluster down %1 --delete”将其删除，或选择其他名称</translation></message>
   <message><source>the cluster '%1' exists and has %2 brokers, not %3; 'samsa cluster add %1' adds one, 'samsa cluster down %1 --delete' removes the cluster</source>
@@ -20147,6 +20532,8 @@
     <translation>集群“%1”未启用安全保护</translation></message>
   <message><source>the cluster '%1' is running with different settings; run 'samsa cluster down %1' first</source>
     <translation>集群“%1”正以不同的配置运行；请先运行“samsa cluster down %1”</translation></message>
+  <message><source>the cluster '%1' is running, and its first port is %2; to move it, run 'samsa cluster down %1' first, which keeps its data</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the cluster '%1' is running; run 'samsa cluster down %1' first</source>
     <translation>集群“%1”正在运行；请先运行“samsa cluster down %1”</translation></message>
   <message><source>the cluster '%1' runs Apache Kafka: raise its feature levels with Kafka's own 'bin/kafka-features.sh --bootstrap-server %2 upgrade'</source>
@@ -20199,6 +20586,8 @@
     <translation>密钥库中没有带私钥的证书</translation></message>
   <message><source>the listener %1 already exists; choose a different name</source>
     <translation>监听器 %1 已存在；请选择其他名称</translation></message>
+  <message><source>the listener %1 cannot move, because port %2 is forwarded to its port %3; give it other ports with --listen</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the login did not finish</source>
     <translation>登录未完成</translation></message>
   <message><source>the login module is not followed by 'required'</source>
@@ -20225,6 +20614,8 @@
     <translation>证书的主体是其完整名称</translation></message>
   <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
     <translation>配置文件 %1 没有自己的密钥，而可用于获取密钥的 AWS 命令行工具未安装</translation></message>
+  <message><source>the profiles %1 connect differently; name one in this variable for the command, or remove the others from the text</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the provider returned %1</source>
     <translation>服务商返回了 %1</translation></message>
   <message><source>the proxy could not reach it</source>
@@ -20239,6 +20630,8 @@
     <translation>代理要求提供用户名和密码</translation></message>
   <message><source>the proxy's rules forbid this server</source>
     <translation>代理的规则禁止访问此服务器</translation></message>
+  <message><source>the quotes in line %1 do not match</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the realm's Kerberos servers are not responding</source>
     <translation>该领域的 Kerberos 服务器无响应</translation></message>
   <message><source>the response is too large</source>
@@ -20275,8 +20668,12 @@
     <translation>该值不被接受</translation></message>
   <message><source>the value is too large to be shown as JSON</source>
     <translation>值过大，无法显示为 JSON</translation></message>
+  <message><source>the value is too long</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the vault is locked</source>
     <translation>保险库已锁定</translation></message>
+  <message><source>there is a login, but no protocol for it; add a line such as KAFKA_SECURITY_PROTOCOL=SASL_SSL</source>
+    <translation type="unfinished"></translation></message>
   <message><source>there is no block of free ports from %1 to %2; specify a port with --port</source>
     <translation>%1 到 %2 之间没有连续的空闲端口；请用 --port 指定端口</translation></message>
   <message><source>there is no cluster named '%1'; 'samsa cluster list' shows existing clusters, 'samsa cluster up %1' creates one</source>
@@ -20295,6 +20692,8 @@
     <translation>没有分层存储</translation></message>
   <message><source>there is no vault</source>
     <translation>没有保险库</translation></message>
+  <message><source>these belong to different clusters; keep only the variables of one</source>
+    <translation type="unfinished"></translation></message>
   <message><source>these messages have been deleted</source>
     <translation>这些消息已被删除</translation></message>
   <message><source>these messages have since been deleted</source>
@@ -20309,6 +20708,8 @@
     <translation>此文件不是 Samsa 保险库</translation></message>
   <message><source>this file is too large to be a vault</source>
     <translation>此文件过大，不可能是保险库</translation></message>
+  <message><source>this file with the login cannot be read</source>
+    <translation type="unfinished"></translation></message>
   <message><source>this is not a PKCS#12 key store; convert a Java key store with: keytool -importkeystore -deststoretype PKCS12</source>
     <translation>这不是 PKCS#12 密钥库；Java 密钥库可用以下命令转换：keytool -importkeystore -deststoretype PKCS12</translation></message>
   <message><source>this is not a PKCS#12 store: %1</source>
@@ -23426,8 +23827,8 @@
     <translation>客户端配置</translation></message>
   <message><source>Paste anything</source>
     <translation>粘贴任意内容</translation></message>
-  <message><source>Paste anything: an address, a client.properties file, a connection string or Heroku's variables. You can also drop a file here.</source>
-    <translation>可粘贴任意内容：地址、client.properties 文件、连接字符串或 Heroku 的变量。也可以将文件拖放到此处。</translation></message>
+  <message><source>Paste anything: an address, a connection string, or a client.properties, application.yml or .env file. You can also drop a file here.</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::connections::PemField</name>
@@ -24410,8 +24811,8 @@
     <translation>后退或前进若干条消息</translation></message>
   <message><source>a point in time</source>
     <translation>某个时间点</translation></message>
-  <message numerus="yes"><source>all partitions with offsets (%n)</source>
-    <translation><numerusform>所有有偏移量的分区（%n）</numerusform></translation></message>
+  <message><source>all topics in which the group has offsets</source>
+    <translation type="unfinished"></translation></message>
   <message><source>an offset, the same for each partition</source>
     <translation>某个偏移量，各分区相同</translation></message>
   <message numerus="yes"><source>and %n more</source>
@@ -25702,8 +26103,8 @@
     <translation>集群会获得自己的 CA、证书以及用户 admin 和 alice。此窗口自动以 admin 登录。</translation></message>
   <message><source>The folder with libs/. Empty: Samsa's own brokers.</source>
     <translation>含 libs/ 的文件夹。留空则使用 Samsa 自带的 Broker。</translation></message>
-  <message><source>The other brokers use the next ports. Ports stay the same for as long as the cluster exists.</source>
-    <translation>其他 Broker 依次使用后续端口。只要集群存在，端口就保持不变。</translation></message>
+  <message><source>The other brokers use the next ports. The cluster keeps its ports unless you move it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Use 1 to 64 letters, digits, “.”, “_” and “-”. Do not start with “.” or “-”.</source>
     <translation>请使用 1 到 64 个字母、数字、“.”、“_”和“-”，且不要以“.”或“-”开头。</translation></message>
   <message><source>automatic</source>
@@ -26550,6 +26951,8 @@
     <translation>此字段已脱敏。请显示原始值后再查找，或将该值输入查询。</translation></message>
   <message><source>This field is masked. Show the originals to follow its value.</source>
     <translation>此字段已脱敏。请先显示原始值，再追踪它。</translation></message>
+  <message><source>This is a dead letter of a masked topic. Choose Show originals first</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This key is masked. Show the originals to see its history.</source>
     <translation>此键已脱敏。显示原始值后可查看其历史。</translation></message>
   <message><source>This key is too long to search for.</source>

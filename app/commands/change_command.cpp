@@ -34,27 +34,15 @@ constexpr unsigned kInterruptGraceSeconds = 1;
 
 /// `unseenText` is the plan, if it has not been printed on the terminal yet.
 models::Result<void> askUser(const Plan& plan, const QString& unseenText) {
-    if (!common::canAsk())
+    const bool needsName = !plan.typeToConfirm.isEmpty();
+    const QString question =
+        needsName ? Text::tr("To confirm, type '%1':").arg(plan.typeToConfirm) : Text::tr("%1? [y/N]").arg(plan.action);
+    const auto answer = common::ask(question, unseenText + u'\n');
+    if (!answer)
         return models::fail(ErrorCode::Refused, {}, Text::tr("nothing was changed; add --yes to apply this plan"));
-    std::fprintf(stderr, "%s\n", qUtf8Printable(unseenText));
-    if (plan.typeToConfirm.isEmpty()) {
-        const QString answer = common::ask(Text::tr("%1? [y/N]").arg(plan.action)).trimmed().toLower();
-        if (answer == u"y" || answer == u"yes")
-            return {};
-    } else if (common::ask(Text::tr("To confirm, type '%1':").arg(plan.typeToConfirm)).trimmed() ==
-               plan.typeToConfirm.trimmed()) {
+    if (needsName ? *answer == plan.typeToConfirm.trimmed() : common::isYes(*answer))
         return {};
-    }
     return models::fail(ErrorCode::Refused, {}, Text::tr("not confirmed; nothing was changed"));
-}
-
-void cancelApplying(models::workbench::Cluster& cluster) {
-    common::printToStderr(Text::tr("interrupted; the change may have been applied, see 'samsa audit list'"));
-    platform::startThread("deadline", [] {
-        std::this_thread::sleep_for(std::chrono::seconds(kInterruptGraceSeconds));
-        platform::ProgramEnd::abandon(kInterrupted);
-    });
-    cluster.cancel();
 }
 
 void stopApplying(models::workbench::Cluster& cluster, const Plan& plan, InterruptGate& gate) {

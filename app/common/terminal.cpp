@@ -34,16 +34,21 @@ bool canAsk() {
     return platform::isTerminal(platform::kStandardInput) && platform::isTerminal(platform::kStandardError);
 }
 
-QString ask(const QString& question) {
-    return QString::fromStdString(platform::readAnswer(models::serdes::safeText(question).toStdString() + ' '));
+std::optional<QString> ask(const QString& question, const QString& preface) {
+    const std::string text = (preface + models::serdes::safeText(question) + u' ').toStdString();
+    const auto answer = canAsk() ? std::optional(platform::readAnswer(text)) : platform::readTerminalAnswer(text);
+    if (!answer)
+        return std::nullopt;
+    return QString::fromStdString(*answer).trimmed();
+}
+
+bool isYes(const QString& answer) {
+    return answer.toLower() == u"y" || answer.toLower() == u"yes";
 }
 
 bool continuesAfterWarnings() {
-    const auto answer = platform::readTerminalAnswer(Text::tr("Continue? [y/N]").toStdString() + ' ');
-    if (!answer)
-        return true;
-    const QString word = QString::fromStdString(*answer).trimmed().toLower();
-    return word == u"y" || word == u"yes";
+    const auto answer = ask(Text::tr("Continue? [y/N]"));
+    return !answer || isYes(*answer);
 }
 
 models::Result<QByteArray> askSecret(const QString& question) {

@@ -3,6 +3,8 @@
 
 #include "models/base/error.h"
 
+#include <optional>
+
 namespace app::common {
 
 /// Sets what messages begin with; the default is "samsa". `prefix` must outlive the program's messages.
@@ -12,10 +14,11 @@ void printToStderr(const QString& text);
 
 /// Whether a person can read a question on standard error and answer it on standard input.
 bool canAsk();
-/// Asks on standard error and returns the line that was typed. It is empty at the end of input.
-QString ask(const QString& question);
-/// Asks on the controlling terminal whether to continue after warnings, even if standard input is a pipe. A script has
-/// no terminal and has had its warnings, so the answer is then yes.
+/// Asks on the terminal, even if standard input is a pipe, and returns the trimmed answer. Returns nothing if there is
+/// no terminal. `preface` is printed first, and must be safe for a terminal.
+std::optional<QString> ask(const QString& question, const QString& preface = {});
+bool isYes(const QString& answer);
+/// Asks whether to continue after warnings. A script has no terminal and has had its warnings, so it continues.
 bool continuesAfterWarnings();
 /// Asks on the controlling terminal without echo. Locked if there is no terminal.
 models::Result<QByteArray> askSecret(const QString& question);

@@ -146,9 +146,8 @@ private slots:
                 return std::ranges::count(operation.parameters, name, &models::operations::Parameter::name) > 0;
             };
             QVERIFY2(!takes(u"allow-masked"_s) || tests::isSendingDoor(operation.id), qPrintable(operation.id));
-            // These two count messages and show examples, so they have no result that could be "nothing found".
-            const bool summarizes = operation.id == u"topic profile" || operation.id == u"topic dead-letters";
-            QVERIFY2(!takes(u"show-originals"_s) || summarizes || tests::isReadingDoor(operation.id),
+            const bool asksKsql = operation.id == u"ksql query"; // The rows are ksqlDB's, and Samsa reads no topic.
+            QVERIFY2(!operation.query || !takes(u"show-originals"_s) || asksKsql || tests::isReadingDoor(operation.id),
                      qPrintable(operation.id));
         }
     }

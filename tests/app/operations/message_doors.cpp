@@ -52,6 +52,12 @@ Outcome throughSend(const Sending& sending) {
     return runLine(sending, u"samsa send -t %1 %2"_s.arg(sending.topic, options));
 }
 
+Outcome throughPipedSend(const Sending& sending) {
+    QString options = fileOptions(keyToEncode(sending), sending.message.value);
+    options.replace(u"--value-file value"_s, u"--value-file -"_s);
+    return runLine(sending, u"cat value | samsa message send -t %1 %2"_s.arg(sending.topic, options));
+}
+
 Outcome throughTopicSend(const Sending& sending) {
     const QString options = fileOptions(sending.message.key, sending.message.value);
     return runLine(sending, u"samsa topic send %1 %2"_s.arg(sending.topic, options));
@@ -105,7 +111,7 @@ Outcome throughDeadLetters(const Sending& sending) {
 Outcome throughCompose(const Sending& sending) {
     using compose::PartFormat;
     WindowDoor window(workbench::Services::localKey(u"dev"_s));
-    auto started = compose::startDraft(window.session->config(), sending.topic);
+    auto started = compose::startDraft(window.session->config().client, sending.topic);
     if (!started)
         return {-1, {}, started.error().toString().toUtf8()};
     compose::Draft& draft = started->draft;
@@ -195,6 +201,7 @@ Outcome throughSearchOfWindow(const Reading& reading) {
 const QList<SendingDoor>& sendingDoors() {
     static const QList<SendingDoor> doors{
         {.name = u"send"_s, .command = u"send"_s, .encodes = true, .send = throughSend},
+        {.name = u"message send -"_s, .command = u"message send"_s, .encodes = true, .send = throughPipedSend},
         {.name = u"topic send"_s, .command = u"topic send"_s, .send = throughTopicSend},
         {.name = u"produce"_s, .command = u"produce"_s, .encodes = true, .send = throughProduce},
         {.name = u"import FILE"_s, .command = u"import"_s, .send = throughImport},
@@ -225,8 +232,8 @@ const QList<ReadingDoor>& readingDoors() {
 }
 
 bool isSendingDoor(const QString& command) {
-    // `message send` is the long name of `send`. The others write stored batches, or one stored message, unchanged.
-    const QStringList withoutRow{u"message send"_s, u"backup restore"_s, u"group skip"_s, u"connector skip"_s};
+    // These cannot be given a message. They write stored ones unchanged, and have tests of their own.
+    const QStringList withoutRow{u"backup restore"_s, u"group skip"_s, u"connector skip"_s};
     return withoutRow.contains(command) || std::ranges::count(sendingDoors(), command, &SendingDoor::command) > 0;
 }
 
