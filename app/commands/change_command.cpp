@@ -45,6 +45,15 @@ models::Result<void> askUser(const Plan& plan, const QString& unseenText) {
     return models::fail(ErrorCode::Refused, {}, Text::tr("not confirmed; nothing was changed"));
 }
 
+void cancelApplying(models::workbench::Cluster& cluster) {
+    common::printToStderr(Text::tr("interrupted; the change may have been applied, see 'samsa audit list'"));
+    platform::startThread("deadline", [] {
+        std::this_thread::sleep_for(std::chrono::seconds(kInterruptGraceSeconds));
+        platform::ProgramEnd::abandon(kInterrupted);
+    });
+    cluster.cancel();
+}
+
 void stopApplying(models::workbench::Cluster& cluster, const Plan& plan, InterruptGate& gate) {
     if (plan.change && plan.change->isLongRunning()) {
         common::printToStderr(Text::tr("stopping after the current step; interrupt again to exit at once"));
