@@ -1,5 +1,6 @@
 #include "app/container/data_folders.h"
 
+#include "app/container/listeners.h"
 #include "embedded-broker/base/java_properties.h"
 #include "embedded-broker/cluster/files.h"
 #include "embedded-broker/platform/system.h"
@@ -142,6 +143,36 @@ Result<void> checkUsable(const std::string& folder) {
     return {};
 }
 
+/// Whether the node that wrote the folder was the only voter. Kafka and Samsa both list the voters of a fixed quorum.
+bool wasOnlyVoter(const std::string& folder) {
+    const auto state = broker::cluster::readFile(folder + "/__cluster_metadata-0/quorum-state", 4096).value_or("");
+    return state.contains(fmt::format(R"("currentVoters":[{{"voterId":{}}}])", storedProperty(folder, "node.id")));
+}
+
+/// Among other voters, the metadata of such a node would be overwritten, or mixed with that of another cluster.
+Result<void> checkQuorum(const std::string& folder, NodeSettings& node) {
+    if (!wasOnlyVoter(folder))
+        return {};
+    const auto voters = votersIn(node.settings);
+    const auto own = std::ranges::find(voters, std::to_string(node.id), &Listener::name);
+    const std::string clusterId = storedProperty(folder, "cluster.id");
+    const bool isForZooKeeper = !node.zooKeeper.empty(); // In other files, the roles would have to change too.
+    if (own != voters.end() && voters.size() == 1) {
+        if (isForZooKeeper && !node.isAlone())
+            node.notes.push_back(fmt::format("Brokers that join this one need the line  CLUSTER_ID: {}", clusterId));
+        return {};
+    }
+    std::string advice = fmt::format("{} holds the data of a node that was the only controller of its cluster, so it "
+                                     "cannot join other controllers. Nothing was changed. Give it a new volume. If you "
+                                     "have mounted none, 'docker compose up --renew-anon-volumes' does that.",
+                                     folder);
+    if (own != voters.end() && isForZooKeeper)
+        advice += fmt::format(" To keep this data instead, give the other brokers new volumes, and every broker these "
+                              "lines:\n\n    KAFKA_CONTROLLER_QUORUM_VOTERS: {}@{}:{}\n    CLUSTER_ID: {}\n",
+                              own->name, own->host, own->port, clusterId);
+    return fail(ErrorCode::InvalidArgument, advice);
+}
+
 /// Returns the folder to use instead of `given`, which the settings name.
 std::string replacementOf(const std::string& given, const std::string& best, const Volumes& volumes,
                           NodeSettings& node) {
@@ -188,9 +219,15 @@ Result<void> chooseDataFolders(const Container& container, NodeSettings& node) {
 
     for (const auto& folder : node.logDirectories) {
         TRY(checkUsable(folder));
-        node.notes.push_back(fmt::format("The data is in {}, which is {} a volume of yours.", folder,
-                                         volumes.keep(folder) ? "in" : "not in"));
+        TRY(checkQuorum(folder, node));
+        node.notes.push_back(
+            volumes.keep(folder)
+                ? fmt::format("The data is in {}, which is in a volume of yours.", folder)
+                : fmt::format("The data is in {}, which is not in a volume of yours. To keep it, mount one there.",
+                              folder));
     }
+    if (const std::string metadata = valueOf(settings, "metadata.log.dir"); !metadata.empty())
+        TRY(checkQuorum(metadata, node));
     for (const auto& folder : usual)
         if (hasData(folder) && std::ranges::count(node.logDirectories, folder) == 0)
             node.notes.push_back(fmt::format("Warning: {} also has data, which is not used.", folder));

@@ -5,8 +5,8 @@
 
 namespace app::container {
 
-/// Sets the node's log directories. It refuses one that holds ZooKeeper's kind of data or cannot be written to, and
-/// leaves no file behind.
+/// Sets the node's log directories. It refuses one that holds ZooKeeper's kind of data, cannot be written to, or
+/// does not fit the quorum. It leaves no file behind.
 broker::Result<void> chooseDataFolders(const Container& container, NodeSettings& node);
 /// Returns a value of the folder's meta.properties, or an empty text.
 std::string storedProperty(const std::string& folder, std::string_view name);

@@ -152,6 +152,16 @@ void chooseInterBrokerListener(Settings& settings, const Listeners& listeners) {
         settings.try_emplace("inter.broker.listener.name", "INTERNAL");
 }
 
+/// As in Kafka, a published port does not lead to such a listener, even though the container is healthy.
+void warnOfLoopback(NodeSettings& node, const Listeners& listeners) {
+    for (const auto& each : listeners)
+        if (isLoopback(each.host) && !each.hasName(controllerListener(node.settings)))
+            node.notes.push_back(fmt::format("Warning: the listener {0} is bound to {1}, so a published port does not "
+                                             "reach it. If clients outside the container use it, write "
+                                             "{0}://0.0.0.0:{2} in KAFKA_LISTENERS.",
+                                             each.name, each.host, each.port));
+}
+
 /// The advertised address is often a port of the host, which the container cannot reach. The node then gets a listener
 /// on the loopback address, but only beside one that also needs no login. Brokers that reach each other need none.
 void addInsideListener(const Container& container, NodeSettings& node, Listeners& listeners, Listeners& advertised) {
@@ -249,6 +259,7 @@ Result<void> completeListeners(const Container& container, NodeSettings& node) {
     if (node.hasRegistry && (std::get<0>(rank(listeners.front())) || std::get<1>(rank(listeners.front()))))
         return fail(ErrorCode::Unsupported,
                     "SAMSA_REGISTRY needs a broker with a PLAINTEXT listener. Add one, or remove the variable.");
+    warnOfLoopback(node, listeners);
     addInsideListener(container, node, listeners, advertised);
     settings["listeners"] = listOf(listeners);
     settings["advertised.listeners"] = listOf(advertised);

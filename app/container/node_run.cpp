@@ -12,12 +12,13 @@
 #include "embedded-broker/cluster/path_values.h"
 #include "embedded-broker/cluster/secrets.h"
 #include "embedded-broker/cluster/settings_check.h"
-#include "embedded-broker/platform/own_program.h"
 #include "embedded-broker/platform/process.h"
 #include "embedded-broker/platform/thread.h"
 #include "embedded-broker/settings/values.h"
+#include "embedded-broker/tools/create_topics.h"
 
 #include <cerrno>
+#include <cstdio>
 #include <filesystem>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -34,8 +35,6 @@ namespace {
 
 /// Containers that are given no ID must agree on one.
 constexpr const char* kDefaultClusterId = "U2Ftc2EgY29udGFpbmVycw";
-/// The random ID of a node that no other can join begins with this.
-constexpr std::string_view kLoneIdPrefix = "Solo";
 constexpr std::uint16_t kRegistryPort = 8081;
 constexpr int kLogPauseMs = 100;
 
@@ -56,23 +55,15 @@ std::string formatOption(const char* name) {
 Result<std::string> clusterIdOf(const Container& container, const NodeSettings& node) {
     if (auto given = container.variable("CLUSTER_ID"); !given.empty())
         return given;
-    for (const auto& folder : node.logDirectories) {
-        const std::string stored = storedProperty(folder, "cluster.id");
-        if (stored.starts_with(kLoneIdPrefix) && !node.isOnlyController())
-            return fail(ErrorCode::InvalidArgument,
-                        fmt::format("{} holds the data of a broker that ran as a cluster of its own, so it cannot join "
-                                    "the others. Nothing was changed. Give it a new volume. If you have mounted none, "
-                                    "'docker compose up --renew-anon-volumes' does that.",
-                                    folder));
-        if (!stored.empty())
+    for (const auto& folder : node.logDirectories)
+        if (auto stored = storedProperty(folder, "cluster.id"); !stored.empty())
             return stored;
-    }
     for (const std::string& proposed : {formatOption("cluster-id"), node.proposedClusterId})
         if (!proposed.empty())
             return proposed;
     if (!node.isAlone())
         return kDefaultClusterId;
-    return broker::Uuid::random(*broker::makeSystemRandom()).toString().replace(0, kLoneIdPrefix.size(), kLoneIdPrefix);
+    return broker::Uuid::random(*broker::makeSystemRandom()).toString();
 }
 
 /// Lets `samsa` work without -c. It also tells scripts/kafka-tool which address to use for which of the node's ports.
@@ -80,14 +71,20 @@ Result<void> pointCommandsAtNode(const NodeSettings& node) {
     if (const std::string current = stateDirectory() + "/current-cluster"; !platform::exists(current))
         TRY(replaceFile(current, kDefaultClusterName));
     const auto listeners = TRY(listenersIn(node.settings, "listeners"));
-    auto all = TRY(listenersIn(node.settings, "advertised.listeners"));
-    const auto first = std::ranges::find_if(all, [&](const Listener& each) { return each.hasName(listeners[0].name); });
-    std::string line = first == all.end() ? "" : fmt::format("{}:{}", first->host, first->port);
-    all.insert(all.end(), listeners.begin(), listeners.end());
-    for (const auto& each : all)
-        if (protocolOf(node.settings, each.name) == "plaintext" && !each.hasName(controllerListener(node.settings)))
-            line += ' ' + each.port;
-    return replaceFile(stateDirectory() + "/own-broker", line + '\n');
+    const auto advertised = TRY(listenersIn(node.settings, "advertised.listeners"));
+    std::string own, ports;
+    for (const auto& bound : listeners) {
+        const auto outside =
+            std::ranges::find_if(advertised, [&](const Listener& each) { return each.hasName(bound.name); });
+        if (outside == advertised.end())
+            continue;
+        const std::string address = fmt::format("{}:{}", outside->host, outside->port);
+        if (bound.hasName(listeners.front().name))
+            own = address;
+        if (protocolOf(node.settings, bound.name) == "plaintext" && !bound.hasName(controllerListener(node.settings)))
+            ports += fmt::format(" {0}={2} {1}={2}", bound.port, outside->port, address);
+    }
+    return replaceFile(stateDirectory() + "/own-broker", own + ports + '\n');
 }
 
 /// The lab reads a node's files at their usual place in the cluster's folder, so links lead from there.
@@ -145,6 +142,17 @@ Result<void> writeCluster(const Container& container, const NodeSettings& node, 
         TRY(replaceFile(secrets.scramUsers(), users));
     TRY(pointCommandsAtNode(node));
     return saveCluster(paths, file);
+}
+
+/// It blocks, and logs in as the node of the properties file.
+Result<void> createStartTopics(const std::vector<StartTopic>& topics, const std::string& propertiesFile) {
+    const std::string properties = TRY(readFile(propertiesFile, 1 << 24));
+    const auto config = TRY(broker::node::BrokerConfig::parse(properties));
+    const auto created = broker::tools::createTopics(config, *broker::makeSystemDisk(), topics, broker::seconds(60));
+    static_cast<void>(std::fflush(stdout));
+    if (!created)
+        return fail(created.error().code, "SAMSA_TOPICS or KAFKA_CREATE_TOPICS: " + created.error().message);
+    return {};
 }
 
 /// Copies what is added to a log file to the standard output.
@@ -206,21 +214,19 @@ public:
                     stop({});
             if (auto verdict = m_siblings != nullptr ? m_siblings->verdict() : Result<void>(); !verdict)
                 stop(std::move(verdict));
-            if (m_detailedTopics.valid() &&
-                m_detailedTopics.wait_for(std::chrono::seconds(0)) == std::future_status::ready)
-                createOtherTopics(m_detailedTopics.get());
+            if (m_creation.valid() && m_creation.wait_for(std::chrono::seconds(0)) == std::future_status::ready) {
+                const auto created = m_creation.get();
+                if (!created && !m_isStopping)
+                    stop(created);
+                announce();
+            }
             // As process 1, this one also has to reap every orphan in the container.
-            while (const auto news = platform::nextChildNews())
-                if (news->pid == m_topicCreator && news->kind == platform::ChildNews::Kind::Ended)
-                    news->ending.succeeded() ? announce() : stop(topicFailure());
+            while (platform::nextChildNews()) {
+            }
         }
     }
 
 private:
-    static Result<void> topicFailure() {
-        return fail(ErrorCode::Unavailable, "The topics of SAMSA_TOPICS or KAFKA_CREATE_TOPICS could not be created.");
-    }
-
     void handle(const Reply& reply) {
         if (m_wasAskedToStop || (reply.id != m_startRequest && reply.id != 0))
             return;
@@ -230,25 +236,10 @@ private:
         if (m_topics.empty())
             return announce();
         const auto outcome = std::make_shared<std::promise<Result<void>>>();
-        m_detailedTopics = outcome->get_future();
+        m_creation = outcome->get_future();
         platform::startThread("topics", [outcome, topics = m_topics, file = m_paths.properties(m_id)] {
-            outcome->set_value(createDetailedTopics(topics, file));
+            outcome->set_value(createStartTopics(topics, file));
         });
-    }
-
-    /// This step also waits until the broker knows all topics.
-    void createOtherTopics(const Result<void>& detailedTopics) {
-        if (m_isStopping)
-            return;
-        if (!detailedTopics)
-            return stop(detailedTopics);
-        const std::string program = platform::besideThisProgram("samsa-broker").data();
-        m_topicCreator = platform::spawn(
-            {.program = program,
-             .arguments = {program, "--create-topics", plainTopicList(m_topics), m_paths.properties(m_id)},
-             .withParent = platform::Signal::Kill});
-        if (m_topicCreator < 0)
-            stop(topicFailure());
     }
 
     void handle(const Event& event) {
@@ -289,11 +280,10 @@ private:
     broker::NodeId m_id;
     std::vector<StartTopic> m_topics;
     const SiblingWatch* m_siblings;
-    std::future<Result<void>> m_detailedTopics;
+    std::future<Result<void>> m_creation; ///< That of the topics.
     std::array<LogCopy, 2> m_logs;
     std::optional<ClusterClient> m_client;
     RequestId m_startRequest = 0;
-    platform::Pid m_topicCreator = 0;
     bool m_hasStarted = false;
     bool m_isStopping = false;
     bool m_wasAskedToStop = false;

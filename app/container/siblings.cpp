@@ -159,7 +159,9 @@ std::string siblingAdvice(const NodeSettings& node, const Introduction& own, std
     }
     return fmt::format("These brokers belong together, but each would be a cluster of its own: {}. Samsa's brokers "
                        "do not form a cluster through ZooKeeper. Add this same line to the environment of every "
-                       "broker:{}{}If you want separate clusters, add KAFKA_CONTROLLER_QUORUM_VOTERS to each with only "
+                       "broker:{}{}If your file has further brokers, add them to the line. A broker that has already "
+                       "run alone needs a new volume.\n"
+                       "If you want separate clusters, add KAFKA_CONTROLLER_QUORUM_VOTERS to each with only "
                        "its own ID at localhost, which is {}@localhost:{} for this one.",
                        fmt::join(descriptions, ", "), votersLine(all, port), ids, own.id, port);
 }

@@ -2,7 +2,6 @@
 
 #include "embedded-broker/base/java_properties.h"
 #include "embedded-broker/settings/rules.h"
-#include "embedded-broker/settings/topic_list.h"
 #include "embedded-broker/settings/values.h"
 
 #include <algorithm>
@@ -43,7 +42,7 @@ Result<StartTopic> topicOf(const Fields& fields) {
     const auto listed = TRY(broker::settings::parseTopicList(numbers > 0 ? fields[0] + ':' + fields[1] : fields[0]));
     if (listed.size() != 1)
         return fail(ErrorCode::InvalidArgument, "each entry must begin with the name of one topic");
-    StartTopic topic{.name = listed.front().name, .partitions = listed.front().partitions};
+    StartTopic topic = listed.front();
     if (numbers > 1) {
         const auto replicas = broker::settings::wholeNumber(fields[2]).value_or(0);
         if (replicas < 1 || !std::in_range<std::int16_t>(replicas))
@@ -91,9 +90,16 @@ Result<std::vector<StartTopic>> parseSamsaTopics(std::string_view text) {
         return topics;
     for (const auto& entry : split(text, ",")) {
         auto topic = TRY(topicOf(split(entry, ":")));
-        topics.push_back(std::move(topic));
+        const auto earlier = std::ranges::find(topics, topic.name, &StartTopic::name);
+        const StartTopic bare{.name = topic.name};
+        if (earlier == topics.end())
+            topics.push_back(std::move(topic));
+        else if (*earlier == bare)
+            *earlier = std::move(topic);
+        else if (topic != bare && topic != *earlier)
+            return fail(ErrorCode::InvalidArgument,
+                        fmt::format("the topic {} is listed in two different ways; keep one of them", topic.name));
     }
-    TRY(broker::settings::parseTopicList(plainTopicList(topics))); // It refuses two counts for one topic.
     return topics;
 }
 
@@ -115,13 +121,6 @@ std::vector<Result<StartTopic>> parseCreateTopics(std::string_view text, std::st
             topics.push_back(topicOf(fields));
     }
     return topics;
-}
-
-std::string plainTopicList(const std::vector<StartTopic>& topics) {
-    Fields entries;
-    for (const auto& topic : topics)
-        entries.push_back(topic.partitions ? fmt::format("{}:{}", topic.name, *topic.partitions) : topic.name);
-    return broker::settings::joinList(entries);
 }
 
 } // namespace app::container

@@ -5,7 +5,6 @@
 #include "embedded-broker/protocol/messages/create_topics_response.h"
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/metadata_response.h"
-#include "embedded-broker/settings/topic_list.h"
 #include "embedded-broker/tools/ask_nodes.h"
 
 #include <fmt/format.h>
@@ -17,14 +16,20 @@ namespace {
 using protocol::KafkaError;
 using ListedTopics = std::vector<settings::ListedTopic>;
 
-Result<void> createAtController(const node::BrokerConfig& config, Disk& disk, const ListedTopics& topics) {
+Result<void> createAtController(const node::BrokerConfig& config, Disk& disk, const ListedTopics& topics,
+                                Duration patience) {
     constexpr std::int16_t version = 4; // It is the first that takes -1 for the cluster's defaults.
     protocol::CreateTopicsRequest request;
     for (const auto& topic : topics) {
         auto& created = request.topics.emplace_back();
         created.name = topic.name;
         created.numPartitions = topic.partitions.value_or(-1);
-        created.replicationFactor = -1;
+        created.replicationFactor = topic.replicas.value_or(-1);
+        for (const auto& [name, value] : topic.settings) {
+            auto& setting = created.configs.emplace_back();
+            setting.name = name;
+            setting.value = value;
+        }
     }
     const auto isFinal = [](const Result<protocol::CreateTopicsResponse>& response) {
         return response && std::ranges::none_of(response->topics, [](const auto& topic) {
@@ -34,7 +39,7 @@ Result<void> createAtController(const node::BrokerConfig& config, Disk& disk, co
                });
     };
     AskedNodes controllers = controllersOf(config);
-    controllers.giveUpAfter = seconds(30);
+    controllers.giveUpAfter = patience;
     const auto response =
         askNodes<protocol::CreateTopicsResponse>(config, disk, controllers, request, version, isFinal);
     if (!response)
@@ -74,22 +79,27 @@ Result<protocol::MetadataResponse> awaitAtBroker(const node::BrokerConfig& confi
 
 } // namespace
 
-Result<void> createTopics(const node::BrokerConfig& config, Disk& disk, std::string_view list) {
-    const auto topics = TRY(settings::parseTopicList(list));
+Result<void> createTopics(const node::BrokerConfig& config, Disk& disk, const ListedTopics& topics, Duration patience) {
     if (topics.empty())
         return {};
-    TRY(createAtController(config, disk, topics));
+    TRY(createAtController(config, disk, topics, patience));
     const auto known = awaitAtBroker(config, disk, topics);
     if (!known) // The topics exist all the same. The node may be no broker, or its listener may ask for a password.
         return {};
     std::map<std::string, std::ptrdiff_t> counts;
     for (const auto& topic : known->topics)
         counts[topic.name.value_or("")] = std::ssize(topic.partitions);
-    for (const auto& [name, partitions] : topics)
-        if (const auto count = counts[name]; partitions && count > 0 && count != *partitions)
-            fmt::print("the topic {} already exists and keeps its {} partition{}, although {} {} asked for\n", name,
-                       count, count == 1 ? "" : "s", *partitions, *partitions == 1 ? "was" : "were");
+    for (const auto& topic : topics)
+        if (const auto count = counts[topic.name]; topic.partitions && count > 0 && count != *topic.partitions)
+            fmt::print("the topic {} already exists and keeps its {} partition{}, although {} {} asked for\n",
+                       topic.name, count, count == 1 ? "" : "s", *topic.partitions,
+                       *topic.partitions == 1 ? "was" : "were");
     return {};
+}
+
+Result<void> createTopics(const node::BrokerConfig& config, Disk& disk, std::string_view list) {
+    const auto topics = TRY(settings::parseTopicList(list));
+    return createTopics(config, disk, topics, seconds(30));
 }
 
 } // namespace broker::tools

@@ -97,6 +97,9 @@ private slots:
         QVERIFY(notes("_LOG_MESSAGE_FORMAT_VERSION=0.10", "KAFKA_LOG_MESSAGE_FORMAT_VERSION has no effect"));
         QVERIFY(!notes("_HEAP_OPTS=-Xmx1g", "no effect"));
         QVERIFY(notes("_CFG_LISTENERS=SASL_PLAINTEXT://:9092", "well-known password"));
+        QVERIFY(notes("_LISTENERS=PLAINTEXT://localhost:9092", "write PLAINTEXT://0.0.0.0:9092 in KAFKA_LISTENERS"));
+        QVERIFY(!notes("_ADVERTISED_LISTENERS=PLAINTEXT://localhost:1\n_LISTENERS=PLAINTEXT://:2", "is bound to"));
+        QVERIFY(notes("", "To keep it, mount one there"));
         QVERIFY(notes("_CREATE_TOPICS=a:many:1", "faulty entry"));
         QVERIFY(notes("_CREATE_TOPICS=a:1:3", "1 replica instead of 3"));
         QVERIFY(setting(variablesOf("HOSTNAME_COMMAND=false"), "listeners").contains(u"must print one line"));
@@ -111,6 +114,7 @@ private slots:
             QVERIFY2(translated(variablesOf(variables)).value().topics == expected, variables);
         QVERIFY(parseSamsaTopics("a:retention.ms=5").value().front() ==
                 (StartTopic{"a", {}, {}, {{"retention.ms", "5"}}}));
+        QVERIFY(parseSamsaTopics("a,a:3,a,a:3").value() == std::vector{(StartTopic{"a", 3})});
         for (const char* faulty : {"a:0", "a:1:x", "a:1:1:compact", "a:retention=5", "a,,b", "a:1,a:2"})
             QVERIFY2(!parseSamsaTopics(faulty), faulty);
     }
@@ -136,6 +140,22 @@ private slots:
         mount(u"kafka/kafka-logs-0123456789ab/meta.properties"_s, "version=0\n");
         QCOMPARE(dataFolder({u"/kafka"_s}), u"/kafka/kafka-logs-1"_s);
         QVERIFY(notes("", "kafka-logs-0123456789ab holds data from a Kafka with ZooKeeper"));
+    }
+
+    void keepsALoneNodesDataOutOfOtherQuorums() {
+        const auto store = [this](const QByteArray& voters) {
+            mount(u"var/lib/kafka/data/meta.properties"_s, "version=1\nnode.id=1\ncluster.id=mine\n");
+            mount(u"var/lib/kafka/data/__cluster_metadata-0/quorum-state"_s,
+                  R"({"leaderId":1,"currentVoters":[)" + voters + R"(],"data_version":0})");
+        };
+        const char* two = "CLUSTER_ID=mine\n_ZOOKEEPER_CONNECT=zk\n_CONTROLLER_QUORUM_VOTERS=1@a:9590,2@b:9590";
+        store(R"({"voterId":1})");
+        QVERIFY(dataFolder({}, two).endsWith(u"VOTERS: 1@a:9590\n    CLUSTER_ID: mine\n"));
+        QVERIFY(dataFolder({}, "_BROKER_ID=1\n_CONTROLLER_QUORUM_VOTERS=2@b:9590").contains(u"cannot join"));
+        QVERIFY(notes("_ZOOKEEPER_CONNECT=zk\n_CONTROLLER_QUORUM_VOTERS=1@a:9590", "CLUSTER_ID: mine"));
+        QCOMPARE(dataFolder({}), u"/var/lib/kafka/data"_s);
+        store(R"({"voterId":1},{"voterId":2})");
+        QCOMPARE(dataFolder({}, two), u"/var/lib/kafka/data"_s);
     }
 
     void seesSignsOfSiblings() {
@@ -171,6 +191,7 @@ private slots:
             siblingAdvice(node, brokerAt(2, "b"), {brokerAt(3, "c"), brokerAt(1, "a"), brokerAt(1, "a")});
         QVERIFY(advice.contains("KAFKA_CONTROLLER_QUORUM_VOTERS: 1@a:9590,2@b:9590,3@c:9590\n"));
         QVERIFY(!advice.contains("KAFKA_BROKER_ID"));
+        QVERIFY(advice.contains("further brokers") && advice.contains("new volume"));
         QVERIFY(siblingAdvice(node, brokerAt(1, "b"), {brokerAt(1, "a")}).contains("KAFKA_BROKER_ID: 2    # for b"));
         QVERIFY(Introduction::parse(brokerAt(1, "a").text())->isSiblingOf(brokerAt(1, "b")));
         QVERIFY(!brokerAt(1, "a").isSiblingOf({"other family", "b", 2, "b"}));

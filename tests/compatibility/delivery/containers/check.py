@@ -167,14 +167,16 @@ class Alone(unittest.TestCase):
         for command, expected in [
                 (r"printf 'a:1\nb:2\n' | kafka-console-producer --topic t --property parse.key=true "
                  "--property key.separator=:", "2 messages"),
-                (f"{consumer} --max-messages 2 --property print.key=true", r"\Aa\t1\nb\t2\n"),
+                (f"{consumer} --max-messages 2 --property print.key=true", r"\Aa\t1\nb\t2\nProcessed a total of 2 messages"),
+                ("kafka-topics --version", r"\Asamsa \d"),
                 (f"{consumer} --max-messages 2 --timeout-ms 60000", r"\A1\n2\nProcessed a total of 2 messages"),
                 ("kafka-console-consumer --topic t --timeout-ms 500", r"\AProcessed a total of 0 messages"),
                 ("kafka-configs --alter --topic t --add-config 'cleanup.policy=[compact,delete],segment.ms=9000'", "Completed"),
                 ("kafka-topics --alter --topic t --partitions 2", "2"),
                 ("kafka-topics --describe --topic t", r"PartitionCount: 2\tReplicationFactor: 1\tConfigs: cleanup.policy="
                  r"compact,delete,segment.ms=9000\n\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n"),
-                ("kafka-broker-api-versions", r"\(id: 1 rack: null\) -> \(\n\tProduce\(0\): (?s:.*)ApiVersions\(18\)"),
+                ("kafka-broker-api-versions",
+                 r"\Alocalhost:29092 \(id: 1 rack: null\) -> \(\n\tProduce\(0\): (?s:.*)ApiVersions\(18\)"),
                 ("kafka-metadata-quorum describe --status", r"LeaderId: +1\n"),
                 ("kafka-cluster cluster-id", r"Cluster ID: \S{22}\n")]:
             with self.subTest(command):
@@ -190,6 +192,11 @@ class Alone(unittest.TestCase):
         podman("healthcheck", "run", name)
         self.assertIn("orders", podman("exec", name, "samsa", "topic", "list"))
         self.assertIn(CONSUMER_GROUP, podman("exec", name, *"kafka-consumer-groups --bootstrap-server :9092 --list".split()))
+
+    def test_a_tmp_in_memory_is_no_volume(self):
+        name = self.start("--tmpfs", "/tmp", "--volume", "beside-tmp:/var/lib/kafka/data",
+                          "--env", "KAFKA_LOG_DIRS=/tmp/kraft-combined-logs")
+        podman("exec", name, "test", "-f", "/var/lib/kafka/data/meta.properties")
 
     def test_unusable_volumes_stay_untouched(self):
         for mode, stored, options, advice in [(0o777, "version=0\n", "rw", "with ZooKeeper"),
@@ -289,11 +296,11 @@ class Compose(unittest.TestCase):
         self.compose("up", "--detach", "--wait")
         self.assertEqual(read(client, "orders", 2), [b"plain", b"committed"])
 
-    def refusals(self, layout, count):
+    def refusals(self, layout, count, *services):
         """Returns the log once all brokers have refused."""
         self.layout = layout
         self.addCleanup(self.compose, "down", "--volumes", "--timeout", "0")
-        self.compose("up", "--detach")
+        self.compose("up", "--detach", *services)
         wait("the brokers have refused", lambda: len(podman("ps", "--all", "--quiet", "--filter=exited=1").split()) == count)
         return self.compose("logs")
 
@@ -332,6 +339,17 @@ class Compose(unittest.TestCase):
         self.compose("up", "--detach", "--wait")
         wait("all brokers are in one cluster", lambda: len(AdminClient(HOST).list_topics(timeout=PATIENCE).brokers) == 3)
         self.exchange_and_restart()
+
+    def test_a_broker_that_ran_alone_keeps_its_data_with_the_advised_lines(self):
+        self.up("three-zookeeper", "kafka1")
+        exchange(HOST)
+        self.compose("down")
+        self.enterContext(unittest.mock.patch.dict(os.environ, VOTERS="1@kafka1:9590,2@kafka2:9590,3@kafka3:9590"))
+        refusal = self.refusals("three-zookeeper", 1, "kafka1")
+        os.environ["VOTERS"], os.environ["ID"] = re.search(r"VOTERS: (\S+)\n.*CLUSTER_ID: (\S+)", refusal).groups()
+        self.compose("up", "--detach", "--wait")
+        wait("all brokers are in one cluster", lambda: len(AdminClient(HOST).list_topics(timeout=PATIENCE).brokers) == 3)
+        self.assertEqual(read(HOST, "orders", 2), [b"plain", b"committed"])
 
     def test_replicas_of_one_service_refuse(self):
         self.assertEqual(self.refusals("replicas", 2).count("each would be a cluster of its own"), 2)
