@@ -75,7 +75,11 @@ void describeTopicMessages(Prepared& part, Transfer& transfer) {
                        .keys = part.sampled.keys,
                        .messageBytesMax = part.source.messageBytesMax,
                        .isWithinCluster = part.withinCluster};
-    transfer.byKey = !keepsPartitions(part);
+    const auto lacksPartition = [count = transfer.target.partitionCount](const client::Record& record) {
+        return record.partition < 0 || record.partition >= count;
+    };
+    transfer.byKey =
+        !keepsPartitions(part) || (part.goesBack() && std::ranges::any_of(sampled.records, lacksPartition));
     transfer.messages = sampled.summary;
     transfer.isSample = !part.sampled.isComplete;
     transfer.visit = [records = sampled.records, keeps = keepsPartitions(part),
@@ -121,6 +125,9 @@ Transfer transferTo(const Prepared& part, const QString& topic, const TargetFact
                       .checksOnlyLimits = part.blocked() || part.done()};
     // A resumed replay keeps the partitioner and the schema IDs that it was approved with.
     transfer.partitioner.partitioner = client::partitionerOf(producerConfig(order));
+    if (part.goesBack()) // A dead letter may not name its partition, and each original topic has its own partitioner.
+        transfer.partitioner =
+            sending::choosePartitioner(order.options.partitioner, order.target, transfer.target.newest.keys);
     if (transfer.schemaIds == SchemaIds::Check && part.earlier)
         transfer.schemaIds = SchemaIds::Keep;
     return transfer;

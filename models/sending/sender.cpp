@@ -220,7 +220,11 @@ Result<void> Sender::pass(Route& route, const client::Record& record, int partit
 
 Result<void> Sender::send(const client::Record& record, int partition, const std::function<bool()>& keepWaiting,
                           const QString& topic) {
-    return pass(routeTo(topic), record, partition, [&](const client::Record& message, int place) {
+    Route& route = routeTo(topic);
+    return pass(route, record, partition, [&](const client::Record& message, int place) {
+        // The producer has only the partitioner of the first topic.
+        if (place < 0 && &route != m_main && route.transfer.target.partitionCount > 0)
+            place = route.transfer.partitioner.partitionOf(message.key, route.transfer.target.partitionCount);
         return m_producer->send(message, place, keepWaiting, topic);
     });
 }

@@ -60,7 +60,7 @@ QByteArray orderOf(const QByteArray& id, const QByteArray& note) {
 
 } // namespace
 
-#define VERIFY_SAYS(outcome, words) QVERIFY2(allText(outcome).contains(words), allText(outcome).constData())
+#define VERIFY_SHOWS(outcome, words) QVERIFY2(allText(outcome).contains(words), allText(outcome).constData())
 #define VERIFY_SUCCEEDS(outcome) QVERIFY2((outcome).code == 0, allText(outcome).constData())
 #define VERIFY_FAILS(outcome) QVERIFY2((outcome).code > 0, allText(outcome).constData())
 
@@ -126,11 +126,14 @@ private slots:
         addSchema(u"first-key"_s, kFirstKeySchema);
         addSchema(u"first-key"_s, kSecondKeySchema);
         addSchema(u"first-value"_s, kValueSchema);
+        // Faults spare the clients that have Samsa's own ID.
+        must(u"connection add shop --file - --yes"_s, "client.id=shop\nbootstrap.servers=" + m_servers.toUtf8());
         must(u"mask add people* value.name -c dev --yes"_s);
     }
     void init() { m_topic = u"topic-%1"_s.arg(++m_topicCount); }
     void cleanupTestCase() {
         QDir::setCurrent(m_firstDirectory);
+        m_judge.reset();
         m_home.reset();
     }
 
@@ -173,8 +176,8 @@ private slots:
         QVERIFY(fillCompacted({messageOf("C-1", kPlainValue, partition)}));
         const auto outcome = send(messageOf("C-1", std::nullopt));
         VERIFY_SUCCEEDS(outcome);
-        VERIFY_SAYS(outcome,
-                    "deletes its key's value in " + m_topic.toUtf8() + " (partition " + QByteArray::number(partition));
+        VERIFY_SHOWS(outcome,
+                     "deletes its key's value in " + m_topic.toUtf8() + " (partition " + QByteArray::number(partition));
         const auto messages = arrived();
         QCOMPARE(messages.size(), 1);
         QCOMPARE(messages.first().partition, partition);
@@ -199,14 +202,15 @@ private slots:
     void aTombstoneSaysThatItFoundNoKey() {
         QVERIFY(fillCompacted(manyKeys(-1)));
         const auto outcome = send(messageOf("c-1", std::nullopt));
-        VERIFY_SAYS(outcome, "found no such key");
+        VERIFY_SHOWS(outcome, "found no such key");
     }
 
     void aTombstoneSaysThatItCouldNotLook_data() { addRows(tests::sendingDoors()); }
     void aTombstoneSaysThatItCouldNotLook() {
         QVERIFY(fillCompacted(manyKeys(-1)));
         must(u"cluster fault dev error Fetch TOPIC_AUTHORIZATION_FAILED --topic "_s + m_topic);
-        const auto outcome = send(messageOf("C-1", std::nullopt));
+        const auto outcome = sender().send(
+            {.judge = *m_judge, .topic = m_topic, .message = messageOf("C-1", std::nullopt), .cluster = u"shop"_s});
         must(u"cluster heal dev"_s);
         const QByteArray text = allText(outcome);
         QVERIFY2(text.contains("could not look for the keys") || text.contains("can neither find its key"), text);
@@ -218,7 +222,7 @@ private slots:
         QVERIFY(fillCompacted({}));
         const auto outcome = send(messageOf(std::nullopt, "new"));
         VERIFY_FAILS(outcome);
-        VERIFY_SAYS(outcome, "is compacted");
+        VERIFY_SHOWS(outcome, "is compacted");
         QCOMPARE(arrived().size(), 0);
     }
 
@@ -228,7 +232,7 @@ private slots:
         QVERIFY(fill({}, {{"max.message.bytes", "2000"}}));
         const auto outcome = send(messageOf("C-1", QByteArray(1990, 'x')));
         VERIFY_FAILS(outcome);
-        VERIFY_SAYS(outcome, "max.message.bytes");
+        VERIFY_SHOWS(outcome, "max.message.bytes");
         QCOMPARE(arrived().size(), 0);
     }
 
@@ -240,7 +244,7 @@ private slots:
         if (sender().encodes)
             QCOMPARE(std::ranges::count(arrived(), withSchemaId(3, "\x04"), &Record::value), 1);
         else
-            VERIFY_SAYS(outcome, "may fail");
+            VERIFY_SHOWS(outcome, "may fail");
     }
 
     void aPersonIsAskedAfterAWarning_data() { addRows(tests::sendingDoors()); }
@@ -249,13 +253,13 @@ private slots:
         const auto outcome = sender().send(
             {.judge = *m_judge, .topic = m_topic, .message = messageOf("C-1", "new"), .isOnTerminal = true});
         VERIFY_FAILS(outcome);
-        VERIFY_SAYS(outcome, "partitioner");
+        VERIFY_SHOWS(outcome, "partitioner");
         QCOMPARE(arrived().size(), 0);
     }
 
     void anAbortedMessageIsNeverCommitted_data() {
         QTest::addColumn<QString>("line");
-        QTest::newRow("search") << u"\"$0\" search %1 -c dev | \"$0\" import - -t %2 -c dev"_s;
+        QTest::newRow("search") << u"\"$0\" search %1 --text P- -c dev | \"$0\" import - -t %2 -c dev"_s;
         QTest::newRow("consume") << u"\"$0\" consume %1 --uncommitted --json -c dev | \"$0\" import - -t %2 -c dev"_s;
         QTest::newRow("replay") << u"\"$0\" replay %1 --offsets 0:0-2 --to-topic %2 -c dev"_s;
     }
@@ -279,9 +283,9 @@ private slots:
         QVERIFY(m_judge->write(m_topic, {messageOf("a", orderOf("O-1", "withdrawn"), 0)}, Judge::Ending::Aborted));
         QVERIFY(m_judge->write(m_topic, {messageOf("a", orderOf("O-2", "later"), 0)}));
         const auto outcome = reader().read({m_topic, u"O-1"_s});
-        VERIFY_SAYS(outcome, "settled");
+        VERIFY_SHOWS(outcome, "settled");
         if (outcome.out.contains("withdrawn"))
-            VERIFY_SAYS(outcome, "aborted");
+            VERIFY_SHOWS(outcome, "aborted");
     }
 
     void aMaskedFieldIsNotShown_data() { addRows(tests::readingDoors()); }
@@ -289,7 +293,7 @@ private slots:
         m_topic.prepend(u"people-");
         QVERIFY(fill({messageOf("a", orderOf("O-1", "visible"))}));
         const auto outcome = reader().read({m_topic, u"O-1"_s});
-        VERIFY_SAYS(outcome, "visible");
+        VERIFY_SHOWS(outcome, "visible");
         QVERIFY2(!allText(outcome).contains(kRealName), allText(outcome));
     }
 
@@ -301,7 +305,7 @@ private slots:
                           {"__connect.errors.exception.message", "Cannot store " + QByteArray(kRealName)}};
         QVERIFY(fill({letter}));
         const auto outcome = reader().read({m_topic, u"O-1"_s});
-        VERIFY_SAYS(outcome, "visible");
+        VERIFY_SHOWS(outcome, "visible");
         QVERIFY2(!allText(outcome).contains(kRealName), allText(outcome));
     }
 
@@ -310,7 +314,7 @@ private slots:
         QVERIFY(
             fill({messageOf("a", orderOf("O-2", "other")), messageOf("b", withSchemaId(99, "\x02\x04\x06\x08\x0a"))}));
         const auto outcome = reader().read({m_topic, u"O-1"_s});
-        VERIFY_SAYS(outcome, "could not be decoded");
+        VERIFY_SHOWS(outcome, "could not be decoded");
     }
 
     void nothingFoundAdmitsANameThatNoMessageHas_data() { addRows(tests::readingDoors()); }
@@ -320,7 +324,7 @@ private slots:
         QVERIFY(fill({message}));
         for (const auto& part : {u"value"_s, u"headers"_s}) {
             const auto outcome = reader().read({m_topic, u"O-1"_s, part, u"order_number"_s});
-            VERIFY_SAYS(outcome, reader().takesConditions ? "No message has" : "visible");
+            VERIFY_SHOWS(outcome, reader().takesConditions ? "No message has" : "visible");
         }
     }
 
@@ -329,7 +333,7 @@ private slots:
         QVERIFY(fill({messageOf("a", orderOf("O-1", "deleted"), 0), messageOf("b", orderOf("O-2", "kept"), 0)}));
         must(u"topic purge %1 --offset 0:1 -c dev --yes"_s.arg(m_topic));
         const auto outcome = reader().read({m_topic, u"O-1"_s});
-        VERIFY_SAYS(outcome, "earlier messages were deleted");
+        VERIFY_SHOWS(outcome, "earlier messages were deleted");
     }
 
     /// It comes last, because it locks the cluster.
@@ -351,7 +355,7 @@ private slots:
         if (!sender().isCopy) {
             const auto refused = sendValue(repaired);
             VERIFY_FAILS(refused);
-            VERIFY_SAYS(refused, "--allow-masked");
+            VERIFY_SHOWS(refused, "--allow-masked");
             QCOMPARE(arrived().size(), 1);
         }
         if (!sender().command.isEmpty()) { // The window stays locked.

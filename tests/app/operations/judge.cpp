@@ -11,13 +11,13 @@ namespace tests {
 namespace {
 
 using models::client::Record;
-using Handle = std::unique_ptr<rd_kafka_t, void (*)(rd_kafka_t*)>;
+using Handle = std::shared_ptr<rd_kafka_t>;
 
 constexpr int kJudgeWaitMs = 60'000;
 
-Handle openClient(rd_kafka_type_t type, const QByteArray& servers, const QMap<QByteArray, QByteArray>& settings) {
+Handle openClient(rd_kafka_type_t type, const QString& servers, const QMap<QByteArray, QByteArray>& settings) {
     auto* conf = rd_kafka_conf_new();
-    rd_kafka_conf_set(conf, "bootstrap.servers", servers.constData(), nullptr, 0);
+    rd_kafka_conf_set(conf, "bootstrap.servers", qPrintable(servers), nullptr, 0);
     rd_kafka_conf_set(conf, "log_level", "0", nullptr, 0);
     for (const auto& [name, value] : settings.asKeyValueRange())
         rd_kafka_conf_set(conf, name.constData(), value.constData(), nullptr, 0);
@@ -32,8 +32,10 @@ bool succeeded(rd_kafka_error_t* error) {
 
 /// Returns 0 unless the topic exists and all its partitions have a leader.
 int readyPartitions(rd_kafka_t* client, const QByteArray& topic) {
+    const std::unique_ptr<rd_kafka_topic_t, decltype(&rd_kafka_topic_destroy)> handle(
+        rd_kafka_topic_new(client, topic.constData(), nullptr), rd_kafka_topic_destroy);
     const rd_kafka_metadata_t* metadata = nullptr;
-    if (rd_kafka_metadata(client, 1, nullptr, &metadata, kJudgeWaitMs) != RD_KAFKA_RESP_ERR_NO_ERROR)
+    if (rd_kafka_metadata(client, 0, handle.get(), &metadata, kJudgeWaitMs) != RD_KAFKA_RESP_ERR_NO_ERROR)
         return 0;
     int count = 0;
     for (const auto& each : std::span(metadata->topics, metadata->topic_cnt))
@@ -49,9 +51,10 @@ bool queue(rd_kafka_t* producer, const QByteArray& topic, Record record) {
     for (const auto& header : std::as_const(record.headers))
         rd_kafka_header_add(headers, header.name.constData(), -1, header.value->constData(), header.value->size());
     const auto size = [](const std::optional<QByteArray>& bytes) { return std::size_t(bytes ? bytes->size() : 0); };
+    const char* key = record.key ? record.key->constData() : nullptr;
+    char* value = record.value ? record.value->data() : nullptr;
     return rd_kafka_producev(producer, RD_KAFKA_V_TOPIC(topic.constData()), RD_KAFKA_V_PARTITION(record.partition),
-                             RD_KAFKA_V_KEY(record.key ? record.key->constData() : nullptr, size(record.key)),
-                             RD_KAFKA_V_VALUE(record.value ? record.value->data() : nullptr, size(record.value)),
+                             RD_KAFKA_V_KEY(key, size(record.key)), RD_KAFKA_V_VALUE(value, size(record.value)),
                              RD_KAFKA_V_HEADERS(headers), RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY),
                              RD_KAFKA_V_END) == RD_KAFKA_RESP_ERR_NO_ERROR;
 }
@@ -81,38 +84,41 @@ Record recordOf(const rd_kafka_message_t& message) {
 
 } // namespace
 
+Judge::Judge(const QString& servers)
+    : m_producer(openClient(RD_KAFKA_PRODUCER, servers, {{"enable.idempotence", "true"}}))
+    , m_transactionalProducer(openClient(RD_KAFKA_PRODUCER, servers, {{"transactional.id", "judge"}}))
+    , m_consumer(
+          openClient(RD_KAFKA_CONSUMER, servers, {{"enable.partition.eof", "true"}, {"fetch.wait.max.ms", "5"}})) {
+    QVERIFY(succeeded(rd_kafka_init_transactions(m_transactionalProducer.get(), kJudgeWaitMs)));
+}
+
 bool Judge::createTopic(const QString& topic, int partitions, const QMap<QByteArray, QByteArray>& settings) const {
     std::vector<std::pair<const char*, const char*>> pairs;
     for (const auto& [name, value] : settings.asKeyValueRange())
         pairs.emplace_back(name.constData(), value.constData());
-    const Handle client = openClient(RD_KAFKA_PRODUCER, m_servers, {});
+    const Handle& client = m_producer;
     return tests::createTopic(client.get(), qPrintable(topic), partitions, pairs) &&
            QTest::qWaitFor([&] { return readyPartitions(client.get(), topic.toUtf8()) == partitions; }, kJudgeWaitMs);
 }
 
 bool Judge::write(const QString& topic, const Records& records, Ending ending) const {
     const bool aborts = ending == Ending::Aborted;
-    QMap<QByteArray, QByteArray> settings{{"enable.idempotence", "true"}};
-    if (aborts)
-        settings.insert("transactional.id", "judge");
-    const Handle producer = openClient(RD_KAFKA_PRODUCER, m_servers, settings);
-    if (aborts && !(succeeded(rd_kafka_init_transactions(producer.get(), kJudgeWaitMs)) &&
-                    succeeded(rd_kafka_begin_transaction(producer.get()))))
+    const Handle& producer = aborts ? m_transactionalProducer : m_producer;
+    if (aborts && !succeeded(rd_kafka_begin_transaction(producer.get())))
         return false;
-    // Without this, librdkafka learns of the topic only at its next periodic look.
-    (void)readyPartitions(producer.get(), topic.toUtf8());
     for (const auto& record : records)
         if (!queue(producer.get(), topic.toUtf8(), record))
             return false;
+    // Without this, librdkafka learns of the topic only at its next periodic look.
+    (void)readyPartitions(producer.get(), topic.toUtf8());
     return rd_kafka_flush(producer.get(), kJudgeWaitMs) == RD_KAFKA_RESP_ERR_NO_ERROR &&
            (!aborts || succeeded(rd_kafka_abort_transaction(producer.get(), kJudgeWaitMs)));
 }
 
 std::optional<Judge::Records> Judge::read(const QString& topic) const {
-    const Handle consumer =
-        openClient(RD_KAFKA_CONSUMER, m_servers, {{"enable.partition.eof", "true"}, {"fetch.wait.max.ms", "5"}});
-    const int partitions = readyPartitions(consumer.get(), topic.toUtf8());
+    const Handle& consumer = m_consumer;
     auto* handle = rd_kafka_topic_new(consumer.get(), qPrintable(topic), nullptr);
+    const int partitions = readyPartitions(consumer.get(), topic.toUtf8());
     auto* messages = rd_kafka_queue_new(consumer.get());
     for (int partition = 0; partition < partitions; ++partition)
         rd_kafka_consume_start_queue(handle, partition, RD_KAFKA_OFFSET_BEGINNING, messages);

@@ -4,6 +4,9 @@
 #include "models/client/kafka_types.h"
 
 #include <QMap>
+#include <memory>
+
+struct rd_kafka_s;
 
 namespace tests {
 
@@ -12,8 +15,7 @@ public:
     using Records = QList<models::client::Record>;
     enum class Ending { NoTransaction, Aborted };
 
-    explicit Judge(const QString& servers)
-        : m_servers(servers.toUtf8()) {}
+    explicit Judge(const QString& servers);
 
     [[nodiscard]] bool createTopic(const QString& topic, int partitions,
                                    const QMap<QByteArray, QByteArray>& settings = {}) const;
@@ -23,7 +25,8 @@ public:
     [[nodiscard]] std::optional<Records> read(const QString& topic) const;
 
 private:
-    QByteArray m_servers;
+    // Opening and closing a client can take a second, so they are kept.
+    std::shared_ptr<rd_kafka_s> m_producer, m_transactionalProducer, m_consumer;
 };
 
 } // namespace tests

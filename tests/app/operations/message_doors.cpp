@@ -27,7 +27,7 @@ void writeFile(const QString& name, const QByteArray& content) {
 /// Runs a line of the shell that ends with a command of Samsa, to which it adds the cluster and the consent.
 Outcome runLine(const Sending& sending, QString line) {
     line = u"samsa() { \"$0\" \"$@\"; }; %1 -c %2"_s.arg(line, sending.cluster);
-    if (sending.cluster != u"dev")
+    if (sending.cluster == u"prod")
         line += u" --unlock "_s + sending.cluster;
     if (!sending.isOnTerminal)
         return run(u"sh"_s, {u"-c"_s, line + u" --yes"_s, QStringLiteral(SAMSA_TEST_PROGRAM)});
@@ -110,7 +110,7 @@ Outcome throughDeadLetters(const Sending& sending) {
 /// The window shows a plan that has warnings, and the person may then decline.
 Outcome throughCompose(const Sending& sending) {
     using compose::PartFormat;
-    WindowDoor window(workbench::Services::localKey(u"dev"_s));
+    WindowDoor window(workbench::Workbench({u"test"_s}).open({sending.cluster}).value()->info().key);
     auto started = compose::startDraft(window.session->config().client, sending.topic);
     if (!started)
         return {-1, {}, started.error().toString().toUtf8()};

@@ -16,7 +16,7 @@ struct Sending {
     models::client::Record message;
     /// The key as a person writes it, if the topic's keys have a schema. Doors that do not encode ignore it.
     QByteArray keyAsJson = {};
-    QString cluster = QStringLiteral("dev"); ///< Any other is unlocked.
+    QString cluster = QStringLiteral("dev"); ///< The connection `prod` is unlocked.
     bool isOnTerminal = false;               ///< A person sees the command, and answers its question with no.
 };
 
