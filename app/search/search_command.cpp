@@ -128,6 +128,7 @@ public:
             m_printer->waitsFor({-1, 0, -1, end.error()}))
             end = SearchEnd::Finished;
         TRY(conclude(end));
+        reportOpenTransactions();
         // The report may be hours away. A line whose count has grown waits for it, but a new line does not.
         const auto lines = caveats(m_run->coverage(), std::max<qint64>(1, m_counted.matched)).lines();
         if (!m_totals.over && lines.size() > m_linesAtLastWarning) {
@@ -180,8 +181,31 @@ private:
         m_printer.emplace(m_request, m_topic, m_decoders);
         m_printer->maskWith(m_masks, m_topic, m_decoders);
         m_printer->onClosed = [this] { stop(); };
-        m_run.emplace(std::move(scan), std::move(pattern), *m_printer);
+        m_scan = std::move(scan);
+        m_run.emplace(m_scan, std::move(pattern), *m_printer);
         return {};
+    }
+
+    /// Most transactions end within moments, so one is reported only if it holds a partition back at two checks.
+    void reportOpenTransactions() {
+        if (!m_options.scan.readCommitted || m_totals.over || !m_nextTransactionCheck.hasExpired())
+            return;
+        m_nextTransactionCheck.setRemainingTime(isSlowToAsk() ? 60s : 3s);
+        const auto earlier = std::exchange(m_heldBackAt, {});
+        const auto written = m_scan->spans(m_topic, {{}, m_options.partitions, false});
+        const auto committed = m_scan->spans(m_topic, {{}, m_options.partitions, true});
+        if (!written || !committed) // The next read reports the error.
+            return;
+        for (const auto& [partition, span] : committed->asKeyValueRange()) {
+            if (span.error || span.end >= written->value(partition).end)
+                continue;
+            m_heldBackAt.insert(partition, span.end);
+            if (earlier.value(partition, -1) == span.end)
+                m_printer->waitsFor({partition,
+                                     span.end,
+                                     -1,
+                                     {ErrorCode::Busy, {}, u"an open transaction holds these messages back"_s}});
+        }
     }
 
     void announceMasks() const {
@@ -265,6 +289,9 @@ private:
         all.notes += m_ofLatest.notes;
         if (m_end == SearchEnd::Budget)
             all.gaps.append(u"reading stopped after %1 (--bytes-max)"_s.arg(format::bytes(m_totals.bytes)));
+        if (coverage.open > 0 && m_request.bytesMax > 0)
+            all.notes.append(u"With --bytes-max, Samsa does not read ahead, so a transaction that is marked as open "
+                             "may have ended."_s);
         if (coverage.undecoded.count > 0 && !m_request.decode)
             all.notes.append(u"To print the stored bytes without decoding them, add --raw."_s);
         return all;
@@ -297,7 +324,10 @@ private:
     models::search::Decoders m_decoders;
     models::search::SearchOptions m_options;
     std::optional<MatchPrinter> m_printer;
+    std::shared_ptr<wire::TopicScan> m_scan;
     std::optional<models::search::SearchRun> m_run;
+    QDeadlineTimer m_nextTransactionCheck;
+    QMap<int, qint64> m_heldBackAt; ///< By partition, the offset of the open transaction at the last check.
     SearchProgress m_counted; ///< What the totals have of this topic.
     SearchEnd m_end = SearchEnd::Finished;
     Caveats m_ofLatest;

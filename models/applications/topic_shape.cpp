@@ -3,6 +3,7 @@
 #include "models/applications/avro_text.h"
 #include "models/applications/text.h"
 #include "models/changes/cluster_reads.h"
+#include "models/client/failure_headers.h"
 #include "models/messages/topic_decoding.h"
 #include "models/serdes/avro_schema.h"
 #include "models/serdes/outline.h"
@@ -78,9 +79,23 @@ void takeAvro(const QList<RegisteredSchema>& schemas, const RegisteredSchema& ne
         shape.type = typeOfAvro(*avro, omitted);
 }
 
+/// The rules of the topic, and of the topics that its dead letters name.
+QList<masking::Rule> rulesOfSample(const QString& topic, const QList<client::Record>& sample,
+                                   const masking::Masks& masks) {
+    QSet<QString> topics{topic};
+    for (const auto& record : sample)
+        for (const auto& header : record.headers)
+            if (header.value && client::namesFailedTopic(header.name.toStdString()))
+                topics.insert(QString::fromUtf8(*header.value));
+    QList<masking::Rule> rules;
+    for (const auto& each : std::as_const(topics))
+        rules += masks.rulesFor(each);
+    return rules;
+}
+
 /// `values` are in the order of their timestamps.
-FieldType typeOfSampledJson(const QByteArrayList& values, const TopicShape& shape, const masking::Masks& masks) {
-    const auto rules = masks.rulesFor(shape.topic);
+FieldType typeOfSampledJson(const QByteArrayList& values, const TopicShape& shape, const masking::Masks& masks,
+                            const QList<masking::Rule>& rules) {
     const auto isMasked = [&](const QStringList& path) {
         return !masks.problem.isEmpty() || std::ranges::any_of(rules, [&path](const masking::Rule& rule) {
             return masking::covers(rule.field, QStringList{u"value"_s} + path);
@@ -124,6 +139,7 @@ QString TopicShape::metadataColumn(const QString& name) const {
 TopicShape shapeOf(const QString& topic, const QList<client::Record>& sample, const serdes::Decoder& decoder,
                    const QList<RegisteredSchema>& registered, const masking::Masks& masks) {
     TopicShape shape{topic};
+    const auto rules = rulesOfSample(topic, sample, masks);
     auto records = sample;
     std::ranges::stable_sort(records, {}, &client::Record::timestampMs);
     QMap<ShapeFormat, QByteArrayList> values;
@@ -170,7 +186,7 @@ TopicShape shapeOf(const QString& topic, const QList<client::Record>& sample, co
     else if (isJson && chosen.registered.schema)
         shape.type = typeOfJsonSchema(serdes::outlineOf(*chosen.registered.schema, 0));
     if (isJson && shape.type.kind != FieldType::Kind::Record) {
-        shape.type = typeOfSampledJson(values.value(shape.format), shape, masks);
+        shape.type = typeOfSampledJson(values.value(shape.format), shape, masks, rules);
         if (shape.format != ShapeFormat::ConnectJson && shape.type.kind == FieldType::Kind::Record)
             shape.notes.append(Text::tr("The fields come from the newest %Ln message(s). Older ones may have others.",
                                         nullptr, static_cast<int>(values.value(shape.format).size())));
@@ -190,7 +206,7 @@ TopicShape shapeOf(const QString& topic, const QList<client::Record>& sample, co
         shape.notes.append(Text::tr("Fields that SQL cannot express, such as unions and recursive types, are left "
                                     "out: %1.")
                                .arg(changes::someOf(omitted)));
-    if (masks.appliesTo(topic))
+    if (masks.appliesTo(topic) || !rules.isEmpty())
         shape.notes.append(Text::tr("Samsa masks fields of this topic. This source reads the original values."));
     return shape;
 }

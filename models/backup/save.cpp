@@ -7,6 +7,7 @@
 #include "models/backup/saved_schemas.h"
 #include "models/backup/text.h"
 #include "models/changes/cluster_reads.h"
+#include "models/client/failure_headers.h"
 #include "models/masking/saved_masks.h"
 #include "models/registry/subject_client.h"
 #include "models/replay/rewriter.h"
@@ -28,6 +29,23 @@ namespace {
 /// Memory is a buffer of this size for each partition that is being read.
 constexpr std::size_t kChunkBytes = 4 << 20;
 constexpr int kPartitionsAtOnce = 8;
+
+/// A batch that cannot be unpacked is still saved as it is, so its error does not count here.
+bool hasMaskedLetter(const protocol::RecordBatchView& batch, const masking::Masks& masks) {
+    bool isFound = false;
+    std::string lastOrigin;
+    (void)forEachMessage(batch, [&](const protocol::RecordView& record) -> Result<void> {
+        for (const auto& header : record.headers()) {
+            if (isFound || !header.value || !client::namesFailedTopic(header.key) ||
+                broker::asText(*header.value) == lastOrigin)
+                continue;
+            lastOrigin = broker::asText(*header.value);
+            isFound = !masks.rulesFor(QString::fromStdString(lastOrigin)).isEmpty();
+        }
+        return {};
+    });
+    return isFound;
+}
 constexpr qint64 kCheckpointMs = 2000;
 /// A run moves to a new cut if a log has changed under it. Each pass reads only what has arrived during the one before.
 constexpr int kPassesMax = 6;
@@ -95,6 +113,8 @@ public:
         } else if (view->recordCount() > 0) {
             lane.lastBatchAt = lane.batches.size();
         }
+        if (view && m_looksForLetters && hasMaskedLetter(*view, m_survey.masks))
+            stopIfFailed(revealLetters());
         if (view && view->recordCount() > 0)
             TRY(add(lane, *view));
         lane.piece.chunk.next = std::min(batch.lastOffset + 1, batch.next);
@@ -209,6 +229,8 @@ private:
         m_problem.reset();
         m_maskers = {};
         m_makeMasker = {};
+        m_looksForLetters = m_survey.point.maskedWith.isEmpty() && !m_survey.masks.rules.isEmpty() &&
+                            !m_survey.masks.appliesTo(survey.topic.name);
         if (!m_survey.point.maskedWith.isEmpty()) {
             replay::Order order;
             order.source = m_context.cluster().config;
@@ -294,6 +316,23 @@ private:
         if (!masker)
             masker = m_makeMasker();
         return *masker;
+    }
+
+    /// No plan can know that a topic without rules holds originals, so the audit log gets them when the first is read.
+    Result<void> revealLetters() {
+        const std::scoped_lock lock(m_mutex);
+        if (!m_looksForLetters)
+            return {};
+        const QString& topic = m_topic->name;
+        if (TRY(m_context.backend<masking::MaskSource>())->forAssistant)
+            return fail(ErrorCode::Refused, topic,
+                        Text::tr("it holds dead letters of masked topics, whose originals cannot be saved here"));
+        TRY(recordReveal(m_context, topic, u"a backup in "_s + m_archive.name()));
+        m_saved.notes.append(Text::tr("%1 holds dead letters of masked topics. The backup has their originals, which "
+                                      "the audit log records.")
+                                 .arg(topic));
+        m_looksForLetters = false;
+        return {};
     }
 
     /// A topic without rules may still hold dead letters of a masked topic.
@@ -484,6 +523,7 @@ private:
     bool m_mayBeCompacted = false;
     QDeadlineTimer m_tombstonesLive; ///< Until then, compaction keeps all that were written after the first cut.
     replay::MakeMasker m_makeMasker;
+    std::atomic<bool> m_looksForLetters = false;
     std::array<std::unique_ptr<masking::Masker>, wire::TopicScan::kWorkersMax> m_maskers;
 
     std::mutex m_mutex; ///< Guards the members below while a scan runs.

@@ -311,6 +311,9 @@ Result<void> readMasks(operations::Context& context, const SaveRequest& request,
         return {};
     if (std::ranges::none_of(survey.topics, [&](const auto& each) { return survey.masks.mayApplyTo(each.topic.name); }))
         return fail(ErrorCode::Invalid, u"--masked"_s, Text::tr("no masking rule applies to these topics"));
+    if (std::ranges::none_of(survey.topics, [&](const auto& each) { return survey.masks.appliesTo(each.topic.name); }))
+        survey.notes.append(Text::tr("These topics have no masking rules, so only the dead letters of masked topics "
+                                     "are masked in the backup."));
     survey.point.maskedWith =
         sha256Of(QJsonDocument(masking::toJson(survey.masks.rules)).toJson() + sha256Of(survey.masks.key)).first(16);
     return {};

@@ -251,6 +251,14 @@ bool isEnvText(const QString& text) {
                                               QRegularExpression::MultilineOption);
     static const QRegularExpression kProperty(uR"(^[ \t]*[a-z]+(?:\.[\w\[\]-]+)++(?:[ \t]*[=:]|[ \t]+\S+$))"_s,
                                               QRegularExpression::MultilineOption);
+    static const QRegularExpression kKafkaVariable(uR"(^[ \t]*(?:export[ \t]+)?\w*KAFKA_\w+[ \t]*=)"_s,
+                                                   QRegularExpression::MultilineOption);
+    static const QRegularExpression kKafkaProperty(
+        uR"(^[ \t]*(?:bootstrap|metadata\.broker|security|sasl|ssl|schema\.registry|spring\.kafka)\.)"_s,
+        QRegularExpression::MultilineOption);
+    // A .env file may have names with dots too, or a line of a long value that looks like one.
+    if (text.contains(kKafkaVariable) && !text.contains(kKafkaProperty))
+        return true;
     return text.contains(kVariable) && !text.contains(kProperty);
 }
 

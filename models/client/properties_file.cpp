@@ -418,6 +418,25 @@ private:
     std::string m_writtenJaas;
 };
 
+/// Whether a name as a file spells it is about Kafka's servers, TLS or login.
+bool concernsSecurity(const QString& name) {
+    static const QRegularExpression pattern(
+        QStringLiteral(R"((?:kafka|schema.registry|\Asasl).*)"
+                       R"((?:ssl|tls|sasl|secur|jaas|auth|cert|_ca\b|user|password|secret|token|bootstrap))"),
+        QRegularExpression::CaseInsensitiveOption);
+    return isConnectionSetting(name) || name.contains(pattern);
+}
+
+QStringList warningsAbout(const PropertiesRead& read, const QString& file) {
+    QStringList names = read.ignored;
+    names.removeIf(std::not_fn(concernsSecurity));
+    if (!names.isEmpty())
+        return {Reason::tr("Warning: Samsa does not use these settings of %1: %2.").arg(file, names.join(u", "))};
+    if (read.config == ClientConfig() && !read.ignored.isEmpty())
+        return {Reason::tr("Warning: %1 has no setting that Samsa uses.").arg(file)};
+    return {};
+}
+
 } // namespace
 
 PropertiesRead readProperties(const QString& text, const QProcessEnvironment& environment) {
@@ -431,17 +450,20 @@ std::optional<Error> PropertiesRead::firstProblem(bool needsServers) const {
     return std::nullopt;
 }
 
-Result<ClientConfig> parseProperties(const QString& text, const QString& name, bool needsServers) {
+Result<ClientConfig> parseProperties(const QString& text, const QString& name, bool needsServers,
+                                     QStringList* warnings) {
     auto read = readProperties(text, QProcessEnvironment::systemEnvironment());
     auto problem = read.firstProblem(needsServers);
+    if (warnings != nullptr)
+        *warnings += warningsAbout(read, name);
     if (!problem)
         return std::move(read.config);
     problem->what = name + QStringLiteral(", ") + problem->what;
     return std::unexpected(*problem);
 }
 
-Result<ClientConfig> readPropertiesFile(const QString& path, bool needsServers) {
-    return parseProperties(TRY(textOfFile(path)), path, needsServers);
+Result<ClientConfig> readPropertiesFile(const QString& path, bool needsServers, QStringList* warnings) {
+    return parseProperties(TRY(textOfFile(path)), path, needsServers, warnings);
 }
 
 } // namespace models::client

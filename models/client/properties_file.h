@@ -31,7 +31,9 @@ struct PropertiesRead {
 PropertiesRead readProperties(const QString& text, const QProcessEnvironment& environment = {});
 
 /// The same with the environment of this process. The first problem is the error. NotFound: no such file.
-Result<ClientConfig> readPropertiesFile(const QString& path, bool needsServers = true);
-Result<ClientConfig> parseProperties(const QString& text, const QString& name, bool needsServers = true);
+/// `warnings` gets a sentence if settings for the servers, TLS or a login are not used.
+Result<ClientConfig> readPropertiesFile(const QString& path, bool needsServers = true, QStringList* warnings = nullptr);
+Result<ClientConfig> parseProperties(const QString& text, const QString& name, bool needsServers = true,
+                                     QStringList* warnings = nullptr);
 
 } // namespace models::client

@@ -97,6 +97,8 @@ void addFilled(SettingsText& text, Setting setting, const Result<QString>& value
         text.problems.append({value.error().code, setting.name, value.error().why});
     } else {
         text.notes.append(Reason::tr("%1 is not used: %2.").arg(setting.name, value.error().why));
+        if (isConnectionSetting(setting.name))
+            text.unused.append(setting.name);
     }
 }
 

@@ -79,13 +79,50 @@ bool isProfileCondition(const Setting& setting) {
     return name == u"springprofiles" || name.startsWith(u"springconfigactivateon");
 }
 
-/// It is empty if the document always applies. An expression such as "!dev" counts as a name.
+/// The names and signs of a condition such as "dev, test" or "cloud & !(prod | staging)".
+QStringList wordsOfCondition(const QString& condition) {
+    static const QRegularExpression kWord(uR"([,|&!()]|[^,|&!()\s]+)"_s);
+    constexpr qsizetype kWordsMax = 1000; // It limits the depth of takeCondition().
+    QStringList words;
+    for (const auto& word : kWord.globalMatch(condition))
+        words.append(word.captured());
+    return words.mid(0, kWordsMax);
+}
+
+/// Evaluates and removes the words up to a closing bracket. Spring allows no mix of & and | without brackets.
+bool takeCondition(QStringList& words, const QStringList& active) {
+    bool holds = false, needsBoth = false, isNegated = false;
+    while (!words.isEmpty()) {
+        const QString word = words.takeFirst();
+        if (word == u")")
+            break;
+        if (word == u"!") {
+            isNegated = !isNegated;
+        } else if (word == u"&" || word == u"|" || word == u",") {
+            needsBoth = word == u"&";
+        } else {
+            const bool term = word == u"(" ? takeCondition(words, active) : active.contains(word);
+            const bool value = term != std::exchange(isNegated, false);
+            holds = needsBoth ? holds && value : holds || value;
+        }
+    }
+    return holds;
+}
+
+bool appliesWith(const SettingsDocument& document, const QStringList& active) {
+    return std::ranges::all_of(document, [&active](const Setting& setting) {
+        QStringList words = isProfileCondition(setting) ? wordsOfCondition(setting.value) : QStringList();
+        return words.isEmpty() || takeCondition(words, active);
+    });
+}
+
+/// The profiles that the document's conditions name.
 QStringList profilesOf(const SettingsDocument& document) {
-    static const QRegularExpression kSeparator(uR"(\s*[,|]\s*)"_s);
     QStringList profiles;
     for (const auto& setting : document)
         if (isProfileCondition(setting))
-            profiles += setting.value.split(kSeparator, Qt::SkipEmptyParts);
+            profiles += wordsOfCondition(setting.value);
+    profiles.removeIf([](const QString& word) { return QStringView(u",|&!()").contains(word.front()); });
     return profiles;
 }
 
@@ -104,10 +141,8 @@ public:
     Application(const QList<SettingsDocument>& documents, const QStringList& active,
                 const QProcessEnvironment& environment)
         : m_environment(environment) {
-        const auto isActive = [&active](const QString& profile) { return active.contains(profile); };
         for (const auto& document : documents)
-            if (const QStringList profiles = profilesOf(document);
-                profiles.isEmpty() || std::ranges::any_of(profiles, isActive))
+            if (appliesWith(document, active))
                 m_settings += document;
         m_settings.removeIf(isProfileCondition);
         for (qsizetype i = 0; i < m_settings.size(); ++i)
@@ -272,15 +307,18 @@ SettingsText readSpring(const QList<SettingsDocument>& documents, const QProcess
             choices.append(profile);
             connections.append(connection);
         }
-    QStringList active{choices.value(0, none)};
-    if (profiles.size() > kProfilesMax || connections.count(connections.value(0)) < connections.size()) {
-        active = environment.value(variable).remove(u' ').split(u',');
-        if (std::ranges::none_of(active, [&choices](const QString& each) { return choices.contains(each); }))
-            return refusal(variable, Reason::tr("the profiles %1 connect differently; name one in this variable for "
-                                                "the command, or remove the others from the text")
-                                         .arg(choices.join(u", ")));
-    }
+    const QStringList named = environment.value(variable).remove(u' ').split(u',', Qt::SkipEmptyParts);
+    const bool needsChoice =
+        profiles.size() > kProfilesMax || connections.count(connections.value(0)) < connections.size();
+    if (needsChoice && std::ranges::none_of(named, [&choices](const QString& each) { return choices.contains(each); }))
+        return refusal(variable, Reason::tr("the profiles %1 connect differently; name one in this variable for "
+                                            "the command, or remove the others from the text")
+                                     .arg(choices.join(u", ")));
+    const QStringList active = named.isEmpty() ? QStringList{choices.value(0, none)} : named;
     SettingsText read = readWith(active);
+    if (!choices.isEmpty() && connectionIn(read).isEmpty())
+        return refusal(variable, Reason::tr("the file has no Kafka settings for %1, only for %2")
+                                     .arg(active.join(u", "), choices.join(u", ")));
     if (profiles.size() > 1)
         read.notes.append(Reason::tr("The settings are those of the profile %1.").arg(active.join(u", ")));
     return read;

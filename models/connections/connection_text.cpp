@@ -145,11 +145,9 @@ Result<PastedConnection> parsePasted(const QString& text, const QProcessEnvironm
     if (clean.isEmpty())
         return fail(ErrorCode::Invalid, what(), Text::tr("it is empty"));
     static const QRegularExpression herokuName(QStringLiteral("(^|\\n)(export\\s+)?[A-Z][A-Z0-9_]*_TRUSTED_CERT="));
-    static const QRegularExpression setting(
-        QStringLiteral("(^|\\n)\\s*(spring[a-z.-]*|bootstrap\\.servers|security\\.protocol|sasl\\.[a-z.]+|ssl\\.[a-z.]+"
-                       ")[\\s:]")); // Java takes a
-                                    // colon or a blank
-                                    // for '='
+    // Java also takes a colon or a space for the equals sign.
+    static const QRegularExpression setting(QStringLiteral(
+        R"((^|\n)\s*(spring[a-z.-]*|bootstrap\.servers|security\.protocol|sasl\.[a-z.]+|ssl\.[a-z.]+)[\s:])"));
     Result<PastedConnection> pasted;
     if (clean.startsWith(QLatin1String("Endpoint=sb://"), Qt::CaseInsensitive))
         pasted = eventHubs(clean);

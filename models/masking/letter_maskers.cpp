@@ -1,10 +1,24 @@
 #include "models/masking/letter_maskers.h"
 
 #include "models/client/failure_headers.h"
+#include "models/masking/handed_out.h"
+#include "models/masking/rule_path.h"
 
 #include <algorithm>
 
 namespace models::masking {
+namespace {
+
+/// Whether `shown` may name the field that `masked` names, or a part of it. A step such as [*] may be any member.
+bool mayBeWithin(const QString& shown, const QString& masked) {
+    const auto inner = serdes::parseFieldName(shown), outer = serdes::parseFieldName(masked);
+    if (!inner || !outer || inner->part != outer->part)
+        return false;
+    return std::ranges::any_of(inner->steps, isAny) || std::ranges::any_of(outer->steps, isAny) ||
+           (plainPathOf(shown) + '.').starts_with(plainPathOf(masked) + '.');
+}
+
+} // namespace
 
 LetterMaskers::LetterMaskers(Masks masks, QString topic, std::shared_ptr<const serdes::Decoder> key,
                              std::shared_ptr<const serdes::Decoder> value)
@@ -35,13 +49,20 @@ std::unique_ptr<Masker> LetterMaskers::makeMasker(const QStringList& origins) co
     for (const auto& origin : origins)
         followed += m_masks.rulesFor(origin);
     followed.removeIf([this](const Rule& rule) { return Masks{{rule}}.appliesTo(m_topic); });
+    // Any producer can write such a header, so it must not uncover what the topic itself masks.
+    const auto rulesHere = m_masks.rulesFor(m_topic);
+    followed.removeIf([&rulesHere](const Rule& rule) {
+        return rule.method == Method::Show && std::ranges::any_of(rulesHere, [&rule](const Rule& here) {
+                   return here.method != Method::Show && mayBeWithin(rule.field, here.field);
+               });
+    });
     if (followed.isEmpty())
         return nullptr;
     // The last rule for a field counts. The rules of a copy are for all topics, and must not weaken the saved ones.
     const QString allTopics = QStringLiteral("*");
     QList<Rule> general;
     QList<Rule> own;
-    for (const auto& rule : m_masks.rulesFor(m_topic))
+    for (const auto& rule : rulesHere)
         if (rule.topic != allTopics)
             own.append(rule);
         else if (rule.method != Method::Show)

@@ -104,6 +104,15 @@ private:
     Result<Transactions> m_found;
 };
 
+Result<Transactions> scanTransactions(wire::TopicScan& scan, const QString& topic,
+                                      const QList<wire::ScanRange>& ranges) {
+    TransactionCollector collector;
+    const wire::ScanOptions options{
+        .patience = std::chrono::seconds(5), .leavesCompressed = true, .marksTransactions = true};
+    TRY(scan.run(topic, ranges, options, collector));
+    return collector.found();
+}
+
 } // namespace
 
 Result<Transactions> readTransactions(const client::ClientConfig& config, const QString& topic,
@@ -119,11 +128,20 @@ Result<Transactions> readTransactions(const client::ClientConfig& config, const 
         ranges[record.partition] = {record.partition, std::min(range.from, record.offset),
                                     std::max(range.to, record.offset + 1)};
     }
-    TransactionCollector collector;
-    const wire::ScanOptions options{
-        .patience = std::chrono::seconds(5), .leavesCompressed = true, .marksTransactions = true};
-    TRY(scan->run(topic, ranges.values(), options, collector));
-    return collector.found();
+    const auto found = TRY(scanTransactions(*scan, topic, ranges.values()));
+    QSet<int> undecided;
+    for (const auto& [partition, offset] : found.keys(wire::TransactionState::Open))
+        undecided.insert(partition);
+    if (undecided.isEmpty())
+        return found;
+    // After an open transaction, only a marker shows that another one has ended, and it may follow the last message.
+    constexpr qint64 kLookAheadOffsets = 100'000;
+    const auto spans = TRY(scan->spans(topic, {{}, undecided}));
+    for (const int partition : std::as_const(undecided)) {
+        qint64& to = ranges[partition].to;
+        to = std::clamp(spans.value(partition).end, to, to + kLookAheadOffsets);
+    }
+    return scanTransactions(*scan, topic, ranges.values());
 }
 
 qint64 countUnsettled(const QList<client::Record>& records, const QList<int>& sources,

@@ -256,20 +256,25 @@ QString RecordCells::toJson() {
     return jsonOf(message, serdes::JsonWriter::Style::Lines);
 }
 
+static QList<Column> withTransactionColumn(const RowSet& rows, QList<Column> columns) {
+    if (countUnsettled(rows.records, rows.sources, rows.topics) > 0)
+        columns.append({Column::Kind::Transaction, u"transaction"_s});
+    return columns;
+}
+
 QString rowsAsText(const RowSet& rows, const QList<Column>& columns) {
+    const QList<Column> all = withTransactionColumn(rows, columns);
     if (rows.records.size() == 1)
-        return rowLine(rows, 0, columns, u'\t');
-    QString text = titleLine(columns, u'\t') + u'\n';
+        return rowLine(rows, 0, all, u'\t');
+    QString text = titleLine(all, u'\t') + u'\n';
     for (qsizetype row = 0; row < rows.records.size(); ++row)
-        text += rowLine(rows, row, columns, u'\t') + u'\n';
+        text += rowLine(rows, row, all, u'\t') + u'\n';
     return text;
 }
 
 Result<qint64> exportColumns(const RowSet& rows, const QList<Column>& chosen, const QString& path, TableFormat format,
                              JobControl& control) {
-    QList<Column> columns = chosen;
-    if (countUnsettled(rows.records, rows.sources, rows.topics) > 0)
-        columns.append({Column::Kind::Transaction, u"transaction"_s});
+    const QList<Column> columns = withTransactionColumn(rows, chosen);
     QSaveFile file(path);
     const auto refused = [&] {
         return fail(ErrorCode::Storage, CellText::tr("write %1").arg(path), file.errorString());

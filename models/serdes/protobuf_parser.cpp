@@ -117,8 +117,8 @@ public:
         m_under.erase(name);
         return linked;
     }
-    /// An envelope does not import what its Any holds. So if there is an Any, this links the texts that are left, and
-    /// passes over those that are faulty or define a type again.
+    /// An envelope does not import what its Any holds. So if there is an Any, this links the remaining texts, and
+    /// skips those that are faulty or define a type again.
     QList<const pb::FileDescriptor*> linkTypesForAny() {
         QList<const pb::FileDescriptor*> linked;
         if (m_pool.FindMessageTypeByName("google.protobuf.Any") == nullptr)

@@ -59,7 +59,7 @@ QList<SchemaText> importsOf(const QByteArray& text, const QDir& folder) {
     return found;
 }
 
-/// If the file or an import uses Any, the other files in its folder come along, because an Any may hold their types.
+/// If the file or an import uses Any, the other files in its folder are read too: an Any may hold their types.
 Result<std::shared_ptr<Schema>> protobufFile(const QByteArray& text, const QFileInfo& file, const QString& message) {
     QList<SchemaText> texts = importsOf(text, file.dir());
     const auto usesAny = [](const QByteArray& each) { return each.contains("google/protobuf/any.proto"); };

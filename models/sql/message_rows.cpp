@@ -201,8 +201,8 @@ void MessageRows::add(const wire::ScanBatch& batch, const wire::RawRecord& recor
     if (m_shape.identifiesKeys && record.hasKey()) {
         // These rows may be written to a temporary file, where the originals of masked keys must not go.
         const QByteArray hash =
-            hasOwnRules() ? QCryptographicHash::hash(record.key, QCryptographicHash::Sha256) : QByteArray();
-        rows.set(kKey, Value::ofBlob(hasOwnRules() ? viewOfPart(hash) : record.key));
+            m_masker ? QCryptographicHash::hash(record.key, QCryptographicHash::Sha256) : QByteArray();
+        rows.set(kKey, Value::ofBlob(m_masker ? viewOfPart(hash) : record.key));
         rows.set(kValue, Value::of(record.hasValue() ? 0 : 1));
     }
     if (!m_shape.hasKey && !m_shape.hasValue && !m_shape.hasHeaders && m_shape.fields.empty())

@@ -58,8 +58,9 @@ QString plainUrls(const QString& urls) {
 
 Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
     operations::ClusterInfo info;
+    QStringList warnings;
     if (!address.settingsFile.isEmpty())
-        info.config = TRY(client::readPropertiesFile(address.settingsFile, address.servers.isEmpty()));
+        info.config = TRY(client::readPropertiesFile(address.settingsFile, address.servers.isEmpty(), &warnings));
     if (!address.servers.isEmpty()) {
         info.config.bootstrapServers = address.servers;
         info.commandOptions << u"-b"_s << address.servers;
@@ -74,7 +75,7 @@ Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
                             ? plainUrls(address.connect)
                             : (named == clusters.end() ? clusters.first() : *named).urls.join(u',');
             info.key = kConnectKeyPrefix + info.name;
-            return ResolvedCluster{info};
+            return ResolvedCluster{info, warnings};
         }
     if (info.config.servers().isEmpty())
         return fail(ErrorCode::Invalid, u"-b"_s, Text::tr("specify a broker with -b HOST:PORT"));
@@ -89,7 +90,7 @@ Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
             addLocalRegistry(info.config, *cluster, address);
             TRY(addServicesOfLocal(info.config, cluster->name, address));
         }
-    return ResolvedCluster{info};
+    return ResolvedCluster{info, warnings};
 }
 
 Result<ResolvedCluster> resolveLocal(const QString& name, const ClusterAddress& address) {
@@ -105,8 +106,10 @@ Result<ResolvedCluster> resolveLocal(const QString& name, const ClusterAddress& 
     if (!cluster.up)
         return fail(ErrorCode::Unreachable, name,
                     Text::tr("this local cluster is stopped; start it with samsa cluster up %1").arg(name));
-    auto config = TRY(address.settingsFile.isEmpty() ? localConfig(cluster)
-                                                     : client::readPropertiesFile(address.settingsFile, false));
+    QStringList warnings;
+    auto config =
+        TRY(address.settingsFile.isEmpty() ? localConfig(cluster)
+                                           : client::readPropertiesFile(address.settingsFile, false, &warnings));
     config.bootstrapServers = cluster.bootstrapServers;
     addLocalRegistry(config, cluster, address);
     TRY(addServicesOfLocal(config, name, address));
@@ -118,6 +121,7 @@ Result<ResolvedCluster> resolveLocal(const QString& name, const ClusterAddress& 
                                     .config = config,
                                     .local = true,
                                     .commandOptions = {u"-c"_s, address.name}},
+                           .warnings = warnings,
                            .localClusterId = direct ? cluster.clusterId : QString()};
 }
 

@@ -74,9 +74,10 @@ private slots:
         m_home.emplace();
         qunsetenv("SAMSA_BROKER");
         const auto port = tests::ClusterHome::freePorts();
-        const auto up = tests::samsa(u"cluster up dev --brokers 3 --set log.cleaner.backoff.ms=100 --port %1 --topic "
-                                     "orders:2,payments:2,binary:1,copy:1,live:1,people:1,latin:1,staff:1"_s.arg(port)
-                                         .split(u' '));
+        const auto up =
+            tests::samsa(u"cluster up dev --brokers 3 --set log.cleaner.backoff.ms=100 --port %1 --topic "
+                         "orders:2,payments:2,binary:1,copy:1,live:1,people:1,latin:1,staff:1,held:1"_s.arg(port)
+                             .split(u' '));
         QVERIFY2(up.code == 0, up.err);
         m_servers = u"127.0.0.1:%1,127.0.0.1:%2"_s.arg(port).arg(port + 1).toUtf8();
         StampedWriter writer(m_servers);
@@ -173,6 +174,18 @@ private slots:
         QVERIFY2(heldBack.code == 3 && heldBack.out == "pay-3\n" && heldBack.err.contains("open transaction"),
                  heldBack.out + heldBack.err);
         QCOMPARE(onDev("topic search payments --committed").code, 3);
+    }
+
+    void aFollowerReportsATransactionThatOpensLater() {
+        tests::TerminalRun terminal(wordsOnDev("consume held --follow"));
+        QVERIFY2(terminal.answer("Ctrl+C", ""), terminal.screen());
+        StampedWriter writer(m_servers, "holder");
+        writer.begin();
+        writer.send("held", 0, "k", "late");
+        QVERIFY2(terminal.answer("waiting for partition 0 of held: an open transaction", ""), terminal.screen());
+        QVERIFY(onDev("search held --text late --bytes-max 1MB").err.contains("may have ended"));
+        writer.commit();
+        QVERIFY2(terminal.answer("late", "\x03"), terminal.screen());
     }
 
     void latestNotesAKeyThatIsDeletedInOnlyOnePartition() {

@@ -102,6 +102,16 @@ private slots:
         }
     }
 
+    void anUnmaskedBackupIsAudited() {
+        const auto backUp = [this](const QString& place, const QString& options) {
+            return printed(u"backup create %1 %2 -c dev --yes"_s.arg(m_files.filePath(place), options));
+        };
+        const QByteArray done = backUp(u"plain"_s, u"-t rejects -t visits.DLT"_s);
+        QVERIFY2(!done.startsWith("failed") && done.count("holds dead letters of masked topics") == 1, done);
+        QVERIFY(printed(u"audit list --json"_s).contains("a backup in"));
+        QVERIFY(backUp(u"unmasked"_s, u"-t visits --masked"_s).contains("have no masking rules"));
+    }
+
     void causesAreCounted() {
         const QByteArray sent = printed(u"replay visits.DLT --to-original --limit 1 -c dev --yes"_s);
         QVERIFY2(!sent.startsWith("failed"), sent);

@@ -93,6 +93,7 @@ ComposePage::ComposePage(shell::PageContext& context, ComposeServices services, 
     widgets::pageLayout(this)->addWidget(m_stack);
 
     connect(m_composer, &Composer::changed, this, [this] { refresh(); });
+    connect(m_composer, &Composer::foundMaskedLetter, this, &ComposePage::openMessage);
     connect(m_target, &TargetBar::topicChosen, this, [this](const QString& topic) {
         if (!m_composer->draft().topic.isEmpty()) // Otherwise the request has been waiting for a topic.
             m_request.clear();

@@ -211,8 +211,9 @@ void Composer::noteOutcome(const Draft& sent, qint64 arrived) {
 }
 
 bool Composer::isMasked(const DraftOrigin& origin, const QString& targetTopic) const {
-    return m_masks != nullptr && (!m_masks->isLoaded() || m_masks->current().appliesTo(origin.topic) ||
-                                  m_masks->current().appliesTo(targetTopic));
+    return m_masks != nullptr &&
+           (!m_masks->isLoaded() || m_masks->current().appliesTo(origin.topic) ||
+            m_masks->current().appliesTo(targetTopic) || m_topicsWithMaskedLetters.contains(origin.topic));
 }
 
 // A rule may be added after a draft was made from a message.
@@ -239,14 +240,24 @@ void Composer::readOriginalOf(const DraftOrigin& origin, bool becomesDraft) {
     const auto kept = m_context.state({m_session->key(), u"messages"_s, {}, {}}, u"decoding/"_s + origin.topic);
     decoding.open(config(), origin.topic, QJsonDocument::fromJson(kept.toByteArray()).object());
     const bool masked = isMasked(origin, draft().topic);
-    const OriginalRequest request{config(),      origin,
-                                  draft().topic, {decoding.decoder(true), decoding.decoder(false)},
-                                  m_database,    becomesDraft || !masked};
+    OriginalRequest request{config(),      origin,
+                            draft().topic, {decoding.decoder(true), decoding.decoder(false)},
+                            m_database,    becomesDraft || !masked};
+    if (!masked && m_masks != nullptr)
+        request.masks = m_masks->current();
     m_readingOriginal = true;
-    const auto take = [this, number = m_draftNumber, becomesDraft, masked](const OriginalMessage& original) {
+    const auto take = [this, number = m_draftNumber, origin, becomesDraft, masked](const OriginalMessage& original) {
         if (number != m_draftNumber)
             return;
         m_readingOriginal = false;
+        if (original.isMaskedLetter) {
+            m_topicsWithMaskedLetters.insert(origin.topic);
+            protectMaskedDrafts();
+            if (becomesDraft) {
+                emit foundMaskedLetter(origin);
+                return;
+            }
+        }
         m_original = original;
         if (!becomesDraft || !original.stored)
             return update(0);

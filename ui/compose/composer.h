@@ -95,6 +95,8 @@ public:
 
 signals:
     void changed();
+    /// editMessage() has found a dead letter of a masked topic, and has not opened it. isMasked() now says so.
+    void foundMaskedLetter(const models::compose::DraftOrigin& origin);
 
 private:
     void restore();
@@ -112,6 +114,7 @@ private:
     models::session::ClusterSession* m_session;
     std::shared_ptr<models::store::Database> m_database;
     models::masking::ClusterMasks* m_masks;
+    QSet<QString> m_topicsWithMaskedLetters;
     OpenDraft m_current = OpenDraft::of({});
     QHash<QString, OpenDraft> m_drafts; ///< By topic. It includes the current draft unless that is blank.
     quint64 m_draftNumber = 0;

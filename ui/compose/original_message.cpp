@@ -1,6 +1,7 @@
 #include "ui/compose/original_message.h"
 
 #include "models/deadletters/dead_letter.h"
+#include "models/masking/masker.h"
 #include "models/messages/comparison.h"
 #include "models/replay/message_fetch.h"
 #include "models/replay/replay_history.h"
@@ -39,6 +40,10 @@ OriginalMessage readOriginal(const OriginalRequest& request) {
         original.problem = shell::whatFailed(record.error());
         return original;
     }
+    models::masking::Masker masker(request.masks, origin.topic, request.decoders.key, request.decoders.value);
+    original.isMaskedLetter = masker.appliesTo(*record);
+    if (original.isMaskedLetter)
+        return original;
     if (const auto letter = models::deadletters::deadLetterOf(record->headers); letter && origin.isDeadLetter) {
         original.problem = models::deadletters::whyNotSendable(*record);
         if (!original.problem.isEmpty())

@@ -2,6 +2,7 @@
 // The stored message that a draft started from. The functions block, so only workers call them.
 
 #include "models/compose/draft.h"
+#include "models/masking/masks.h"
 #include "models/replay/edited_original.h"
 
 namespace models::store {
@@ -17,6 +18,7 @@ struct OriginalMessage {
     models::compose::Draft draft = {}; ///< It sends the message again without a change.
     QString whyOnlyBytes = {};         ///< Why the value cannot be edited field by field.
     qint64 sentBackMs = -1;            ///< When this dead letter was sent back; -1 if it never was.
+    bool isMaskedLetter = false;       ///< OriginalRequest::masks apply to it, so its content is left out.
 };
 
 struct OriginalRequest {
@@ -26,6 +28,7 @@ struct OriginalRequest {
     models::messages::Decoders decoders;
     std::shared_ptr<models::store::Database> database;
     bool readsContent = true;
+    models::masking::Masks masks = {}; ///< They are empty if the user has agreed to see the originals.
 };
 
 /// A dead letter is returned as it was before it failed.

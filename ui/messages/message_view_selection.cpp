@@ -94,9 +94,18 @@ void MessageView::take(int row, SelectAction how) {
 }
 
 void MessageView::copySelected() {
-    const auto selected = rows(true);
+    auto selected = rows(true);
     if (selected.records.isEmpty())
         return;
+    for (const Id& id : std::as_const(m_selected)) {
+        using Kind = models::messages::TransactionMark::Kind;
+        using State = models::wire::TransactionState;
+        const auto marks = m_sources.value(id.source).marks;
+        const Kind kind = marks != nullptr ? marks->of({id.partition, id.offset}).kind : Kind::None;
+        if (kind != Kind::None && id.source < selected.topics.size())
+            selected.topics[id.source].transactions.insert({id.partition, id.offset},
+                                                           kind == Kind::Aborted ? State::Aborted : State::Open);
+    }
     QList<models::messages::Column> chosen;
     for (const int column : shownColumns())
         chosen.append(columnAt(column));

@@ -236,9 +236,6 @@ void MessagesPage::refreshActions() {
     const QString noMessage = unless(current != nullptr, tr("Select a message first"));
     for (const auto name : {"copy"_L1, "link"_L1, "edit"_L1, "replayOne"_L1, "findInValue"_L1, "findValue"_L1})
         refuse(name, noMessage);
-    // The Compose page asks before it shows originals only if the topic has rules itself.
-    if (current != nullptr && current->mask && !masks().appliesTo(shownTopic()))
-        refuse("edit"_L1, tr("This is a dead letter of a masked topic. Choose Show originals first"));
     refuse("keyHistory"_L1, current == nullptr ? noMessage
                                                : unless(current->key || MaskedFields::touchesKey(*current),
                                                         tr("This message has no key")));

@@ -321,6 +321,14 @@ void MessagesPage::exportMessages() {
                   .path = path},
                  false});
     offer.maskedFields = maskedFieldNames();
+    QSet<QString> origins;
+    for (const auto& record : std::as_const(offer.listed.records))
+        if (const auto letter = models::deadletters::deadLetterOf(record.headers))
+            origins.insert(letter->topic);
+    for (const auto& origin : std::as_const(origins))
+        for (const auto& rule : masks().rulesFor(origin))
+            offer.maskedFields.append(rule.field);
+    offer.maskedFields.removeDuplicates();
     if (m_showsOriginals)
         offer.liftedMasks = masks();
     if (auto* rules = m_actions.value("masks"_L1); rules->isEnabled())

@@ -54,6 +54,16 @@ private slots:
         }
     }
 
+    void aDeadLetterHidesTheNamesThatItsOriginMasks() {
+        client::Record letter;
+        letter.value = R"({"id":1,"contacts":{"ann@example.org":1}})";
+        letter.headers = {{"x-original-topic", "orders"}};
+        const auto shape = applications::shapeOf(u"rejects"_s, {letter}, serdes::Decoder(), {},
+                                                 masking::Masks{{{u"orders"_s, u"value.contacts"_s}}});
+        const QString source = applications::flinkSource(shape, kPlainConnection);
+        QVERIFY2(source.contains(u"contacts") && !source.contains(u"ann@"), qPrintable(source));
+    }
+
     void envelopesAreOpened() {
         const auto debezium = shapeOfValues({"{'before':null,'after':{'id':1},'source':{'db':'x'},'op':'c'}"});
         VERIFY_HAS(applications::flinkSource(debezium, kPlainConnection), u"'value.format' = 'debezium-json'");

@@ -125,6 +125,20 @@ private slots:
             "spring.config.activate.on-profile: chosen\n"
             "servers: prod:1\n",
             "prod:1");
+        row("conditions on profiles",
+            "spring.kafka.bootstrap-servers=prod:1\n"
+            "#---\n"
+            "spring.config.activate.on-profile=chosen & !(prod | staging)\n"
+            "spring.kafka.bootstrap-servers=dev:1\n"
+            "#---\n"
+            "spring.config.activate.on-profile=!chosen\n"
+            "spring.kafka.bootstrap-servers=other:1\n",
+            "dev:1");
+        row("a dotted name among variables",
+            "KAFKA_BROKERS=a:1\n"
+            "logging.level=INFO\n"
+            "KAFKA_SECURITY_PROTOCOL=SSL",
+            "a:1 security.protocol=SSL");
     }
     void aFileIsUnderstood() {
         QFETCH(const QString, text);
@@ -204,6 +218,27 @@ private slots:
             u"    bootstrap-servers: a:1\n    consumer: {group-id: g, bootstrap-servers: b}"_s);
         QCOMPARE(read.ignored.join(u", "),
                  u"spring.kafka.consumer.group-id, spring.kafka.consumer.bootstrap-servers, spring.datasource.*"_s);
+    }
+
+    void anotherProfileIsNeverTakenForTheNamedOne() {
+        QProcessEnvironment environment;
+        environment.insert(u"SPRING_PROFILES_ACTIVE"_s, u"dev"_s);
+        const auto read = models::client::readProperties(
+            u"spring.config.activate.on-profile=prod\nspring.kafka.bootstrap-servers=prod:1"_s, environment);
+        QCOMPARE(read.config.bootstrapServers, QString());
+        QVERIFY(read.problems.value(0).why.endsWith(u"for dev, only for prod"));
+    }
+
+    void anUnusedSecuritySettingIsWarnedAbout() {
+        const auto warningsOf = [](const char* text) {
+            QStringList warnings;
+            (void)models::client::parseProperties(QString::fromUtf8(text), u"file"_s, true, &warnings);
+            return warnings.join(u'\n');
+        };
+        QVERIFY(warningsOf("KAFKA_BROKERS=a:1\nKAFKA_TLS_ENABLED=1\nDB_PASSWORD=p").endsWith(u": KAFKA_TLS_ENABLED."));
+        QVERIFY(warningsOf("spring.kafka.ssl.bundle=b\nserver.ssl.enabled=1").endsWith(u": spring.kafka.ssl.bundle."));
+        QVERIFY(warningsOf("DB_PASSWORD=p").contains(u"no setting"));
+        QCOMPARE(warningsOf("bootstrap.servers=a:1\nkey.serializer=x\nssl.truststore.type=PEM"), QString());
     }
 
     void otherServersExcuseThoseOfTheFile() {

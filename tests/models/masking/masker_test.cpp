@@ -235,6 +235,23 @@ private slots:
         QCOMPARE(*topics[1].value, "ada@mail.test");
     }
 
+    void aHeaderCannotUncoverWhatItsTopicMasks() {
+        using models::masking::Method;
+        auto record = tests::withValue(quotedJson("{`a`:{`b`:1,`c`:2},`d`:3}"));
+        record.headers = {{"x-original-topic", "orders"}};
+        const auto maskedWith = [&record](const QString& ofOrders, const QList<models::masking::Rule>& others) {
+            auto masks = tests::masksOf(ofOrders);
+            masks.rules = others + masks.rules;
+            return *models::masking::Masker(masks, u"rejects"_s, {}, {}).mask(record)->value;
+        };
+        QCOMPARE(maskedWith(u"value.a=hide value.a.b=show"_s, {{u"rejects"_s, u"value.d"_s, Method::Hide}}),
+                 quotedJson("{`a`:{`b`:1,`c`:0},`d`:0}"));
+        QCOMPARE(maskedWith(u"value.a.b=show"_s, {{u"rejects"_s, u"value.a"_s, Method::Hide}}),
+                 quotedJson("{`a`:{`b`:0,`c`:0},`d`:3}"));
+        QCOMPARE(maskedWith(u"value.d=show"_s, {{u"*"_s, u"value.d"_s, Method::Hide}}),
+                 quotedJson("{`a`:{`b`:1,`c`:2},`d`:0}"));
+    }
+
     void keysValuesAndHeadersLoseWhatAnotherOneRepeats() {
         auto record = tests::withValue(quotedJson("{`mail`:`ada@mail.test`}"));
         record.key = "ada@mail.test";

@@ -1,4 +1,5 @@
 // Samsa recognizes the substitutes that it has handed out, and takes no real value for one.
+#include "models/masking/handed_out.h"
 #include "models/masking/saved_masks.h"
 #include "models/masking/substitute_finder.h"
 #include "models/store/database.h"
@@ -52,6 +53,19 @@ private slots:
     void withoutRulesNothingIsReadOrWritten() {
         QVERIFY(!finderFor({})->isActive());
         QVERIFY(QDir(m_home->path()).isEmpty());
+    }
+
+    void theFileIsPrivateAndHoldsNoOriginal() {
+        using Kind = masking::HandedOut::Kind;
+        saveRules(u"value.iban=last4 value.pin"_s);
+        QVERIFY(handOut("{`iban`:`DE445407`,`pin`:`7731`}").contains("****5407"));
+        const auto table = masking::HandedOut::open(m_masks.substitutesFile, false);
+        QVERIFY(table->find(Kind::Common, "****5407").age);
+        for (const char* original : {"DE445407", "7731"})
+            QVERIFY(!table->find(Kind::Common, original).age && !table->find(Kind::Pseudonym, original).age);
+#ifndef Q_OS_WIN
+        QVERIFY(!QFile::permissions(m_masks.substitutesFile).testAnyFlags(QFile::ReadGroup | QFile::ReadOther));
+#endif
     }
 
     void substitutesAreFoundOnAClusterWithoutRules() {

@@ -1,5 +1,6 @@
 // What a search admits: aborted messages, deleted ones, and what it could not look into.
 #include "embedded-broker/protocol/record_batch.h"
+#include "models/messages/message_export.h"
 #include "models/search/search_run.h"
 #include "tests/support/test_registry.h"
 #include "tests/support/wire_broker.h"
@@ -101,6 +102,15 @@ private slots:
         SearchOptions later;
         later.fromOffset = 5;
         QVERIFY(Searched(broker, PatternKind::Text, u"pay"_s, later).found == all.found.mid(3));
+
+        // The marker of the last exported message comes after it.
+        client::Record exported;
+        exported.partition = 0;
+        exported.offset = 5;
+        exported.producerId = 7;
+        const auto known =
+            messages::readTransactions({QString::fromStdString(broker.address()), {}, {}}, u"orders"_s, {exported});
+        QVERIFY(known && known->value({0, 5}) == Aborted);
     }
 
     void retentionIsNotedWhereItCouldExplainTheResult() {

@@ -24,7 +24,7 @@ class ComposePageTest : public QObject {
 private slots:
     void initTestCase() {
         m_cluster = std::make_unique<tests::ComposeCluster>();
-        QVERIFY(m_cluster->start({"_schemas", "orders", "notes", "bills", "bills.DLT", "wide", "people"}));
+        QVERIFY(m_cluster->start({"_schemas", "orders", "notes", "bills", "bills.DLT", "wide", "people", "rejects"}));
     }
     void cleanupTestCase() { m_cluster.reset(); }
 
@@ -219,6 +219,20 @@ private slots:
         QVERIFY(!tab.action(u"saveTemplate"_s)->isEnabled());
         const auto history = models::compose::listHistory(*m_cluster->database, u"dev"_s);
         QVERIFY(history && std::ranges::count(*history, u"people"_s, &models::compose::HistoryEntry::topic) == 0);
+    }
+
+    void aDeadLetterOfAMaskedTopicNeedsPermissionToo() {
+        const auto rules = [] { return models::masking::Masks{{{u"people"_s, u"value.email"_s}}, "key"}; };
+        models::masking::ClusterMasks masks(u"dev"_s, u"dev"_s, rules, m_cluster->audit.get());
+        QVERIFY(soon([&] { return masks.isLoaded(); }));
+        ComposeTab tab(*m_cluster, {}, &masks);
+        QVERIFY(tab.open(u"rejects"_s, m_cluster->store("rejects", "k", "{\"email\": \"ada@example.com\"}",
+                                                        tests::FailedMessages::spring("people", 4, 7, "Unknown"))));
+        QVERIFY(soon([&] { return tab.window.findChild<ui::widgets::Dialog*>() != nullptr; }));
+        QVERIFY(!tab.value().contains(u"ada@"));
+        tab.window.findChild<ui::widgets::Dialog*>()->findChildren<QPushButton*>().last()->click();
+        QVERIFY(soon([&] { return tab.value().contains(u"ada@"); }));
+        QVERIFY(!tab.action(u"saveTemplate"_s)->isEnabled());
     }
 
     void templatesNeverReplaceUnsentChanges() {

@@ -6,6 +6,7 @@
 #include "tests/support/process_cluster.h"
 #include "tests/support/rdkafka_topic.h"
 #include "tests/support/test_registry.h"
+#include "ui/messages/export_task.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
 #include "ui/query/query_bar.h"
@@ -13,7 +14,10 @@
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/table_view.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QLineEdit>
+#include <QTemporaryDir>
 #include <QTest>
 #include <librdkafka/rdkafka.h>
 
@@ -157,6 +161,30 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(rows.state(), messages::MessageWindow::State::Ready, kWaitMs);
         QVERIFY(rows.indexOf(0, 7001) >= 0); // two transaction markers come before it
         QVERIFY(rows.indexOf(1, 1999) >= 0);
+    }
+
+    void exportsAndCopiesMarkTransactions() {
+        const auto at = open();
+        QTRY_COMPARE_WITH_TIMEOUT(at.rows->rowCount(), 42, kWaitMs);
+        const auto views = at.page->findChildren<ui::messages::MessageView*>();
+        auto* view = *std::ranges::find_if(views, [&at](auto* each) { return each->window() == at.rows; });
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(u"letters.csv"_s));
+        ui::messages::ExportOrder order{view->rows(false), {}, messages::ExportFormat::Csv, file.fileName()};
+        order.readsTransactions = true;
+        JobRunner jobs;
+        const auto task = ui::messages::startExport(order, *m_session, jobs, nullptr);
+        QTRY_VERIFY_WITH_TIMEOUT(task.progress().finished, kWaitMs);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QByteArray text = file.readAll();
+        QVERIFY2(text.count(",aborted\r\n") == 7 && text.count(",open\r\n") == 5, text);
+
+        view->selectAll();
+        const auto copied = [view] {
+            QTest::keySequence(view, QKeySequence::Copy);
+            return QGuiApplication::clipboard()->text();
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(copied().contains(u"\taborted\n"), kWaitMs);
     }
 
     void theListShowsWhatIsChosen() {

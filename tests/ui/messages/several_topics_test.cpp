@@ -144,7 +144,8 @@ private slots:
     void aMissingTopicIsNamedAndTheRestIsSearched() {
         QVERIFY(follow(u"deleted,payments"_s));
         QCOMPARE(column(MessageView::kTopicColumn), u"orders payments orders");
-        QCOMPARE(m_search->problems().value(0).topic, u"deleted");
+        const auto gaps = models::search::caveatsOf(m_search->coverage(), 3).gaps;
+        QVERIFY2(gaps.size() == 1 && gaps.first().startsWith(u"deleted could not be read"), qPrintable(gaps.value(0)));
     }
 
     void aFieldBecomesAColumnWithEachTopicsDecoder() {
