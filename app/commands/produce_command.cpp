@@ -84,6 +84,16 @@ void printRemainder(const Remainder& left) {
                 .arg(all.first()));
 }
 
+/// An open range, such as 40-, may begin right after the last line. Other missing lines suggest a different input.
+void warnOfLinesBeyondInput(const LineFeed& lines) {
+    const qint64 count = lines.confirmedLines();
+    const NumberRanges beyond = lines.options().wanted.startingAt(count + 1);
+    if (!beyond.isEmpty() && beyond.text() != NumberRanges::from(count + 1).text())
+        printProduceWarning(Text::tr("the input ends after line %1, but --only-lines also names %2; check that it is "
+                                     "the same input")
+                                .arg(QString::number(count), beyond.text(kLineRangesShown)));
+}
+
 /// Reads the options about keys and nulls, in our spelling or as the --property of Kafka's console producer.
 models::Result<LineFeed::Options> lineOptionsOf(const Parsed& parsed, QStringList& warnings) {
     const auto invalid = [](const QString& why) { return models::fail(models::ErrorCode::Invalid, {}, why); };
@@ -222,6 +232,8 @@ models::Result<int> runProduce(const Parsed& parsed) {
         common::printToStderr(note);
     const qint64 acknowledged = change.control->progress().tally.sent;
     const bool isComplete = applied && change.lines->hasEnded() && !change.control->stopping();
+    if (isComplete)
+        warnOfLinesBeyondInput(*change.lines);
     const Remainder& left = change.lines->remainder();
     QJsonObject document{{u"acknowledged"_s, acknowledged},
                          {u"uncertain"_s, change.lines->uncertain()},

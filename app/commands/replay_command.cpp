@@ -232,6 +232,18 @@ void printReport(const replay::Report& report) {
                    : u"none is missing, none was sent twice"_qs);
 }
 
+/// A plan allows masked messages only if it has seen some, because the window asks only then. The option also covers
+/// those outside the plan's sample.
+operations::Plan withMasksAllowed(operations::Plan plan) {
+    auto change = *plan.change.as<replay::ReplayMessages>();
+    if (!std::exchange(change.order.allowsMasked, true))
+        plan.loggedCommand += u" --allow-masked"_s;
+    for (auto& further : change.further)
+        further.allowsMasked = true;
+    plan.change = change;
+    return plan;
+}
+
 /// One replay, from its plan to its report.
 class Replay {
 public:
@@ -299,7 +311,7 @@ public:
         if (!plan.warnings.isEmpty() && !m_parsed.builtIn.flag(u"yes"_s) && !common::continuesAfterWarnings())
             return fail(ErrorCode::Refused, {}, u"not confirmed; nothing was sent"_s);
         keepPipedInput(*m_context, m_parsed.has("quiet"));
-        return send(plan, unlock);
+        return send(order.allowsMasked ? withMasksAllowed(plan) : plan, unlock);
     }
 
 private:

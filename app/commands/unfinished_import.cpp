@@ -19,7 +19,7 @@ void keepPipedInput(replay::ReplayContext& context, bool isQuiet) {
         return;
     if (const auto kept = replay::keepInput(prepared, context.store); !kept)
         common::printToStderr(
-            u"warning: if this import is interrupted, only the very same input continues it (%1)"_s.arg(
+            u"warning: if this import is interrupted, it can be continued only with exactly the same input (%1)"_s.arg(
                 kept.error().toString()));
     else if (!isQuiet)
         common::printToStderr(
@@ -61,7 +61,8 @@ UnfinishedImport settleImport(replay::ReplayContext& context, const models::oper
                 QString::number(replay::kInputKeptDays), command);
         unfinished.json.insert(u"keptInput"_s, kept);
     } else {
-        unfinished.advice = u"the input could not be kept, so only the very same input continues this import"_s;
+        unfinished.advice =
+            u"the input could not be kept, so this import can be continued only with exactly the same input"_s;
     }
     return unfinished;
 }

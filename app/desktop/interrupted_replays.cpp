@@ -1,10 +1,10 @@
 #include "app/desktop/interrupted_replays.h"
 
-#include "embedded-broker/platform/files.h"
 #include "models/base/format.h"
 #include "models/base/task.h"
 #include "models/replay/edits.h"
 #include "models/replay/facts.h"
+#include "models/replay/piped_input.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/replay_messages.h"
 #include "models/replay/resume.h"
@@ -79,7 +79,11 @@ InterruptedReplays::InterruptedReplays(Services& services, ui::shell::MainWindow
 void InterruptedReplays::look() {
     using Found = Result<QList<Stored>>;
     task::run(
-        this, [store = replay::ReplayStore(m_services.database)]() mutable { return replay::interrupted(store); },
+        this,
+        [store = replay::ReplayStore(m_services.database)]() mutable {
+            replay::removeOldInputs(store);
+            return replay::interrupted(store);
+        },
         [this](const Found& found) {
             if (!found)
                 return;
@@ -160,13 +164,15 @@ QList<ui::shell::Task> InterruptedReplays::tasks() const {
         task.title = titleOf(copy);
         task.state = crashed ? tr("interrupted") : failed ? tr("failed") : tr("stopped");
         task.tone = crashed || failed ? Tone::Warn : Tone::Neutral;
-        const bool gone = platform::isScratchPath(replay.sourceServers.toStdString()); // standard input
-        const bool known = !gone && !keyOf(replay.targetServers).isEmpty() &&
+        const bool wasPiped = replay::isPipedInput(replay.sourceServers);
+        const bool known = !wasPiped && !keyOf(replay.targetServers).isEmpty() &&
                            (replay.isOfFile() || !keyOf(replay.sourceServers).isEmpty());
         QString detail = tr("%1 message(s) arrived as of %2.", nullptr, ui::widgets::many(sentBy(copy)))
                              .arg(format::count(sentBy(copy)),
                                   format::dateTime(std::ranges::max_element(copy, {}, &Stored::updatedMs)->updatedMs));
-        if (!known)
+        if (wasPiped)
+            detail += u' ' + replay::howToContinuePiped(replay, replay::ReplayStore(m_services.database));
+        else if (!known)
             detail += u' ' + tr("To continue, run its command again.");
         task.detail = [detail] { return detail; };
         if (known) {

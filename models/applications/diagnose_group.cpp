@@ -162,13 +162,16 @@ Result<operations::Section> messageSection(const operations::Context& context, c
                                 Text::tr("Look at the member's log, and restart it. Do not skip the next message.")};
             break;
         }
-        if (message && !message->difference.found.isEmpty()) {
-            chosen = *message;
-            finding.next.text = Text::tr("The first uncommitted message is unusual. Skip it if the consumer cannot "
-                                         "handle it.");
+        const bool isUnusual = message && !message->difference.found.isEmpty();
+        if (isUnusual || (message && finding.crashesAtMessage)) {
             auto atMessage = stalled; // Markers may lie between the group's offset and the message.
             atMessage.position = message->record.offset;
             finding.next.command = diagnosis::skipCommand(history.group, atMessage);
+        }
+        if (isUnusual) {
+            chosen = *message;
+            finding.next.text = Text::tr("The first uncommitted message is unusual. Skip it if the consumer cannot "
+                                         "handle it.");
             break;
         }
     }

@@ -25,7 +25,8 @@ qsizetype headerSeparatorIn(const QString& text) {
     // them.
     static const QRegularExpression restOfName(uR"(^(//.*|[\w.:-]*)$)"_s);
     const bool mayBeName = restOfName.match(text.sliced(colon + 1, equals - colon - 1)).hasMatch();
-    const bool isPadding = text.sliced(equals) == u"=" || text.sliced(equals) == u"==";
+    const bool hasBase64Length = (text.size() - colon - 1) % 4 == 0;
+    const bool isPadding = hasBase64Length && (text.sliced(equals) == u"=" || text.sliced(equals) == u"==");
     return mayBeName && !isPadding ? equals : colon;
 }
 
@@ -37,10 +38,13 @@ Result<QList<client::Header>> headersOf(const operations::Arguments& arguments, 
         if (separator <= 0)
             return fail(ErrorCode::Invalid, {}, Text::tr("write each header as NAME=VALUE"));
         headers.append({text.left(separator).toUtf8(), text.mid(separator + 1).toUtf8()});
-        if (hasColonBeforeEquals(text))
-            warnings.append(Text::tr("A header has both a colon and an equals sign, and Samsa takes %1 as its name. "
-                                     "To leave no doubt, write NAME=VALUE.")
-                                .arg(serdes::safeText(text.left(separator))));
+        if (!hasColonBeforeEquals(text))
+            continue;
+        QString warning = Text::tr("A header has both a colon and an equals sign, and Samsa takes %1 as its name.")
+                              .arg(serdes::safeText(text.left(separator)));
+        if (text.at(separator) == u'=')
+            warning += u' ' + Text::tr("If the name ends at the colon, write an equals sign there.");
+        warnings.append(warning);
     }
     return headers;
 }

@@ -27,7 +27,7 @@ Result<NumberRanges> NumberRanges::parse(const QString& text) {
             last = match.capturedLength(3) > 0 ? match.captured(3).toLongLong() : kEndless;
         if (!match.hasMatch() || last < first)
             return fail(ErrorCode::Invalid, {},
-                        Text::tr("'%1' is not a line's number or a range, as in 5-9,12,40-").arg(item.left(40)));
+                        Text::tr("'%1' is not a line number or a range, as in 5-9,12,40-").arg(item.left(40)));
         parsed.add(first, last);
     }
     if (parsed.isEmpty())

@@ -5,6 +5,7 @@
 #include "models/base/job.h"
 #include "models/client/client_config.h"
 #include "models/deadletters/letter_reader.h"
+#include "models/deadletters/original_id.h"
 
 #include <QHash>
 #include <QMap>
@@ -24,6 +25,7 @@ struct Letter {
     QString message;           ///< the first line of the exception's; shared by those that say the same
     QString value = {};        ///< Masked and decoded, in one line. It may be cut.
     QString maskedFields = {}; ///< For masking::kMaskColumn.
+    OriginalId original = {};
     bool operator==(const Letter&) const = default;
 };
 

@@ -72,8 +72,16 @@ topics::CreateTopic letterTopicFor(const SkipMessage& skip, const client::Record
     return {topic};
 }
 
-/// The copy is not masked, because it has to be sent back as it was. So the same rules must cover its topic.
-Result<void> checkMasksCover(const SkipMessage& skip, const operations::Context& context, const QString& what) {
+/// The topic that the message names if it is itself the copy of a skipped message. Its own copy loses that header.
+QString earlierOriginOf(const client::Record& message) {
+    const auto letter = deadLetterOf(message.headers);
+    return letter && letter->source == DeadLetter::Source::Samsa ? letter->topic : QString();
+}
+
+/// The copy is not masked, because it has to be sent back as it was. Readers mask it by the topics that its headers
+/// name, unless a rule of its own topic shows the field.
+Result<void> checkMasksCover(const SkipMessage& skip, const client::Record& message, const operations::Context& context,
+                             const QString& what) {
     const QString& source = skip.partition.topic;
     const auto masks = TRY(masking::masksForReading(context, source, false));
     if (!masks.problem.isEmpty())
@@ -81,16 +89,20 @@ Result<void> checkMasksCover(const SkipMessage& skip, const operations::Context&
     if (masks.hidesConnectSecretsIn(source))
         return fail(ErrorCode::Refused, what,
                     CopyText::tr("%1 holds secrets of Kafka Connect, so skip the message without a copy").arg(source));
-    const auto there = masks.rulesFor(skip.deadLetterTopic);
-    const auto isCovered = [&there](const masking::Rule& rule) {
-        return rule.method == masking::Method::Show || std::ranges::any_of(there, [&rule](const masking::Rule& other) {
+    const auto ofSource = masks.rulesFor(source), ofTarget = masks.rulesFor(skip.deadLetterTopic);
+    const auto isCovered = [&](const masking::Rule& rule) {
+        const bool hasOwnRule = std::ranges::count(ofTarget, rule.field, &masking::Rule::field) > 0;
+        return rule.method == masking::Method::Show ||
+               std::ranges::any_of(hasOwnRule ? ofTarget : ofSource, [&rule](const masking::Rule& other) {
                    return other.field == rule.field && other.method != masking::Method::Show;
                });
     };
-    if (!std::ranges::all_of(masks.rulesFor(source), isCovered))
-        return fail(ErrorCode::Refused, what,
-                    CopyText::tr("the masking rules of %1 do not cover %2; choose a name such as %1.DLT, which they do")
-                        .arg(source, skip.deadLetterTopic));
+    for (const QString& topic : {source, earlierOriginOf(message)})
+        if (!topic.isEmpty() && !std::ranges::all_of(masks.rulesFor(topic), isCovered))
+            return fail(
+                ErrorCode::Refused, what,
+                CopyText::tr("the masking rules of %1 do not cover %2; choose a name such as %1.DLT, which they do")
+                    .arg(topic, skip.deadLetterTopic));
     return {};
 }
 
@@ -171,7 +183,7 @@ Result<void> planSkippedCopy(const SkipMessage& skip, const client::Record& mess
     if (name.startsWith(u'_'))
         return fail(ErrorCode::Invalid, what,
                     CopyText::tr("names that begin with an underscore are for internal topics; choose another topic"));
-    TRY(checkMasksCover(skip, context, what));
+    TRY(checkMasksCover(skip, message, context, what));
     const auto metadata = TRY(changes::metadataOf(context));
     bool isThere = false;
     if (const auto* topic = changes::topicIn(metadata, name))

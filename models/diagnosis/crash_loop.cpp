@@ -51,7 +51,7 @@ Failures failuresAt(const History& history, const PartitionHistory& partition) {
 }
 
 /// Whether the last member that left may still come back, or has done so.
-bool goesOn(const History& history, const Member& last) {
+bool mayReturn(const History& history, const Member& last) {
     const qint64 dueMs = last.leftMs + kBackOffMaxMs;
     if (last.leftMs <= watchedFromMs(history))
         return false;
@@ -64,7 +64,7 @@ bool goesOn(const History& history, const Member& last) {
 bool isCrashLoop(const Examination& examination, const PartitionHistory& partition, const Failures& failures,
                  qint64 stuckAfterMs) {
     const History& history = examination.history;
-    if (failures.last == nullptr || !goesOn(history, *failures.last))
+    if (failures.last == nullptr || !mayReturn(history, *failures.last))
         return false;
     // Those that left were other members, if this partition has kept its own.
     const qint64 failedMs = failures.attempts > 0 ? failures.firstAttemptEndMs : failures.last->leftMs;
@@ -78,7 +78,7 @@ bool isCrashLoop(const Examination& examination, const PartitionHistory& partiti
            (wasStuckBeforeLeaving && (failures.attempts == 0 || hasFailedAgain));
 }
 
-/// A crash stops all of a member's partitions. One is to blame only if the consumers got on in the others.
+/// A crash stops all of a member's partitions. One is to blame only if the consumers made progress in the others.
 bool isOnlySuspect(const History& history, const PartitionHistory& suspect, const Failures& failures) {
     return std::ranges::all_of(history.partitions, [&](const PartitionHistory& each) {
         const qint64 movedMs = std::max(each.commits.stillSinceMs(), each.clearMs);

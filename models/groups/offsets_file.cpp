@@ -67,7 +67,8 @@ Result<QList<client::CommittedOffset>> parseOffsetsFile(const QString& text, con
         if (!row)
             return badOffsetsFile(Text::tr("line %1 is not TOPIC,PARTITION,OFFSET, such as orders,0,42").arg(number));
         if (hasGroupColumn && *hasGroupColumn != row->group.has_value())
-            return badOffsetsFile(Text::tr("line %1 has other columns than the lines before it").arg(number));
+            return badOffsetsFile(
+                Text::tr("line %1 does not have the same columns as the lines before it").arg(number));
         hasGroupColumn = row->group.has_value();
         if (row->group && *row->group != group) {
             otherGroups.append(*row->group);

@@ -38,7 +38,7 @@ QList<Finding> exportFindings(const Prepared& prepared) {
         add(Level::Blocker, counts.differsInBytes,
             Text::tr("“decodedKey” or “decodedValue” differs from “key” or “value” (%1), and Samsa cannot tell which "
                      "was edited. To send the decoded form, ask for it (--use-decoded). To send “key” and “value”, "
-                     "remove the decoded fields."));
+                     "remove the decoded fields, as jq -c 'del(.decodedKey, .decodedValue)' does."));
     add(Level::Warning, counts.differsInText, sendsBytes);
     add(Level::Warning, counts.undecodable,
         Text::tr("Samsa cannot decode “key” or “value” with the target's schemas (%1). It sends them as they are, so "

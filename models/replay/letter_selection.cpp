@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/deadletters/dead_letter.h"
+#include "models/replay/open_letters.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/replay_ranges.h"
 #include "models/replay/text.h"
@@ -28,17 +29,15 @@ struct ReadLetter {
     QString fromTopic = {};
     int fromPartition = -1;
     qint64 fromOffset = -1;
-    qint64 fromTimestampMs = -1;
-    std::size_t contentHash = 0;
+    deadletters::OriginalId original = {};
     bool isChosen = false;
     bool wasSent = false;
     bool hasSentOriginal = false;            ///< It, or another dead letter of its original, was sent back.
     const ReadLetter* sentThrough = nullptr; ///< Another dead letter of its original that is chosen.
 
     [[nodiscard]] auto place() const { return std::tie(partition, offset); }
-    [[nodiscard]] bool knowsOrigin() const { return fromPartition >= 0 && fromOffset >= 0; }
+    [[nodiscard]] bool knowsOrigin() const { return original.has_value(); }
     [[nodiscard]] auto origin() const { return std::tie(fromOffset, fromPartition, fromTopic); }
-    [[nodiscard]] auto original() const { return std::tuple_cat(origin(), std::tie(fromTimestampMs, contentHash)); }
 };
 
 class LetterChoice {
@@ -53,20 +52,16 @@ public:
         letter.fromTopic = *m_names.insert(failure->topic);
         letter.fromPartition = failure->partition;
         letter.fromOffset = failure->offset;
-        letter.fromTimestampMs = failure->timestampMs;
-        letter.contentHash = qHashMulti(0, record.key.has_value(), record.key.value_or(QByteArray()),
-                                        record.value.has_value(), record.value.value_or(QByteArray()));
+        letter.original = deadletters::originalIdOf(*failure, record);
     }
 
     /// Call it once, after the last note().
     void markSent(const QList<SentBack>& sent) {
         std::ranges::sort(m_letters, {}, &ReadLetter::place);
-        for (const auto& each : sent) {
-            const Range& range = each.range;
-            auto letter =
-                std::ranges::lower_bound(m_letters, std::tie(range.partition, range.first), {}, &ReadLetter::place);
-            for (; letter != m_letters.end() && letter->place() < std::tie(range.partition, range.until); ++letter)
-                letter->wasSent = letter->wasSent || letter->timestampMs <= each.whenMs;
+        const OpenLetters open(m_letters, sent);
+        for (auto& letter : m_letters) {
+            letter.wasSent = open.wasSent(letter);
+            letter.hasSentOriginal = !open.isOpen(letter);
         }
     }
 
@@ -96,18 +91,15 @@ public:
     /// Links the dead letters of each original to the oldest chosen one.
     void linkOriginals() {
         std::vector<ReadLetter*> sorted;
-        for (auto& letter : m_letters) {
-            letter.hasSentOriginal = letter.wasSent;
+        for (auto& letter : m_letters)
             if (letter.knowsOrigin())
                 sorted.push_back(&letter);
-        }
         std::ranges::sort(sorted, {}, [](const ReadLetter* each) {
-            return std::tuple_cat(each->original(), std::tie(each->timestampMs), each->place());
+            return std::tuple_cat(std::tie(each->original, each->timestampMs), each->place());
         });
         for (auto first = sorted.begin(); first != sorted.end();) {
-            const auto end = std::find_if(first, sorted.end(), [first](const ReadLetter* each) {
-                return each->original() != (*first)->original();
-            });
+            const auto end = std::find_if(
+                first, sorted.end(), [first](const ReadLetter* each) { return each->original != (*first)->original; });
             link({first, end});
             first = end;
         }
@@ -140,13 +132,10 @@ public:
 
 private:
     static void link(std::span<ReadLetter*> ofOneOriginal) {
-        const bool wasSent = std::ranges::any_of(ofOneOriginal, &ReadLetter::wasSent);
         const auto oldest = std::ranges::find_if(ofOneOriginal, &ReadLetter::isChosen);
-        for (auto* letter : ofOneOriginal) {
-            letter->hasSentOriginal = wasSent;
+        for (auto* letter : ofOneOriginal)
             if (oldest != ofOneOriginal.end() && letter != *oldest)
                 letter->sentThrough = *oldest;
-        }
     }
 
     std::vector<ReadLetter> m_letters;

@@ -1,8 +1,5 @@
 #pragma once
-// Chooses the dead letters that go back to their topics, so that each original is sent once.
-//
-// Two dead letters have the same original if they name the same topic, partition, offset and timestamp, and have the
-// same key and value. The position alone proves nothing, because a topic that was created again repeats its offsets.
+// Chooses the dead letters that go back to their topics, so that each original is sent once (open_letters.h).
 
 #include "models/replay/facts.h"
 #include "models/replay/message_selection.h"

@@ -7,12 +7,11 @@
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
 #include "models/registry/registry.h"
+#include "models/replay/open_letters.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/text.h"
 #include "models/replay/waiting_letters.h"
 #include "models/topics/topic_contents.h"
-
-#include <set>
 
 namespace models::replay {
 namespace {
@@ -99,24 +98,11 @@ struct CauseTally {
     bool isExampleOpen = false;
 };
 
-/// A message may have failed several times. If one of its letters was sent back, none of them is open.
 QList<CauseTally> tallyCauses(const deadletters::Letters& read, const QList<SentBack>& sent) {
-    const auto wasSent = [&sent](const deadletters::Letter& letter) {
-        return std::ranges::any_of(sent, [&letter](const SentBack& each) {
-            return each.range.partition == letter.partition && letter.offset >= each.range.first &&
-                   letter.offset < each.range.until && letter.timestampMs <= each.whenMs;
-        });
-    };
-    const auto originalOf = [&read](const deadletters::Letter& letter) {
-        return std::tuple(read.groups[letter.group].topic, letter.fromPartition, letter.fromOffset);
-    };
-    std::set<std::tuple<QString, int, qint64>> sentOriginals;
-    for (const auto& letter : read.letters)
-        if (letter.fromPartition >= 0 && letter.fromOffset >= 0 && wasSent(letter))
-            sentOriginals.insert(originalOf(letter));
+    const OpenLetters open(read.letters, sent);
     QList<CauseTally> tallies(read.groups.size());
     for (const auto& letter : read.letters) {
-        const bool isOpen = !sentOriginals.contains(originalOf(letter)) && !wasSent(letter);
+        const bool isOpen = open.isOpen(letter);
         auto& tally = tallies[letter.group];
         ++tally.listed;
         tally.sentBack += isOpen ? 0 : 1;

@@ -162,16 +162,19 @@ QString describe(const ArrivedLines& arrived, Framing framing) {
            (arrived.isExact ? Text::tr("The others did not.") : Text::tr("Some of the next ones may have, too."));
 }
 
+QString howToContinuePiped(const StoredReplay& stored, const ReplayStore& store) {
+    const QString kept = store.inputPath(stored.id);
+    if (!QFile::exists(kept))
+        return Text::tr("Its input is not kept, so it can be continued only with exactly the same input.");
+    return Text::tr("To continue it, run samsa import with the file %1 instead of the pipe.").arg(kept);
+}
+
 QString adviceForPiped(const StoredReplay& stored, const ArrivedLines& arrived, const ReplayStore& store) {
     const auto kept = formatOfKept(stored, store);
-    QStringList sentences{Text::tr("The import %1 from standard input into %2 is unfinished since %3.")
-                              .arg(stored.id, stored.targetTopic, format::dateTime(stored.updatedMs)),
-                          describe(arrived, kept ? kept->framing : Framing::Lines)};
-    if (kept)
-        sentences << Text::tr("To continue it, leave out the pipe and import %1 in place of the dash.")
-                         .arg(store.inputPath(stored.id));
-    else
-        sentences << Text::tr("Its input is not kept, so only the very same input continues it.");
+    const QStringList sentences{Text::tr("The import %1 from standard input into %2 has been unfinished since %3.")
+                                    .arg(stored.id, stored.targetTopic, format::dateTime(stored.updatedMs)),
+                                describe(arrived, kept ? kept->framing : Framing::Lines),
+                                howToContinuePiped(stored, store)};
     return sentences.join(u' ');
 }
 

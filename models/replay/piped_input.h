@@ -22,7 +22,7 @@ Result<void> continueKeptInput(Order& order, ReplayStore& store);
 
 /// How far an import has come, in lines or whatever else its file consists of.
 struct ArrivedLines {
-    qint64 count = 0;     ///< So many have arrived, from the first one on.
+    qint64 count = 0;     ///< This many have arrived, beginning with the first.
     bool isExact = false; ///< Otherwise some of the following ones may have arrived, too.
     bool isFromTarget = false;
 
@@ -32,9 +32,11 @@ struct ArrivedLines {
 ArrivedLines arrivedLines(const StoredReplay& stored);
 /// Asks the target, which knows exactly how far a transactional import has come.
 ArrivedLines arrivedLines(const StoredReplay& stored, const client::ClientConfig& target);
-/// "Lines 1 to 212 arrived, and no others."
+/// "Lines 1 to 212 arrived. The others did not."
 QString describe(const ArrivedLines& arrived, Framing framing);
 
+/// One sentence on how to continue an unfinished import from a pipe.
+QString howToContinuePiped(const StoredReplay& stored, const ReplayStore& store);
 /// Says how far an unfinished import from a pipe has come, and how to continue it.
 QString adviceForPiped(const StoredReplay& stored, const ArrivedLines& arrived, const ReplayStore& store);
 /// Warns a new import from a pipe of unfinished ones into the same topic. Unless it has a name of its own, it is

@@ -45,7 +45,7 @@ bool isSimilar(const StoredReplay& earlier, const Order& order) {
 } // namespace
 
 bool isWorkedAt(const ReplayStore& store, const QString& id) {
-    // Looked at, not taken: who begins at this moment must get it.
+    // The lock is only inspected, because a replay that begins at this moment must be able to take it.
     qint64 pid = 0;
     QString host, program;
     return QLockFile(store.lockPath(id)).getLockInfo(&pid, &host, &program) &&

@@ -2,6 +2,7 @@
 
 #include "models/base/failure_names.h"
 #include "models/deadletters/dead_letter_analysis.h"
+#include "models/replay/open_letters.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/text.h"
 
@@ -11,7 +12,7 @@ namespace {
 
 constexpr int kLetterTopicsReadMax = 5;
 
-/// Nobody has asked for this reading, so it must stay small.
+/// Samsa reads these topics without being asked, so they must be small.
 bool isSmallLetterTopic(const session::Topic& topic) {
     return topic.bytes < 0 ? topic.messages <= 100 : topic.messages <= 1000 && topic.bytes <= 2'000'000;
 }
@@ -43,12 +44,9 @@ qint64 offsetsNotSent(const session::Topic& topic, QList<SentBack> sent) {
 
 void takeLetters(WaitingLetters& waiting, const deadletters::Letters& read, const QList<SentBack>& sent) {
     waiting.count = {0, {}};
+    const OpenLetters open(read.letters, sent);
     for (const auto& letter : read.letters) {
-        const auto covers = [&letter](const SentBack& each) {
-            return each.range.partition == letter.partition && letter.offset >= each.range.first &&
-                   letter.offset < each.range.until && letter.timestampMs <= each.whenMs;
-        };
-        if (std::ranges::any_of(sent, covers))
+        if (!open.isOpen(letter))
             continue;
         const auto& group = read.groups[letter.group];
         const bool isFirst = waiting.count.value++ == 0;

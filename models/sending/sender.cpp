@@ -27,6 +27,7 @@ struct Sender::Route {
     bool searchesSubstitutes = false;
     bool hasAdmittedMasks = transfer.areMasked || admission->needsPermission();
     bool hasSentNull = false;
+    bool hasSentTombstone = false; ///< It is a null value with a key that was looked up.
     std::unique_ptr<masking::SubstituteFinder> finder;
 };
 
@@ -133,6 +134,12 @@ bool Sender::warn(const QString& text) {
     return true;
 }
 
+Result<void> Sender::confirm(const QString& warning) {
+    if (warn(warning) && m_listener.agrees && !m_listener.agrees())
+        return refuse(ErrorCode::Refused, Text::tr("it was not confirmed"));
+    return {};
+}
+
 std::unexpected<Error> Sender::refuse(ErrorCode code, const QString& why) {
     m_hasRefused = true;
     return fail(code, {}, why);
@@ -172,9 +179,7 @@ Result<void> Sender::checkSubstitutes(Route& route, const client::Record& record
     const bool isNewDoubt = !wasInDoubt && route.finder->isInDoubt();
     if (!isNewDoubt || route.transfer.allowsMasked || route.transfer.origin == Transfer::Origin::Form)
         return {};
-    if (warn(Admission::doubtText(m_context.cluster())) && m_listener.agrees && !m_listener.agrees())
-        return refuse(ErrorCode::Refused, Text::tr("it was not confirmed"));
-    return {};
+    return confirm(Admission::doubtText(m_context.cluster()));
 }
 
 Result<void> Sender::check(Route& route, const client::Record& record) {
@@ -206,12 +211,16 @@ Result<void> Sender::pass(Route& route, const client::Record& record, int partit
         return deliver(record, partition);
     }
     const auto places = route.tombstones.place(*record.key, partition);
-    if (!places)
-        return refuse(places.error().code, places.error().why);
-    if (isFirstNull)
+    if (!std::exchange(route.hasSentTombstone, true))
         warn(route.tombstones.uncheckedText());
+    // No plan has shown the tombstones of a stream.
+    if (transfer.isStream && route.tombstones.isGuess(*record.key, partition))
+        TRY(confirm(Text::tr("Samsa can neither find the key of a tombstone in %1 nor tell which partitioner placed "
+                             "it. In the wrong partition, a tombstone deletes nothing, so give --partitioner or "
+                             "--partition if you know them.")
+                        .arg(transfer.target.topic)));
     client::Record tombstone = record;
-    for (const auto& place : *places) {
+    for (const auto& place : places) {
         tombstone.key = place.key;
         TRY(deliver(tombstone, place.partition));
     }

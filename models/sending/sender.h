@@ -1,6 +1,6 @@
 #pragma once
 // The run's part of sending: the only way to a producer. Each message passes the checks that a plan can make only of a
-// sample, and each tombstone is led to its key. The calls block, and one worker makes them.
+// sample, and each tombstone is routed to its key. The calls block, and one worker makes them.
 //
 //     Sender sender(approved, context, {admission});
 //     TRY(sender.open({.topic = topic, .transactionalId = {}}));
@@ -73,6 +73,8 @@ private:
     Result<void> pass(Route& route, const client::Record& record, int partition, const Deliver& deliver);
     /// Returns false if the user has heard it before.
     bool warn(const QString& text);
+    /// Warns, and asks the listener whether to continue if the warning is new.
+    Result<void> confirm(const QString& warning);
     std::unexpected<Error> refuse(ErrorCode code, const QString& why);
 
     const client::ApprovedPlan& m_approved;

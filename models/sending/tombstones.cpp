@@ -85,7 +85,7 @@ bool Tombstones::lookUpNoted() {
     return true;
 }
 
-Result<QList<TombstonePlace>> Tombstones::place(const QByteArray& key, int partition) {
+QList<TombstonePlace> Tombstones::place(const QByteArray& key, int partition) {
     // A plan may have waited for its approval, and a stream may run for days.
     const bool mayBeOutdated = m_transfer.isStream || !m_hasPlaced;
     if (!m_index || !m_index->covers(key))
@@ -93,25 +93,37 @@ Result<QList<TombstonePlace>> Tombstones::place(const QByteArray& key, int parti
     else if (mayBeOutdated && m_index->isStale())
         m_index->read();
     m_hasPlaced = true;
-    const bool isGuess = partition < 0 && m_transfer.target.partitionCount > 1 && !m_index->gap().isEmpty() &&
-                         !m_transfer.partitioner.isKnown() && m_index->find(key).isEmpty();
-    if (m_transfer.isStream && isGuess)
-        return fail(ErrorCode::Refused, {},
-                    Text::tr("it is a tombstone, and Samsa can neither find its key in %1 (%2) nor tell which "
-                             "partitioner placed it. In another partition it would delete nothing, so give "
-                             "--partitioner or --partition")
-                        .arg(m_transfer.target.topic, m_index->gap()));
     return route({key, partition, hasSent(key)});
 }
 
-bool Tombstones::reaches(const Tombstone& tombstone, const StoredKey& value, bool isExactKeyKnown) const {
+bool Tombstones::isGuess(const QByteArray& key, int partition) const {
+    return partition < 0 && m_transfer.target.partitionCount > 1 && !m_index->gap().isEmpty() &&
+           !m_transfer.partitioner.isKnown() && m_index->find(key).isEmpty();
+}
+
+/// Whether the topic that the tombstone is copied from may still have a value for its key, under another schema ID.
+bool Tombstones::mayLiveInSource(const QByteArray& key) {
+    const auto& source = m_transfer.source;
+    if (source.topic.isEmpty())
+        return false;
+    if (m_transfer.schemaIds == SchemaIds::Copy) // The key has the target's ID by now, so it cannot be looked up.
+        return true;
+    if (!m_sourceIndex) {
+        m_sourceIndex =
+            std::make_unique<KeyIndex>(source.config, source.topic, QByteArrayList{key}, KeyIndex::Scope::AllKeys);
+        m_sourceIndex->read();
+    }
+    return !m_sourceIndex->gap().isEmpty() || std::ranges::any_of(m_sourceIndex->find(key), &StoredKey::hasValue);
+}
+
+bool Tombstones::reaches(const Tombstone& tombstone, const StoredKey& value, bool isExactKeyKnown) {
     if (tombstone.partition >= 0 && tombstone.partition != value.partition)
         return false;
     if (value.bytes == tombstone.key || m_transfer.encodesKeys)
         return true;
     // An application that moves to a new schema writes the new key and deletes the old one. A copy of that tombstone
-    // must not delete the new key. So given bytes stand for others only if nothing suggests such a history.
-    return !isExactKeyKnown && !m_transfer.isResumed && !hasSent(value.bytes);
+    // must not delete the new key. So given bytes are replaced only if nothing suggests such a history.
+    return !isExactKeyKnown && !m_transfer.isResumed && !hasSent(value.bytes) && !mayLiveInSource(tombstone.key);
 }
 
 QList<TombstonePlace> Tombstones::route(const Tombstone& tombstone) {
@@ -142,14 +154,21 @@ QList<TombstonePlace> Tombstones::route(const Tombstone& tombstone) {
         places, [&](const TombstonePlace& place) { return place.partition == usual && place.key == tombstone.key; });
     if (!hasUsualPlace && (places.isEmpty() || tombstone.followsValue || !isComplete))
         places.append({tombstone.key, tombstone.partition});
+    m_hasRepeated = m_hasRepeated || places.size() > 1;
     return places;
 }
 
 QString Tombstones::deletedText() const {
     const QString& topic = m_transfer.target.topic;
-    if (!m_transfer.target.isCompacted())
-        return Text::tr("Samsa cannot tell whether %1 is compacted. If it is not, a tombstone deletes nothing.")
-            .arg(topic);
+    if (!m_transfer.target.isCompacted()) {
+        QStringList sentences{
+            Text::tr("Samsa cannot tell whether %1 is compacted. If it is not, a tombstone deletes nothing.")
+                .arg(topic)};
+        if (m_hasRepeated)
+            sentences << Text::tr("A tombstone is sent once for each place in which its key may have a value, so "
+                                  "consumers receive some of them more than once.");
+        return sentences.join(u' ');
+    }
     if (m_deleted.isEmpty())
         return {};
     if (m_deleted.size() == 1)

@@ -1,6 +1,6 @@
 #pragma once
-// Inside models/sending: leads each tombstone to the values of its key. Kafka compacts each partition by itself and
-// compares bytes, so a tombstone deletes only what has its very bytes in its own partition. The plan and the run use
+// Inside models/sending: routes each tombstone to the values of its key. Kafka compacts each partition by itself and
+// compares bytes, so a tombstone deletes only what has the same bytes in its own partition. The plan and the run use
 // the same code. The calls block, and one worker makes them.
 
 #include "models/operations/change.h"
@@ -28,9 +28,10 @@ public:
 
     /// Notes that a value with this key is sent, so that a later tombstone follows it.
     void noteValue(const QByteArray& key);
-    /// Returns at least one place. The first call may read the topic. It fails only for a stream, whose tombstones
-    /// no plan has shown, if the partition would be a guess.
-    Result<QList<TombstonePlace>> place(const QByteArray& key, int partition);
+    /// Returns at least one place. The first call may read the topic.
+    QList<TombstonePlace> place(const QByteArray& key, int partition);
+    /// After place(): whether neither the key nor a known partitioner has decided the partition.
+    [[nodiscard]] bool isGuess(const QByteArray& key, int partition) const;
 
     /// For a plan: takes all messages in their order, so that lookUpNoted() has to remember only their keys.
     void note(const client::Record& record, int partition);
@@ -56,7 +57,8 @@ private:
 
     [[nodiscard]] bool hasSent(const QByteArray& key) const;
     void lookUp(const QByteArrayList& keys, KeyIndex::Scope scope);
-    [[nodiscard]] bool reaches(const Tombstone& tombstone, const StoredKey& value, bool isExactKeyKnown) const;
+    bool mayLiveInSource(const QByteArray& key);
+    bool reaches(const Tombstone& tombstone, const StoredKey& value, bool isExactKeyKnown);
     QList<TombstonePlace> route(const Tombstone& tombstone);
     [[nodiscard]] QString deletedText() const;
     [[nodiscard]] QString keptText() const;
@@ -64,9 +66,11 @@ private:
 
     const Transfer& m_transfer;
     std::shared_ptr<KeyIndex> m_index;
+    std::unique_ptr<KeyIndex> m_sourceIndex; ///< It is read only if a copied tombstone meets other bytes.
     std::vector<bool> m_sentKeys; ///< By hash. A collision costs one needless tombstone at most.
     QList<Tombstone> m_noted;
     bool m_hasPlaced = false;
+    bool m_hasRepeated = false; ///< A tombstone has gone to several places.
     // These are sets, so a portion that is sent again counts once.
     Values m_deleted, m_kept;
     std::set<QByteArray> m_missing;

@@ -15,6 +15,7 @@ class DeadLettersCommandTest : public QObject {
     static constexpr const char* kIban = "DE44500105175407324931";
     std::optional<tests::ClusterHome> m_home;
     QTemporaryDir m_files;
+    int m_otherPort = 0; ///< That of the cluster that is started last.
 
     static tests::Outcome run(const QString& line) { return tests::samsa(QProcess::splitCommand(line)); }
     static QByteArray printed(const QString& line) {
@@ -52,8 +53,8 @@ private slots:
         m_home.emplace();
         qunsetenv("SAMSA_BROKER");
         for (const auto& cluster : {u"dev --topic orders:1,visits:1,visits.DLT:1,rejects:1,money:1"_s, u"other"_s}) {
-            const auto up =
-                run(u"cluster up %1 --brokers 1 --port %2"_s.arg(cluster).arg(tests::ClusterHome::freePorts()));
+            m_otherPort = tests::ClusterHome::freePorts();
+            const auto up = run(u"cluster up %1 --brokers 1 --port %2"_s.arg(cluster).arg(m_otherPort));
             QVERIFY2(up.code == 0, up.err);
         }
         import(u"rejects"_s, letter(u"orders"_s, 7, u"NoAccount"_s, QLatin1String(kIban)) +
@@ -146,6 +147,23 @@ private slots:
         const QString screen = QString::fromUtf8(onTerminal(query));
         QVERIFY2(screen.contains(QRegularExpression(uR"(\d{4}-\d\d-\d\d [\d:.]+ +343\.40\r)"_s)), qPrintable(screen));
         QVERIFY(QString::fromUtf8(run(query).out).contains(QRegularExpression(uR"(\d{13} +343\.4\n)"_s)));
+    }
+
+    /// It is the last test, because it locks the other cluster.
+    void allowedMasksCoverMessagesOutsideTheSample() {
+        for (const auto& line : {u"topic create mixed --partitions 1 -c dev --yes"_s,
+                                 u"topic create mixed --partitions 1 -c other --yes"_s,
+                                 uR"(topic send mixed "{"""email""":"""ann@shop.test"""}" -c other --yes)"_s,
+                                 u"connection add shop --servers 127.0.0.1:%1 --production --yes"_s.arg(m_otherPort),
+                                 u"mask add mixed value.email -c shop --unlock shop --yes"_s})
+            QVERIFY2(run(line).code == 0, qPrintable(line));
+        const QByteArray padding = QByteArray("{\"n\":1}\n").repeated(3000);
+        import(u"mixed"_s, padding + run(u"consume mixed -c shop"_s).out + padding);
+        const auto copied = run(u"replay mixed -c dev --to-cluster shop --unlock shop --allow-masked"_s);
+        QVERIFY2(copied.code == 0 && copied.err.contains("gets masked messages"), copied.err);
+        const int entry =
+            QJsonDocument::fromJson(run(u"audit list --json -c shop"_s).out)[u"entries"][0][u"id"].toInt();
+        QVERIFY(printed(u"audit show %1 -c shop"_s.arg(entry)).contains("--allow-masked"));
     }
 };
 

@@ -54,6 +54,22 @@ private slots:
     }
     void cleanupTestCase() { m_home.reset(); }
 
+    void allCountsOfOpenLettersAgree() {
+        QVERIFY(add(letter("a", 0)));
+        QCOMPARE(sendBack().code, 0);
+        // The first repeats an original that was sent back, and the second has only its offset.
+        QVERIFY(add(letter("a", 0) + letter("b", 0)));
+        const auto answer = [](const QString& line) {
+            return QJsonDocument::fromJson(tests::samsa(line.split(u' ')).out);
+        };
+        QCOMPARE(answer(u"topic dead-letters %1 --json -c dev"_s.arg(m_topic))[u"causes"][0][u"open"].toInt(), 1);
+        const QJsonValue listed = answer(u"topic dead-letters --json -c dev"_s)[u"topics"][0];
+        QCOMPARE(listed[u"topic"].toString(), m_topic + u".DLT"_s);
+        QCOMPARE(listed[u"open"][u"value"].toInt(), 1);
+        QCOMPARE(sendBack(u"--open"_s).code, 0);
+        QCOMPARE(arrived(), "a b");
+    }
+
     void onlyProvenRepeatsAreLeftOut() {
         // "c" has the offset of "b" in a topic that was created again, and the origin of "d" is unknown.
         QVERIFY(add(letter("a", 0) + letter("b", 1) + letter("a", 0, "Other") + letter("c", 1) + letter("d", -1) +

@@ -175,6 +175,7 @@ private slots:
 
         const QByteArray edited = start + "{'id':9007199254740992,'amount':1.23}}\n";
         VERIFY_EXIT(command(pipe, edited), 3, "--use-decoded");
+        VERIFY_EXIT(command(pipe, edited), 3, "del(.decodedKey, .decodedValue)");
         VERIFY_EXIT(command(pipe + u" --use-decoded"_s, start + "{'id':1,'amount':'much'}}\n"), 3, "amount must be");
         VERIFY_EXIT(command(pipe + u" --use-decoded"_s, edited), 0, "1 message arrived");
         QCOMPARE(command(u"consume repaired --tail 1"_s).out, "{\"id\":9007199254740993,\"amount\":1.23}\n");

@@ -241,6 +241,43 @@ private slots:
         QCOMPARE(liveKeys(u"members"_s), QByteArrayList());
     }
 
+    void aCopiedTombstoneSparesAKeyThatLivesInTheSource() {
+        QVERIFY(createCompacted(u"moved"_s, 1) && createCompacted(u"moved-copy"_s, 1));
+        const QByteArray schema = R"({"type":"record","name":"M","fields":[{"name":"id","type":"long"}]})";
+        const QByteArray later = schema.chopped(3) + R"(,"default":0}]})";
+        // The application has deleted the key under its first schema, and keeps it under the second.
+        QCOMPARE(command(u"schema add moved-key - -y -c dev"_s, schema).code, 0);
+        QCOMPARE(command(u"produce moved -K = -Z -c dev"_s, "{\"id\":40}=\n").code, 0);
+        QCOMPARE(command(u"schema add moved-key - -y -c dev"_s, later).code, 0);
+        QCOMPARE(command(u"produce moved -K = -c dev"_s, "{\"id\":40}=kept\n").code, 0);
+        const QString replay = u"replay moved --to-topic moved-copy -c dev --offsets "_s;
+        QCOMPARE(command(replay + u"0:1"_s).code, 0);
+        const auto copied = command(replay + u"0:0"_s);
+        QVERIFY2(copied.code == 0 && copied.err.contains("stays in moved-copy"), copied.err);
+        QCOMPARE(liveKeys(u"moved-copy"_s).size(), 1);
+    }
+
+    void aScriptIsWarnedOfATombstoneThatCannotBePlaced() {
+        QVERIFY(createCompacted(u"unread"_s, 3));
+        QCOMPARE(command(u"produce unread -K : -c dev"_s, "a:1\n").code, 0);
+        QCOMPARE(command(u"cluster fault dev error Fetch TOPIC_AUTHORIZATION_FAILED --topic unread"_s).code, 0);
+        const QByteArray settings = "client.id=script\nbootstrap.servers=" + m_servers.toUtf8(); // Faults spare Samsa.
+        QCOMPARE(command(u"connection add outside --file - -y"_s, settings).code, 0);
+        const auto sent = command(u"produce unread -K : -Z -c outside"_s, "a:\n");
+        QCOMPARE(command(u"connection remove outside -y"_s).code, 0);
+        QCOMPARE(command(u"cluster heal dev"_s).code, 0);
+        QVERIFY2(sent.code == 0 && sent.err.contains("can neither find the key"), sent.err);
+        QCOMPARE(liveKeys(u"unread"_s), QByteArrayList());
+    }
+
+    void wantedLinesBeyondTheInputAreNamed() {
+        QVERIFY(create(u"short"_s));
+        const QString produce = u"produce short -c dev --only-lines "_s;
+        const auto sent = command(produce + u"2,5-6"_s, "a\nb\n");
+        QVERIFY2(sent.code == 0 && sent.err.contains("ends after line 2, but --only-lines also names 5-6"), sent.err);
+        QVERIFY(!command(produce + u"3-"_s, "a\nb\n").err.contains("ends after"));
+    }
+
     void valuesAreEncodedAndTheAuditLogHasNoContent() {
         const QByteArray schema = R"({"type":"record","name":"P","fields":[{"name":"id","type":"long"}]})";
         QCOMPARE(command(u"schema add people-value - -y -c dev"_s, schema).code, 0);

@@ -19,6 +19,7 @@ private slots:
         QTest::newRow("signature:YQ==") << u"signature"_s;
         QTest::newRow("next:https://shop.test/?page=2") << u"next"_s;
         QTest::newRow("type:text/plain;charset=utf-8") << u"type"_s;
+        QTest::newRow("ce:type=") << u"ce:type"_s;
         QTest::newRow("ce:type=order") << u"ce:type"_s;
         QTest::newRow("http://shop.test/tenant=7") << u"http://shop.test/tenant"_s;
     }

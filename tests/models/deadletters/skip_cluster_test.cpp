@@ -149,7 +149,17 @@ private slots:
     void theOffsetStaysIfTheCopyFails() {
         moveTo(u"audit"_s, u"orders"_s, kBroken);
         VERIFY_OK(m_rig->run(topics::CreateTopic{{u"tiny.DLT"_s, 1, 1, {{u"max.message.bytes"_s, u"100"_s}}}}));
-        const auto outcome = m_rig->run(SkipMessage{u"audit"_s, m_orders, kBroken, u"tiny.DLT"_s});
+        QVERIFY(refusalOf({u"audit"_s, m_orders, kBroken, u"tiny.DLT"_s}).contains(u"max.message.bytes"));
+        // With compression, a plan can check only the content. That fits exactly, so the broker refuses its batch.
+        auto letter = messagesOf(u"orders"_s).at(kBroken);
+        letter.headers = deadletters::headersOfSkipped(letter, u"orders"_s, u"audit"_s);
+        const QString limit = QString::number(letter.sizeBytes());
+        VERIFY_OK(m_rig->run(topics::CreateTopic{{u"tight.DLT"_s, 1, 1, {{u"max.message.bytes"_s, limit}}}}));
+        auto compressing = m_config;
+        compressing.properties.insert(u"compression.type"_s, u"lz4"_s);
+        tests::OperationRig rig(compressing);
+        rig.provide(std::make_shared<masking::MaskSource>(masking::MaskSource{[](bool) { return masking::Masks(); }}));
+        const auto outcome = rig.run(SkipMessage{u"audit"_s, m_orders, kBroken, u"tight.DLT"_s});
         QVERIFY(!outcome && outcome.error().why.contains(u"the offset was not moved"));
         QCOMPARE(committed(u"audit"_s), kBroken);
     }
@@ -179,6 +189,16 @@ private slots:
         QCOMPARE(committed(u"bank"_s), 1);
     }
 
+    void aSecondCopyKeepsTheMasksOfTheFirstTopic() {
+        m_masks.rules = {{u"orders"_s, u"value.mail"_s}};
+        moveTo(u"packing"_s, u"orders"_s, kBroken);
+        VERIFY_OK(m_rig->run(SkipMessage{u"packing"_s, m_orders, kBroken, u"parked"_s}));
+        moveTo(u"packing"_s, u"parked"_s, 0);
+        const client::TopicPartition parked{u"parked"_s, 0};
+        QVERIFY(refusalOf({u"packing"_s, parked, 0, u"parked.DLT"_s}).contains(u"masking rules of orders"));
+        QCOMPARE(refusalOf({u"packing"_s, parked, 0, u"orders.DLT"_s}), QString());
+    }
+
     void refusesWhatWouldDoHarm() {
         moveTo(u"shipping"_s, u"orders"_s, kBroken);
         QVERIFY(
@@ -186,6 +206,8 @@ private slots:
         QVERIFY(refusalOf({u"nobody"_s, m_orders, 0}).contains(u"no such group"));
         QVERIFY(refusalOf({u"shipping"_s, m_orders, kBroken, u"orders"_s}).contains(u"stuck on the copy"));
         m_masks.rules = {{u"orders"_s, u"value.mail"_s}};
+        QCOMPARE(refusalOf({u"shipping"_s, m_orders, kBroken, u"elsewhere"_s}), QString());
+        m_masks.rules.append({u"elsewhere"_s, u"value.mail"_s, masking::Method::Show});
         QVERIFY(refusalOf({u"shipping"_s, m_orders, kBroken, u"elsewhere"_s}).contains(u"masking rules"));
         QCOMPARE(refusalOf({u"shipping"_s, m_orders, kBroken, u"orders.DLT"_s}), QString());
 

@@ -50,7 +50,7 @@ class TombstonesTest : public QObject {
     }
     static QList<int> partitions(Tombstones& tombstones, const QByteArray& key, int wish = -1) {
         QList<int> all;
-        const auto places = tombstones.place(key, wish).value();
+        const auto places = tombstones.place(key, wish);
         for (const auto& place : places)
             all << place.partition;
         return all;
@@ -121,11 +121,19 @@ private slots:
         Tombstones tombstones(transfer, index);
         QCOMPARE(partitions(tombstones, "abc"), QList<int>{-1});
         QVERIFY(said(tombstones).startsWith(u"Samsa could not look") && !said(tombstones).contains(u"delete"));
-        transfer.isStream = true;
-        const auto refused = tombstones.place("abc", -1);
-        QVERIFY(!refused && refused.error().why.contains(u"--partitioner"));
+        QVERIFY(tombstones.isGuess("abc", -1) && !tombstones.isGuess("abc", 0));
         transfer.partitioner.isGiven = true;
-        QVERIFY(tombstones.place("abc", -1));
+        QVERIFY(!tombstones.isGuess("abc", -1));
+    }
+
+    void repeatsAreNamedIfTheTopicMayNotBeCompacted() {
+        Transfer transfer = m_transfer;
+        transfer.target.settings.clear();
+        Tombstones tombstones(transfer);
+        QCOMPARE(partitions(tombstones, "gone"), QList<int>{-1});
+        QVERIFY(!said(tombstones).contains(u"more than once"));
+        QCOMPARE(partitions(tombstones, "abc"), (QList<int>{0, 2}));
+        QVERIFY(said(tombstones).contains(u"more than once"));
     }
 
     void theSameKeyIsRecognizedUnderAnotherSchema() {
