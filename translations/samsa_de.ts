@@ -1739,7 +1739,7 @@
   <message><source>%1 gets the originals of masked fields, which the audit log records.</source>
     <translation>%1 erhält die Originale maskierter Felder. Das Audit-Log hält das fest.</translation></message>
   <message><source>%1 gets these settings: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 erhält diese Einstellungen: %2.</translation></message>
   <message><source>%1 got old messages after %2, as from an undo or a restore, so some may come twice. To avoid that, choose one point (--point).</source>
     <translation>%1 hat nach %2 alte Nachrichten erhalten, etwa durch Rückgängigmachen oder eine Wiederherstellung, daher können manche doppelt kommen. Um das zu vermeiden, wählen Sie einen Sicherungspunkt (--point).</translation></message>
   <message><source>%1 has a gap that a newer version of Samsa has noted: %2.</source>
@@ -1760,6 +1760,8 @@
     <translation>%1 hat in %2 veraltete Offsets. Sie werden zurückgesetzt, damit die Gruppe nichts überspringt.</translation></message>
   <message><source>%1 has up to %2. The restored messages come after them, even if they are older.</source>
     <translation>%1 enthält bis zu %2. Die wiederhergestellten Nachrichten kommen dahinter, auch wenn sie älter sind.</translation></message>
+  <message><source>%1 holds dead letters of masked topics. The backup has their originals, which the audit log records.</source>
+    <translation>%1 enthält Dead Letters maskierter Topics. Die Sicherung enthält deren Originale, was im Audit-Log vermerkt wird.</translation></message>
   <message><source>%1 is compacted, and an undo writes the old messages after the newer ones. An old value then replaces a newer one with the same key.</source>
     <translation>%1 wird kompaktiert, und Rückgängigmachen schreibt die alten Nachrichten hinter die neueren. Ein alter Wert ersetzt dann einen neueren mit demselben Key.</translation></message>
   <message><source>%1 is compacted, so a restored message replaces a newer one with the same key.</source>
@@ -1789,7 +1791,7 @@
   <message><source>%1 removed</source>
     <translation>%1 entfernt</translation></message>
   <message><source>%1 was compacted faster than it could be saved, so the backup may lack keys that were updated while it ran.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 wurde schneller kompaktiert, als es gesichert werden konnte. Daher fehlen in der Sicherung möglicherweise Keys, die währenddessen aktualisiert wurden.</translation></message>
   <message><source>%1 was compacted, so it is saved from its start. Only earlier points hold the keys that it has erased.</source>
     <translation>%1 wird nach einer Compaction von Anfang an gesichert. Die dabei gelöschten Keys stehen nur noch in früheren Sicherungspunkten.</translation></message>
   <message><source>%1 was created again or lost messages later on, and this takes the earlier topic. For the later one, choose the point %2 (--point).</source>
@@ -1809,7 +1811,7 @@
   <message><source>%1 was saved only at %2, so messages that it had deleted by then are missing.</source>
     <translation>%1 wurde erst zum Zeitpunkt %2 gesichert, daher fehlen die bis dahin gelöschten Nachrichten.</translation></message>
   <message><source>%1 was truncated while it was being saved</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 wurde während der Sicherung gekürzt</translation></message>
   <message><source>%1, offsets %2 to %3</source>
     <translation>%1, Offsets %2 bis %3</translation></message>
   <message><source>%1, so it is unknown which files are still needed</source>
@@ -2228,6 +2230,8 @@
     <translation>Diese Gruppen haben in %1 veraltete Offsets und können daher Nachrichten überspringen: %2. Setzen Sie sie zuerst zurück.</translation></message>
   <message><source>These groups may read some messages of %1 again: %2.</source>
     <translation>Diese Gruppen lesen manche Nachrichten von %1 möglicherweise erneut: %2.</translation></message>
+  <message><source>These topics have no masking rules, so only the dead letters of masked topics are masked in the backup.</source>
+    <translation>Diese Topics haben keine Maskierungsregeln, daher werden in der Sicherung nur die Dead Letters maskierter Topics maskiert.</translation></message>
   <message><source>These topics were deleted before this point, and are taken only if you name them: %1.</source>
     <translation>Diese Topics wurden vor diesem Sicherungspunkt gelöscht und werden nur übernommen, wenn Sie sie nennen: %1.</translation></message>
   <message><source>Time</source>
@@ -2237,7 +2241,7 @@
   <message><source>To keep them, raise that setting first.</source>
     <translation>Um sie zu behalten, erhöhen Sie zuerst diese Einstellung.</translation></message>
   <message><source>To keep them, run 'samsa undo' with --set %1=-1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um sie zu behalten, führen Sie „samsa undo“ mit --set %1=-1 aus.</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Topics</source>
@@ -2324,6 +2328,8 @@
     <translation>das Topic hat wiederhergestellte Nachrichten verloren; löschen Sie es und stellen Sie es erneut wieder her</translation></message>
   <message><source>it holds backups of another cluster, %1 with the ID %2; choose a new place</source>
     <translation>der Speicherort enthält Sicherungen eines anderen Clusters, %1 mit der ID %2; wählen Sie einen neuen Speicherort</translation></message>
+  <message><source>it holds dead letters of masked topics, whose originals cannot be saved here</source>
+    <translation>es enthält Dead Letters maskierter Topics, deren Originale hier nicht gesichert werden können</translation></message>
   <message><source>it holds other files, such as %1; choose an empty place</source>
     <translation>der Speicherort enthält andere Dateien, etwa %1; wählen Sie einen leeren Speicherort</translation></message>
   <message><source>it is damaged, and 'samsa backup verify' shows which points need it</source>
@@ -2391,7 +2397,7 @@
   <message><source>restoring, %1</source>
     <translation>wird wiederhergestellt, %1</translation></message>
   <message><source>retention would delete all restored messages of %1 at once, and an undo works only once; add --set retention.ms=-1 to keep them, or choose another retention in that way</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Retention würde alle wiederhergestellten Nachrichten von %1 sofort löschen, und Rückgängigmachen ist nur einmal möglich; ergänzen Sie --set retention.ms=-1, um sie zu behalten, oder wählen Sie auf diesem Weg eine andere Retention</translation></message>
   <message><source>saving, %1</source>
     <translation>wird gesichert, %1</translation></message>
   <message><source>subject %1</source>
@@ -2435,7 +2441,7 @@
   <message><source>there is no such copy; 'samsa backup copies' lists them</source>
     <translation>diese Kopie gibt es nicht; „samsa backup copies“ listet alle auf</translation></message>
   <message><source>this undo has no messages to bring back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>bei diesem Rückgängigmachen gibt es keine Nachrichten wiederherzustellen</translation></message>
   <message><source>two topics would both be restored to %1</source>
     <translation>zwei Topics würden beide als %1 wiederhergestellt</translation></message>
   <message><source>unfinished</source>
@@ -2694,7 +2700,7 @@
   <message><source>It lists the entries of all clusters unless you name one. It includes unlocks and refused changes.</source>
     <translation>Es werden die Einträge aller Cluster aufgelistet, sofern Sie keinen nennen. Entsperrungen und abgelehnte Änderungen sind enthalten.</translation></message>
   <message><source>Its consumers would take the substitutes for real values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seine Consumer würden die Ersatzwerte für echte Werte halten.</translation></message>
   <message><source>Kafka command</source>
     <translation>Kafka-Befehl</translation></message>
   <message><source>Kill it again.</source>
@@ -2740,17 +2746,17 @@
   <message><source>The most entries to list.</source>
     <translation>Die Höchstzahl der aufgelisteten Einträge.</translation></message>
   <message><source>The source holds a masked copy, and %1 is protected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Quelle enthält eine maskierte Kopie, und %1 ist geschützt.</translation></message>
   <message><source>These messages are masked, and %1 is protected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Nachrichten sind maskiert, und %1 ist geschützt.</translation></message>
   <message><source>These messages have masked values in %1, and %2 is protected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Nachrichten haben maskierte Werte in %1, und %2 ist geschützt.</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
   <message><source>To repair messages and keep their real values, use samsa replay --set.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um Nachrichten zu reparieren und ihre echten Werte zu behalten, verwenden Sie samsa replay --set.</translation></message>
   <message><source>To send the substitutes anyway, allow masked messages (--allow-masked).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um die Ersatzwerte trotzdem zu senden, erlauben Sie maskierte Nachrichten (--allow-masked).</translation></message>
   <message><source>Undo</source>
     <translation>Rückgängig</translation></message>
   <message><source>Undo entry %1 of %2 instead.</source>
@@ -2784,7 +2790,7 @@
   <message><source>it is not known whether this login sees everything (%1)</source>
     <translation>es ist nicht bekannt, ob diese Anmeldung alles sieht (%1)</translation></message>
   <message><source>it was interrupted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Vorgang wurde unterbrochen</translation></message>
   <message><source>it would now affect clients</source>
     <translation>es würde jetzt Clients betreffen</translation></message>
   <message><source>it would now delete data</source>
@@ -3363,21 +3369,21 @@
   <message><source>%1, which takes %2</source>
     <translation>%1, das dauert %2</translation></message>
   <message><source>%1. %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1. %2</translation></message>
   <message><source>%1; %2 arrived</source>
     <translation>%1; angekommen: %2</translation></message>
   <message><source>%1; %2 arrived, and up to %3 more may have</source>
     <translation>%1; angekommen: %2, möglicherweise bis zu %3 weitere</translation></message>
   <message><source>%1; these messages did not arrive: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1; diese Nachrichten sind nicht angekommen: %2</translation></message>
   <message><source>%1; these messages may have arrived: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1; diese Nachrichten sind möglicherweise angekommen: %2</translation></message>
   <message><source>%1; without idempotence, a retry may have repeated or reordered some</source>
     <translation>%1; ohne Idempotenz kann ein erneuter Versuch einige verdoppelt oder umsortiert haben</translation></message>
   <message><source>%1; without idempotence, a retry may have stored it twice</source>
     <translation>%1; ohne Idempotenz kann ein erneuter Versuch die Nachricht doppelt gespeichert haben</translation></message>
-  <message><source>'%1' is not a line's number or a range, as in 5-9,12,40-</source>
-    <translation type="unfinished"></translation></message>
+  <message><source>'%1' is not a line number or a range, as in 5-9,12,40-</source>
+    <translation>„%1“ ist weder eine Zeilennummer noch ein Bereich wie in 5-9,12,40-</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
     <translation>--%1 %2 kann nicht mit den Optionen eines Schemas kombiniert werden</translation></message>
   <message><source>--%1 must be a whole number from %2 to %3</source>
@@ -3420,8 +3426,8 @@
     <translation>Ein Header als NAME=VALUE.</translation></message>
   <message><source>A header as NAME=VALUE. The value may have placeholders.</source>
     <translation>Ein Header als NAME=VALUE. Der Wert darf Platzhalter enthalten.</translation></message>
-  <message><source>A header has both a colon and an equals sign, and Samsa takes %1 as its name. To leave no doubt, write NAME=VALUE.</source>
-    <translation type="unfinished"></translation></message>
+  <message><source>A header has both a colon and an equals sign, and Samsa takes %1 as its name.</source>
+    <translation>Ein Header enthält sowohl einen Doppelpunkt als auch ein Gleichheitszeichen, und Samsa verwendet %1 als seinen Namen.</translation></message>
   <message><source>A header's name cannot contain a zero byte.</source>
     <translation>Der Name eines Headers darf kein Nullbyte enthalten.</translation></message>
   <message><source>A house number and street</source>
@@ -3482,6 +3488,8 @@
     <translation>Wie ein Key entscheidet. Ohne Angabe so, wie es die Keys im Topic zeigen.</translation></message>
   <message><source>How the value is written. Without it, with a schema if the topic has one, and else as text.</source>
     <translation>Wie der Wert geschrieben wird. Ohne Angabe mit einem Schema, falls das Topic eines hat, sonst als Text.</translation></message>
+  <message><source>If the name ends at the colon, write an equals sign there.</source>
+    <translation>Wenn der Name am Doppelpunkt endet, schreiben Sie dort ein Gleichheitszeichen.</translation></message>
   <message><source>In the key: %1</source>
     <translation>Im Key: %1</translation></message>
   <message><source>It has already been sent again. Sending it once more creates a duplicate.</source>
@@ -3491,7 +3499,7 @@
   <message><source>Like --%1, for the key.</source>
     <translation>Wie --%1, für den Key.</translation></message>
   <message><source>Line %1 seems to begin JSON over several lines, but each line is sent as a message of its own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In Zeile %1 scheint mehrzeiliges JSON zu beginnen, aber jede Zeile wird als eigene Nachricht gesendet.</translation></message>
   <message><source>Messages may have arrived anyway.</source>
     <translation>Nachrichten können trotzdem angekommen sein.</translation></message>
   <message><source>One of the listed values</source>
@@ -3529,7 +3537,7 @@
   <message><source>Send this many messages. Without a value, they are made up from the schema.</source>
     <translation>So viele Nachrichten senden. Ohne Wert werden sie aus dem Schema erzeugt.</translation></message>
   <message><source>Send {{ and }} as they are, instead of filling in placeholders.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>{{ und }} unverändert senden, statt Platzhalter auszufüllen.</translation></message>
   <message><source>Sending to %1</source>
     <translation>Senden an %1</translation></message>
   <message><source>Sent a message to %1</source>
@@ -3661,7 +3669,7 @@
   <message><source>headers</source>
     <translation>Header</translation></message>
   <message><source>it begins JSON over several lines, which would be cut into pieces. Use 'samsa import -' or 'jq -c'. To send each line as it is, add --format text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>dort beginnt mehrzeiliges JSON, das zerstückelt würde. Verwenden Sie „samsa import -“ oder „jq -c“. Um jede Zeile unverändert zu senden, ergänzen Sie --format text</translation></message>
   <message><source>it does not fit the schema</source>
     <translation>sie passt nicht zum Schema</translation></message>
   <message><source>it does not have the key separator</source>
@@ -3695,7 +3703,7 @@
   <message><source>message %1 does not fit the schema (to see why, plan the same with --skip %2)</source>
     <translation>Nachricht %1 passt nicht zum Schema (den Grund zeigt derselbe Plan mit --skip %2)</translation></message>
   <message><source>message %1 was not sent: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachricht %1 wurde nicht gesendet: %2</translation></message>
   <message><source>message %1: %2</source>
     <translation>Nachricht %1: %2</translation></message>
   <message><source>messages</source>
@@ -3745,7 +3753,7 @@
   <message><source>the input looks like JSON over several lines, but is not one valid value; to send several such values, use samsa import</source>
     <translation>die Eingabe sieht wie mehrzeiliges JSON aus, ist aber kein einzelner gültiger Wert; mehrere solche Werte senden Sie mit samsa import</translation></message>
   <message><source>the list of lines is empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Liste der Zeilen ist leer</translation></message>
   <message><source>the message does not fit the schema</source>
     <translation>die Nachricht passt nicht zum Schema</translation></message>
   <message><source>the number of its partitions has changed, so keys go elsewhere; refresh and send again</source>
@@ -3765,7 +3773,7 @@
   <message><source>value schema</source>
     <translation>Wert-Schema</translation></message>
   <message><source>where the key is stored</source>
-    <translation type="unfinished"></translation></message>
+    <translation>wo der Key gespeichert ist</translation></message>
   <message><source>write each header as NAME=VALUE</source>
     <translation>schreiben Sie jeden Header als NAME=VALUE</translation></message>
   <message><source>{{%1}} is not valid.</source>
@@ -4811,7 +4819,7 @@
   <message><source>%1 has no effect, because no Connect cluster is named %2.</source>
     <translation>%1 hat keine Wirkung, weil kein Connect-Cluster %2 heißt.</translation></message>
   <message><source>%1 is not a SASL mechanism that Samsa knows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist kein SASL-Mechanismus, den Samsa kennt</translation></message>
   <message><source>%1 needs a password</source>
     <translation>%1 braucht ein Passwort</translation></message>
   <message><source>%1 needs a user</source>
@@ -4881,7 +4889,7 @@
   <message><source>Choose SCRAM-SHA-256 or SCRAM-SHA-512 to match how the user was created.</source>
     <translation>Wählen Sie SCRAM-SHA-256 oder SCRAM-SHA-512, je nachdem, wie der Benutzer erstellt wurde.</translation></message>
   <message><source>Client settings: a client.properties or .env file, Spring's application.yml, or anything else that the form can paste.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Client-Einstellungen: eine Datei client.properties oder .env, die application.yml von Spring oder alles andere, was sich ins Formular einfügen lässt.</translation></message>
   <message><source>Cluster ID</source>
     <translation>Cluster-ID</translation></message>
   <message><source>Commands cannot use this connection, because %1.</source>
@@ -5151,7 +5159,7 @@
   <message><source>Undo adds the connection again. Its passwords and keys must then be entered again.</source>
     <translation>Rückgängigmachen fügt die Verbindung wieder hinzu. Ihre Passwörter und Schlüssel müssen dann erneut eingegeben werden.</translation></message>
   <message><source>Undo removes the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängigmachen entfernt die Verbindung.</translation></message>
   <message><source>Use the CA and a user's certificate and key. This computer's address must be on the service's allowlist, or the cluster will not respond.</source>
     <translation>Verwenden Sie die CA sowie Zertifikat und Schlüssel eines Benutzers. Die Adresse dieses Computers muss auf der Freigabeliste des Dienstes stehen, sonst antwortet der Cluster nicht.</translation></message>
   <message><source>Use the Kafka cluster's key and secret, not the schema registry's. No certificates are needed.</source>
@@ -5201,7 +5209,7 @@
   <message><source>it already has these settings</source>
     <translation>sie hat diese Einstellungen bereits</translation></message>
   <message><source>it has no setting for Kafka, such as bootstrap.servers, spring.kafka.bootstrap-servers or KAFKA_BOOTSTRAP_SERVERS</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Text enthält keine Einstellung für Kafka wie bootstrap.servers, spring.kafka.bootstrap-servers oder KAFKA_BOOTSTRAP_SERVERS</translation></message>
   <message><source>it is already marked %1</source>
     <translation>sie ist bereits als %1 markiert</translation></message>
   <message><source>it is empty</source>
@@ -5387,57 +5395,57 @@
 <context>
   <name>Coverage</name>
   <message><source>%1 could not be read (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 konnte nicht gelesen werden (%2)</translation></message>
   <message><source>%1 does not reach back to its first message; earlier messages were deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 reicht nicht bis zu seiner ersten Nachricht zurück; frühere Nachrichten wurden gelöscht.</translation></message>
   <message><source>%1 holds dead letters of masked topics, so the result has substitutes for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 enthält Dead Letters maskierter Topics, daher enthält das Ergebnis Ersatzwerte für %2.</translation></message>
   <message><source>%1 reaches back to %2 in partition %3; earlier messages were deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 reicht in Partition %3 bis %2 zurück; frühere Nachrichten wurden gelöscht.</translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
     <translation><numerusform>%Ln Nachricht von %1 konnte nicht dekodiert werden (%2)</numerusform><numerusform>%Ln Nachrichten von %1 konnten nicht dekodiert werden (%2)</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, and may match (%2)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Nachricht von %1 konnte nicht dekodiert werden und könnte ein Treffer sein (%2)</numerusform><numerusform>%Ln Nachrichten von %1 konnten nicht dekodiert werden und könnten Treffer sein (%2)</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, so only the stored bytes were searched (%2).</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Nachricht von %1 konnte nicht dekodiert werden, daher wurden nur die gespeicherten Bytes durchsucht (%2).</numerusform><numerusform>%Ln Nachrichten von %1 konnten nicht dekodiert werden, daher wurden nur die gespeicherten Bytes durchsucht (%2).</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be masked, and had to be withheld (%2)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Nachricht von %1 konnte nicht maskiert werden und musste zurückgehalten werden (%2)</numerusform><numerusform>%Ln Nachrichten von %1 konnten nicht maskiert werden und mussten zurückgehalten werden (%2)</numerusform></translation></message>
   <message numerus="yes"><source>%Ln more part(s) of %1 could not be read</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln weiterer Teil von %1 konnte nicht gelesen werden</numerusform><numerusform>%Ln weitere Teile von %1 konnten nicht gelesen werden</numerusform></translation></message>
   <message><source>Check its spelling.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüfen Sie die Schreibweise.</translation></message>
   <message><source>Did you mean %1?</source>
     <translation>Meinten Sie %1?</translation></message>
   <message numerus="yes"><source>Earlier messages were also deleted from %Ln more topic(s).</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Auch in %Ln weiteren Topic wurden frühere Nachrichten gelöscht.</numerusform><numerusform>Auch in %Ln weiteren Topics wurden frühere Nachrichten gelöscht.</numerusform></translation></message>
   <message numerus="yes"><source>No message has %1, among the %Ln message(s) that Samsa checked.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>In der einen Nachricht, die Samsa geprüft hat, kommt %1 nicht vor.</numerusform><numerusform>In keiner der %Ln Nachrichten, die Samsa geprüft hat, kommt %1 vor.</numerusform></translation></message>
   <message><source>On this connection, Samsa cannot mark the messages of aborted and open transactions. Read only committed messages to leave them out.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bei dieser Verbindung kann Samsa die Nachrichten abgebrochener und offener Transaktionen nicht kennzeichnen. Lesen Sie nur committete Nachrichten, um sie auszulassen.</translation></message>
   <message numerus="yes"><source>Samsa does not know the format of %Ln message(s) of %1, so the result has only the stored bytes.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Samsa kennt das Format von %Ln Nachricht in %1 nicht, daher enthält das Ergebnis nur die gespeicherten Bytes.</numerusform><numerusform>Samsa kennt das Format von %Ln Nachrichten in %1 nicht, daher enthält das Ergebnis nur die gespeicherten Bytes.</numerusform></translation></message>
   <message numerus="yes"><source>The latest values of %1 leave out %Ln key(s) with a tombstone in one partition and an older value in another. Kafka compacts each partition separately, so such a value stays until its own partition gets a tombstone.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Die neuesten Werte von %1 lassen %Ln Key aus, der in einer Partition einen Tombstone und in einer anderen einen älteren Wert hat. Kafka kompaktiert jede Partition für sich, daher bleibt ein solcher Wert, bis seine eigene Partition einen Tombstone erhält.</numerusform><numerusform>Die neuesten Werte von %1 lassen %Ln Keys aus, die in einer Partition einen Tombstone und in einer anderen einen älteren Wert haben. Kafka kompaktiert jede Partition für sich, daher bleibt ein solcher Wert, bis seine eigene Partition einen Tombstone erhält.</numerusform></translation></message>
   <message numerus="yes"><source>The latest values of %1 leave out %Ln message(s) without a key.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Die neuesten Werte von %1 lassen %Ln Nachricht ohne Key aus.</numerusform><numerusform>Die neuesten Werte von %1 lassen %Ln Nachrichten ohne Key aus.</numerusform></translation></message>
   <message><source>The oldest %1 offsets of %2 are in remote storage, and were skipped.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ältesten %1 Offsets von %2 liegen im Remote-Speicher und wurden übersprungen.</translation></message>
   <message numerus="yes"><source>The result includes %Ln message(s) of %1 from aborted transactions, which consumers of committed messages never get.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Das Ergebnis enthält %Ln Nachricht von %1 aus einer abgebrochenen Transaktion. Consumer, die nur committete Nachrichten lesen, erhalten sie nie.</numerusform><numerusform>Das Ergebnis enthält %Ln Nachrichten von %1 aus abgebrochenen Transaktionen. Consumer, die nur committete Nachrichten lesen, erhalten sie nie.</numerusform></translation></message>
   <message numerus="yes"><source>The result includes %Ln message(s) of %1 from open transactions, which may still be aborted.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Das Ergebnis enthält %Ln Nachricht von %1 aus einer offenen Transaktion, die noch abgebrochen werden kann.</numerusform><numerusform>Das Ergebnis enthält %Ln Nachrichten von %1 aus offenen Transaktionen, die noch abgebrochen werden können.</numerusform></translation></message>
   <message><source>The schema of %1 lacks %2, which a Protobuf Any holds, so those fields have numbers instead of names.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Im Schema von %1 fehlt %2, das in einem Protobuf-Any steckt. Daher haben diese Felder Nummern statt Namen.</translation></message>
   <message><source>a list in %1 was too long to compare</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eine Liste in %1 war zu lang für den Vergleich</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partition zurück</numerusform><numerusform>eine offene Transaktion hält die neuesten Nachrichten von %1 in %n Partitionen zurück</numerusform></translation></message>
   <message><source>partition %1 of %2 could not be read (%3)</source>
     <translation>Partition %1 von %2 konnte nicht gelesen werden (%3)</translation></message>
   <message><source>partition %1 of %2 could not be read from offset %3 on (%4)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition %1 von %2 konnte ab Offset %3 nicht gelesen werden (%4)</translation></message>
   <message><source>partition %1 of %2 could not be read from offset %3 to %4 (%5)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition %1 von %2 konnte von Offset %3 bis %4 nicht gelesen werden (%5)</translation></message>
   <message><source>the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow and may be billed)</source>
     <translation>die ältesten %1 Offsets von %2 liegen im Remote-Speicher (--remote liest sie, was langsam ist und Kosten verursachen kann)</translation></message>
 </context>
@@ -5460,7 +5468,7 @@
   <message><source>read %1</source>
     <translation>%1 lesen</translation></message>
   <message><source>the time limit was reached</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Zeitlimit wurde erreicht</translation></message>
 </context>
 <context>
   <name>Decoder</name>
@@ -5521,9 +5529,9 @@
   <message><source>The program %1 was not chosen on this computer, so Samsa does not run it. Choose it as the topic's decoder if you trust it.</source>
     <translation>Das Programm %1 wurde nicht auf diesem Computer gewählt, daher führt Samsa es nicht aus. Wählen Sie es als Decoder des Topics, wenn Sie ihm vertrauen.</translation></message>
   <message><source>The schema lacks %1, which a Protobuf Any holds. Use a schema file, and put the .proto file of that type into its folder.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Im Schema fehlt %1, das in einem Protobuf-Any steckt. Verwenden Sie eine Schemadatei, und legen Sie die .proto-Datei dieses Typs in deren Ordner.</translation></message>
   <message><source>The text is not UTF-8, and its encoding is unknown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Text ist nicht in UTF-8, und seine Kodierung ist unbekannt.</translation></message>
   <message><source>The value is %1, but it is damaged or cut off.</source>
     <translation>Der Wert ist %1, aber beschädigt oder abgeschnitten.</translation></message>
   <message><source>The value is wrapped more than %1 times.</source>
@@ -8227,9 +8235,9 @@
   <message numerus="yes"><source>Exporting %n topic(s)</source>
     <translation><numerusform>%n Topic wird exportiert</numerusform><numerusform>%n Topics werden exportiert</numerusform></translation></message>
   <message numerus="yes"><source>Marked %Ln message(s) of aborted or open transactions</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Nachricht aus einer abgebrochenen oder offenen Transaktion gekennzeichnet</numerusform><numerusform>%Ln Nachrichten aus abgebrochenen oder offenen Transaktionen gekennzeichnet</numerusform></translation></message>
   <message><source>Messages of aborted or open transactions could not be marked: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten abgebrochener oder offener Transaktionen konnten nicht gekennzeichnet werden: %1</translation></message>
   <message numerus="yes"><source>Saved %1 message(s) to %2</source>
     <translation><numerusform>%1 Nachricht in %2 gespeichert</numerusform><numerusform>%1 Nachrichten in %2 gespeichert</numerusform></translation></message>
   <message><source>The audit log could not record the export: %1</source>
@@ -8268,7 +8276,7 @@
   <message><source>Only the first 10,000 elements of a list were compared with the other field, so the result may be wrong for that message.</source>
     <translation>Nur die ersten 10.000 Elemente einer Liste wurden mit dem anderen Feld verglichen. Das Ergebnis kann für diese Nachricht falsch sein.</translation></message>
   <message><source>To include such messages, add "|| %1 == null" to the comparison.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um solche Nachrichten einzuschließen, ergänzen Sie den Vergleich um „|| %1 == null“.</translation></message>
   <message><source>a condition can have at most %1 characters</source>
     <translation>eine Bedingung darf höchstens %1 Zeichen haben</translation></message>
   <message><source>a condition is missing, for example value.amount &gt; 990</source>
@@ -8829,7 +8837,7 @@
   <message><source>%1 keeps running, and its offsets in topics that it no longer reads are deleted.</source>
     <translation>%1 läuft weiter. Die Offsets der Gruppe in Topics, die sie nicht mehr liest, werden gelöscht.</translation></message>
   <message><source>%1 may have offsets in other topics, which are not copied, because %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat möglicherweise Offsets in anderen Topics, die nicht kopiert werden. Grund: %2.</translation></message>
   <message><source>%1 messages</source>
     <translation>%1 Nachrichten</translation></message>
   <message><source>%1 of %2 partitions as planned</source>
@@ -8883,7 +8891,7 @@
   <message><source>Changelogs</source>
     <translation>Changelogs</translation></message>
   <message><source>Changes where the group continues reading. Its consumers must be stopped. Without --topic, it covers the topics in which the group has an offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ändert, wo die Gruppe weiterliest. Ihre Consumer müssen gestoppt sein. Ohne --topic gilt das für die Topics, in denen die Gruppe einen Offset hat.</translation></message>
   <message numerus="yes"><source>Commits an offset for %n partition(s) that had none.</source>
     <translation><numerusform>Committet einen Offset für %n Partition, die keinen hatte.</numerusform><numerusform>Committet einen Offset für %n Partitionen, die keinen hatten.</numerusform></translation></message>
   <message><source>Consumers can join it.</source>
@@ -8931,7 +8939,7 @@
   <message><source>Deliveries</source>
     <translation>Zustellungen</translation></message>
   <message><source>Each line has a topic, a partition and an offset. Both samsa group reset and kafka-consumer-groups.sh read such a file with --from-file.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jede Zeile enthält ein Topic, eine Partition und einen Offset. Sowohl samsa group reset als auch kafka-consumer-groups.sh lesen eine solche Datei mit --from-file.</translation></message>
   <message><source>From offset</source>
     <translation>Ab Offset</translation></message>
   <message><source>Group</source>
@@ -8979,7 +8987,7 @@
   <message><source>No message is waiting to be delivered again.</source>
     <translation>Keine Nachricht wartet auf eine erneute Zustellung.</translation></message>
   <message><source>Offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets</translation></message>
   <message><source>On Heroku's shared plans, a group has to be created before consumers can join it. Elsewhere, create one so that it gets every message that arrives from now on.</source>
     <translation>In Herokus geteilten Tarifen muss eine Gruppe erstellt werden, bevor Consumer ihr beitreten können. Anderswo erstellen Sie eine, damit sie jede Nachricht erhält, die ab jetzt ankommt.</translation></message>
   <message><source>On this %1 plan, every group's name begins with “%2”. Clients use the whole name.</source>
@@ -8993,7 +9001,7 @@
   <message><source>Partitions</source>
     <translation>Partitionen</translation></message>
   <message><source>Print a group's offsets as CSV</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets einer Gruppe als CSV ausgeben</translation></message>
   <message><source>Protocol</source>
     <translation>Protokoll</translation></message>
   <message><source>Read all messages again.</source>
@@ -9033,11 +9041,11 @@
   <message><source>Subtopology</source>
     <translation>Subtopologie</translation></message>
   <message><source>Take the offsets from a CSV file, as samsa group export and kafka-consumer-groups.sh write it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Offsets aus einer CSV-Datei übernehmen, wie samsa group export und kafka-consumer-groups.sh sie schreiben.</translation></message>
   <message><source>Take the offsets that this other group has now.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die aktuellen Offsets dieser anderen Gruppe übernehmen.</translation></message>
   <message><source>Text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Text</translation></message>
   <message><source>The cluster does not report this group's lag, so the numbers ignore messages that were acknowledged after the start offset.</source>
     <translation>Der Cluster meldet den Lag dieser Gruppe nicht, daher berücksichtigen die Zahlen keine Nachrichten, die nach dem Start-Offset bestätigt wurden.</translation></message>
   <message><source>The consumers of this group commit without joining it, as Flink's do, and Samsa could not check whether they are running. Stop them first, or their next commit overwrites this change.</source>
@@ -9049,17 +9057,17 @@
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
     <translation>Die Gruppe vergisst ihre Zustellzähler und welche späteren Nachrichten bestätigt wurden.</translation></message>
   <message><source>The group gets no offset in %1, so auto.offset.reset decides where consumers start there.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe erhält keinen Offset in %1, daher bestimmt auto.offset.reset, wo Consumer dort beginnen.</translation></message>
   <message><source>The group has no members but still commits, most recently %1. A job such as Flink's is probably running. Stop it first, or its next commit overwrites this change.</source>
     <translation>Die Gruppe hat keine Mitglieder, committet aber noch, zuletzt %1. Wahrscheinlich läuft ein Job, etwa von Flink. Stoppen Sie ihn zuerst, sonst überschreibt sein nächster Commit diese Änderung.</translation></message>
   <message><source>The group has no topology yet.</source>
     <translation>Die Gruppe hat noch keine Topologie.</translation></message>
   <message><source>The group keeps its own offsets in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe behält ihre eigenen Offsets in %1.</translation></message>
   <message><source>The group may have more offsets than are listed, because %1. They are deleted too, and undo cannot restore them.</source>
     <translation>Die Gruppe hat vielleicht mehr Offsets als aufgeführt. Grund: %1. Auch sie werden gelöscht und lassen sich nicht wiederherstellen.</translation></message>
   <message><source>The group may have offsets in other topics, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe hat möglicherweise Offsets in anderen Topics. Grund: %1.</translation></message>
   <message><source>The group may have offsets in other topics, which are not reset, because %1.</source>
     <translation>Die Gruppe hat möglicherweise Offsets in anderen Topics, die nicht zurückgesetzt werden. Grund: %1.</translation></message>
   <message><source>The group rebalances. Messages that the member has read but not committed will be read again.</source>
@@ -9071,7 +9079,7 @@
   <message><source>The group.</source>
     <translation>Die Gruppe.</translation></message>
   <message><source>The group. If it does not exist, it is created with offsets in the topics that you name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe. Existiert sie nicht, wird sie mit Offsets in den Topics erstellt, die Sie angeben.</translation></message>
   <message><source>The groups to delete.</source>
     <translation>Die zu löschenden Gruppen.</translation></message>
   <message><source>The lag is the number of messages that a group can still read. Behind is the age of the oldest of them.</source>
@@ -9159,7 +9167,7 @@
   <message><source>empty</source>
     <translation>leer</translation></message>
   <message><source>every partition is already as near to that offset as its range allows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>jede Partition steht bereits so nah an diesem Offset, wie ihr Bereich es zulässt</translation></message>
   <message><source>every partition is already at that offset</source>
     <translation>jede Partition steht bereits auf diesem Offset</translation></message>
   <message><source>gone</source>
@@ -9172,16 +9180,16 @@
     <translation><numerusform>sie hat %n Mitglied: Stoppen Sie es zuerst</numerusform><numerusform>sie hat %n Mitglieder: Stoppen Sie diese zuerst</numerusform></translation></message>
   <message><source>it has already left the group</source>
     <translation>es hat die Gruppe bereits verlassen</translation></message>
+  <message><source>line %1 does not have the same columns as the lines before it</source>
+    <translation>Zeile %1 hat nicht dieselben Spalten wie die Zeilen davor</translation></message>
   <message><source>line %1 gives %2 a second offset</source>
-    <translation type="unfinished"></translation></message>
-  <message><source>line %1 has other columns than the lines before it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeile %1 gibt für %2 einen zweiten Offset an</translation></message>
   <message><source>line %1 is not TOPIC,PARTITION,OFFSET, such as orders,0,42</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeile %1 hat nicht die Form TOPIC,PARTITION,OFFSET, etwa orders,0,42</translation></message>
   <message><source>no offsets</source>
     <translation>keine Offsets</translation></message>
   <message><source>none of the offsets is in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keiner der Offsets gehört zu %1</translation></message>
   <message><source>none skipped or read again</source>
     <translation>nichts übersprungen oder erneut gelesen</translation></message>
   <message><source>not acknowledged</source>
@@ -9205,9 +9213,9 @@
   <message><source>stable</source>
     <translation>stabil</translation></message>
   <message><source>the file has no offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Datei enthält keine Offsets</translation></message>
   <message><source>the file has no offsets of %1; the groups in its first column are %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Datei enthält keine Offsets von %1; in ihrer ersten Spalte stehen die Gruppen %2</translation></message>
   <message><source>the group exists, but %1</source>
     <translation>die Gruppe existiert, aber: %1</translation></message>
   <message numerus="yes"><source>the group has %n member(s)</source>
@@ -9217,7 +9225,7 @@
   <message><source>the group has no member %1</source>
     <translation>die Gruppe hat kein Mitglied %1</translation></message>
   <message><source>the group has no offset to shift there</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Gruppe hat dort keinen Offset, der sich verschieben ließe</translation></message>
   <message><source>the group has no offsets; choose a topic to give it some</source>
     <translation>die Gruppe hat keine Offsets; wählen Sie ein Topic, um ihr welche zu geben</translation></message>
   <message><source>the group is %1; offsets can only be reset while it has no members</source>
@@ -9237,7 +9245,7 @@
   <message><source>there is no such group</source>
     <translation>diese Gruppe gibt es nicht</translation></message>
   <message><source>there is no such group, or it has no offsets that this login may see</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Gruppe gibt es nicht, oder sie hat keine Offsets, die diese Anmeldung sehen darf</translation></message>
   <message><source>there is no such group; choose a topic to create the group with offsets for that topic</source>
     <translation>diese Gruppe gibt es nicht; wählen Sie ein Topic, um die Gruppe mit Offsets dafür zu erstellen</translation></message>
   <message><source>there is no topic %1</source>
@@ -10328,7 +10336,7 @@
 <context>
   <name>LocalCluster</name>
   <message><source>%1 cannot start, because its port %2 is not free. It can move to other ports with its data; your programs then need its new address.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 kann nicht starten, weil sein Port %2 belegt ist. Der Cluster kann mit seinen Daten auf andere Ports umziehen; Ihre Programme brauchen dann seine neue Adresse.</translation></message>
   <message><source>%1 is empty</source>
     <translation>%1 ist leer</translation></message>
   <message><source>%1 is gone</source>
@@ -10418,7 +10426,7 @@
   <message><source>Start broker %1</source>
     <translation>Broker %1 starten</translation></message>
   <message><source>Start on other ports</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auf anderen Ports starten</translation></message>
   <message><source>Started broker %1</source>
     <translation>Broker %1 gestartet</translation></message>
   <message><source>Stop or start broker</source>
@@ -10558,9 +10566,9 @@
   <message><source>A broker is up only if it answers.</source>
     <translation>Ein Broker gilt nur als laufend, wenn er antwortet.</translation></message>
   <message><source>A coordinator on broker %1 could not be checked (%2).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Koordinator auf Broker %1 konnte nicht geprüft werden (%2).</translation></message>
   <message><source>A coordinator on broker %1 is out of service (%2). The broker's log says why.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Koordinator auf Broker %1 ist außer Betrieb (%2). Der Grund steht im Log des Brokers.</translation></message>
   <message><source>A move cannot finish while its partitions grow faster than the throttle.</source>
     <translation>Eine Verschiebung kann nicht enden, solange ihre Partitionen schneller wachsen, als die Drosselung erlaubt.</translation></message>
   <message><source>A partition and its brokers, as in orders-0=2,3.</source>
@@ -10650,7 +10658,7 @@
   <message><source>Check the cluster's health</source>
     <translation>Zustand des Clusters prüfen</translation></message>
   <message><source>Checks that every broker answers and serves its groups and transactions, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login may not see every topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüft, ob jeder Broker antwortet und seine Gruppen und Transaktionen bedient, das Quorum einen Leader hat und alle Replikate synchron sind. Die Prüfung schlägt auch fehl, wenn sich das nicht feststellen lässt, etwa weil die Anmeldung nicht jedes Topic sehen darf.</translation></message>
   <message><source>Choose the brokers of partitions</source>
     <translation>Broker von Partitionen wählen</translation></message>
   <message><source>Cluster</source>
@@ -14093,7 +14101,7 @@
   <message><source>%1 (%2 messages)</source>
     <translation>%1 (%2 Nachrichten)</translation></message>
   <message><source>%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 akzeptiert höchstens %2 Bytes (max.message.bytes), aber eine der Nachrichten belegt %3.</translation></message>
   <message><source>%1 and %2</source>
     <translation>%1 und %2</translation></message>
   <message><source>%1 arrived, %2</source>
@@ -14107,7 +14115,7 @@
   <message><source>%1 contains secrets of Kafka Connect. Samsa masks them on screen, but the copy has them in clear, so that it works.</source>
     <translation>%1 enthält Secrets von Kafka Connect. Samsa maskiert sie auf dem Bildschirm, aber die Kopie enthält sie im Klartext, damit sie funktioniert.</translation></message>
   <message><source>%1 dead letters name the same partition and offset as another, but differ in content or time, as they do if their topic was created again. They are all sent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Dead Letters nennen dieselbe Partition und denselben Offset wie ein anderer, unterscheiden sich aber in Inhalt oder Zeit, etwa weil ihr Topic neu erstellt wurde. Sie werden alle gesendet.</translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms): old messages are deleted soon after they arrive.</source>
     <translation>%1 löscht Nachrichten, die älter sind als %2 (retention.ms): Alte Nachrichten werden bald nach ihrer Ankunft gelöscht.</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
@@ -14119,7 +14127,7 @@
   <message><source>%1 has no partition %2.</source>
     <translation>%1 hat keine Partition %2.</translation></message>
   <message><source>%1 holds dead letters of masked topics. The copy masks them by the rules of those topics.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 enthält Dead Letters maskierter Topics. Beim Kopieren werden sie nach den Regeln dieser Topics maskiert.</translation></message>
   <message><source>%1 is a number, which may count days from 1900 as spreadsheets do. Format the column as 2026-11-26 or 2026-11-26T14:05:00Z.</source>
     <translation>%1 ist eine Zahl, die wie in Tabellenkalkulationen Tage seit 1900 zählen könnte. Formatieren Sie die Spalte als 2026-11-26 oder 2026-11-26T14:05:00Z.</translation></message>
   <message><source>%1 is compacted, so each message needs a key.</source>
@@ -14135,9 +14143,9 @@
   <message><source>%1 is missing, null or empty in %2 of the messages. They are all sent.</source>
     <translation>%1 fehlt in %2 der Nachrichten oder ist null oder leer. Sie werden alle gesendet.</translation></message>
   <message><source>%1 is not compacted, so a tombstone deletes nothing. Consumers receive it as a null value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 verwendet keine Compaction, daher löscht ein Tombstone nichts. Consumer erhalten ihn als Nullwert.</translation></message>
   <message><source>%1 is not named as a dead-letter topic, so only its newest messages were read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist dem Namen nach kein Dead-Letter-Topic, daher wurden nur seine neuesten Nachrichten gelesen</translation></message>
   <message><source>%1 left out, by %2</source>
     <translation>%1 ausgelassen, nach %2</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
@@ -14165,7 +14173,7 @@
   <message><source>%1 messages have no partition and are partitioned by key.</source>
     <translation>%1 Nachrichten haben keine Partition und werden nach Key verteilt.</translation></message>
   <message><source>%1 messages, the first in line %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Nachrichten, die erste in Zeile %2</translation></message>
   <message><source>%1 more line is not a message.</source>
     <translation>%1 weitere Zeile ist keine Nachricht.</translation></message>
   <message><source>%1 more lines are not messages.</source>
@@ -14187,7 +14195,7 @@
   <message><source>%1 refuses messages older than %2 (message.timestamp.before.max.ms).</source>
     <translation>%1 lehnt Nachrichten ab, die älter sind als %2 (message.timestamp.before.max.ms).</translation></message>
   <message><source>%1 tombstones delete nothing, because Samsa found no such keys with a value in %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Tombstones löschen nichts, weil Samsa in %2 keine solchen Keys mit einem Wert gefunden hat.</translation></message>
   <message><source>%1 was deleted and created again since sending began. Start over under a new name (--id), or forget this task in Running tasks</source>
     <translation>%1 wurde seit Beginn des Sendens gelöscht und neu erstellt. Beginnen Sie unter einem neuen Namen von vorn (--id) oder verwerfen Sie diese Aufgabe unter „Laufende Aufgaben“</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
@@ -14221,13 +14229,13 @@
   <message><source>%1, versions %2 to %3</source>
     <translation>%1, Versionen %2 bis %3</translation></message>
   <message><source>%1, written %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, geschrieben am %2</translation></message>
   <message><source>%1. If the target or this login cannot use transactions, send without them (--without-transactions).</source>
     <translation>%1. Wenn das Ziel oder diese Anmeldung keine Transaktionen verwenden kann, senden Sie ohne sie (--without-transactions).</translation></message>
   <message><source>%1. To send each line as it is, read the file as lines (--lines)</source>
     <translation>%1. Um jede Zeile unverändert zu senden, lesen Sie die Datei als Zeilen (--lines)</translation></message>
   <message><source>%1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: %2</translation></message>
   <message><source>%1: %2.</source>
     <translation>%1: %2.</translation></message>
   <message><source>%1; up to %2 may have arrived twice</source>
@@ -14239,7 +14247,7 @@
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>Eine Zelle beginnt mit einem Anführungszeichen, endet aber nicht mit einem. Setzen Sie die ganze Zelle in Anführungszeichen, und verdoppeln Sie die darin enthaltenen.</translation></message>
   <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Dead-Letter-Topic oder das Topic, dessen Dead Letters Sie suchen.</translation></message>
   <message><source>A header has no “key”.</source>
     <translation>Ein Header hat kein „key“.</translation></message>
   <message><source>A header has “%1” twice.</source>
@@ -14249,17 +14257,19 @@
   <message><source>A header is not valid JSON.</source>
     <translation>Ein Header ist kein gültiges JSON.</translation></message>
   <message><source>A letter counts as sent back only if Samsa sent it from this computer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Dead Letter gilt nur dann als zurückgesendet, wenn Samsa ihn von diesem Computer aus gesendet hat.</translation></message>
   <message><source>A long number was moved and rounded. Use a tool that keeps all digits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine lange Zahl wurde verschoben und gerundet. Verwenden Sie ein Werkzeug, das alle Ziffern erhält.</translation></message>
   <message><source>A message can land in a different partition than earlier ones with its key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Nachricht kann in einer anderen Partition landen als frühere mit ihrem Key.</translation></message>
   <message><source>A row begins with “Total”. It is sent like the others.</source>
     <translation>Eine Zeile beginnt mit „Total“. Sie wird wie die anderen gesendet.</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
     <translation>Eine Tabelle kann keine Tombstones kennzeichnen. Werte, die leer oder „null“ sind, werden als Text gesendet und löschen keinen Key.</translation></message>
   <message><source>A tombstone deletes its key's value in %1 (%2).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Tombstone löscht den Wert seines Keys in %1 (%2).</translation></message>
+  <message><source>A tombstone is sent once for each place in which its key may have a value, so consumers receive some of them more than once.</source>
+    <translation>Ein Tombstone wird für jede Stelle, an der sein Key einen Wert haben kann, einmal gesendet. Daher erhalten Consumer manche mehrfach.</translation></message>
   <message><source>A transaction is open in %1. Sending ends where the transaction begins and leaves out everything written to the same partition since, by any producer (up to %2 in all).</source>
     <translation>In %1 ist eine Transaktion offen. Das Senden endet, wo die Transaktion beginnt, und lässt alles aus, was seitdem von irgendeinem Producer in dieselbe Partition geschrieben wurde (insgesamt bis zu %2).</translation></message>
   <message><source>An apostrophe before a number or a formula, as in '01067, only keeps it as text in a spreadsheet. It is not sent.</source>
@@ -14267,11 +14277,11 @@
   <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
     <translation>Eine frühere Version von Samsa hat das Senden begonnen und die Offsets gewählt, die beibehalten werden. Wo Zeitstempel ungeordnet sind, können Nachrichten des Zeitraums fehlen oder andere enthalten sein.</translation></message>
   <message><source>An example of each cause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Beispiel je Ursache</translation></message>
   <message><source>An offset cannot be negative.</source>
     <translation>Ein Offset kann nicht negativ sein.</translation></message>
   <message><source>At least %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mindestens %1</translation></message>
   <message><source>At most %1 message</source>
     <translation>Höchstens %1 Nachricht</translation></message>
   <message><source>At most %1 messages</source>
@@ -14279,13 +14289,13 @@
   <message><source>Cannot be undone: individual messages cannot be deleted from a topic.</source>
     <translation>Nicht rückgängig zu machen: Einzelne Nachrichten lassen sich nicht aus einem Topic löschen.</translation></message>
   <message><source>Cause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ursache</translation></message>
   <message><source>Cell %1 is in a column without a name. Put a value that contains the separator in quotes.</source>
     <translation>Zelle %1 steht in einer Spalte ohne Namen. Setzen Sie einen Wert, der das Trennzeichen enthält, in Anführungszeichen.</translation></message>
   <message><source>Checking timestamps: %1 of at most %2</source>
     <translation>Zeitstempel werden geprüft: %1 von höchstens %2</translation></message>
   <message><source>Comparing dead letters: %1 of at most %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead Letters werden verglichen: %1 von höchstens %2</translation></message>
   <message><source>Continues replay %1, which was interrupted after %2.</source>
     <translation>Setzt das unterbrochene Replay %1 fort (bisher %2).</translation></message>
   <message><source>Copied %1 to %2</source>
@@ -14297,35 +14307,35 @@
   <message><source>Copy the schemas and rewrite the IDs (--copy-schemas), or keep the IDs as they are (--keep-schema-ids).</source>
     <translation>Kopieren Sie die Schemas und schreiben Sie die IDs um (--copy-schemas), oder lassen Sie die IDs unverändert (--keep-schema-ids).</translation></message>
   <message><source>Count</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anzahl</translation></message>
   <message><source>Dead letters by cause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead Letters nach Ursache</translation></message>
   <message><source>Dead letters whose original was sent back before are left out (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead Letters, deren Original bereits zurückgesendet wurde, werden ausgelassen (%1).</translation></message>
   <message><source>Dead-letter topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead-Letter-Topics</translation></message>
   <message><source>Each original is sent once. Dead letters that repeat the original of another are left out (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jedes Original wird einmal gesendet. Dead Letters mit demselben Original wie ein anderer werden ausgelassen (%1).</translation></message>
   <message><source>Edits of “decodedKey” and “decodedValue” are encoded in each message's own format and schema (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderungen an „decodedKey“ und „decodedValue“ werden im Format und Schema der jeweiligen Nachricht kodiert (%1).</translation></message>
   <message><source>Entries without a key or a partition are read as whole messages, so only their value field becomes the value. To send all their fields, read the entries as values (--values).</source>
     <translation>Einträge ohne Key oder Partition werden als ganze Nachrichten gelesen, sodass nur ihr Feld value zum Wert wird. Um alle ihre Felder zu senden, lesen Sie die Einträge als Werte (--values).</translation></message>
   <message><source>Error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fehler</translation></message>
   <message><source>Export with samsa search, kcat -J or the tool's JSON output instead</source>
     <translation>Exportieren Sie stattdessen mit samsa search, kcat -J oder der JSON-Ausgabe des Werkzeugs</translation></message>
   <message><source>Failed on it, and gets it again.</source>
     <translation>Ist daran gescheitert und erhält sie erneut.</translation></message>
   <message><source>Failed on some of these messages. It also gets the others again, if it reads their topics.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ist an einigen dieser Nachrichten gescheitert. Erhält auch die übrigen erneut, falls sie deren Topics liest.</translation></message>
   <message><source>Failed on them, and gets them again.</source>
     <translation>Ist daran gescheitert und erhält sie erneut.</translation></message>
   <message><source>First</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zuerst</translation></message>
   <message><source>Give --key-separator or --key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie --key-separator oder --key an.</translation></message>
   <message><source>Group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppe</translation></message>
   <message><source>Groups</source>
     <translation>Gruppen</translation></message>
   <message><source>Headers must be JSON, or NAME=VALUE separated by semicolons.</source>
@@ -14339,7 +14349,7 @@
   <message><source>If a message cannot be masked, the copy stops before sending it.</source>
     <translation>Lässt sich eine Nachricht nicht maskieren, stoppt die Kopie, bevor sie gesendet wird.</translation></message>
   <message><source>If you choose a new name, all of this input is sent, including what has arrived before.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wenn Sie einen neuen Namen wählen, wird die gesamte Eingabe gesendet, auch was bereits angekommen ist.</translation></message>
   <message><source>Import</source>
     <translation>Importieren</translation></message>
   <message><source>Import %1 into %2</source>
@@ -14375,7 +14385,7 @@
   <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or read the whole object as a value (--values).</source>
     <translation>Das sieht wie eine exportierte Nachricht aus, aber Samsa kennt ihr Feld „%1“ nicht. Entfernen Sie das Feld oder lesen Sie das ganze Objekt als Wert (--values).</translation></message>
   <message><source>It shows how many dead letters each cause has, and how many of them are open, which means not yet sent back. Without a topic, it lists the dead-letter topics.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeigt, wie viele Dead Letters auf jede Ursache entfallen und wie viele davon offen, also noch nicht zurückgesendet sind. Ohne Topic werden die Dead-Letter-Topics aufgelistet.</translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
     <translation>Es wurde zuvor unterbrochen: Bis zu %1 Nachricht kann doppelt angekommen sein.</translation></message>
   <message><source>It was interrupted before: up to %1 messages may have arrived twice.</source>
@@ -14384,8 +14394,8 @@
     <translation>Es war auf %1 begrenzt und wird nun ohne Ratenlimit fortgesetzt.</translation></message>
   <message><source>Its headers are not NAME:VALUE, separated by commas.</source>
     <translation>Ihre Header haben nicht die Form NAME:VALUE, durch Kommas getrennt.</translation></message>
-  <message><source>Its input is not kept, so only the very same input continues it.</source>
-    <translation type="unfinished"></translation></message>
+  <message><source>Its input is not kept, so it can be continued only with exactly the same input.</source>
+    <translation>Seine Eingabe wird nicht aufbewahrt, daher lässt er sich nur mit genau derselben Eingabe fortsetzen.</translation></message>
   <message><source>JSON begins in line %1, but line %2 is not JSON: remove the text in front of the JSON</source>
     <translation>JSON beginnt in Zeile %1, aber Zeile %2 ist kein JSON: Entfernen Sie den Text vor dem JSON</translation></message>
   <message><source>JSON messages</source>
@@ -14395,7 +14405,7 @@
   <message><source>JSON values</source>
     <translation>JSON-Werte</translation></message>
   <message><source>JSON values 1 to %1 arrived.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die JSON-Werte 1 bis %1 sind angekommen.</translation></message>
   <message><source>JSON values, one per line</source>
     <translation>JSON-Werte, einer pro Zeile</translation></message>
   <message><source>Kafka or one of its services keeps its own data in this topic, and may fail on other messages.</source>
@@ -14411,17 +14421,17 @@
   <message><source>Keys without a schema ID, such as plain text, would be sent as they are, and its consumers may fail on them.</source>
     <translation>Keys ohne Schema-ID, etwa reiner Text, würden unverändert gesendet, und die Consumer können daran scheitern.</translation></message>
   <message><source>Last</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zuletzt</translation></message>
   <message><source>Line %1 was not sent: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeile %1 wurde nicht gesendet: %2</translation></message>
   <message><source>Line %1: %2</source>
     <translation>Zeile %1: %2</translation></message>
   <message><source>Lines 1 to %1 arrived.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Zeilen 1 bis %1 sind angekommen.</translation></message>
   <message><source>List dead letters by cause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead Letters nach Ursache auflisten</translation></message>
   <message><source>Long numbers were rounded in the decoded form, as jq 1.6 does (%1). They keep their original digits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lange Zahlen wurden in der dekodierten Form gerundet, wie jq 1.6 es tut (%1). Sie behalten ihre ursprünglichen Ziffern.</translation></message>
   <message><source>Masking %1 this way can make different keys equal. A compacted topic then keeps only one of them. A pseudonym avoids that.</source>
     <translation>Wird %1 so maskiert, können verschiedene Keys gleich werden. Ein Topic mit Compaction behält dann nur einen davon. Ein Pseudonym vermeidet das.</translation></message>
   <message><source>Matches %1 of %2 sampled keys; %3 matches %4.</source>
@@ -14429,25 +14439,25 @@
   <message><source>Matches all %1 sampled keys; %2 matches %3.</source>
     <translation>Passt zu allen %1 Keys der Stichprobe; %2 passt zu %3.</translation></message>
   <message><source>Messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten</translation></message>
   <message><source>Messages of %1 without headers that name a failure: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten von %1 ohne Header, die einen Fehler nennen: %2.</translation></message>
   <message><source>Messages of aborted transactions are left out (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten abgebrochener Transaktionen werden ausgelassen (%1).</translation></message>
   <message><source>Messages that arrived before that: %1.</source>
     <translation>Zuvor angekommene Nachrichten: %1.</translation></message>
   <message><source>Messages that arrived before that: at least %1.</source>
     <translation>Zuvor angekommene Nachrichten: mindestens %1.</translation></message>
   <message><source>Messages whose transaction was still open during the export are left out, because it may have been aborted since (%1). Export them again when it has ended.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten, deren Transaktion beim Export noch offen war, werden ausgelassen, weil sie inzwischen abgebrochen worden sein kann (%1). Exportieren Sie sie erneut, wenn die Transaktion beendet ist.</translation></message>
   <message><source>Messages without a value are sent as tombstones. %1 may also have left out empty values.</source>
     <translation>Nachrichten ohne Wert werden als Tombstones gesendet. %1 hat möglicherweise auch leere Werte ausgelassen.</translation></message>
   <message><source>Messages without failure headers are left out (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten ohne Fehler-Header werden ausgelassen (%1).</translation></message>
   <message><source>Messages without the field “%1” are sent without a key. Check its spelling.</source>
     <translation>Nachrichten ohne das Feld „%1“ werden ohne Key gesendet. Prüfen Sie die Schreibweise.</translation></message>
   <message><source>No dead letter was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde kein Dead Letter gefunden.</translation></message>
   <message><source>No group reads %1.</source>
     <translation>Keine Gruppe liest %1.</translation></message>
   <message><source>No known partitioner explains the %1 sampled keys; %2 matches %3.</source>
@@ -14457,33 +14467,33 @@
   <message><source>No sampled message has %1 (%2 were read). Check its spelling. If the field is only rare, add it to the source's masking rules.</source>
     <translation>Keine Nachricht der Stichprobe hat %1 (gelesen: %2). Prüfen Sie die Schreibweise. Wenn das Feld nur selten ist, nehmen Sie es in die Maskierungsregeln der Quelle auf.</translation></message>
   <message><source>No topic is named as a dead-letter topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Topic ist dem Namen nach ein Dead-Letter-Topic.</translation></message>
   <message><source>No topic is named as the dead-letter topic of %1. If its dead letters go to a topic with another name, give that topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Topic ist dem Namen nach das Dead-Letter-Topic von %1. Wenn seine Dead Letters in ein Topic mit anderem Namen gehen, geben Sie dieses an.</translation></message>
   <message><source>None of the messages has %1.</source>
     <translation>Keine der Nachrichten hat %1.</translation></message>
   <message><source>Nothing arrived.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nichts ist angekommen.</translation></message>
   <message><source>Of the %2 chosen offsets, only %1 will be sent. The others hold aborted messages or no message.</source>
     <translation>Von den %2 gewählten Offsets werden nur %1 gesendet. Die anderen enthalten abgebrochene Nachrichten oder keine Nachricht.</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offset</translation></message>
   <message><source>One tombstone deletes nothing, because Samsa found no such key with a value in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Tombstone löscht nichts, weil Samsa in %1 keinen solchen Key mit einem Wert gefunden hat.</translation></message>
   <message><source>Only the first %1 schema IDs were checked.</source>
     <translation>Nur die ersten %1 Schema-IDs wurden geprüft.</translation></message>
   <message><source>Only topics with names such as orders.DLT or orders-dlq are listed. To see the causes in any topic: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur Topics mit Namen wie orders.DLT oder orders-dlq werden aufgelistet. So sehen Sie die Ursachen in einem beliebigen Topic: %1</translation></message>
   <message><source>Open</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offen</translation></message>
   <message><source>Open %1</source>
     <translation>%1 öffnen</translation></message>
   <message><source>Origin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Herkunft</translation></message>
   <message><source>Other groups</source>
     <translation>Andere Gruppen</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition</translation></message>
   <message><source>Reads %1, and gets it a second time.</source>
     <translation>Liest %1 und erhält sie ein zweites Mal.</translation></message>
   <message><source>Reads %1, and gets them a second time.</source>
@@ -14499,25 +14509,27 @@
   <message><source>Redpanda Console has reformatted some JSON, which changes spacing and can change large numbers. For the exact bytes, save the messages with “Include raw data”.</source>
     <translation>Redpanda Console hat JSON teils umformatiert. Das ändert Leerraum und kann große Zahlen verändern. Für die exakten Bytes speichern Sie die Nachrichten mit „Include raw data“.</translation></message>
   <message><source>Replay %1 of these dead letters is unfinished. Its last batch and the rest count as open and could arrive twice, so continue or forget it first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Replay %1 dieser Dead Letters ist nicht abgeschlossen. Sein letzter Batch und der Rest gelten als offen und könnten doppelt ankommen. Setzen Sie es daher zuerst fort, oder verwerfen Sie es.</translation></message>
   <message><source>Row %1 is taken as the header, although it has numbers.</source>
     <translation>Zeile %1 gilt als Kopfzeile, obwohl sie Zahlen enthält.</translation></message>
   <message><source>Row %1 is taken as the header, and the text above it is not sent.</source>
     <translation>Zeile %1 gilt als Kopfzeile, und der Text darüber wird nicht gesendet.</translation></message>
   <message><source>Rows 1 to %1 arrived.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Zeilen 1 bis %1 sind angekommen.</translation></message>
   <message><source>Samsa assumes murmur2, as in Java's producer. If you know the partitioner, choose it (--partitioner).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa geht von murmur2 aus, wie beim Java-Producer. Wenn Sie den Partitioner kennen, wählen Sie ihn aus (--partitioner).</translation></message>
+  <message><source>Samsa can neither find the key of a tombstone in %1 nor tell which partitioner placed it. In the wrong partition, a tombstone deletes nothing, so give --partitioner or --partition if you know them.</source>
+    <translation>Samsa kann den Key eines Tombstones in %1 weder finden noch erkennen, welcher Partitioner ihn zugeordnet hat. In der falschen Partition löscht ein Tombstone nichts. Geben Sie daher --partitioner oder --partition an, wenn Sie sie kennen.</translation></message>
   <message><source>Samsa cannot decode “key” or “value” with the target's schemas (%1). It sends them as they are, so an edit of “decodedKey” or “decodedValue” would be lost.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kann „key“ oder „value“ mit den Schemas des Ziels nicht dekodieren (%1). Sie werden unverändert gesendet, daher ginge eine Änderung an „decodedKey“ oder „decodedValue“ verloren.</translation></message>
   <message><source>Samsa cannot query the registries of AWS Glue and Azure, so it could not check the messages' schema IDs.</source>
     <translation>Samsa kann die Registries von AWS Glue und Azure nicht abfragen und konnte die Schema-IDs der Nachrichten daher nicht prüfen.</translation></message>
   <message><source>Samsa cannot tell whether %1 is compacted. If it is not, a tombstone deletes nothing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kann nicht feststellen, ob %1 Compaction verwendet. Falls nicht, löscht ein Tombstone nichts.</translation></message>
   <message><source>Samsa cannot tell whether the file is still the same: import it again</source>
     <translation>Samsa kann nicht feststellen, ob die Datei noch dieselbe ist: Importieren Sie sie erneut</translation></message>
   <message><source>Samsa cannot write %1 from its decoded form.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kann %1 nicht aus der dekodierten Form schreiben.</translation></message>
   <message><source>Samsa compares at most %1 messages. Choose a shorter range</source>
     <translation>Samsa vergleicht höchstens %1 Nachrichten. Wählen Sie einen kürzeren Bereich</translation></message>
   <message><source>Samsa could not check schema ID %1 on the target: %2</source>
@@ -14533,15 +14545,15 @@
   <message><source>Samsa could not list them: %1.</source>
     <translation>Samsa konnte sie nicht auflisten: %1.</translation></message>
   <message><source>Samsa could not look for the keys of tombstones in all of %1 (%2). A value in another partition or under another schema ID may stay.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa konnte %1 nicht vollständig nach den Keys der Tombstones durchsuchen (%2). Ein Wert in einer anderen Partition oder unter einer anderen Schema-ID kann erhalten bleiben.</translation></message>
   <message><source>Samsa could not look for unfinished imports: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa konnte nicht nach unvollständigen Importen suchen: %1</translation></message>
   <message><source>Samsa could not read a sample of the messages, so their schemas and the partitions of their keys were not checked.</source>
     <translation>Samsa konnte keine Stichprobe der Nachrichten lesen, daher wurden ihre Schemas und die Partitionen ihrer Keys nicht geprüft.</translation></message>
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
     <translation>Samsa konnte die neuesten Nachrichten von %1 nicht lesen (%2) und nimmt daher an, dass ihre Schema-ID vor den Daten steht.</translation></message>
   <message><source>Samsa knows only what it has sent back from this computer. What a colleague or another tool has sent back still counts as open.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa weiß nur, was es von diesem Computer aus zurückgesendet hat. Was Kollegen oder andere Werkzeuge zurückgesendet haben, gilt weiterhin als offen.</translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
     <translation>Speichern Sie die Nachrichten erneut als JSON mit „Include raw data“.</translation></message>
   <message><source>Schema ID %1 (%2) has a different definition in the target's registry than in the source's. IDs are sent unchanged, so its consumers may misread these messages.</source>
@@ -14577,13 +14589,13 @@
   <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
     <translation>Das Senden wurde unterbrochen. Consumer mit isolation.level=read_uncommitted, dem Standard der Java-Clients, lesen auch die abgebrochene Transaktion und sehen daher manche Nachrichten möglicherweise doppelt.</translation></message>
   <message><source>Sent back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurückgesendet</translation></message>
   <message><source>Sent messages from %1 again</source>
     <translation>Nachrichten aus %1 erneut gesendet</translation></message>
   <message><source>Sent messages from %1 again, to %2</source>
     <translation>Nachrichten aus %1 erneut an %2 gesendet</translation></message>
   <message><source>Some dead letters (%1) do not name their original's partition and offset, so Samsa cannot tell whether they repeat one. They are all sent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einige Dead Letters (%1) nennen Partition und Offset ihres Originals nicht, daher kann Samsa nicht erkennen, ob sie eines wiederholen. Sie werden alle gesendet.</translation></message>
   <message><source>Some headers contain commas, which the console consumer also puts between headers. Check that they were split correctly.</source>
     <translation>Einige Header enthalten Kommas, die der Console Consumer auch zwischen Header setzt. Prüfen Sie, ob sie richtig getrennt wurden.</translation></message>
   <message><source>Some keys or values (%1) seem to carry an ID of AWS Glue, Azure or Apicurio's own interface. Samsa cannot copy those schemas, so the IDs stay unchanged.</source>
@@ -14599,17 +14611,17 @@
   <message><source>Some messages may have arrived.</source>
     <translation>Einige Nachrichten können angekommen sein.</translation></message>
   <message><source>Some of the next ones may have, too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einige der folgenden möglicherweise auch.</translation></message>
   <message><source>Some of these have none.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einige von diesen haben keinen.</translation></message>
   <message><source>Some rows have fewer cells than the header. The missing cells are taken as empty.</source>
     <translation>Einige Zeilen haben weniger Zellen als die Kopfzeile. Die fehlenden Zellen gelten als leer.</translation></message>
   <message><source>Some values may be masked substitutes, and %1 is protected. If they come from Samsa's masked output, they would be stored in place of the real values. To repair messages and keep their real values, use samsa replay --set.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einige Werte sind möglicherweise maskierte Ersatzwerte, und %1 ist geschützt. Stammen sie aus der maskierten Ausgabe von Samsa, würden sie anstelle der echten Werte gespeichert. Um Nachrichten zu reparieren und ihre echten Werte zu behalten, verwenden Sie samsa replay --set.</translation></message>
   <message><source>Source and target are the same topic: its messages will be duplicated.</source>
     <translation>Quelle und Ziel sind dasselbe Topic: Seine Nachrichten werden verdoppelt.</translation></message>
   <message><source>Stop reading after this many seconds.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Lesen nach so vielen Sekunden beenden.</translation></message>
   <message><source>That partitioner puts this key in partition %1.</source>
     <translation>Dieser Partitioner legt diesen Key in Partition %1.</translation></message>
   <message><source>The client settings have enable.idempotence=false, so a retry may repeat messages or change their order, even without a crash.</source>
@@ -14619,9 +14631,9 @@
   <message><source>The consumer group %1, which failed on these messages, has no members: it will not read them until it runs again.</source>
     <translation>Die Consumer-Gruppe %1, die an diesen Nachrichten gescheitert ist, hat keine Mitglieder: Sie liest sie erst, wenn sie wieder läuft.</translation></message>
   <message><source>The dead letters of %1 are masked, including their error texts.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Dead Letters von %1 sind maskiert, einschließlich ihrer Fehlertexte.</translation></message>
   <message><source>The dead letters of %1 were read from %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Dead Letters von %1 wurden aus %2 gelesen.</translation></message>
   <message><source>The exporting tool decoded it (%1), so the original bytes are not in the file.</source>
     <translation>Das exportierende Werkzeug hat sie dekodiert (%1), daher stehen die ursprünglichen Bytes nicht in der Datei.</translation></message>
   <message><source>The exporting tool decoded it with a schema, so the original bytes are not in the file. Export with samsa search, or with kcat -J without -s.</source>
@@ -14639,27 +14651,27 @@
   <message><source>The first %1 messages were checked. Sending stops if a later one cannot be changed.</source>
     <translation>Die ersten %1 Nachrichten wurden geprüft. Das Senden endet, wenn sich eine spätere nicht ändern lässt.</translation></message>
   <message><source>The first messages may have arrived.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ersten Nachrichten sind möglicherweise angekommen.</translation></message>
   <message><source>The group %1, which stored how far sending had come, could not be deleted. It disappears when its offsets expire.</source>
     <translation>Die Gruppe %1, die den Fortschritt des Sendens gespeichert hat, konnte nicht gelöscht werden. Sie verschwindet, wenn ihre Offsets ablaufen.</translation></message>
   <message><source>The headers that describe the failure are left out. The dead letters stay in %1.</source>
     <translation>Die Header, die den Fehler beschreiben, werden weggelassen. Die Dead Letters bleiben in %1.</translation></message>
-  <message><source>The import %1 from standard input into %2 is unfinished since %3.</source>
-    <translation type="unfinished"></translation></message>
+  <message><source>The import %1 from standard input into %2 has been unfinished since %3.</source>
+    <translation>Der Import %1 von der Standardeingabe nach %2 ist seit %3 unvollständig.</translation></message>
   <message><source>The input ends in the middle of a line. If the program that wrote it was stopped early, the last message is cut and others are missing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Eingabe endet mitten in einer Zeile. Wurde das Programm, das sie geschrieben hat, vorzeitig beendet, ist die letzte Nachricht abgeschnitten, und weitere fehlen.</translation></message>
   <message><source>The key changes, but each message goes back to its original partition, where the new key may not belong.</source>
     <translation>Der Schlüssel ändert sich, aber jede Nachricht geht in ihre ursprüngliche Partition zurück, in die der neue Schlüssel vielleicht nicht gehört.</translation></message>
   <message><source>The key does not fit %1: %2</source>
     <translation>Der Key passt nicht zu %1: %2</translation></message>
   <message><source>The key of a tombstone has a value in another partition or under another schema ID, which stays in %1 (%2).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Key eines Tombstones hat in einer anderen Partition oder unter einer anderen Schema-ID einen Wert, der in %1 erhalten bleibt (%2).</translation></message>
   <message><source>The keys are masked but keep their partitions, so they will not be where a producer would put them.</source>
     <translation>Die Keys werden maskiert, behalten aber ihre Partitionen. Sie liegen daher nicht dort, wo ein Producer sie ablegen würde.</translation></message>
   <message><source>The keys of %1 were placed by the %2 partitioner, but Samsa uses %3.</source>
     <translation>Die Keys von %1 wurden vom Partitioner %2 verteilt, aber Samsa verwendet %3.</translation></message>
   <message><source>The keys of tombstones have %1 values in other partitions or under other schema IDs, which stay in %2 (partitions: %3).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Keys von Tombstones haben in anderen Partitionen oder unter anderen Schema-IDs %1 Werte, die in %2 erhalten bleiben (Partitionen: %3).</translation></message>
   <message><source>The last header has no value.</source>
     <translation>Der letzte Header hat keinen Wert.</translation></message>
   <message><source>The message at partition %1, offset %2 cannot be changed. A plan for it alone (--offsets %1:%2 --plan) says why.</source>
@@ -14669,7 +14681,7 @@
   <message><source>The message at partition %1, offset %2 has schema ID %3, which the source's registry does not know and which means another schema on the target.</source>
     <translation>Die Nachricht in Partition %1, Offset %2 hat die Schema-ID %3, die die Registry der Quelle nicht kennt und die auf dem Ziel ein anderes Schema bezeichnet.</translation></message>
   <message><source>The message at partition %1, offset %2 was not sent: %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nachricht in Partition %1 bei Offset %2 wurde nicht gesendet: %3</translation></message>
   <message><source>The message is withheld, because it could not be masked.</source>
     <translation>Die Nachricht wird zurückgehalten, weil sie nicht maskiert werden konnte.</translation></message>
   <message><source>The messages appear to carry schema IDs, which are sent unchanged. Samsa knows no schema registry for the target, so it could not check what they mean there.</source>
@@ -14683,9 +14695,9 @@
   <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
     <translation>Die neuesten Werte in %1 sind binär: Zahlen oder kurze Werte mit Schema. Text passt nicht dazu; wählen Sie für den Wert ein Subject oder Base64.</translation></message>
   <message><source>The originals of some dead letters (%1) were already sent back through other dead letters: they will be duplicated.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Originale einiger Dead Letters (%1) wurden bereits über andere Dead Letters zurückgesendet: Sie kommen dann doppelt vor.</translation></message>
   <message><source>The others did not.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die übrigen nicht.</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
     <translation>Die Partitionszahl von %1 ist %2, die der Quelle %3. Die Reihenfolge bleibt daher nur unter Nachrichten mit demselben Key erhalten.</translation></message>
   <message><source>The position saved on the target has expired, so the one saved on this machine was used.</source>
@@ -14733,13 +14745,13 @@
   <message><source>The value does not fit %1: %2</source>
     <translation>Der Wert passt nicht zu %1: %2</translation></message>
   <message><source>There is no example.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt kein Beispiel.</translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>Es kann weitere geben. Grund: %1.</translation></message>
   <message><source>This input repeats messages that have already arrived (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Eingabe wiederholt Nachrichten, die bereits angekommen sind (%1).</translation></message>
   <message><source>This input starts a new import, which may repeat messages of an earlier one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Eingabe startet einen neuen Import, der Nachrichten eines früheren wiederholen kann.</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>Dies ist weder ein Offset noch eine Zeit. %1</translation></message>
   <message><source>This login may not use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
@@ -14750,10 +14762,10 @@
     <translation>Zeitstempel bleiben nicht erhalten: %1 schreibt eigene (message.timestamp.type=LogAppendTime).</translation></message>
   <message><source>To avoid that, copy the schemas too (--copy-schemas).</source>
     <translation>Um das zu vermeiden, kopieren Sie auch die Schemas (--copy-schemas).</translation></message>
-  <message><source>To continue it, leave out the pipe and import %1 in place of the dash.</source>
-    <translation type="unfinished"></translation></message>
+  <message><source>To continue it, run samsa import with the file %1 instead of the pipe.</source>
+    <translation>Um ihn fortzusetzen, führen Sie samsa import mit der Datei %1 statt der Pipe aus.</translation></message>
   <message><source>To delete a key wherever it is, use samsa send --tombstone without a partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um einen Key überall zu löschen, verwenden Sie samsa send --tombstone ohne Partition.</translation></message>
   <message><source>To encode them, choose a subject (--encode).</source>
     <translation>Um sie zu kodieren, wählen Sie ein Subject (--encode).</translation></message>
   <message><source>To follow it, choose that partitioner (--partitioner %1), or set partitioner=%2 in the target's client properties.</source>
@@ -14761,17 +14773,17 @@
   <message><source>To keep partitions, %1 needs %2; it has %3.</source>
     <translation>Um die Partitionen beizubehalten, braucht %1 %2; es hat %3.</translation></message>
   <message><source>To send all of this input anyway, give it a new name (--id).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Um trotzdem die gesamte Eingabe zu senden, geben Sie ihr einen neuen Namen (--id).</translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>Um die Nachrichten trotzdem mit diesen IDs zu senden, behalten Sie die IDs bei (--keep-schema-ids).</translation></message>
   <message><source>To send the open ones back (--cause TEXT chooses one cause): %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>So senden Sie die offenen zurück (--cause TEXT wählt eine Ursache aus): %1</translation></message>
   <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tombstones löschen %1 Werte in %2 (Partitionen: %3).</translation></message>
   <message><source>Tombstones delete their keys in %1. Samsa looks for those keys while it sends, and then says what it has found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tombstones löschen ihre Keys in %1. Samsa sucht beim Senden nach diesen Keys und meldet danach, was es gefunden hat.</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
     <translation>Unbekannte Kodierung „%1“ für „%2“. Verwenden Sie base64, oder lassen Sie sie weg.</translation></message>
   <message><source>Up to %1 of these messages had already been sent again by %2 (replay %3): they will be duplicated.</source>
@@ -14849,19 +14861,19 @@
   <message><source>comma-separated values</source>
     <translation>durch Kommas getrennte Werte</translation></message>
   <message><source>continue import %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Import %1 fortsetzen</translation></message>
   <message><source>continue replay %1</source>
     <translation>Replay %1 fortsetzen</translation></message>
   <message><source>continue the replay</source>
     <translation>Replay fortsetzen</translation></message>
   <message><source>copy %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 kopieren</translation></message>
   <message><source>copy schemas</source>
     <translation>Schemas kopieren</translation></message>
   <message><source>create topic %1</source>
     <translation>Topic %1 erstellen</translation></message>
   <message><source>deletes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>löscht</translation></message>
   <message><source>dropped, except those that name a schema</source>
     <translation>verworfen, außer denen, die ein Schema nennen</translation></message>
   <message><source>duplicates</source>
@@ -14877,7 +14889,7 @@
   <message><source>format</source>
     <translation>Format</translation></message>
   <message><source>found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gefunden</translation></message>
   <message><source>from</source>
     <translation>von</translation></message>
   <message><source>from %1</source>
@@ -14897,27 +14909,25 @@
   <message><source>it began with another connection to the source, which gives other pseudonyms. Continue it with that connection, or forget it in Running tasks</source>
     <translation>es begann mit einer anderen Verbindung zur Quelle, die andere Pseudonyme ergibt. Setzen Sie es mit dieser Verbindung fort, oder verwerfen Sie es unter „Laufende Aufgaben“</translation></message>
   <message><source>it began with other options. Leave them out, and it continues as it began</source>
-    <translation type="unfinished"></translation></message>
+    <translation>er wurde mit anderen Optionen begonnen. Lassen Sie die Optionen weg, dann wird er wie begonnen fortgesetzt</translation></message>
   <message><source>it can be read only with print.timestamp=true and the default separators</source>
     <translation>sie ist nur mit print.timestamp=true und den Standard-Trennzeichen lesbar</translation></message>
   <message><source>it ends in the middle of its %1</source>
     <translation>sie endet mitten in ihrem Inhalt (%1)</translation></message>
   <message><source>it has no key, and %1 is compacted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sie hat keinen Key, und %1 verwendet Compaction</translation></message>
   <message><source>it has no partition %1; its last is %2</source>
     <translation>es hat keine Partition %1; die letzte ist %2</translation></message>
   <message><source>it has not been planned</source>
     <translation>es gibt dafür noch keinen Plan</translation></message>
   <message><source>it has too many keys</source>
-    <translation type="unfinished"></translation></message>
-  <message><source>it is a tombstone, and Samsa can neither find its key in %1 (%2) nor tell which partitioner placed it. In another partition it would delete nothing, so give --partitioner or --partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es hat zu viele Keys</translation></message>
   <message><source>it is too large to be read in full</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es ist zu groß, um vollständig gelesen zu werden</translation></message>
   <message><source>it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sie belegt %1 Bytes, und %2 akzeptiert höchstens %3 (max.message.bytes)</translation></message>
   <message><source>it was not confirmed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Vorgang wurde nicht bestätigt</translation></message>
   <message><source>it was started for another cluster or with other settings: start a new one</source>
     <translation>es wurde für einen anderen Cluster oder mit anderen Einstellungen gestartet: Starten Sie ein neues</translation></message>
   <message><source>it was stopped before anything was sent</source>
@@ -14931,7 +14941,7 @@
   <message><source>its lines look like keys followed by values, as kcat -K and kafkactl print them. %1</source>
     <translation>die Zeilen sehen aus wie Keys, gefolgt von Werten, wie kcat -K und kafkactl sie ausgeben. %1</translation></message>
   <message><source>its older messages are only in remote storage</source>
-    <translation type="unfinished"></translation></message>
+    <translation>seine älteren Nachrichten liegen nur im Remote-Speicher</translation></message>
   <message><source>its references are nested too deeply</source>
     <translation>seine Referenzen sind zu tief verschachtelt</translation></message>
   <message><source>its stored options are damaged, or a newer version of Samsa wrote them. Forget it in Running tasks and start a new one</source>
@@ -14941,7 +14951,7 @@
   <message><source>kcat could not decode it and left it out. Export with kcat -J without -s.</source>
     <translation>kcat konnte sie nicht dekodieren und hat sie ausgelassen. Exportieren Sie mit kcat -J ohne -s.</translation></message>
   <message><source>keep the input in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Eingabe in %1 aufbewahren</translation></message>
   <message><source>kept</source>
     <translation>beibehalten</translation></message>
   <message><source>kept, because the keys do not show which partitioner placed them</source>
@@ -14951,13 +14961,13 @@
   <message><source>keys</source>
     <translation>Keys</translation></message>
   <message><source>keys with schema ID %1 could not be decoded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keys mit der Schema-ID %1 konnten nicht dekodiert werden</translation></message>
   <message><source>leave out duplicates</source>
     <translation>Duplikate auslassen</translation></message>
   <message><source>left out, by %1</source>
     <translation>ausgelassen, nach %1</translation></message>
   <message><source>line %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeile %1</translation></message>
   <message><source>line %1 of %2</source>
     <translation>Zeile %1 von %2</translation></message>
   <message><source>lines left</source>
@@ -14965,7 +14975,7 @@
   <message><source>mask %1</source>
     <translation>%1 maskieren</translation></message>
   <message numerus="yes"><source>masking withholds %Ln dead letter(s) of %1</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>die Maskierung hält %Ln Dead Letter von %1 zurück</numerusform><numerusform>die Maskierung hält %Ln Dead Letters von %1 zurück</numerusform></translation></message>
   <message><source>matching</source>
     <translation>Bedingung</translation></message>
   <message><source>messages</source>
@@ -14987,7 +14997,7 @@
   <message><source>new topic</source>
     <translation>neues Topic</translation></message>
   <message><source>no dead letter in that range has the cause “%1”. To list the causes, run: samsa topic dead-letters %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kein Dead Letter in diesem Bereich hat die Ursache „%1“. So listen Sie die Ursachen auf: samsa topic dead-letters %2</translation></message>
   <message><source>no line names the columns of this table, or its rows do not have as many cells as that line</source>
     <translation>keine Zeile benennt die Spalten dieser Tabelle, oder ihre Zeilen haben nicht so viele Zellen wie diese Zeile</translation></message>
   <message><source>no message in that range matches</source>
@@ -14997,7 +15007,7 @@
   <message><source>none that could be named, but the bytes differ</source>
     <translation>keine benennbaren, aber die Bytes unterscheiden sich</translation></message>
   <message><source>not found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht gefunden</translation></message>
   <message><source>nothing</source>
     <translation>nichts</translation></message>
   <message><source>offset %1</source>
@@ -15009,13 +15019,13 @@
   <message><source>on this %1 plan, the target has to be called %2</source>
     <translation>in diesem Tarif von %1 muss das Ziel %2 heißen</translation></message>
   <message><source>only the first %1 dead letters of %2 were compared with those that were sent back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nur die ersten %1 Dead Letters von %2 wurden mit den zurückgesendeten verglichen</translation></message>
   <message><source>original</source>
     <translation>Original</translation></message>
   <message><source>partition %1 at offset %2: %3. Messages that the source has since deleted cannot be sent.</source>
     <translation>Partition %1 bei Offset %2: %3. Nachrichten, die die Quelle inzwischen gelöscht hat, können nicht gesendet werden.</translation></message>
   <message><source>partition %1 of %2 was not read to its end (%3)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition %1 von %2 wurde nicht bis zum Ende gelesen (%3)</translation></message>
   <message><source>partition %1, offset %2</source>
     <translation>Partition %1, Offset %2</translation></message>
   <message><source>partition %1: %2</source>
@@ -15033,7 +15043,7 @@
   <message><source>read the source's masking rules</source>
     <translation>Maskierungsregeln der Quelle lesen</translation></message>
   <message><source>reading it takes too long</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Lesen dauert zu lange</translation></message>
   <message><source>register</source>
     <translation>registrieren</translation></message>
   <message><source>register a schema under %1</source>
@@ -15055,13 +15065,13 @@
   <message><source>size</source>
     <translation>Größe</translation></message>
   <message><source>some of its messages are damaged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>einige seiner Nachrichten sind beschädigt</translation></message>
   <message><source>speed</source>
     <translation>Tempo</translation></message>
   <message><source>start it with samsa replay, samsa import or the Copy page</source>
     <translation>starten Sie es mit samsa replay, samsa import oder auf der Seite „Kopieren“</translation></message>
   <message><source>stays</source>
-    <translation type="unfinished"></translation></message>
+    <translation>bleibt</translation></message>
   <message><source>stopped</source>
     <translation>gestoppt</translation></message>
   <message><source>stopped after %1; it can be continued</source>
@@ -15093,7 +15103,7 @@
   <message><source>the key of a header</source>
     <translation>der Key eines Headers</translation></message>
   <message><source>the message at partition %1, offset %2 is a dead letter of a masked topic, and the plan did not announce masked messages. If you continue the copy, it masks them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Nachricht in Partition %1 bei Offset %2 ist ein Dead Letter eines maskierten Topics, und der Plan hat keine maskierten Nachrichten angekündigt. Wenn Sie das Kopieren fortsetzen, werden solche Nachrichten maskiert</translation></message>
   <message><source>the messages were not read</source>
     <translation>die Nachrichten wurden nicht gelesen</translation></message>
   <message><source>the offsets of %1 cannot be read</source>
@@ -15143,11 +15153,11 @@
   <message><source>this looks like kafkactl's YAML or kaf's text output. Export with kafkactl -o json or kaf --output json-each-row instead</source>
     <translation>dies sieht aus wie das YAML von kafkactl oder die Textausgabe von kaf. Exportieren Sie stattdessen mit kafkactl -o json oder kaf --output json-each-row</translation></message>
   <message><source>this name belongs to an import with other input or options.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>dieser Name gehört zu einem Import mit anderer Eingabe oder anderen Optionen.</translation></message>
   <message><source>this name belongs to another replay, from %1 to %2: choose a new name</source>
     <translation>dieser Name gehört zu einem anderen Replay, von %1 nach %2: Wählen Sie einen neuen Namen</translation></message>
   <message><source>this name belongs to another replay, which sends the dead letters in %1 back to their original topics: choose a new name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>dieser Name gehört zu einem anderen Replay, das die Dead Letters in %1 an ihre ursprünglichen Topics zurücksendet: Wählen Sie einen neuen Namen</translation></message>
   <message><source>timestamps</source>
     <translation>Zeitstempel</translation></message>
   <message><source>to</source>
@@ -15159,7 +15169,7 @@
   <message><source>unknown</source>
     <translation>unbekannt</translation></message>
   <message><source>unknown error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbekannter Fehler</translation></message>
   <message><source>value schema</source>
     <translation>Wert-Schema</translation></message>
   <message><source>write PARTITION:OFFSET or PARTITION:FIRST-LAST, for example 0:5-9,2:17</source>
@@ -15177,19 +15187,19 @@
   <message><source>“%1” is not valid JSON.</source>
     <translation>„%1“ ist kein gültiges JSON.</translation></message>
   <message><source>“%1” matches %2 causes, and the dead letters of all of them are sent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„%1“ passt auf %2 Ursachen, und die Dead Letters all dieser Ursachen werden gesendet.</translation></message>
   <message><source>“%1” must be a string.</source>
     <translation>„%1“ muss ein String sein.</translation></message>
   <message><source>“%1” must be a whole number.</source>
     <translation>„%1“ muss eine ganze Zahl sein.</translation></message>
   <message><source>“decodedKey” cannot be encoded: %1</source>
-    <translation type="unfinished"></translation></message>
-  <message><source>“decodedKey” or “decodedValue” differs from “key” or “value” (%1), and Samsa cannot tell which was edited. To send the decoded form, ask for it (--use-decoded). To send “key” and “value”, remove the decoded fields.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„decodedKey“ kann nicht kodiert werden: %1</translation></message>
+  <message><source>“decodedKey” or “decodedValue” differs from “key” or “value” (%1), and Samsa cannot tell which was edited. To send the decoded form, ask for it (--use-decoded). To send “key” and “value”, remove the decoded fields, as jq -c 'del(.decodedKey, .decodedValue)' does.</source>
+    <translation>„decodedKey“ oder „decodedValue“ weicht von „key“ oder „value“ ab (%1), und Samsa kann nicht erkennen, was davon bearbeitet wurde. Um die dekodierte Form zu senden, fordern Sie das ausdrücklich an (--use-decoded). Um „key“ und „value“ zu senden, entfernen Sie die dekodierten Felder, etwa mit jq -c 'del(.decodedKey, .decodedValue)'.</translation></message>
   <message><source>“decodedKey” or “decodedValue” differs from “key” or “value” (%1). Samsa sends “key” and “value”. If you edited the decoded form, ask for it instead (--use-decoded).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„decodedKey“ oder „decodedValue“ weicht von „key“ oder „value“ ab (%1). Samsa sendet „key“ und „value“. Wenn Sie die dekodierte Form bearbeitet haben, fordern Sie stattdessen diese an (--use-decoded).</translation></message>
   <message><source>“decodedValue” cannot be encoded: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„decodedValue“ kann nicht kodiert werden: %1</translation></message>
   <message><source>“headers” is not valid JSON.</source>
     <translation>„headers“ ist kein gültiges JSON.</translation></message>
   <message><source>“headers” must be a list of objects with “key” and “value”, or an object of names and values.</source>
@@ -15203,7 +15213,7 @@
   <message><source>“timestamp” must be a number of milliseconds since 1970, or a time like 2026-01-31T14:05:00Z.</source>
     <translation>„timestamp“ muss eine Zahl von Millisekunden seit 1970 oder eine Zeit wie 2026-01-31T14:05:00Z sein.</translation></message>
   <message><source>“transaction” must be committed, aborted or open.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„transaction“ muss committed, aborted oder open sein.</translation></message>
 </context>
 <context>
   <name>ReplayCard</name>
@@ -15585,7 +15595,7 @@
   <message><source>Timestamp</source>
     <translation>Zeitstempel</translation></message>
   <message><source>Transaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Transaktion</translation></message>
   <message><source>Value</source>
     <translation>Wert</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
@@ -15626,7 +15636,7 @@
   <message><source>No results in local data</source>
     <translation>Keine Treffer in lokalen Daten</translation></message>
   <message><source>No results in the messages that could be searched</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Treffer in den durchsuchbaren Nachrichten</translation></message>
   <message><source>No results so far</source>
     <translation>Bisher keine Treffer</translation></message>
   <message><source>Paused before remote storage.</source>
@@ -15654,7 +15664,7 @@
   <message><source>The search failed: %1</source>
     <translation>Die Suche ist fehlgeschlagen: %1</translation></message>
   <message numerus="yes"><source>The search has %n more gap(s).</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Die Suche hat %n weitere Lücke.</numerusform><numerusform>Die Suche hat %n weitere Lücken.</numerusform></translation></message>
   <message><source>The search is incomplete.</source>
     <translation>Die Suche ist unvollständig.</translation></message>
   <message><source>The search stopped before the end of %1.</source>
@@ -16631,7 +16641,7 @@
 <context>
   <name>SkipMessage</name>
   <message><source>%1 has no message at offset %2, which is a transaction marker or was removed by compaction. The group's next message is at offset %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat keine Nachricht bei Offset %2: Dort steht ein Transaktionsmarker, oder die Compaction hat sie entfernt. Die nächste Nachricht der Gruppe liegt bei Offset %3</translation></message>
   <message><source>%1 holds secrets of Kafka Connect, so skip the message without a copy</source>
     <translation>%1 enthält Secrets von Kafka Connect; überspringen Sie die Nachricht daher ohne Kopie</translation></message>
   <message><source>%1 is not named like a dead-letter topic, and its consumers will get the copy.</source>
@@ -16663,7 +16673,7 @@
   <message><source>Skipped a message for %1</source>
     <translation>Nachricht für %1 übersprungen</translation></message>
   <message><source>The aborted messages from offset %1 on are passed too. A consumer with read_uncommitted, which is Java's default, receives them, and may be stuck on offset %1 instead.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die abgebrochenen Nachrichten ab Offset %1 werden ebenfalls übersprungen. Ein Consumer mit read_uncommitted, dem Standard in Java, erhält sie und hängt möglicherweise stattdessen bei Offset %1 fest.</translation></message>
   <message><source>The copy stays in %1.</source>
     <translation>Die Kopie bleibt in %1.</translation></message>
   <message><source>The group has no offset in this partition yet. It will read every later message, whatever its auto.offset.reset says.</source>
@@ -16671,7 +16681,7 @@
   <message><source>The group.</source>
     <translation>Die Gruppe.</translation></message>
   <message><source>The message belongs to an aborted or open transaction, so only a consumer with read_uncommitted can be stuck on it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nachricht gehört zu einer abgebrochenen oder offenen Transaktion, daher kann nur ein Consumer mit read_uncommitted an ihr festhängen.</translation></message>
   <message><source>The message is copied to %1 first, from where it can be sent back.</source>
     <translation>Die Nachricht wird zuerst nach %1 kopiert, von wo sie sich zurücksenden lässt.</translation></message>
   <message><source>The message stays in %1, and other groups still read it.</source>
@@ -16697,7 +16707,7 @@
   <message><source>names that begin with an underscore are for internal topics; choose another topic</source>
     <translation>Namen, die mit einem Unterstrich beginnen, sind für interne Topics gedacht; wählen Sie ein anderes Topic</translation></message>
   <message><source>no message waits for the group in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>in %1 wartet keine Nachricht auf die Gruppe</translation></message>
   <message><source>on this cluster, the topic has to be called %1</source>
     <translation>auf diesem Cluster muss das Topic %1 heißen</translation></message>
   <message><source>partition %1 of %2, at offset %3</source>
@@ -16717,7 +16727,7 @@
   <message><source>the group would get stuck on the copy; choose another topic, such as %1.DLT</source>
     <translation>die Gruppe würde an der Kopie festhängen; wählen Sie ein anderes Topic, etwa %1.DLT</translation></message>
   <message><source>the group's next message in %1 is at offset %2, or at offset %3 if it reads only committed messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die nächste Nachricht der Gruppe in %1 liegt bei Offset %2, oder bei Offset %3, wenn sie nur committete Nachrichten liest</translation></message>
   <message><source>the group's next message in %1 is at offset %2; to skip several messages, reset its offsets instead</source>
     <translation>die nächste Nachricht der Gruppe in %1 liegt bei Offset %2; um mehrere Nachrichten zu überspringen, setzen Sie stattdessen ihre Offsets zurück</translation></message>
   <message><source>the masking rules are unknown: %1</source>
@@ -16727,7 +16737,7 @@
   <message><source>the message at offset %1 was deleted, and %2 now begins at %3</source>
     <translation>die Nachricht bei Offset %1 wurde gelöscht, und %2 beginnt jetzt bei %3</translation></message>
   <message><source>the message belongs to an aborted or open transaction, and a copy would count as committed; skip it without a copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Nachricht gehört zu einer abgebrochenen oder offenen Transaktion, und eine Kopie würde als committet gelten; überspringen Sie sie ohne Kopie</translation></message>
   <message><source>the partition and the offset must be whole numbers, 0 or more</source>
     <translation>Partition und Offset müssen ganze Zahlen ab 0 sein</translation></message>
   <message><source>there is no partition %1</source>
@@ -16778,7 +16788,7 @@
   <message><source>%1 is compared as text because the other side is text, so '10' is less than '9'. To compare it by value, as ORDER BY does, write CAST(%1 AS DECIMAL).</source>
     <translation>%1 wird als Text verglichen, weil die andere Seite ein Text ist; '10' ist also kleiner als '9'. Um wie ORDER BY nach Wert zu vergleichen, schreiben Sie CAST(%1 AS DECIMAL).</translation></message>
   <message><source>%1 is neither in GROUP BY nor inside an aggregate, so its value comes from an arbitrary one of the combined rows.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 steht weder in GROUP BY noch in einer Aggregatfunktion, daher stammt der Wert aus einer beliebigen der zusammengefassten Zeilen.</translation></message>
   <message><source>%1 is neither true nor false. Compare it with a value</source>
     <translation>%1 ist weder true noch false. Vergleichen Sie den Ausdruck mit einem Wert</translation></message>
   <message><source>%1 is not a path. Write it like $.lines[0].sku</source>
@@ -18039,7 +18049,7 @@
   <message><source>not a text file</source>
     <translation>keine Textdatei</translation></message>
   <message><source>offsets also count the markers of transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets zählen auch die Transaktionsmarker mit</translation></message>
   <message><source>only the first %1 groups are listed</source>
     <translation>nur die ersten %1 Gruppen werden aufgeführt</translation></message>
   <message><source>read %1</source>
@@ -18473,7 +18483,7 @@
   <message><source>The group.</source>
     <translation>Die Gruppe.</translation></message>
   <message><source>The login needs the AlterConfigs operation on the topic. If Samsa is closed or killed meanwhile, the topic may keep the settings of the purge; they delete nothing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Anmeldung braucht die Operation AlterConfigs auf dem Topic. Wird Samsa währenddessen geschlossen oder hart beendet, kann das Topic die Einstellungen für das Leeren behalten; sie löschen nichts.</translation></message>
   <message><source>The messages that are only in remote storage will be permanently deleted.</source>
     <translation>Die Nachrichten, die nur im Remote-Speicher liegen, werden endgültig gelöscht.</translation></message>
   <message><source>The name of the new topic.</source>
@@ -18621,15 +18631,15 @@
   <message><source>in %1, %2</source>
     <translation>in %1: %2</translation></message>
   <message><source>it already has %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es hat bereits %1</translation></message>
   <message><source>it applies to one topic, and cannot be combined with --before</source>
     <translation>das gilt für ein einzelnes Topic und lässt sich nicht mit --before kombinieren</translation></message>
   <message><source>it must be at least 1; leave it out for the broker's default</source>
     <translation>der Wert muss mindestens 1 sein; ohne Angabe gilt der Standard des Brokers</translation></message>
   <message><source>it now begins at %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es beginnt jetzt bei %1</translation></message>
   <message><source>it was interrupted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Vorgang wurde unterbrochen</translation></message>
   <message><source>line %1 is not NAME=VALUE</source>
     <translation>Zeile %1 hat nicht die Form NAME=VALUE</translation></message>
   <message><source>no answer</source>
@@ -18649,7 +18659,7 @@
   <message><source>nothing yet</source>
     <translation>noch nichts</translation></message>
   <message><source>offset %1 in partition %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offset %1 in Partition %2</translation></message>
   <message><source>partition %1 could not be read (%2)</source>
     <translation>Partition %1 konnte nicht gelesen werden (%2)</translation></message>
   <message><source>partition %1 ends at offset %2</source>
@@ -18805,7 +18815,7 @@
   <message><source>Last seen in %1</source>
     <translation>Zuletzt gesehen in %1</translation></message>
   <message><source>Masked: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskiert: %1</translation></message>
   <message><source>No consumer is running. %1</source>
     <translation>Es läuft kein Consumer. %1</translation></message>
   <message><source>No message with this ID was found</source>
@@ -19767,7 +19777,7 @@
   <message><source>settings of %1</source>
     <translation>Einstellungen von %1</translation></message>
   <message><source>share groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Share-Gruppen</translation></message>
   <message><source>sizes on disk</source>
     <translation>Größen auf dem Datenträger</translation></message>
   <message><source>ssl.truststore.location in sasl.jaas.config</source>
@@ -19829,7 +19839,7 @@
 <context>
   <name>models::Reason</name>
   <message><source>${%1} has no value; set that variable for the command, or write the value itself</source>
-    <translation type="unfinished"></translation></message>
+    <translation>${%1} hat keinen Wert; setzen Sie diese Variable für den Befehl, oder tragen Sie den Wert direkt ein</translation></message>
   <message><source>%1 (at byte %2 of %3)</source>
     <translation>%1 (bei Byte %2 von %3)</translation></message>
   <message><source>%1 (close the program that holds it, or check its permissions)</source>
@@ -19841,7 +19851,7 @@
   <message><source>%1 (reported by %2)</source>
     <translation>%1 (Quelle der Meldung: %2)</translation></message>
   <message><source>%1 and %2 differ; keep only one of them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 und %2 unterscheiden sich; behalten Sie nur eines davon</translation></message>
   <message><source>%1 and %2 may be the same account of Confluent Cloud. Name all accounts by their IDs, as samsa acl list shows them</source>
     <translation>%1 und %2 können dasselbe Konto von Confluent Cloud sein. Nennen Sie alle Konten mit ihren IDs, wie samsa acl list sie zeigt</translation></message>
   <message><source>%1 at byte %2</source>
@@ -19903,7 +19913,7 @@
   <message><source>%1 is not an address of this machine; available addresses: %2</source>
     <translation>%1 ist keine Adresse dieses Rechners; verfügbare Adressen: %2</translation></message>
   <message><source>%1 is not used: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 wird nicht verwendet: %2.</translation></message>
   <message><source>%1 must be %2, not "%3".</source>
     <translation>Die Einstellung %1 erwartet %2, nicht „%3“.</translation></message>
   <message><source>%1 must be %2.</source>
@@ -19939,7 +19949,7 @@
   <message><source>%1; run `gcloud auth application-default login` again</source>
     <translation>%1; führen Sie `gcloud auth application-default login` erneut aus</translation></message>
   <message><source>%1; the cluster keeps its ports</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1; der Cluster behält seine Ports</translation></message>
   <message><source>'%1' is not a cipher suite</source>
     <translation>„%1“ ist keine Cipher-Suite</translation></message>
   <message><source>'%1' is not a security protocol</source>
@@ -20013,15 +20023,15 @@
   <message><source>The listener %1 needs a certificate: either ssl.keystore.location, a PEM file with key and certificates, or ssl.keystore.certificate.chain with ssl.keystore.key.</source>
     <translation>Der Listener %1 braucht ein Zertifikat: entweder ssl.keystore.location, eine PEM-Datei mit Schlüssel und Zertifikaten, oder ssl.keystore.certificate.chain mit ssl.keystore.key.</translation></message>
   <message><source>The login comes from %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Anmeldung stammt aus %1.</translation></message>
   <message><source>The other nodes are running.</source>
     <translation>Die anderen Knoten laufen.</translation></message>
   <message><source>The setting %1 is given twice; keep one of the two lines.</source>
     <translation>Die Einstellung %1 ist zweimal angegeben; behalten Sie eine der beiden Zeilen.</translation></message>
   <message><source>The settings are those of the profile %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellungen stammen aus dem Profil %1.</translation></message>
   <message><source>The value of %1 ends before its #. If the rest belongs to it, add quotes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Wert von %1 endet vor dem #. Wenn der Rest dazugehört, setzen Sie den Wert in Anführungszeichen.</translation></message>
   <message><source>There is no per-listener setting %1.</source>
     <translation>Die Einstellung %1 gibt es nicht pro Listener.</translation></message>
   <message><source>There is no setting %1.</source>
@@ -20029,15 +20039,19 @@
   <message><source>There is no setting %1. Did you mean %2?</source>
     <translation>Die Einstellung %1 gibt es nicht. Meinten Sie %2?</translation></message>
   <message><source>These values come from the environment: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Werte stammen aus der Umgebung: %1.</translation></message>
   <message><source>Value must be at least %1</source>
     <translation>Der Wert muss mindestens %1 sein</translation></message>
   <message><source>Value must be between %1 and %2 or equal to -1</source>
     <translation>Der Wert muss zwischen %1 und %2 liegen oder -1 sein</translation></message>
   <message><source>Value must be no more than %1</source>
     <translation>Der Wert darf höchstens %1 sein</translation></message>
+  <message><source>Warning: %1 has no setting that Samsa uses.</source>
+    <translation>Warnung: %1 enthält keine Einstellung, die Samsa verwendet.</translation></message>
   <message><source>Warning: %1 turns off certificate verification (enable.ssl.certificate.verification), so anyone on the network can pose as a broker. Name the cluster's CA in ssl.ca.location instead.</source>
     <translation>Warnung: %1 schaltet die Zertifikatsprüfung aus (enable.ssl.certificate.verification), daher kann sich jeder im Netzwerk als Broker ausgeben. Geben Sie stattdessen die CA des Clusters in ssl.ca.location an.</translation></message>
+  <message><source>Warning: Samsa does not use these settings of %1: %2.</source>
+    <translation>Warnung: Samsa verwendet diese Einstellungen aus %1 nicht: %2.</translation></message>
   <message><source>a %1 of %2 bytes does not fit into the message</source>
     <translation>ein Feld des Typs „%1“ mit %2 Byte passt nicht in die Nachricht</translation></message>
   <message><source>a Google login is sent only to *.managedkafka.*.cloud.goog, over SASL_SSL with verified certificates and without ssl.ca.pem</source>
@@ -20289,7 +20303,7 @@
   <message><source>its master password was changed in another window: unlock it again</source>
     <translation>sein Master-Passwort wurde in einem anderen Fenster geändert: Entsperren Sie ihn erneut</translation></message>
   <message><source>its placeholders refer to each other, or are too many</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Platzhalter verweisen aufeinander, oder es sind zu viele</translation></message>
   <message><source>its timestamp is 0, which the client library would replace with the current time</source>
     <translation>ihr Zeitstempel ist 0, was die Client-Bibliothek durch die aktuelle Zeit ersetzen würde</translation></message>
   <message><source>killed</source>
@@ -20303,7 +20317,7 @@
   <message><source>line %1 has a \u without four hexadecimal digits after it; write a backslash as \\</source>
     <translation>in Zeile %1 folgen auf ein \u keine vier Hexadezimalziffern; schreiben Sie einen Backslash als \\</translation></message>
   <message><source>line %1 has more than HOST:PORT,...; a comment starts with #</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeile %1 enthält mehr als HOST:PORT,...; ein Kommentar beginnt mit #</translation></message>
   <message><source>list %1: %2</source>
     <translation>Auflisten von %1: %2</translation></message>
   <message><source>listen on %1: %2</source>
@@ -20355,7 +20369,7 @@
   <message><source>node %1 cannot start: %2. Run 'samsa cluster up %3' with a different --listen, or with '--listen localhost' to listen on this machine only</source>
     <translation>Knoten %1 kann nicht starten: %2. Führen Sie „samsa cluster up %3“ mit einem anderen --listen aus, oder mit „--listen localhost“, um nur auf diesem Rechner zu lauschen</translation></message>
   <message><source>node %1 cannot start: %2. Stop that program (find it with 'ss -ltnp sport = :%3'), or move the stopped cluster to free ports with 'samsa cluster up %4 --port 0', which keeps its data</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Knoten %1 kann nicht starten: %2. Beenden Sie dieses Programm („ss -ltnp sport = :%3“ findet es), oder verlegen Sie den gestoppten Cluster mit „samsa cluster up %4 --port 0“ auf freie Ports; seine Daten bleiben dabei erhalten</translation></message>
   <message><source>node %1 is not %2: it is %3</source>
     <translation>Knoten %1 ist nicht im Zustand „%2“, sondern im Zustand „%3“</translation></message>
   <message><source>node %1 was not started: %2</source>
@@ -20387,7 +20401,7 @@
   <message><source>only librdkafka supports the setting %1</source>
     <translation>nur librdkafka unterstützt die Einstellung %1</translation></message>
   <message><source>only the application can read its classpath; write the path of the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nur die Anwendung kann ihren Classpath lesen; geben Sie den Pfad der Datei an</translation></message>
   <message><source>open %1: %2</source>
     <translation>Öffnen von %1: %2</translation></message>
   <message><source>out of memory</source>
@@ -20397,7 +20411,7 @@
   <message><source>paused</source>
     <translation>angehalten</translation></message>
   <message><source>port %1 belongs to the cluster's schema registry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Port %1 gehört zur Schema Registry des Clusters</translation></message>
   <message><source>port %1 is in use by another program</source>
     <translation>Port %1 wird von einem anderen Programm verwendet</translation></message>
   <message><source>port %1 leaves no room for the other brokers' ports</source>
@@ -20515,11 +20529,11 @@
   <message><source>the client ID is missing</source>
     <translation>die Client-ID fehlt</translation></message>
   <message><source>the cluster '%1' cannot move to other ports, because it sets %2; change the ports in that setting instead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster „%1“ kann nicht auf andere Ports umziehen, weil er %2 setzt; ändern Sie stattdessen die Ports in dieser Einstellung</translation></message>
   <message><source>the cluster '%1' cannot move to other ports, because its dynamic quorum stores the controllers' addresses</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster „%1“ kann nicht auf andere Ports umziehen, weil sein dynamisches Quorum die Adressen der Controller speichert</translation></message>
   <message><source>the cluster '%1' cannot move to other ports, because its snapshot '%2' has a dynamic quorum, which stores the controllers' addresses; delete that snapshot first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster „%1“ kann nicht auf andere Ports umziehen, weil sein Snapshot „%2“ ein dynamisches Quorum hat, das die Adressen der Controller speichert; löschen Sie zuerst diesen Snapshot</translation></message>
   <message><source>the cluster '%1' exists and %2; remove it with 'samsa cluster down %1 --delete', or choose another name</source>
     <translation>der Cluster „%1“ existiert bereits (%2); entfernen Sie ihn mit „samsa cluster down %1 --delete“, oder wählen Sie einen anderen Namen</translation></message>
   <message><source>the cluster '%1' exists and has %2 brokers, not %3; 'samsa cluster add %1' adds one, 'samsa cluster down %1 --delete' removes the cluster</source>
@@ -20533,7 +20547,7 @@
   <message><source>the cluster '%1' is running with different settings; run 'samsa cluster down %1' first</source>
     <translation>der Cluster „%1“ läuft mit anderen Einstellungen; führen Sie zuerst „samsa cluster down %1“ aus</translation></message>
   <message><source>the cluster '%1' is running, and its first port is %2; to move it, run 'samsa cluster down %1' first, which keeps its data</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Cluster „%1“ läuft, und sein erster Port ist %2; um ihn zu verlegen, führen Sie zuerst „samsa cluster down %1“ aus; seine Daten bleiben dabei erhalten</translation></message>
   <message><source>the cluster '%1' is running; run 'samsa cluster down %1' first</source>
     <translation>der Cluster „%1“ läuft; führen Sie zuerst „samsa cluster down %1“ aus</translation></message>
   <message><source>the cluster '%1' runs Apache Kafka: raise its feature levels with Kafka's own 'bin/kafka-features.sh --bootstrap-server %2 upgrade'</source>
@@ -20568,6 +20582,8 @@
     <translation>die Feature-Level des Clusters „%1“ wurden nicht erhöht: %2</translation></message>
   <message><source>the file has been modified</source>
     <translation>die Datei wurde verändert</translation></message>
+  <message><source>the file has no Kafka settings for %1, only for %2</source>
+    <translation>die Datei enthält keine Kafka-Einstellungen für %1, nur für %2</translation></message>
   <message><source>the file is damaged or truncated</source>
     <translation>die Datei ist beschädigt oder abgeschnitten</translation></message>
   <message><source>the file is truncated</source>
@@ -20587,7 +20603,7 @@
   <message><source>the listener %1 already exists; choose a different name</source>
     <translation>den Listener %1 gibt es bereits; wählen Sie einen anderen Namen</translation></message>
   <message><source>the listener %1 cannot move, because port %2 is forwarded to its port %3; give it other ports with --listen</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Listener %1 kann nicht umziehen, weil Port %2 an seinen Port %3 weitergeleitet wird; geben Sie ihm mit --listen andere Ports</translation></message>
   <message><source>the login did not finish</source>
     <translation>die Anmeldung wurde nicht abgeschlossen</translation></message>
   <message><source>the login module is not followed by 'required'</source>
@@ -20615,7 +20631,7 @@
   <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
     <translation>das Profil %1 hat keine eigenen Schlüssel, und das AWS-Kommandozeilenprogramm, das sie holen könnte, ist nicht installiert</translation></message>
   <message><source>the profiles %1 connect differently; name one in this variable for the command, or remove the others from the text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Profile %1 verbinden sich unterschiedlich; nennen Sie eines für den Befehl in dieser Variablen, oder entfernen Sie die anderen aus dem Text</translation></message>
   <message><source>the provider returned %1</source>
     <translation>der Anbieter antwortete mit %1</translation></message>
   <message><source>the proxy could not reach it</source>
@@ -20631,7 +20647,7 @@
   <message><source>the proxy's rules forbid this server</source>
     <translation>die Regeln des Proxys verbieten diesen Server</translation></message>
   <message><source>the quotes in line %1 do not match</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Anführungszeichen in Zeile %1 passen nicht zusammen</translation></message>
   <message><source>the realm's Kerberos servers are not responding</source>
     <translation>die Kerberos-Server des Realms antworten nicht</translation></message>
   <message><source>the response is too large</source>
@@ -20669,11 +20685,11 @@
   <message><source>the value is too large to be shown as JSON</source>
     <translation>der Wert ist zu groß, um als JSON angezeigt zu werden</translation></message>
   <message><source>the value is too long</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Wert ist zu lang</translation></message>
   <message><source>the vault is locked</source>
     <translation>der Tresor ist gesperrt</translation></message>
   <message><source>there is a login, but no protocol for it; add a line such as KAFKA_SECURITY_PROTOCOL=SASL_SSL</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es gibt eine Anmeldung, aber kein Protokoll dafür; ergänzen Sie eine Zeile wie KAFKA_SECURITY_PROTOCOL=SASL_SSL</translation></message>
   <message><source>there is no block of free ports from %1 to %2; specify a port with --port</source>
     <translation>zwischen %1 und %2 gibt es keinen Block freier Ports; geben Sie mit --port einen Port an</translation></message>
   <message><source>there is no cluster named '%1'; 'samsa cluster list' shows existing clusters, 'samsa cluster up %1' creates one</source>
@@ -20693,7 +20709,7 @@
   <message><source>there is no vault</source>
     <translation>es gibt keinen Tresor</translation></message>
   <message><source>these belong to different clusters; keep only the variables of one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Variablen gehören zu verschiedenen Clustern; behalten Sie nur die eines Clusters</translation></message>
   <message><source>these messages have been deleted</source>
     <translation>diese Nachrichten wurden gelöscht</translation></message>
   <message><source>these messages have since been deleted</source>
@@ -20709,7 +20725,7 @@
   <message><source>this file is too large to be a vault</source>
     <translation>diese Datei ist zu groß für einen Tresor</translation></message>
   <message><source>this file with the login cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Datei mit der Anmeldung kann nicht gelesen werden</translation></message>
   <message><source>this is not a PKCS#12 key store; convert a Java key store with: keytool -importkeystore -deststoretype PKCS12</source>
     <translation>das ist kein PKCS#12-Keystore; einen Java-Keystore konvertieren Sie mit: keytool -importkeystore -deststoretype PKCS12</translation></message>
   <message><source>this is not a PKCS#12 store: %1</source>
@@ -23828,7 +23844,7 @@
   <message><source>Paste anything</source>
     <translation>Beliebiges einfügen</translation></message>
   <message><source>Paste anything: an address, a connection string, or a client.properties, application.yml or .env file. You can also drop a file here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fügen Sie ein, was Sie haben: eine Adresse, einen Connection String oder eine Datei wie client.properties, application.yml oder .env. Sie können auch eine Datei hier ablegen.</translation></message>
 </context>
 <context>
   <name>ui::connections::PemField</name>
@@ -24812,7 +24828,7 @@
   <message><source>a point in time</source>
     <translation>einen Zeitpunkt</translation></message>
   <message><source>all topics in which the group has offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>alle Topics, in denen die Gruppe Offsets hat</translation></message>
   <message><source>an offset, the same for each partition</source>
     <translation>einen Offset, für alle Partitionen gleich</translation></message>
   <message numerus="yes"><source>and %n more</source>
@@ -26104,7 +26120,7 @@
   <message><source>The folder with libs/. Empty: Samsa's own brokers.</source>
     <translation>Der Ordner mit libs/. Leer: Samsas Broker.</translation></message>
   <message><source>The other brokers use the next ports. The cluster keeps its ports unless you move it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die anderen Broker verwenden die folgenden Ports. Der Cluster behält seine Ports, solange Sie ihn nicht verlegen.</translation></message>
   <message><source>Use 1 to 64 letters, digits, “.”, “_” and “-”. Do not start with “.” or “-”.</source>
     <translation>Verwenden Sie 1 bis 64 Buchstaben, Ziffern, „.“, „_“ und „-“. Beginnen Sie nicht mit „.“ oder „-“.</translation></message>
   <message><source>automatic</source>
@@ -26951,8 +26967,6 @@
     <translation>Dieses Feld ist maskiert. Zeigen Sie die Originale an, um nach seinem Wert zu suchen, oder geben Sie den Wert in die Abfrage ein.</translation></message>
   <message><source>This field is masked. Show the originals to follow its value.</source>
     <translation>Dieses Feld ist maskiert. Zeigen Sie die Originale an, um seinen Wert zu verfolgen.</translation></message>
-  <message><source>This is a dead letter of a masked topic. Choose Show originals first</source>
-    <translation type="unfinished"></translation></message>
   <message><source>This key is masked. Show the originals to see its history.</source>
     <translation>Dieser Key ist maskiert. Zeigen Sie die Originale an, um seinen Verlauf zu sehen.</translation></message>
   <message><source>This key is too long to search for.</source>

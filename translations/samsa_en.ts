@@ -287,7 +287,7 @@
   <message numerus="yes"><source>Earlier messages were also deleted from %Ln more topic(s).</source>
     <translation><numerusform>Earlier messages were also deleted from %Ln more topic.</numerusform><numerusform>Earlier messages were also deleted from %Ln more topics.</numerusform></translation></message>
   <message numerus="yes"><source>No message has %1, among the %Ln message(s) that Samsa checked.</source>
-    <translation><numerusform>No message has %1, among the %Ln message that Samsa checked.</numerusform><numerusform>No message has %1, among the %Ln messages that Samsa checked.</numerusform></translation></message>
+    <translation><numerusform>No message has %1, but Samsa checked only %Ln message.</numerusform><numerusform>No message has %1, among the %Ln messages that Samsa checked.</numerusform></translation></message>
   <message numerus="yes"><source>Samsa does not know the format of %Ln message(s) of %1, so the result has only the stored bytes.</source>
     <translation><numerusform>Samsa does not know the format of %Ln message of %1, so the result has only the stored bytes.</numerusform><numerusform>Samsa does not know the format of %Ln messages of %1, so the result has only the stored bytes.</numerusform></translation></message>
   <message numerus="yes"><source>The latest values of %1 leave out %Ln key(s) with a tombstone in one partition and an older value in another. Kafka compacts each partition separately, so such a value stays until its own partition gets a tombstone.</source>
@@ -411,7 +411,7 @@
   <message numerus="yes"><source>Exporting %n topic(s)</source>
     <translation><numerusform>Exporting %n topic</numerusform><numerusform>Exporting %n topics</numerusform></translation></message>
   <message numerus="yes"><source>Marked %Ln message(s) of aborted or open transactions</source>
-    <translation><numerusform>Marked %Ln message of aborted or open transactions</numerusform><numerusform>Marked %Ln messages of aborted or open transactions</numerusform></translation></message>
+    <translation><numerusform>Marked %Ln message of an aborted or open transaction</numerusform><numerusform>Marked %Ln messages of aborted or open transactions</numerusform></translation></message>
   <message numerus="yes"><source>Saved %1 message(s) to %2</source>
     <translation><numerusform>Saved %1 message to %2</numerusform><numerusform>Saved %1 messages to %2</numerusform></translation></message>
   <message numerus="yes"><source>Withheld the contents of %Ln message(s) that could not be masked</source>

@@ -1739,7 +1739,7 @@
   <message><source>%1 gets the originals of masked fields, which the audit log records.</source>
     <translation>%1 将获得脱敏字段的原始值，审计日志会记录此操作。</translation></message>
   <message><source>%1 gets these settings: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 将使用以下配置：%2。</translation></message>
   <message><source>%1 got old messages after %2, as from an undo or a restore, so some may come twice. To avoid that, choose one point (--point).</source>
     <translation>%1 在 %2 之后收到过旧消息（例如来自撤销或恢复），因此部分消息可能重复。要避免这种情况，请选择一个备份点（--point）。</translation></message>
   <message><source>%1 has a gap that a newer version of Samsa has noted: %2.</source>
@@ -1760,6 +1760,8 @@
     <translation>%1 在 %2 中的偏移量已过时，将被回退，以免跳过消息。</translation></message>
   <message><source>%1 has up to %2. The restored messages come after them, even if they are older.</source>
     <translation>%1 中最多已有 %2。恢复的消息即使更早，也会排在其后。</translation></message>
+  <message><source>%1 holds dead letters of masked topics. The backup has their originals, which the audit log records.</source>
+    <translation>%1 含有已脱敏主题的死信。备份中保存的是其原始内容，此事会记入审计日志。</translation></message>
   <message><source>%1 is compacted, and an undo writes the old messages after the newer ones. An old value then replaces a newer one with the same key.</source>
     <translation>%1 是压实主题，而撤销会把旧消息写在较新的消息之后。旧值因此会取代键相同的较新值。</translation></message>
   <message><source>%1 is compacted, so a restored message replaces a newer one with the same key.</source>
@@ -1789,7 +1791,7 @@
   <message><source>%1 removed</source>
     <translation>已移除 %1</translation></message>
   <message><source>%1 was compacted faster than it could be saved, so the backup may lack keys that were updated while it ran.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的压实速度快于备份速度，因此备份可能缺少在备份期间更新过的键。</translation></message>
   <message><source>%1 was compacted, so it is saved from its start. Only earlier points hold the keys that it has erased.</source>
     <translation>%1 已被压实，因此将从头备份。被清除的键只存在于更早的备份点中。</translation></message>
   <message><source>%1 was created again or lost messages later on, and this takes the earlier topic. For the later one, choose the point %2 (--point).</source>
@@ -1809,7 +1811,7 @@
   <message><source>%1 was saved only at %2, so messages that it had deleted by then are missing.</source>
     <translation>%1 直到 %2 才备份，因此缺少此前已删除的消息。</translation></message>
   <message><source>%1 was truncated while it was being saved</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 在备份期间被截断</translation></message>
   <message><source>%1, offsets %2 to %3</source>
     <translation>%1，偏移量 %2 至 %3</translation></message>
   <message><source>%1, so it is unknown which files are still needed</source>
@@ -2228,6 +2230,8 @@
     <translation>这些组在 %1 中的偏移量已过时，因此可能会跳过消息：%2。请先重置。</translation></message>
   <message><source>These groups may read some messages of %1 again: %2.</source>
     <translation>这些组可能会再次读取 %1 的部分消息：%2。</translation></message>
+  <message><source>These topics have no masking rules, so only the dead letters of masked topics are masked in the backup.</source>
+    <translation>这些主题没有脱敏规则，因此备份中只有来自已脱敏主题的死信会被脱敏。</translation></message>
   <message><source>These topics were deleted before this point, and are taken only if you name them: %1.</source>
     <translation>这些主题在此备份点之前已被删除，只有明确指定名称才会选取：%1。</translation></message>
   <message><source>Time</source>
@@ -2237,7 +2241,7 @@
   <message><source>To keep them, raise that setting first.</source>
     <translation>要保留这些消息，请先调高该配置。</translation></message>
   <message><source>To keep them, run 'samsa undo' with --set %1=-1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如需保留，请运行“samsa undo”并加上 --set %1=-1。</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
   <message><source>Topics</source>
@@ -2324,6 +2328,8 @@
     <translation>该主题丢失了已恢复的消息；请将其删除后重新恢复</translation></message>
   <message><source>it holds backups of another cluster, %1 with the ID %2; choose a new place</source>
     <translation>此位置存有另一个集群 %1（ID 为 %2）的备份；请选择新的位置</translation></message>
+  <message><source>it holds dead letters of masked topics, whose originals cannot be saved here</source>
+    <translation>其中含有已脱敏主题的死信，无法在此处保存其原始内容</translation></message>
   <message><source>it holds other files, such as %1; choose an empty place</source>
     <translation>此位置存有其他文件，例如 %1；请选择空的位置</translation></message>
   <message><source>it is damaged, and 'samsa backup verify' shows which points need it</source>
@@ -2391,7 +2397,7 @@
   <message><source>restoring, %1</source>
     <translation>正在恢复，%1</translation></message>
   <message><source>retention would delete all restored messages of %1 at once, and an undo works only once; add --set retention.ms=-1 to keep them, or choose another retention in that way</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保留策略会立即删除 %1 中恢复的所有消息，而撤销只能执行一次；请加上 --set retention.ms=-1 以保留这些消息，或用同样的方式指定其他保留时间</translation></message>
   <message><source>saving, %1</source>
     <translation>正在备份，%1</translation></message>
   <message><source>subject %1</source>
@@ -2435,7 +2441,7 @@
   <message><source>there is no such copy; 'samsa backup copies' lists them</source>
     <translation>该数据拷贝不存在；可用“samsa backup copies”列出所有数据拷贝</translation></message>
   <message><source>this undo has no messages to bring back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此次撤销没有可恢复的消息</translation></message>
   <message><source>two topics would both be restored to %1</source>
     <translation>两个主题都将恢复到 %1</translation></message>
   <message><source>unfinished</source>
@@ -2694,7 +2700,7 @@
   <message><source>It lists the entries of all clusters unless you name one. It includes unlocks and refused changes.</source>
     <translation>未指定集群时列出所有集群的条目。其中包括解锁和被拒绝的更改。</translation></message>
   <message><source>Its consumers would take the substitutes for real values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其消费者会把替代值当作真实值。</translation></message>
   <message><source>Kafka command</source>
     <translation>Kafka 命令</translation></message>
   <message><source>Kill it again.</source>
@@ -2740,17 +2746,17 @@
   <message><source>The most entries to list.</source>
     <translation>最多列出的条目数。</translation></message>
   <message><source>The source holds a masked copy, and %1 is protected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>来源中保存的是已脱敏的数据拷贝，而 %1 受保护。</translation></message>
   <message><source>These messages are masked, and %1 is protected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些消息已脱敏，而 %1 受保护。</translation></message>
   <message><source>These messages have masked values in %1, and %2 is protected.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些消息的 %1 中含有已脱敏的值，而 %2 受保护。</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
   <message><source>To repair messages and keep their real values, use samsa replay --set.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如需修复消息并保留其真实值，请使用 samsa replay --set。</translation></message>
   <message><source>To send the substitutes anyway, allow masked messages (--allow-masked).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如仍要发送替代值，请允许已脱敏的消息（--allow-masked）。</translation></message>
   <message><source>Undo</source>
     <translation>撤销</translation></message>
   <message><source>Undo entry %1 of %2 instead.</source>
@@ -2784,7 +2790,7 @@
   <message><source>it is not known whether this login sees everything (%1)</source>
     <translation>不确定此登录身份能否看到全部内容（%1）</translation></message>
   <message><source>it was interrupted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>操作被中断</translation></message>
   <message><source>it would now affect clients</source>
     <translation>现在会影响客户端</translation></message>
   <message><source>it would now delete data</source>
@@ -3363,21 +3369,21 @@
   <message><source>%1, which takes %2</source>
     <translation>%1，需时 %2</translation></message>
   <message><source>%1. %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1。%2</translation></message>
   <message><source>%1; %2 arrived</source>
     <translation>%1；%2 已送达</translation></message>
   <message><source>%1; %2 arrived, and up to %3 more may have</source>
     <translation>%1；%2 已送达，另有最多 %3 可能已送达</translation></message>
   <message><source>%1; these messages did not arrive: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1；以下消息未送达：%2</translation></message>
   <message><source>%1; these messages may have arrived: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1；以下消息可能已送达：%2</translation></message>
   <message><source>%1; without idempotence, a retry may have repeated or reordered some</source>
     <translation>%1；未使用幂等性，重试可能已造成部分消息重复或顺序改变</translation></message>
   <message><source>%1; without idempotence, a retry may have stored it twice</source>
     <translation>%1；未使用幂等性，重试可能已将该消息存储两次</translation></message>
-  <message><source>'%1' is not a line's number or a range, as in 5-9,12,40-</source>
-    <translation type="unfinished"></translation></message>
+  <message><source>'%1' is not a line number or a range, as in 5-9,12,40-</source>
+    <translation>“%1”不是行号或范围，正确写法如 5-9,12,40-</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
     <translation>--%1 %2 不能与 Schema 的选项同时使用</translation></message>
   <message><source>--%1 must be a whole number from %2 to %3</source>
@@ -3420,8 +3426,8 @@
     <translation>消息头，格式为 NAME=VALUE。</translation></message>
   <message><source>A header as NAME=VALUE. The value may have placeholders.</source>
     <translation>NAME=VALUE 形式的消息头。值可包含占位符。</translation></message>
-  <message><source>A header has both a colon and an equals sign, and Samsa takes %1 as its name. To leave no doubt, write NAME=VALUE.</source>
-    <translation type="unfinished"></translation></message>
+  <message><source>A header has both a colon and an equals sign, and Samsa takes %1 as its name.</source>
+    <translation>有一个消息头同时含有冒号和等号，Samsa 将 %1 视为其名称。</translation></message>
   <message><source>A header's name cannot contain a zero byte.</source>
     <translation>消息头的名称不能包含零字节。</translation></message>
   <message><source>A house number and street</source>
@@ -3482,6 +3488,8 @@
     <translation>键决定分区的方式。未指定时根据主题中现有的键推断。</translation></message>
   <message><source>How the value is written. Without it, with a schema if the topic has one, and else as text.</source>
     <translation>值的写入方式。未指定时，主题有 Schema 则使用 Schema，否则作为文本。</translation></message>
+  <message><source>If the name ends at the colon, write an equals sign there.</source>
+    <translation>如果名称到冒号为止，请将该冒号改为等号。</translation></message>
   <message><source>In the key: %1</source>
     <translation>键中：%1</translation></message>
   <message><source>It has already been sent again. Sending it once more creates a duplicate.</source>
@@ -3491,7 +3499,7 @@
   <message><source>Like --%1, for the key.</source>
     <translation>同 --%1，用于键。</translation></message>
   <message><source>Line %1 seems to begin JSON over several lines, but each line is sent as a message of its own.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 %1 行似乎是多行 JSON 的开头，但每一行都会作为单独的消息发送。</translation></message>
   <message><source>Messages may have arrived anyway.</source>
     <translation>消息仍有可能已送达。</translation></message>
   <message><source>One of the listed values</source>
@@ -3529,7 +3537,7 @@
   <message><source>Send this many messages. Without a value, they are made up from the schema.</source>
     <translation>发送指定数量的消息。未提供值时，根据 Schema 生成。</translation></message>
   <message><source>Send {{ and }} as they are, instead of filling in placeholders.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>原样发送 {{ 和 }}，不填充占位符。</translation></message>
   <message><source>Sending to %1</source>
     <translation>正在发送到 %1</translation></message>
   <message><source>Sent a message to %1</source>
@@ -3661,7 +3669,7 @@
   <message><source>headers</source>
     <translation>消息头</translation></message>
   <message><source>it begins JSON over several lines, which would be cut into pieces. Use 'samsa import -' or 'jq -c'. To send each line as it is, add --format text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该行是多行 JSON 的开头，发送时会被拆散。请使用“samsa import -”或“jq -c”。如需原样发送每一行，请加上 --format text</translation></message>
   <message><source>it does not fit the schema</source>
     <translation>该行不符合 Schema</translation></message>
   <message><source>it does not have the key separator</source>
@@ -3695,7 +3703,7 @@
   <message><source>message %1 does not fit the schema (to see why, plan the same with --skip %2)</source>
     <translation>消息 %1 不符合 Schema（要查看原因，请用 --skip %2 生成同样的计划）</translation></message>
   <message><source>message %1 was not sent: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 %1 条消息未发送：%2</translation></message>
   <message><source>message %1: %2</source>
     <translation>消息 %1：%2</translation></message>
   <message><source>messages</source>
@@ -3745,7 +3753,7 @@
   <message><source>the input looks like JSON over several lines, but is not one valid value; to send several such values, use samsa import</source>
     <translation>输入看起来是多行 JSON，但不是单个有效值；要发送多个这样的值，请使用 samsa import</translation></message>
   <message><source>the list of lines is empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>行列表为空</translation></message>
   <message><source>the message does not fit the schema</source>
     <translation>消息不符合 Schema</translation></message>
   <message><source>the number of its partitions has changed, so keys go elsewhere; refresh and send again</source>
@@ -3765,7 +3773,7 @@
   <message><source>value schema</source>
     <translation>值 Schema</translation></message>
   <message><source>where the key is stored</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键所在的分区</translation></message>
   <message><source>write each header as NAME=VALUE</source>
     <translation>请将每个消息头写成 NAME=VALUE</translation></message>
   <message><source>{{%1}} is not valid.</source>
@@ -4811,7 +4819,7 @@
   <message><source>%1 has no effect, because no Connect cluster is named %2.</source>
     <translation>%1 不起作用，因为没有名为 %2 的 Connect 集群。</translation></message>
   <message><source>%1 is not a SASL mechanism that Samsa knows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 不是 Samsa 支持的 SASL 机制</translation></message>
   <message><source>%1 needs a password</source>
     <translation>%1 需要密码</translation></message>
   <message><source>%1 needs a user</source>
@@ -4881,7 +4889,7 @@
   <message><source>Choose SCRAM-SHA-256 or SCRAM-SHA-512 to match how the user was created.</source>
     <translation>请根据用户的创建方式选择 SCRAM-SHA-256 或 SCRAM-SHA-512。</translation></message>
   <message><source>Client settings: a client.properties or .env file, Spring's application.yml, or anything else that the form can paste.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>客户端配置：client.properties 或 .env 文件、Spring 的 application.yml，或任何可粘贴到表单中的内容。</translation></message>
   <message><source>Cluster ID</source>
     <translation>集群 ID</translation></message>
   <message><source>Commands cannot use this connection, because %1.</source>
@@ -5151,7 +5159,7 @@
   <message><source>Undo adds the connection again. Its passwords and keys must then be entered again.</source>
     <translation>撤销会重新添加该连接，之后必须重新输入其密码和密钥。</translation></message>
   <message><source>Undo removes the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销将移除该连接。</translation></message>
   <message><source>Use the CA and a user's certificate and key. This computer's address must be on the service's allowlist, or the cluster will not respond.</source>
     <translation>请使用 CA 以及某个用户的证书和密钥。本机地址必须在服务的允许列表中，否则集群不会响应。</translation></message>
   <message><source>Use the Kafka cluster's key and secret, not the schema registry's. No certificates are needed.</source>
@@ -5201,7 +5209,7 @@
   <message><source>it already has these settings</source>
     <translation>已有这些配置</translation></message>
   <message><source>it has no setting for Kafka, such as bootstrap.servers, spring.kafka.bootstrap-servers or KAFKA_BOOTSTRAP_SERVERS</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其中没有 Kafka 配置，例如 bootstrap.servers、spring.kafka.bootstrap-servers 或 KAFKA_BOOTSTRAP_SERVERS</translation></message>
   <message><source>it is already marked %1</source>
     <translation>已标记为%1</translation></message>
   <message><source>it is empty</source>
@@ -5387,57 +5395,57 @@
 <context>
   <name>Coverage</name>
   <message><source>%1 could not be read (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %1（%2）</translation></message>
   <message><source>%1 does not reach back to its first message; earlier messages were deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 无法追溯到第一条消息；更早的消息已被删除。</translation></message>
   <message><source>%1 holds dead letters of masked topics, so the result has substitutes for %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 含有已脱敏主题的死信，因此结果中的 %2 为替代值。</translation></message>
   <message><source>%1 reaches back to %2 in partition %3; earlier messages were deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的分区 %3 最早可追溯到 %2；更早的消息已被删除。</translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
     <translation><numerusform>%1 的 %Ln 条消息无法解码（%2）</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, and may match (%2)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 的 %Ln 条消息无法解码，其中可能有匹配项（%2）</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, so only the stored bytes were searched (%2).</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 的 %Ln 条消息无法解码，因此只搜索了存储的字节（%2）。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be masked, and had to be withheld (%2)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 的 %Ln 条消息无法脱敏，因此不予显示（%2）</numerusform></translation></message>
   <message numerus="yes"><source>%Ln more part(s) of %1 could not be read</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 还有 %Ln 处无法读取</numerusform></translation></message>
   <message><source>Check its spelling.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请检查拼写。</translation></message>
   <message><source>Did you mean %1?</source>
     <translation>是否指 %1？</translation></message>
   <message numerus="yes"><source>Earlier messages were also deleted from %Ln more topic(s).</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>另有 %Ln 个主题的较早消息也已被删除。</numerusform></translation></message>
   <message numerus="yes"><source>No message has %1, among the %Ln message(s) that Samsa checked.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>Samsa 检查的 %Ln 条消息中，没有一条含有 %1。</numerusform></translation></message>
   <message><source>On this connection, Samsa cannot mark the messages of aborted and open transactions. Read only committed messages to leave them out.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在此连接上，Samsa 无法标记已中止和未结束事务的消息。如需排除这些消息，请只读取已提交的消息。</translation></message>
   <message numerus="yes"><source>Samsa does not know the format of %Ln message(s) of %1, so the result has only the stored bytes.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>Samsa 无法识别 %1 中 %Ln 条消息的格式，因此结果中只有存储的字节。</numerusform></translation></message>
   <message numerus="yes"><source>The latest values of %1 leave out %Ln key(s) with a tombstone in one partition and an older value in another. Kafka compacts each partition separately, so such a value stays until its own partition gets a tombstone.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 的最新值不包含 %Ln 个键，这些键在一个分区中有墓碑消息，在另一个分区中有较旧的值。Kafka 对每个分区单独压实，因此这样的值会一直保留，直到其所在分区收到墓碑消息。</numerusform></translation></message>
   <message numerus="yes"><source>The latest values of %1 leave out %Ln message(s) without a key.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 的最新值不包含 %Ln 条没有键的消息。</numerusform></translation></message>
   <message><source>The oldest %1 offsets of %2 are in remote storage, and were skipped.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 最早的 %1 个偏移量位于远程存储，已跳过。</translation></message>
   <message numerus="yes"><source>The result includes %Ln message(s) of %1 from aborted transactions, which consumers of committed messages never get.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>结果包含 %1 中 %Ln 条来自已中止事务的消息，只读取已提交消息的消费者永远不会收到这些消息。</numerusform></translation></message>
   <message numerus="yes"><source>The result includes %Ln message(s) of %1 from open transactions, which may still be aborted.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>结果包含 %1 中 %Ln 条来自未结束事务的消息，这些事务仍可能被中止。</numerusform></translation></message>
   <message><source>The schema of %1 lacks %2, which a Protobuf Any holds, so those fields have numbers instead of names.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的 Schema 缺少 Protobuf Any 中所含的类型 %2，因此这些字段只有编号，没有名称。</translation></message>
   <message><source>a list in %1 was too long to compare</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中有列表过长，无法完整比较</translation></message>
   <message numerus="yes"><source>an open transaction holds back the newest messages of %1 in %n partition(s)</source>
     <translation><numerusform>未结束的事务挡住了 %1 在 %n 个分区中的最新消息</numerusform></translation></message>
   <message><source>partition %1 of %2 could not be read (%3)</source>
     <translation>无法读取 %2 的分区 %1（%3）</translation></message>
   <message><source>partition %1 of %2 could not be read from offset %3 on (%4)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %2 的分区 %1 中从偏移量 %3 起的消息（%4）</translation></message>
   <message><source>partition %1 of %2 could not be read from offset %3 to %4 (%5)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %2 的分区 %1 中偏移量 %3 至 %4 的消息（%5）</translation></message>
   <message><source>the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow and may be billed)</source>
     <translation>%2 最早的 %1 个偏移量位于远程存储（--remote 可读取它们，但速度慢且可能产生费用）</translation></message>
 </context>
@@ -5460,7 +5468,7 @@
   <message><source>read %1</source>
     <translation>读取 %1</translation></message>
   <message><source>the time limit was reached</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已达到时间上限</translation></message>
 </context>
 <context>
   <name>Decoder</name>
@@ -5521,9 +5529,9 @@
   <message><source>The program %1 was not chosen on this computer, so Samsa does not run it. Choose it as the topic's decoder if you trust it.</source>
     <translation>程序 %1 不是在这台计算机上选择的，因此 Samsa 不会运行它。如果信任它，请将其选为该主题的解码器。</translation></message>
   <message><source>The schema lacks %1, which a Protobuf Any holds. Use a schema file, and put the .proto file of that type into its folder.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema 缺少 Protobuf Any 中所含的类型 %1。请使用 Schema 文件，并将该类型的 .proto 文件放入同一文件夹。</translation></message>
   <message><source>The text is not UTF-8, and its encoding is unknown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文本不是 UTF-8，且编码未知。</translation></message>
   <message><source>The value is %1, but it is damaged or cut off.</source>
     <translation>该值是 %1，但已损坏或被截断。</translation></message>
   <message><source>The value is wrapped more than %1 times.</source>
@@ -8227,9 +8235,9 @@
   <message numerus="yes"><source>Exporting %n topic(s)</source>
     <translation><numerusform>正在导出 %n 个主题</numerusform></translation></message>
   <message numerus="yes"><source>Marked %Ln message(s) of aborted or open transactions</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>已标记 %Ln 条已中止或未结束事务的消息</numerusform></translation></message>
   <message><source>Messages of aborted or open transactions could not be marked: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法标记已中止或未结束事务的消息：%1</translation></message>
   <message numerus="yes"><source>Saved %1 message(s) to %2</source>
     <translation><numerusform>已将 %1 条消息保存到 %2</numerusform></translation></message>
   <message><source>The audit log could not record the export: %1</source>
@@ -8268,7 +8276,7 @@
   <message><source>Only the first 10,000 elements of a list were compared with the other field, so the result may be wrong for that message.</source>
     <translation>列表中只有前 10,000 个元素与另一字段进行了比较，因此该消息的结果可能有误。</translation></message>
   <message><source>To include such messages, add "|| %1 == null" to the comparison.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如需包含这类消息，请在比较条件后加上“|| %1 == null”。</translation></message>
   <message><source>a condition can have at most %1 characters</source>
     <translation>条件最多只能有 %1 个字符</translation></message>
   <message><source>a condition is missing, for example value.amount &gt; 990</source>
@@ -8829,7 +8837,7 @@
   <message><source>%1 keeps running, and its offsets in topics that it no longer reads are deleted.</source>
     <translation>%1 将继续运行，其在不再读取的主题中的偏移量将被删除。</translation></message>
   <message><source>%1 may have offsets in other topics, which are not copied, because %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 可能在其他主题中还有偏移量，它们不会被复制。原因：%2。</translation></message>
   <message><source>%1 messages</source>
     <translation>%1 条消息</translation></message>
   <message><source>%1 of %2 partitions as planned</source>
@@ -8883,7 +8891,7 @@
   <message><source>Changelogs</source>
     <translation>变更日志</translation></message>
   <message><source>Changes where the group continues reading. Its consumers must be stopped. Without --topic, it covers the topics in which the group has an offset.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改组继续读取的位置。其消费者必须已停止。不指定 --topic 时，涵盖该组有偏移量的所有主题。</translation></message>
   <message numerus="yes"><source>Commits an offset for %n partition(s) that had none.</source>
     <translation><numerusform>为 %n 个原本没有偏移量的分区提交偏移量。</numerusform></translation></message>
   <message><source>Consumers can join it.</source>
@@ -8931,7 +8939,7 @@
   <message><source>Deliveries</source>
     <translation>投递次数</translation></message>
   <message><source>Each line has a topic, a partition and an offset. Both samsa group reset and kafka-consumer-groups.sh read such a file with --from-file.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每行包含主题、分区和偏移量。samsa group reset 和 kafka-consumer-groups.sh 都可以通过 --from-file 读取这种文件。</translation></message>
   <message><source>From offset</source>
     <translation>起始偏移量</translation></message>
   <message><source>Group</source>
@@ -8979,7 +8987,7 @@
   <message><source>No message is waiting to be delivered again.</source>
     <translation>没有等待再次投递的消息。</translation></message>
   <message><source>Offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量</translation></message>
   <message><source>On Heroku's shared plans, a group has to be created before consumers can join it. Elsewhere, create one so that it gets every message that arrives from now on.</source>
     <translation>在 Heroku 的共享套餐中，必须先创建组，消费者才能加入。在其他地方，创建组可使其收到从现在起到达的每条消息。</translation></message>
   <message><source>On this %1 plan, every group's name begins with “%2”. Clients use the whole name.</source>
@@ -8993,7 +9001,7 @@
   <message><source>Partitions</source>
     <translation>分区</translation></message>
   <message><source>Print a group's offsets as CSV</source>
-    <translation type="unfinished"></translation></message>
+    <translation>以 CSV 格式输出组的偏移量</translation></message>
   <message><source>Protocol</source>
     <translation>协议</translation></message>
   <message><source>Read all messages again.</source>
@@ -9033,11 +9041,11 @@
   <message><source>Subtopology</source>
     <translation>子拓扑</translation></message>
   <message><source>Take the offsets from a CSV file, as samsa group export and kafka-consumer-groups.sh write it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从 CSV 文件获取偏移量，格式与 samsa group export 和 kafka-consumer-groups.sh 的输出相同。</translation></message>
   <message><source>Take the offsets that this other group has now.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用所指定的另一个组当前的偏移量。</translation></message>
   <message><source>Text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文本</translation></message>
   <message><source>The cluster does not report this group's lag, so the numbers ignore messages that were acknowledged after the start offset.</source>
     <translation>集群不报告该组的积压，因此这些数字未考虑起始偏移量之后已确认的消息。</translation></message>
   <message><source>The consumers of this group commit without joining it, as Flink's do, and Samsa could not check whether they are running. Stop them first, or their next commit overwrites this change.</source>
@@ -9049,17 +9057,17 @@
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
     <translation>该组会忘记其投递次数，以及之后哪些消息已被确认。</translation></message>
   <message><source>The group gets no offset in %1, so auto.offset.reset decides where consumers start there.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组在 %1 中不会获得偏移量，因此消费者在那里的起始位置由 auto.offset.reset 决定。</translation></message>
   <message><source>The group has no members but still commits, most recently %1. A job such as Flink's is probably running. Stop it first, or its next commit overwrites this change.</source>
     <translation>该组没有成员但仍在提交，最近一次是 %1。可能有 Flink 之类的作业正在运行。请先停止它，否则其下一次提交会覆盖此更改。</translation></message>
   <message><source>The group has no topology yet.</source>
     <translation>该组尚无拓扑。</translation></message>
   <message><source>The group keeps its own offsets in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组在 %1 中保留自己的偏移量。</translation></message>
   <message><source>The group may have more offsets than are listed, because %1. They are deleted too, and undo cannot restore them.</source>
     <translation>该组的偏移量可能多于所列。原因：%1。它们也会被删除，且撤销无法恢复。</translation></message>
   <message><source>The group may have offsets in other topics, because %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组可能在其他主题中还有偏移量。原因：%1。</translation></message>
   <message><source>The group may have offsets in other topics, which are not reset, because %1.</source>
     <translation>该组可能在其他主题中还有偏移量，它们不会被重置。原因：%1。</translation></message>
   <message><source>The group rebalances. Messages that the member has read but not committed will be read again.</source>
@@ -9071,7 +9079,7 @@
   <message><source>The group.</source>
     <translation>组。</translation></message>
   <message><source>The group. If it does not exist, it is created with offsets in the topics that you name.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组。如果不存在，将创建该组，并在您指定的主题中设置偏移量。</translation></message>
   <message><source>The groups to delete.</source>
     <translation>要删除的组。</translation></message>
   <message><source>The lag is the number of messages that a group can still read. Behind is the age of the oldest of them.</source>
@@ -9159,7 +9167,7 @@
   <message><source>empty</source>
     <translation>空</translation></message>
   <message><source>every partition is already as near to that offset as its range allows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有分区都已位于各自范围内最接近该偏移量的位置</translation></message>
   <message><source>every partition is already at that offset</source>
     <translation>所有分区都已位于该偏移量</translation></message>
   <message><source>gone</source>
@@ -9172,16 +9180,16 @@
     <translation><numerusform>该组有 %n 个成员：请先停止它们</numerusform></translation></message>
   <message><source>it has already left the group</source>
     <translation>它已离开该组</translation></message>
+  <message><source>line %1 does not have the same columns as the lines before it</source>
+    <translation>第 %1 行的列与前面各行不一致</translation></message>
   <message><source>line %1 gives %2 a second offset</source>
-    <translation type="unfinished"></translation></message>
-  <message><source>line %1 has other columns than the lines before it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 %1 行为 %2 重复指定了偏移量</translation></message>
   <message><source>line %1 is not TOPIC,PARTITION,OFFSET, such as orders,0,42</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 %1 行不符合 TOPIC,PARTITION,OFFSET 格式，例如 orders,0,42</translation></message>
   <message><source>no offsets</source>
     <translation>无偏移量</translation></message>
   <message><source>none of the offsets is in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些偏移量都不属于 %1</translation></message>
   <message><source>none skipped or read again</source>
     <translation>无跳过，也无重新读取</translation></message>
   <message><source>not acknowledged</source>
@@ -9205,9 +9213,9 @@
   <message><source>stable</source>
     <translation>稳定</translation></message>
   <message><source>the file has no offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文件中没有偏移量</translation></message>
   <message><source>the file has no offsets of %1; the groups in its first column are %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文件中没有 %1 的偏移量；其第一列中的组为 %2</translation></message>
   <message><source>the group exists, but %1</source>
     <translation>该组存在，但%1</translation></message>
   <message numerus="yes"><source>the group has %n member(s)</source>
@@ -9217,7 +9225,7 @@
   <message><source>the group has no member %1</source>
     <translation>该组没有成员 %1</translation></message>
   <message><source>the group has no offset to shift there</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组在那里没有可移动的偏移量</translation></message>
   <message><source>the group has no offsets; choose a topic to give it some</source>
     <translation>该组没有偏移量；请选择一个主题来为其设置偏移量</translation></message>
   <message><source>the group is %1; offsets can only be reset while it has no members</source>
@@ -9237,7 +9245,7 @@
   <message><source>there is no such group</source>
     <translation>该组不存在</translation></message>
   <message><source>there is no such group, or it has no offsets that this login may see</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组不存在，或没有此登录身份有权查看的偏移量</translation></message>
   <message><source>there is no such group; choose a topic to create the group with offsets for that topic</source>
     <translation>该组不存在；请选择一个主题，以创建带有该主题偏移量的组</translation></message>
   <message><source>there is no topic %1</source>
@@ -10328,7 +10336,7 @@
 <context>
   <name>LocalCluster</name>
   <message><source>%1 cannot start, because its port %2 is not free. It can move to other ports with its data; your programs then need its new address.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 无法启动，因为其端口 %2 已被占用。可以改用其他端口并保留数据；之后您的程序需要使用新地址。</translation></message>
   <message><source>%1 is empty</source>
     <translation>%1 已清空</translation></message>
   <message><source>%1 is gone</source>
@@ -10418,7 +10426,7 @@
   <message><source>Start broker %1</source>
     <translation>启动 Broker %1</translation></message>
   <message><source>Start on other ports</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在其他端口上启动</translation></message>
   <message><source>Started broker %1</source>
     <translation>已启动 Broker %1</translation></message>
   <message><source>Stop or start broker</source>
@@ -10558,9 +10566,9 @@
   <message><source>A broker is up only if it answers.</source>
     <translation>Broker 只有在响应时才算在线。</translation></message>
   <message><source>A coordinator on broker %1 could not be checked (%2).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法检查 Broker %1 上的一个协调器（%2）。</translation></message>
   <message><source>A coordinator on broker %1 is out of service (%2). The broker's log says why.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 上的一个协调器已停止服务（%2）。原因见该 Broker 的日志。</translation></message>
   <message><source>A move cannot finish while its partitions grow faster than the throttle.</source>
     <translation>只要分区的增长速度超过限流速率，迁移就无法完成。</translation></message>
   <message><source>A partition and its brokers, as in orders-0=2,3.</source>
@@ -10650,7 +10658,7 @@
   <message><source>Check the cluster's health</source>
     <translation>检查集群的健康状况</translation></message>
   <message><source>Checks that every broker answers and serves its groups and transactions, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login may not see every topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>检查每个 Broker 是否响应并为其组和事务提供服务、仲裁是否有 Leader，以及所有副本是否已同步。如果无法查明（例如登录身份无权查看所有主题），检查同样会失败。</translation></message>
   <message><source>Choose the brokers of partitions</source>
     <translation>为分区选择 Broker</translation></message>
   <message><source>Cluster</source>
@@ -14093,7 +14101,7 @@
   <message><source>%1 (%2 messages)</source>
     <translation>%1（%2 条消息）</translation></message>
   <message><source>%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 最多接受 %2 字节（max.message.bytes），但其中一条消息有 %3 字节。</translation></message>
   <message><source>%1 and %2</source>
     <translation>%1 和 %2</translation></message>
   <message><source>%1 arrived, %2</source>
@@ -14107,7 +14115,7 @@
   <message><source>%1 contains secrets of Kafka Connect. Samsa masks them on screen, but the copy has them in clear, so that it works.</source>
     <translation>%1 包含 Kafka Connect 的机密信息。Samsa 在屏幕上会对其脱敏，但为保证可用，复制出的数据中是明文。</translation></message>
   <message><source>%1 dead letters name the same partition and offset as another, but differ in content or time, as they do if their topic was created again. They are all sent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 条死信标明的分区和偏移量与其他死信相同，但内容或时间不同，主题被重新创建后就会如此。这些死信将全部发送。</translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms): old messages are deleted soon after they arrive.</source>
     <translation>%1 会删除超过 %2 的消息（retention.ms）：旧消息到达后很快就会被删除。</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
@@ -14119,7 +14127,7 @@
   <message><source>%1 has no partition %2.</source>
     <translation>%1 没有分区 %2。</translation></message>
   <message><source>%1 holds dead letters of masked topics. The copy masks them by the rules of those topics.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 含有已脱敏主题的死信。复制时会按这些主题的规则脱敏。</translation></message>
   <message><source>%1 is a number, which may count days from 1900 as spreadsheets do. Format the column as 2026-11-26 or 2026-11-26T14:05:00Z.</source>
     <translation>%1 是数字，可能像电子表格那样表示自 1900 年起的天数。请将该列格式设为 2026-11-26 或 2026-11-26T14:05:00Z。</translation></message>
   <message><source>%1 is compacted, so each message needs a key.</source>
@@ -14135,9 +14143,9 @@
   <message><source>%1 is missing, null or empty in %2 of the messages. They are all sent.</source>
     <translation>有 %2 条消息缺少 %1，或其值为 null 或空。这些消息都会发送。</translation></message>
   <message><source>%1 is not compacted, so a tombstone deletes nothing. Consumers receive it as a null value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 未启用压实，因此墓碑消息不会删除任何内容。消费者会收到一个 null 值。</translation></message>
   <message><source>%1 is not named as a dead-letter topic, so only its newest messages were read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从名称看 %1 不是死信主题，因此只读取了其最新的消息</translation></message>
   <message><source>%1 left out, by %2</source>
     <translation>按 %2 略过 %1 条</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
@@ -14165,7 +14173,7 @@
   <message><source>%1 messages have no partition and are partitioned by key.</source>
     <translation>%1 条消息没有分区，将按消息键分区。</translation></message>
   <message><source>%1 messages, the first in line %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 条消息，第一条在第 %2 行</translation></message>
   <message><source>%1 more line is not a message.</source>
     <translation>另有 %1 行不是消息。</translation></message>
   <message><source>%1 more lines are not messages.</source>
@@ -14187,7 +14195,7 @@
   <message><source>%1 refuses messages older than %2 (message.timestamp.before.max.ms).</source>
     <translation>%1 拒绝超过 %2 的旧消息（message.timestamp.before.max.ms）。</translation></message>
   <message><source>%1 tombstones delete nothing, because Samsa found no such keys with a value in %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 条墓碑消息不会删除任何内容，因为 Samsa 在 %2 中未找到这些键的值。</translation></message>
   <message><source>%1 was deleted and created again since sending began. Start over under a new name (--id), or forget this task in Running tasks</source>
     <translation>发送开始后，%1 已被删除并重新创建。请使用新名称从头开始（--id），或在“运行中的任务”中放弃此任务</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
@@ -14221,13 +14229,13 @@
   <message><source>%1, versions %2 to %3</source>
     <translation>%1，版本 %2 至 %3</translation></message>
   <message><source>%1, written %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，写入于 %2</translation></message>
   <message><source>%1. If the target or this login cannot use transactions, send without them (--without-transactions).</source>
     <translation>%1。如果目标或此登录身份无法使用事务，请不使用事务发送（--without-transactions）。</translation></message>
   <message><source>%1. To send each line as it is, read the file as lines (--lines)</source>
     <translation>%1。要原样发送每一行，请按行读取文件（--lines）</translation></message>
   <message><source>%1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：%2</translation></message>
   <message><source>%1: %2.</source>
     <translation>%1：%2。</translation></message>
   <message><source>%1; up to %2 may have arrived twice</source>
@@ -14239,7 +14247,7 @@
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>有单元格以引号开头却未以引号结尾。请给整个单元格加引号，并将其中的引号写两次。</translation></message>
   <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>死信主题，或您要查看其死信的主题。</translation></message>
   <message><source>A header has no “key”.</source>
     <translation>有消息头缺少“key”。</translation></message>
   <message><source>A header has “%1” twice.</source>
@@ -14249,17 +14257,19 @@
   <message><source>A header is not valid JSON.</source>
     <translation>有消息头不是有效的 JSON。</translation></message>
   <message><source>A letter counts as sent back only if Samsa sent it from this computer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只有 Samsa 从本机发送的死信才算作已发回。</translation></message>
   <message><source>A long number was moved and rounded. Use a tool that keeps all digits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有一个长数字被移动并舍入。请使用能保留所有数位的工具。</translation></message>
   <message><source>A message can land in a different partition than earlier ones with its key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息可能与同键的早期消息落入不同分区。</translation></message>
   <message><source>A row begins with “Total”. It is sent like the others.</source>
     <translation>有一行以“Total”开头。它将与其他行一样发送。</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
     <translation>表格无法标记墓碑消息。空值或“null”会作为文本发送，不会删除任何键。</translation></message>
   <message><source>A tombstone deletes its key's value in %1 (%2).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>一条墓碑消息将删除其键在 %1 中的值（%2）。</translation></message>
+  <message><source>A tombstone is sent once for each place in which its key may have a value, so consumers receive some of them more than once.</source>
+    <translation>墓碑消息会向其键可能有值的每个位置各发送一次，因此消费者会多次收到其中一些。</translation></message>
   <message><source>A transaction is open in %1. Sending ends where the transaction begins and leaves out everything written to the same partition since, by any producer (up to %2 in all).</source>
     <translation>%1 中有未完成的事务。发送将在该事务开始处结束，此后任何生产者写入同一分区的内容都不会发送（总计最多 %2）。</translation></message>
   <message><source>An apostrophe before a number or a formula, as in '01067, only keeps it as text in a spreadsheet. It is not sent.</source>
@@ -14267,11 +14277,11 @@
   <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
     <translation>此次发送由较早版本的 Samsa 开始，其选定的偏移量将沿用。时间戳乱序时，可能遗漏该时间范围内的消息，或包含范围外的消息。</translation></message>
   <message><source>An example of each cause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每种原因的示例</translation></message>
   <message><source>An offset cannot be negative.</source>
     <translation>偏移量不能为负数。</translation></message>
   <message><source>At least %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>至少 %1</translation></message>
   <message><source>At most %1 message</source>
     <translation>最多 %1 条消息</translation></message>
   <message><source>At most %1 messages</source>
@@ -14279,13 +14289,13 @@
   <message><source>Cannot be undone: individual messages cannot be deleted from a topic.</source>
     <translation>无法撤销：不能从主题中删除单条消息。</translation></message>
   <message><source>Cause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>原因</translation></message>
   <message><source>Cell %1 is in a column without a name. Put a value that contains the separator in quotes.</source>
     <translation>第 %1 个单元格所在的列没有名称。包含分隔符的值请加引号。</translation></message>
   <message><source>Checking timestamps: %1 of at most %2</source>
     <translation>正在检查时间戳：%1 / 最多 %2</translation></message>
   <message><source>Comparing dead letters: %1 of at most %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在比较死信：已比较 %1 条，最多 %2 条</translation></message>
   <message><source>Continues replay %1, which was interrupted after %2.</source>
     <translation>继续重放 %1，该重放在 %2 后中断。</translation></message>
   <message><source>Copied %1 to %2</source>
@@ -14297,35 +14307,35 @@
   <message><source>Copy the schemas and rewrite the IDs (--copy-schemas), or keep the IDs as they are (--keep-schema-ids).</source>
     <translation>请复制 Schema 并改写 ID（--copy-schemas），或保持 ID 不变（--keep-schema-ids）。</translation></message>
   <message><source>Count</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数量</translation></message>
   <message><source>Dead letters by cause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按原因分类的死信</translation></message>
   <message><source>Dead letters whose original was sent back before are left out (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已排除原始消息此前已发回的死信（%1）。</translation></message>
   <message><source>Dead-letter topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>死信主题</translation></message>
   <message><source>Each original is sent once. Dead letters that repeat the original of another are left out (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每条原始消息只发送一次。已排除原始消息与其他死信相同的死信（%1）。</translation></message>
   <message><source>Edits of “decodedKey” and “decodedValue” are encoded in each message's own format and schema (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>对“decodedKey”和“decodedValue”的修改将按各消息自身的格式和 Schema 编码（%1）。</translation></message>
   <message><source>Entries without a key or a partition are read as whole messages, so only their value field becomes the value. To send all their fields, read the entries as values (--values).</source>
     <translation>没有键或分区的条目会按完整消息读取，因此只有其 value 字段成为值。要发送所有字段，请将条目按值读取（--values）。</translation></message>
   <message><source>Error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>错误</translation></message>
   <message><source>Export with samsa search, kcat -J or the tool's JSON output instead</source>
     <translation>请改用 samsa search、kcat -J 或该工具的 JSON 输出来导出</translation></message>
   <message><source>Failed on it, and gets it again.</source>
     <translation>曾处理失败，将再次收到它。</translation></message>
   <message><source>Failed on some of these messages. It also gets the others again, if it reads their topics.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>处理其中部分消息时失败。如果该组也读取其余消息的主题，同样会再次收到那些消息。</translation></message>
   <message><source>Failed on them, and gets them again.</source>
     <translation>曾处理失败，将再次收到它们。</translation></message>
   <message><source>First</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最早</translation></message>
   <message><source>Give --key-separator or --key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请指定 --key-separator 或 --key。</translation></message>
   <message><source>Group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组</translation></message>
   <message><source>Groups</source>
     <translation>组</translation></message>
   <message><source>Headers must be JSON, or NAME=VALUE separated by semicolons.</source>
@@ -14339,7 +14349,7 @@
   <message><source>If a message cannot be masked, the copy stops before sending it.</source>
     <translation>如果某条消息无法脱敏，复制会在发送该消息之前停止。</translation></message>
   <message><source>If you choose a new name, all of this input is sent, including what has arrived before.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如果选择新名称，将发送此输入的全部内容，包括此前已送达的部分。</translation></message>
   <message><source>Import</source>
     <translation>导入</translation></message>
   <message><source>Import %1 into %2</source>
@@ -14375,7 +14385,7 @@
   <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or read the whole object as a value (--values).</source>
     <translation>这看起来像导出的消息，但 Samsa 不认识其字段“%1”。请删除该字段，或将整个对象按值读取（--values）。</translation></message>
   <message><source>It shows how many dead letters each cause has, and how many of them are open, which means not yet sent back. Without a topic, it lists the dead-letter topics.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示每种原因有多少条死信，以及其中有多少条待处理（即尚未发回）。不指定主题时，列出死信主题。</translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
     <translation>此前曾中断：最多 %1 条消息可能送达了两次。</translation></message>
   <message><source>It was interrupted before: up to %1 messages may have arrived twice.</source>
@@ -14384,8 +14394,8 @@
     <translation>此前限速为 %1，现在将不限速继续。</translation></message>
   <message><source>Its headers are not NAME:VALUE, separated by commas.</source>
     <translation>其消息头不是以逗号分隔的 NAME:VALUE。</translation></message>
-  <message><source>Its input is not kept, so only the very same input continues it.</source>
-    <translation type="unfinished"></translation></message>
+  <message><source>Its input is not kept, so it can be continued only with exactly the same input.</source>
+    <translation>其输入未被保存，因此只能用完全相同的输入继续。</translation></message>
   <message><source>JSON begins in line %1, but line %2 is not JSON: remove the text in front of the JSON</source>
     <translation>JSON 从第 %1 行开始，但第 %2 行不是 JSON：请删除 JSON 前面的文本</translation></message>
   <message><source>JSON messages</source>
@@ -14395,7 +14405,7 @@
   <message><source>JSON values</source>
     <translation>JSON 值</translation></message>
   <message><source>JSON values 1 to %1 arrived.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 1 至 %1 个 JSON 值已送达。</translation></message>
   <message><source>JSON values, one per line</source>
     <translation>JSON 值，每行一个</translation></message>
   <message><source>Kafka or one of its services keeps its own data in this topic, and may fail on other messages.</source>
@@ -14411,17 +14421,17 @@
   <message><source>Keys without a schema ID, such as plain text, would be sent as they are, and its consumers may fail on them.</source>
     <translation>没有 Schema ID 的键（如纯文本）将按原样发送，消费者可能因此出错。</translation></message>
   <message><source>Last</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最近</translation></message>
   <message><source>Line %1 was not sent: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 %1 行未发送：%2</translation></message>
   <message><source>Line %1: %2</source>
     <translation>第 %1 行：%2</translation></message>
   <message><source>Lines 1 to %1 arrived.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 1 至 %1 行已送达。</translation></message>
   <message><source>List dead letters by cause</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按原因列出死信</translation></message>
   <message><source>Long numbers were rounded in the decoded form, as jq 1.6 does (%1). They keep their original digits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>解码形式中的长数字已被舍入，jq 1.6 就会这样做（%1）。这些数字将保留原来的数位。</translation></message>
   <message><source>Masking %1 this way can make different keys equal. A compacted topic then keeps only one of them. A pseudonym avoids that.</source>
     <translation>以这种方式对 %1 脱敏可能使不同的键变得相同，压实主题届时只会保留其中之一。使用假名可以避免。</translation></message>
   <message><source>Matches %1 of %2 sampled keys; %3 matches %4.</source>
@@ -14429,25 +14439,25 @@
   <message><source>Matches all %1 sampled keys; %2 matches %3.</source>
     <translation>匹配抽样的全部 %1 个键；%2 匹配 %3 个。</translation></message>
   <message><source>Messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息</translation></message>
   <message><source>Messages of %1 without headers that name a failure: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中没有失败信息消息头的消息：%2。</translation></message>
   <message><source>Messages of aborted transactions are left out (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已排除已中止事务的消息（%1）。</translation></message>
   <message><source>Messages that arrived before that: %1.</source>
     <translation>此前已送达的消息：%1。</translation></message>
   <message><source>Messages that arrived before that: at least %1.</source>
     <translation>此前已送达的消息：至少 %1。</translation></message>
   <message><source>Messages whose transaction was still open during the export are left out, because it may have been aborted since (%1). Export them again when it has ended.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已排除导出时事务尚未结束的消息，因为该事务此后可能已中止（%1）。请在事务结束后重新导出。</translation></message>
   <message><source>Messages without a value are sent as tombstones. %1 may also have left out empty values.</source>
     <translation>没有值的消息将作为墓碑消息发送。%1 也可能略去了空值。</translation></message>
   <message><source>Messages without failure headers are left out (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已排除没有失败信息消息头的消息（%1）。</translation></message>
   <message><source>Messages without the field “%1” are sent without a key. Check its spelling.</source>
     <translation>没有字段“%1”的消息将不带键发送。请检查拼写。</translation></message>
   <message><source>No dead letter was found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到死信。</translation></message>
   <message><source>No group reads %1.</source>
     <translation>没有组读取 %1。</translation></message>
   <message><source>No known partitioner explains the %1 sampled keys; %2 matches %3.</source>
@@ -14457,33 +14467,33 @@
   <message><source>No sampled message has %1 (%2 were read). Check its spelling. If the field is only rare, add it to the source's masking rules.</source>
     <translation>抽样的消息中都没有 %1（已读取 %2 条）。请检查拼写。如果该字段只是很少出现，请将其加入源的脱敏规则。</translation></message>
   <message><source>No topic is named as a dead-letter topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从名称看，没有主题是死信主题。</translation></message>
   <message><source>No topic is named as the dead-letter topic of %1. If its dead letters go to a topic with another name, give that topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从名称看，没有主题是 %1 的死信主题。如果其死信写入其他名称的主题，请指定该主题。</translation></message>
   <message><source>None of the messages has %1.</source>
     <translation>这些消息中都没有 %1。</translation></message>
   <message><source>Nothing arrived.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有任何消息送达。</translation></message>
   <message><source>Of the %2 chosen offsets, only %1 will be sent. The others hold aborted messages or no message.</source>
     <translation>所选的 %2 个偏移量中只有 %1 个会被发送。其余的是已中止的消息或没有消息。</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量</translation></message>
   <message><source>One tombstone deletes nothing, because Samsa found no such key with a value in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有一条墓碑消息不会删除任何内容，因为 Samsa 在 %1 中未找到该键的值。</translation></message>
   <message><source>Only the first %1 schema IDs were checked.</source>
     <translation>只检查了前 %1 个 Schema ID。</translation></message>
   <message><source>Only topics with names such as orders.DLT or orders-dlq are listed. To see the causes in any topic: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只列出名称形如 orders.DLT 或 orders-dlq 的主题。查看任意主题中的原因：%1</translation></message>
   <message><source>Open</source>
-    <translation type="unfinished"></translation></message>
+    <translation>待处理</translation></message>
   <message><source>Open %1</source>
     <translation>打开 %1</translation></message>
   <message><source>Origin</source>
-    <translation type="unfinished"></translation></message>
+    <translation>出处</translation></message>
   <message><source>Other groups</source>
     <translation>其他组</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区</translation></message>
   <message><source>Reads %1, and gets it a second time.</source>
     <translation>读取 %1，将再次收到它。</translation></message>
   <message><source>Reads %1, and gets them a second time.</source>
@@ -14499,25 +14509,27 @@
   <message><source>Redpanda Console has reformatted some JSON, which changes spacing and can change large numbers. For the exact bytes, save the messages with “Include raw data”.</source>
     <translation>Redpanda Console 重新格式化了部分 JSON，这会改变空白，还可能改变大数。如需精确的字节，请勾选“Include raw data”保存消息。</translation></message>
   <message><source>Replay %1 of these dead letters is unfinished. Its last batch and the rest count as open and could arrive twice, so continue or forget it first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些死信的重放 %1 尚未完成。其最后一个批次和剩余部分算作待处理，可能重复送达，因此请先继续或放弃该重放。</translation></message>
   <message><source>Row %1 is taken as the header, although it has numbers.</source>
     <translation>第 %1 行虽含数字，仍被视为表头。</translation></message>
   <message><source>Row %1 is taken as the header, and the text above it is not sent.</source>
     <translation>第 %1 行被视为表头，其上方的文本不会发送。</translation></message>
   <message><source>Rows 1 to %1 arrived.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 1 至 %1 行已送达。</translation></message>
   <message><source>Samsa assumes murmur2, as in Java's producer. If you know the partitioner, choose it (--partitioner).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 假定使用 murmur2，与 Java 生产者相同。如果您知道所用的分区器，请选择该分区器（--partitioner）。</translation></message>
+  <message><source>Samsa can neither find the key of a tombstone in %1 nor tell which partitioner placed it. In the wrong partition, a tombstone deletes nothing, so give --partitioner or --partition if you know them.</source>
+    <translation>Samsa 既无法在 %1 中找到某条墓碑消息的键，也无法判断该键由哪个分区器分配。墓碑消息落入错误的分区时不会删除任何内容，因此如果您知道，请指定 --partitioner 或 --partition。</translation></message>
   <message><source>Samsa cannot decode “key” or “value” with the target's schemas (%1). It sends them as they are, so an edit of “decodedKey” or “decodedValue” would be lost.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法用目标的 Schema 解码“key”或“value”（%1）。二者将原样发送，因此对“decodedKey”或“decodedValue”的修改会丢失。</translation></message>
   <message><source>Samsa cannot query the registries of AWS Glue and Azure, so it could not check the messages' schema IDs.</source>
     <translation>Samsa 无法查询 AWS Glue 和 Azure 的 Registry，因此无法检查消息的 Schema ID。</translation></message>
   <message><source>Samsa cannot tell whether %1 is compacted. If it is not, a tombstone deletes nothing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法判断 %1 是否启用了压实。如果未启用，墓碑消息不会删除任何内容。</translation></message>
   <message><source>Samsa cannot tell whether the file is still the same: import it again</source>
     <translation>Samsa 无法判断文件是否未变：请重新导入</translation></message>
   <message><source>Samsa cannot write %1 from its decoded form.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法根据解码形式写出 %1。</translation></message>
   <message><source>Samsa compares at most %1 messages. Choose a shorter range</source>
     <translation>Samsa 最多比较 %1 条消息。请选择更短的范围</translation></message>
   <message><source>Samsa could not check schema ID %1 on the target: %2</source>
@@ -14533,15 +14545,15 @@
   <message><source>Samsa could not list them: %1.</source>
     <translation>Samsa 无法列出它们：%1。</translation></message>
   <message><source>Samsa could not look for the keys of tombstones in all of %1 (%2). A value in another partition or under another schema ID may stay.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 未能在整个 %1 中查找墓碑消息的键（%2）。位于其他分区或使用其他 Schema ID 的值可能会保留下来。</translation></message>
   <message><source>Samsa could not look for unfinished imports: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法查找未完成的导入：%1</translation></message>
   <message><source>Samsa could not read a sample of the messages, so their schemas and the partitions of their keys were not checked.</source>
     <translation>Samsa 无法读取消息样本，因此未检查其 Schema 和键所在的分区。</translation></message>
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
     <translation>Samsa 无法读取 %1 的最新消息（%2），因此假定其 Schema ID 位于数据之前。</translation></message>
   <message><source>Samsa knows only what it has sent back from this computer. What a colleague or another tool has sent back still counts as open.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 只知道自己从本机发回的内容。同事或其他工具发回的死信仍算作待处理。</translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
     <translation>请勾选“Include raw data”，重新将消息保存为 JSON。</translation></message>
   <message><source>Schema ID %1 (%2) has a different definition in the target's registry than in the source's. IDs are sent unchanged, so its consumers may misread these messages.</source>
@@ -14577,13 +14589,13 @@
   <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
     <translation>发送曾被中断。使用 isolation.level=read_uncommitted（Java 客户端的默认值）的消费者也会读取已中止的事务，因此可能重复看到部分消息。</translation></message>
   <message><source>Sent back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已发回</translation></message>
   <message><source>Sent messages from %1 again</source>
     <translation>已重新发送 %1 中的消息</translation></message>
   <message><source>Sent messages from %1 again, to %2</source>
     <translation>已将 %1 中的消息重新发送到 %2</translation></message>
   <message><source>Some dead letters (%1) do not name their original's partition and offset, so Samsa cannot tell whether they repeat one. They are all sent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分死信（%1）未标明原始消息的分区和偏移量，因此 Samsa 无法判断是否重复。这些死信将全部发送。</translation></message>
   <message><source>Some headers contain commas, which the console consumer also puts between headers. Check that they were split correctly.</source>
     <translation>部分消息头包含逗号，而控制台消费者也用逗号分隔消息头。请检查拆分是否正确。</translation></message>
   <message><source>Some keys or values (%1) seem to carry an ID of AWS Glue, Azure or Apicurio's own interface. Samsa cannot copy those schemas, so the IDs stay unchanged.</source>
@@ -14599,17 +14611,17 @@
   <message><source>Some messages may have arrived.</source>
     <translation>部分消息可能已送达。</translation></message>
   <message><source>Some of the next ones may have, too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其后的一部分也可能已送达。</translation></message>
   <message><source>Some of these have none.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其中部分消息没有键。</translation></message>
   <message><source>Some rows have fewer cells than the header. The missing cells are taken as empty.</source>
     <translation>部分行的单元格少于表头。缺少的单元格视为空。</translation></message>
   <message><source>Some values may be masked substitutes, and %1 is protected. If they come from Samsa's masked output, they would be stored in place of the real values. To repair messages and keep their real values, use samsa replay --set.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分值可能是脱敏后的替代值，而 %1 受保护。如果这些值来自 Samsa 的脱敏输出，就会取代真实值被存储。如需修复消息并保留其真实值，请使用 samsa replay --set。</translation></message>
   <message><source>Source and target are the same topic: its messages will be duplicated.</source>
     <translation>源和目标是同一个主题：其消息将被重复写入。</translation></message>
   <message><source>Stop reading after this many seconds.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>达到此秒数后停止读取。</translation></message>
   <message><source>That partitioner puts this key in partition %1.</source>
     <translation>该分区器会将此键放入分区 %1。</translation></message>
   <message><source>The client settings have enable.idempotence=false, so a retry may repeat messages or change their order, even without a crash.</source>
@@ -14619,9 +14631,9 @@
   <message><source>The consumer group %1, which failed on these messages, has no members: it will not read them until it runs again.</source>
     <translation>处理这些消息失败的消费者组 %1 没有成员：它再次运行之前不会读取这些消息。</translation></message>
   <message><source>The dead letters of %1 are masked, including their error texts.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的死信已脱敏，包括其错误文本。</translation></message>
   <message><source>The dead letters of %1 were read from %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的死信读取自 %2。</translation></message>
   <message><source>The exporting tool decoded it (%1), so the original bytes are not in the file.</source>
     <translation>导出工具已将其解码（%1），因此文件中没有原始字节。</translation></message>
   <message><source>The exporting tool decoded it with a schema, so the original bytes are not in the file. Export with samsa search, or with kcat -J without -s.</source>
@@ -14639,27 +14651,27 @@
   <message><source>The first %1 messages were checked. Sending stops if a later one cannot be changed.</source>
     <translation>已检查前 %1 条消息。如果之后有消息无法修改，发送将停止。</translation></message>
   <message><source>The first messages may have arrived.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最前面的消息可能已送达。</translation></message>
   <message><source>The group %1, which stored how far sending had come, could not be deleted. It disappears when its offsets expire.</source>
     <translation>无法删除保存发送进度的组 %1。其偏移量过期后，该组会消失。</translation></message>
   <message><source>The headers that describe the failure are left out. The dead letters stay in %1.</source>
     <translation>描述失败的消息头会被省略。死信仍保留在 %1 中。</translation></message>
-  <message><source>The import %1 from standard input into %2 is unfinished since %3.</source>
-    <translation type="unfinished"></translation></message>
+  <message><source>The import %1 from standard input into %2 has been unfinished since %3.</source>
+    <translation>从标准输入到 %2 的导入 %1 自 %3 起一直未完成。</translation></message>
   <message><source>The input ends in the middle of a line. If the program that wrote it was stopped early, the last message is cut and others are missing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>输入在一行的中间结束。如果写出该输入的程序被提前停止，则最后一条消息不完整，且还有消息缺失。</translation></message>
   <message><source>The key changes, but each message goes back to its original partition, where the new key may not belong.</source>
     <translation>键会改变，但每条消息仍会回到原分区，新键可能不属于该分区。</translation></message>
   <message><source>The key does not fit %1: %2</source>
     <translation>键不符合 %1：%2</translation></message>
   <message><source>The key of a tombstone has a value in another partition or under another schema ID, which stays in %1 (%2).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>某条墓碑消息的键在其他分区或其他 Schema ID 下有值，该值将保留在 %1 中（%2）。</translation></message>
   <message><source>The keys are masked but keep their partitions, so they will not be where a producer would put them.</source>
     <translation>键已脱敏但保留原分区，因此不会位于生产者会放置的位置。</translation></message>
   <message><source>The keys of %1 were placed by the %2 partitioner, but Samsa uses %3.</source>
     <translation>%1 的键由 %2 分区器分配，但 Samsa 使用 %3。</translation></message>
   <message><source>The keys of tombstones have %1 values in other partitions or under other schema IDs, which stay in %2 (partitions: %3).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>墓碑消息的键在其他分区或其他 Schema ID 下有 %1 个值，这些值将保留在 %2 中（分区：%3）。</translation></message>
   <message><source>The last header has no value.</source>
     <translation>最后一个消息头没有值。</translation></message>
   <message><source>The message at partition %1, offset %2 cannot be changed. A plan for it alone (--offsets %1:%2 --plan) says why.</source>
@@ -14669,7 +14681,7 @@
   <message><source>The message at partition %1, offset %2 has schema ID %3, which the source's registry does not know and which means another schema on the target.</source>
     <translation>分区 %1、偏移量 %2 处的消息带有 Schema ID %3，源端的 Registry 不认识该 ID，而它在目标上表示另一个 Schema。</translation></message>
   <message><source>The message at partition %1, offset %2 was not sent: %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1、偏移量 %2 处的消息未发送：%3</translation></message>
   <message><source>The message is withheld, because it could not be masked.</source>
     <translation>该消息无法脱敏，因此不予显示。</translation></message>
   <message><source>The messages appear to carry schema IDs, which are sent unchanged. Samsa knows no schema registry for the target, so it could not check what they mean there.</source>
@@ -14683,9 +14695,9 @@
   <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
     <translation>%1 中最新的值是二进制的：数字，或带 Schema 的短值。文本与它们不匹配，请为值选择 Subject 或 base64。</translation></message>
   <message><source>The originals of some dead letters (%1) were already sent back through other dead letters: they will be duplicated.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分死信（%1）的原始消息已通过其他死信发回，将出现重复。</translation></message>
   <message><source>The others did not.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其余的未送达。</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
     <translation>%1 的分区数为 %2，而源为 %3，因此只有键相同的消息之间能保持顺序。</translation></message>
   <message><source>The position saved on the target has expired, so the one saved on this machine was used.</source>
@@ -14733,13 +14745,13 @@
   <message><source>The value does not fit %1: %2</source>
     <translation>值不符合 %1：%2</translation></message>
   <message><source>There is no example.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有示例。</translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>可能还有更多，原因：%1。</translation></message>
   <message><source>This input repeats messages that have already arrived (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此输入包含已送达的消息（%1）。</translation></message>
   <message><source>This input starts a new import, which may repeat messages of an earlier one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此输入将开始新的导入，可能会重复之前导入的消息。</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>这既不是偏移量也不是时间。%1</translation></message>
   <message><source>This login may not use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
@@ -14750,10 +14762,10 @@
     <translation>时间戳不会保留：%1 会写入自己的时间戳（message.timestamp.type=LogAppendTime）。</translation></message>
   <message><source>To avoid that, copy the schemas too (--copy-schemas).</source>
     <translation>为避免这种情况，请同时复制 Schema（--copy-schemas）。</translation></message>
-  <message><source>To continue it, leave out the pipe and import %1 in place of the dash.</source>
-    <translation type="unfinished"></translation></message>
+  <message><source>To continue it, run samsa import with the file %1 instead of the pipe.</source>
+    <translation>如需继续，请用文件 %1 代替管道来运行 samsa import。</translation></message>
   <message><source>To delete a key wherever it is, use samsa send --tombstone without a partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如需删除某个键而不论其位于何处，请使用 samsa send --tombstone 且不指定分区。</translation></message>
   <message><source>To encode them, choose a subject (--encode).</source>
     <translation>如需编码，请选择 Subject（--encode）。</translation></message>
   <message><source>To follow it, choose that partitioner (--partitioner %1), or set partitioner=%2 in the target's client properties.</source>
@@ -14761,17 +14773,17 @@
   <message><source>To keep partitions, %1 needs %2; it has %3.</source>
     <translation>要保留分区，%1 需要 %2；现有 %3。</translation></message>
   <message><source>To send all of this input anyway, give it a new name (--id).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如仍要发送此输入的全部内容，请为其指定新名称（--id）。</translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>如仍要使用这些 ID 发送消息，请保留 ID（--keep-schema-ids）。</translation></message>
   <message><source>To send the open ones back (--cause TEXT chooses one cause): %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发回待处理的死信（--cause TEXT 可选择一种原因）：%1</translation></message>
   <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>墓碑消息将删除 %2 中的 %1 个值（分区：%3）。</translation></message>
   <message><source>Tombstones delete their keys in %1. Samsa looks for those keys while it sends, and then says what it has found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>墓碑消息将删除其在 %1 中的键。Samsa 会在发送时查找这些键，随后报告查找结果。</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
     <translation>“%2”的编码“%1”未知。请使用 base64，或省略此项。</translation></message>
   <message><source>Up to %1 of these messages had already been sent again by %2 (replay %3): they will be duplicated.</source>
@@ -14849,19 +14861,19 @@
   <message><source>comma-separated values</source>
     <translation>逗号分隔的值</translation></message>
   <message><source>continue import %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>继续导入 %1</translation></message>
   <message><source>continue replay %1</source>
     <translation>继续重放 %1</translation></message>
   <message><source>continue the replay</source>
     <translation>继续重放</translation></message>
   <message><source>copy %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制 %1</translation></message>
   <message><source>copy schemas</source>
     <translation>复制 Schema</translation></message>
   <message><source>create topic %1</source>
     <translation>创建主题 %1</translation></message>
   <message><source>deletes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除</translation></message>
   <message><source>dropped, except those that name a schema</source>
     <translation>丢弃，指明 Schema 的除外</translation></message>
   <message><source>duplicates</source>
@@ -14877,7 +14889,7 @@
   <message><source>format</source>
     <translation>格式</translation></message>
   <message><source>found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已找到</translation></message>
   <message><source>from</source>
     <translation>来源</translation></message>
   <message><source>from %1</source>
@@ -14897,27 +14909,25 @@
   <message><source>it began with another connection to the source, which gives other pseudonyms. Continue it with that connection, or forget it in Running tasks</source>
     <translation>它是通过另一个源连接开始的，该连接生成的假名不同。请用那个连接继续，或在“运行中的任务”中将其放弃</translation></message>
   <message><source>it began with other options. Leave them out, and it continues as it began</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该导入开始时使用了其他选项。去掉这些选项，即可按开始时的方式继续</translation></message>
   <message><source>it can be read only with print.timestamp=true and the default separators</source>
     <translation>只有使用 print.timestamp=true 和默认分隔符时才能读取</translation></message>
   <message><source>it ends in the middle of its %1</source>
     <translation>在其 %1 的中途结束</translation></message>
   <message><source>it has no key, and %1 is compacted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该消息没有键，而 %1 启用了压实</translation></message>
   <message><source>it has no partition %1; its last is %2</source>
     <translation>没有分区 %1；最后一个分区是 %2</translation></message>
   <message><source>it has not been planned</source>
     <translation>尚未生成计划</translation></message>
   <message><source>it has too many keys</source>
-    <translation type="unfinished"></translation></message>
-  <message><source>it is a tombstone, and Samsa can neither find its key in %1 (%2) nor tell which partitioner placed it. In another partition it would delete nothing, so give --partitioner or --partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键太多</translation></message>
   <message><source>it is too large to be read in full</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数据量太大，无法完整读取</translation></message>
   <message><source>it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该消息有 %1 字节，而 %2 最多接受 %3 字节（max.message.bytes）</translation></message>
   <message><source>it was not confirmed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>操作未获确认</translation></message>
   <message><source>it was started for another cluster or with other settings: start a new one</source>
     <translation>它是针对其他集群或使用其他配置启动的：请重新开始</translation></message>
   <message><source>it was stopped before anything was sent</source>
@@ -14931,7 +14941,7 @@
   <message><source>its lines look like keys followed by values, as kcat -K and kafkactl print them. %1</source>
     <translation>各行看起来是键后跟值，如同 kcat -K 和 kafkactl 的输出。%1</translation></message>
   <message><source>its older messages are only in remote storage</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其较早的消息只存在于远程存储中</translation></message>
   <message><source>its references are nested too deeply</source>
     <translation>其引用嵌套过深</translation></message>
   <message><source>its stored options are damaged, or a newer version of Samsa wrote them. Forget it in Running tasks and start a new one</source>
@@ -14941,7 +14951,7 @@
   <message><source>kcat could not decode it and left it out. Export with kcat -J without -s.</source>
     <translation>kcat 无法解码，已将其略去。请用不带 -s 的 kcat -J 导出。</translation></message>
   <message><source>keep the input in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将输入保存到 %1</translation></message>
   <message><source>kept</source>
     <translation>保留</translation></message>
   <message><source>kept, because the keys do not show which partitioner placed them</source>
@@ -14951,13 +14961,13 @@
   <message><source>keys</source>
     <translation>键</translation></message>
   <message><source>keys with schema ID %1 could not be decoded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法解码 Schema ID 为 %1 的键</translation></message>
   <message><source>leave out duplicates</source>
     <translation>略过重复消息</translation></message>
   <message><source>left out, by %1</source>
     <translation>按 %1 略过</translation></message>
   <message><source>line %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 %1 行</translation></message>
   <message><source>line %1 of %2</source>
     <translation>%2 的第 %1 行</translation></message>
   <message><source>lines left</source>
@@ -14965,7 +14975,7 @@
   <message><source>mask %1</source>
     <translation>对 %1 脱敏</translation></message>
   <message numerus="yes"><source>masking withholds %Ln dead letter(s) of %1</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 的 %Ln 条死信因脱敏而不予显示</numerusform></translation></message>
   <message><source>matching</source>
     <translation>匹配条件</translation></message>
   <message><source>messages</source>
@@ -14987,7 +14997,7 @@
   <message><source>new topic</source>
     <translation>新主题</translation></message>
   <message><source>no dead letter in that range has the cause “%1”. To list the causes, run: samsa topic dead-letters %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该范围内没有原因为“%1”的死信。如需列出原因，请运行：samsa topic dead-letters %2</translation></message>
   <message><source>no line names the columns of this table, or its rows do not have as many cells as that line</source>
     <translation>没有任何一行给出此表格的列名，或各行的单元格数与该行不同</translation></message>
   <message><source>no message in that range matches</source>
@@ -14997,7 +15007,7 @@
   <message><source>none that could be named, but the bytes differ</source>
     <translation>无法指出具体字段，但字节不同</translation></message>
   <message><source>not found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到</translation></message>
   <message><source>nothing</source>
     <translation>无内容</translation></message>
   <message><source>offset %1</source>
@@ -15009,13 +15019,13 @@
   <message><source>on this %1 plan, the target has to be called %2</source>
     <translation>在此 %1 套餐中，目标必须命名为 %2</translation></message>
   <message><source>only the first %1 dead letters of %2 were compared with those that were sent back</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只将 %2 的前 %1 条死信与已发回的死信进行了比较</translation></message>
   <message><source>original</source>
     <translation>原始消息</translation></message>
   <message><source>partition %1 at offset %2: %3. Messages that the source has since deleted cannot be sent.</source>
     <translation>分区 %1，偏移量 %2：%3。源端此后已删除的消息无法发送。</translation></message>
   <message><source>partition %1 of %2 was not read to its end (%3)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 的分区 %1 未读到末尾（%3）</translation></message>
   <message><source>partition %1, offset %2</source>
     <translation>分区 %1，偏移量 %2</translation></message>
   <message><source>partition %1: %2</source>
@@ -15033,7 +15043,7 @@
   <message><source>read the source's masking rules</source>
     <translation>读取源的脱敏规则</translation></message>
   <message><source>reading it takes too long</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取耗时过长</translation></message>
   <message><source>register</source>
     <translation>注册</translation></message>
   <message><source>register a schema under %1</source>
@@ -15055,13 +15065,13 @@
   <message><source>size</source>
     <translation>大小</translation></message>
   <message><source>some of its messages are damaged</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其部分消息已损坏</translation></message>
   <message><source>speed</source>
     <translation>速度</translation></message>
   <message><source>start it with samsa replay, samsa import or the Copy page</source>
     <translation>请通过 samsa replay、samsa import 或“复制”页面启动</translation></message>
   <message><source>stays</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保留</translation></message>
   <message><source>stopped</source>
     <translation>已停止</translation></message>
   <message><source>stopped after %1; it can be continued</source>
@@ -15093,7 +15103,7 @@
   <message><source>the key of a header</source>
     <translation>消息头的键</translation></message>
   <message><source>the message at partition %1, offset %2 is a dead letter of a masked topic, and the plan did not announce masked messages. If you continue the copy, it masks them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1、偏移量 %2 处的消息是已脱敏主题的死信，而计划中未说明会有脱敏消息。如果继续复制，这类消息将被脱敏</translation></message>
   <message><source>the messages were not read</source>
     <translation>消息未被读取</translation></message>
   <message><source>the offsets of %1 cannot be read</source>
@@ -15143,11 +15153,11 @@
   <message><source>this looks like kafkactl's YAML or kaf's text output. Export with kafkactl -o json or kaf --output json-each-row instead</source>
     <translation>这看起来是 kafkactl 的 YAML 或 kaf 的文本输出。请改用 kafkactl -o json 或 kaf --output json-each-row 导出</translation></message>
   <message><source>this name belongs to an import with other input or options.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此名称属于另一个输入或选项不同的导入。</translation></message>
   <message><source>this name belongs to another replay, from %1 to %2: choose a new name</source>
     <translation>此名称属于另一个从 %1 到 %2 的重放：请选择新名称</translation></message>
   <message><source>this name belongs to another replay, which sends the dead letters in %1 back to their original topics: choose a new name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此名称属于另一个重放，该重放将 %1 中的死信发回其原始主题：请选择新名称</translation></message>
   <message><source>timestamps</source>
     <translation>时间戳</translation></message>
   <message><source>to</source>
@@ -15159,7 +15169,7 @@
   <message><source>unknown</source>
     <translation>未知</translation></message>
   <message><source>unknown error</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知错误</translation></message>
   <message><source>value schema</source>
     <translation>值 Schema</translation></message>
   <message><source>write PARTITION:OFFSET or PARTITION:FIRST-LAST, for example 0:5-9,2:17</source>
@@ -15177,19 +15187,19 @@
   <message><source>“%1” is not valid JSON.</source>
     <translation>“%1”不是有效的 JSON。</translation></message>
   <message><source>“%1” matches %2 causes, and the dead letters of all of them are sent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“%1”匹配 %2 种原因，这些原因的死信都将发送。</translation></message>
   <message><source>“%1” must be a string.</source>
     <translation>“%1”必须是字符串。</translation></message>
   <message><source>“%1” must be a whole number.</source>
     <translation>“%1”必须是整数。</translation></message>
   <message><source>“decodedKey” cannot be encoded: %1</source>
-    <translation type="unfinished"></translation></message>
-  <message><source>“decodedKey” or “decodedValue” differs from “key” or “value” (%1), and Samsa cannot tell which was edited. To send the decoded form, ask for it (--use-decoded). To send “key” and “value”, remove the decoded fields.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法编码“decodedKey”：%1</translation></message>
+  <message><source>“decodedKey” or “decodedValue” differs from “key” or “value” (%1), and Samsa cannot tell which was edited. To send the decoded form, ask for it (--use-decoded). To send “key” and “value”, remove the decoded fields, as jq -c 'del(.decodedKey, .decodedValue)' does.</source>
+    <translation>“decodedKey”或“decodedValue”与“key”或“value”不一致（%1），Samsa 无法判断修改的是哪一个。如需发送解码形式，请明确指定（--use-decoded）。如需发送“key”和“value”，请移除解码字段，例如使用 jq -c 'del(.decodedKey, .decodedValue)'。</translation></message>
   <message><source>“decodedKey” or “decodedValue” differs from “key” or “value” (%1). Samsa sends “key” and “value”. If you edited the decoded form, ask for it instead (--use-decoded).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“decodedKey”或“decodedValue”与“key”或“value”不一致（%1）。Samsa 将发送“key”和“value”。如果您修改的是解码形式，请指定改为发送解码形式（--use-decoded）。</translation></message>
   <message><source>“decodedValue” cannot be encoded: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法编码“decodedValue”：%1</translation></message>
   <message><source>“headers” is not valid JSON.</source>
     <translation>“headers”不是有效的 JSON。</translation></message>
   <message><source>“headers” must be a list of objects with “key” and “value”, or an object of names and values.</source>
@@ -15203,7 +15213,7 @@
   <message><source>“timestamp” must be a number of milliseconds since 1970, or a time like 2026-01-31T14:05:00Z.</source>
     <translation>“timestamp”必须是自 1970 年起的毫秒数，或形如 2026-01-31T14:05:00Z 的时间。</translation></message>
   <message><source>“transaction” must be committed, aborted or open.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“transaction”必须是 committed、aborted 或 open。</translation></message>
 </context>
 <context>
   <name>ReplayCard</name>
@@ -15585,7 +15595,7 @@
   <message><source>Timestamp</source>
     <translation>时间戳</translation></message>
   <message><source>Transaction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>事务</translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
@@ -15626,7 +15636,7 @@
   <message><source>No results in local data</source>
     <translation>本地数据中没有结果</translation></message>
   <message><source>No results in the messages that could be searched</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可搜索的消息中没有结果</translation></message>
   <message><source>No results so far</source>
     <translation>暂无结果</translation></message>
   <message><source>Paused before remote storage.</source>
@@ -15654,7 +15664,7 @@
   <message><source>The search failed: %1</source>
     <translation>搜索失败：%1</translation></message>
   <message numerus="yes"><source>The search has %n more gap(s).</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>搜索还有 %n 处缺漏。</numerusform></translation></message>
   <message><source>The search is incomplete.</source>
     <translation>搜索不完整。</translation></message>
   <message><source>The search stopped before the end of %1.</source>
@@ -16631,7 +16641,7 @@
 <context>
   <name>SkipMessage</name>
   <message><source>%1 has no message at offset %2, which is a transaction marker or was removed by compaction. The group's next message is at offset %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 在偏移量 %2 处没有消息，该位置是事务标记，或消息已被压实移除。该组的下一条消息位于偏移量 %3</translation></message>
   <message><source>%1 holds secrets of Kafka Connect, so skip the message without a copy</source>
     <translation>%1 包含 Kafka Connect 的机密，因此请直接跳过该消息，不要拷贝</translation></message>
   <message><source>%1 is not named like a dead-letter topic, and its consumers will get the copy.</source>
@@ -16663,7 +16673,7 @@
   <message><source>Skipped a message for %1</source>
     <translation>已为 %1 跳过一条消息</translation></message>
   <message><source>The aborted messages from offset %1 on are passed too. A consumer with read_uncommitted, which is Java's default, receives them, and may be stuck on offset %1 instead.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从偏移量 %1 起的已中止消息也会被跳过。使用 read_uncommitted（Java 的默认值）的消费者会收到这些消息，因此实际上可能卡在偏移量 %1 处。</translation></message>
   <message><source>The copy stays in %1.</source>
     <translation>拷贝仍保留在 %1 中。</translation></message>
   <message><source>The group has no offset in this partition yet. It will read every later message, whatever its auto.offset.reset says.</source>
@@ -16671,7 +16681,7 @@
   <message><source>The group.</source>
     <translation>组。</translation></message>
   <message><source>The message belongs to an aborted or open transaction, so only a consumer with read_uncommitted can be stuck on it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该消息属于已中止或未结束的事务，因此只有使用 read_uncommitted 的消费者才会卡在这条消息上。</translation></message>
   <message><source>The message is copied to %1 first, from where it can be sent back.</source>
     <translation>该消息会先拷贝到 %1，之后可以从那里发回。</translation></message>
   <message><source>The message stays in %1, and other groups still read it.</source>
@@ -16697,7 +16707,7 @@
   <message><source>names that begin with an underscore are for internal topics; choose another topic</source>
     <translation>以下划线开头的名称用于内部主题；请选择其他主题</translation></message>
   <message><source>no message waits for the group in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中没有等待该组读取的消息</translation></message>
   <message><source>on this cluster, the topic has to be called %1</source>
     <translation>在此集群上，该主题必须命名为 %1</translation></message>
   <message><source>partition %1 of %2, at offset %3</source>
@@ -16717,7 +16727,7 @@
   <message><source>the group would get stuck on the copy; choose another topic, such as %1.DLT</source>
     <translation>该组会卡在拷贝上；请选择其他主题，例如 %1.DLT</translation></message>
   <message><source>the group's next message in %1 is at offset %2, or at offset %3 if it reads only committed messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组在 %1 中的下一条消息位于偏移量 %2；如果只读取已提交的消息，则位于偏移量 %3</translation></message>
   <message><source>the group's next message in %1 is at offset %2; to skip several messages, reset its offsets instead</source>
     <translation>该组在 %1 中的下一条消息位于偏移量 %2；要跳过多条消息，请改为重置其偏移量</translation></message>
   <message><source>the masking rules are unknown: %1</source>
@@ -16727,7 +16737,7 @@
   <message><source>the message at offset %1 was deleted, and %2 now begins at %3</source>
     <translation>偏移量 %1 处的消息已被删除，%2 现在从 %3 开始</translation></message>
   <message><source>the message belongs to an aborted or open transaction, and a copy would count as committed; skip it without a copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该消息属于已中止或未结束的事务，而其拷贝会被视为已提交；请直接跳过，不要保留拷贝</translation></message>
   <message><source>the partition and the offset must be whole numbers, 0 or more</source>
     <translation>分区和偏移量必须是不小于 0 的整数</translation></message>
   <message><source>there is no partition %1</source>
@@ -16778,7 +16788,7 @@
   <message><source>%1 is compared as text because the other side is text, so '10' is less than '9'. To compare it by value, as ORDER BY does, write CAST(%1 AS DECIMAL).</source>
     <translation>由于另一侧是文本，%1 按文本比较，因此 '10' 小于 '9'。要像 ORDER BY 那样按数值比较，请写成 CAST(%1 AS DECIMAL)。</translation></message>
   <message><source>%1 is neither in GROUP BY nor inside an aggregate, so its value comes from an arbitrary one of the combined rows.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 既不在 GROUP BY 中，也不在聚合函数内，因此其值取自被合并各行中的任意一行。</translation></message>
   <message><source>%1 is neither true nor false. Compare it with a value</source>
     <translation>%1 既不是 true 也不是 false。请将其与某个值比较</translation></message>
   <message><source>%1 is not a path. Write it like $.lines[0].sku</source>
@@ -18039,7 +18049,7 @@
   <message><source>not a text file</source>
     <translation>不是文本文件</translation></message>
   <message><source>offsets also count the markers of transactions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量也计入事务标记</translation></message>
   <message><source>only the first %1 groups are listed</source>
     <translation>只列出前 %1 个组</translation></message>
   <message><source>read %1</source>
@@ -18473,7 +18483,7 @@
   <message><source>The group.</source>
     <translation>组。</translation></message>
   <message><source>The login needs the AlterConfigs operation on the topic. If Samsa is closed or killed meanwhile, the topic may keep the settings of the purge; they delete nothing.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>登录身份需要对该主题的 AlterConfigs 操作权限。如果 Samsa 在此期间被关闭或强制终止，主题可能保留清除期间的配置；这些配置不会删除任何内容。</translation></message>
   <message><source>The messages that are only in remote storage will be permanently deleted.</source>
     <translation>仅存在于远程存储中的消息将被永久删除。</translation></message>
   <message><source>The name of the new topic.</source>
@@ -18621,15 +18631,15 @@
   <message><source>in %1, %2</source>
     <translation>在 %1 中，%2</translation></message>
   <message><source>it already has %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该主题已有 %1</translation></message>
   <message><source>it applies to one topic, and cannot be combined with --before</source>
     <translation>只适用于单个主题，且不能与 --before 同时使用</translation></message>
   <message><source>it must be at least 1; leave it out for the broker's default</source>
     <translation>必须至少为 1；省略则使用 Broker 的默认值</translation></message>
   <message><source>it now begins at %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该主题现在始于%1</translation></message>
   <message><source>it was interrupted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>操作被中断</translation></message>
   <message><source>line %1 is not NAME=VALUE</source>
     <translation>第 %1 行不是 NAME=VALUE 形式</translation></message>
   <message><source>no answer</source>
@@ -18649,7 +18659,7 @@
   <message><source>nothing yet</source>
     <translation>暂无</translation></message>
   <message><source>offset %1 in partition %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %2 的偏移量 %1</translation></message>
   <message><source>partition %1 could not be read (%2)</source>
     <translation>无法读取分区 %1（%2）</translation></message>
   <message><source>partition %1 ends at offset %2</source>
@@ -18805,7 +18815,7 @@
   <message><source>Last seen in %1</source>
     <translation>最后出现于 %1</translation></message>
   <message><source>Masked: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已脱敏：%1</translation></message>
   <message><source>No consumer is running. %1</source>
     <translation>没有正在运行的消费者。%1</translation></message>
   <message><source>No message with this ID was found</source>
@@ -19767,7 +19777,7 @@
   <message><source>settings of %1</source>
     <translation>%1 的配置</translation></message>
   <message><source>share groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>共享组</translation></message>
   <message><source>sizes on disk</source>
     <translation>磁盘占用</translation></message>
   <message><source>ssl.truststore.location in sasl.jaas.config</source>
@@ -19829,7 +19839,7 @@
 <context>
   <name>models::Reason</name>
   <message><source>${%1} has no value; set that variable for the command, or write the value itself</source>
-    <translation type="unfinished"></translation></message>
+    <translation>${%1} 没有值；请为该命令设置此变量，或直接写出值</translation></message>
   <message><source>%1 (at byte %2 of %3)</source>
     <translation>%1（位于第 %2 字节，共 %3 字节）</translation></message>
   <message><source>%1 (close the program that holds it, or check its permissions)</source>
@@ -19841,7 +19851,7 @@
   <message><source>%1 (reported by %2)</source>
     <translation>%1（报告方：%2）</translation></message>
   <message><source>%1 and %2 differ; keep only one of them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 与 %2 不一致；请只保留其中一个</translation></message>
   <message><source>%1 and %2 may be the same account of Confluent Cloud. Name all accounts by their IDs, as samsa acl list shows them</source>
     <translation>%1 和 %2 可能是同一个 Confluent Cloud 账号。请按 samsa acl list 显示的 ID 指定所有账号</translation></message>
   <message><source>%1 at byte %2</source>
@@ -19903,7 +19913,7 @@
   <message><source>%1 is not an address of this machine; available addresses: %2</source>
     <translation>%1 不是本机的地址；可用地址：%2</translation></message>
   <message><source>%1 is not used: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未使用 %1：%2。</translation></message>
   <message><source>%1 must be %2, not "%3".</source>
     <translation>配置 %1 必须是%2，不能是“%3”。</translation></message>
   <message><source>%1 must be %2.</source>
@@ -19939,7 +19949,7 @@
   <message><source>%1; run `gcloud auth application-default login` again</source>
     <translation>%1；请重新运行 `gcloud auth application-default login`</translation></message>
   <message><source>%1; the cluster keeps its ports</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1；集群的端口保持不变</translation></message>
   <message><source>'%1' is not a cipher suite</source>
     <translation>“%1”不是密码套件</translation></message>
   <message><source>'%1' is not a security protocol</source>
@@ -20013,15 +20023,15 @@
   <message><source>The listener %1 needs a certificate: either ssl.keystore.location, a PEM file with key and certificates, or ssl.keystore.certificate.chain with ssl.keystore.key.</source>
     <translation>监听器 %1 需要证书：请设置 ssl.keystore.location（包含密钥和证书的 PEM 文件），或同时设置 ssl.keystore.certificate.chain 和 ssl.keystore.key。</translation></message>
   <message><source>The login comes from %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>登录身份来自 %1。</translation></message>
   <message><source>The other nodes are running.</source>
     <translation>其他节点正在运行。</translation></message>
   <message><source>The setting %1 is given twice; keep one of the two lines.</source>
     <translation>配置 %1 出现了两次；请只保留其中一行。</translation></message>
   <message><source>The settings are those of the profile %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些配置来自 Profile %1。</translation></message>
   <message><source>The value of %1 ends before its #. If the rest belongs to it, add quotes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的值在 # 之前结束。如果其余部分也属于该值，请加上引号。</translation></message>
   <message><source>There is no per-listener setting %1.</source>
     <translation>没有针对单个监听器的配置 %1。</translation></message>
   <message><source>There is no setting %1.</source>
@@ -20029,15 +20039,19 @@
   <message><source>There is no setting %1. Did you mean %2?</source>
     <translation>没有配置 %1。是否要输入 %2？</translation></message>
   <message><source>These values come from the environment: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>以下值来自环境变量：%1。</translation></message>
   <message><source>Value must be at least %1</source>
     <translation>值不得小于 %1</translation></message>
   <message><source>Value must be between %1 and %2 or equal to -1</source>
     <translation>值必须介于 %1 和 %2 之间，或等于 -1</translation></message>
   <message><source>Value must be no more than %1</source>
     <translation>值不得大于 %1</translation></message>
+  <message><source>Warning: %1 has no setting that Samsa uses.</source>
+    <translation>警告：%1 中没有 Samsa 使用的配置。</translation></message>
   <message><source>Warning: %1 turns off certificate verification (enable.ssl.certificate.verification), so anyone on the network can pose as a broker. Name the cluster's CA in ssl.ca.location instead.</source>
     <translation>警告：%1 关闭了证书验证（enable.ssl.certificate.verification），网络上的任何人都可以冒充 Broker。请改为在 ssl.ca.location 中指定集群的 CA。</translation></message>
+  <message><source>Warning: Samsa does not use these settings of %1: %2.</source>
+    <translation>警告：Samsa 不使用 %1 中的以下配置：%2。</translation></message>
   <message><source>a %1 of %2 bytes does not fit into the message</source>
     <translation>消息容纳不下 %2 字节的“%1”类型字段</translation></message>
   <message><source>a Google login is sent only to *.managedkafka.*.cloud.goog, over SASL_SSL with verified certificates and without ssl.ca.pem</source>
@@ -20289,7 +20303,7 @@
   <message><source>its master password was changed in another window: unlock it again</source>
     <translation>其主密码已在另一个窗口中更改：请重新解锁</translation></message>
   <message><source>its placeholders refer to each other, or are too many</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其占位符相互引用，或数量过多</translation></message>
   <message><source>its timestamp is 0, which the client library would replace with the current time</source>
     <translation>其时间戳为 0，客户端库会将其替换为当前时间</translation></message>
   <message><source>killed</source>
@@ -20303,7 +20317,7 @@
   <message><source>line %1 has a \u without four hexadecimal digits after it; write a backslash as \\</source>
     <translation>第 %1 行的 \u 后面没有四位十六进制数字；反斜杠请写作 \\</translation></message>
   <message><source>line %1 has more than HOST:PORT,...; a comment starts with #</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 %1 行含有 HOST:PORT,... 以外的内容；注释应以 # 开头</translation></message>
   <message><source>list %1: %2</source>
     <translation>列出 %1：%2</translation></message>
   <message><source>listen on %1: %2</source>
@@ -20355,7 +20369,7 @@
   <message><source>node %1 cannot start: %2. Run 'samsa cluster up %3' with a different --listen, or with '--listen localhost' to listen on this machine only</source>
     <translation>节点 %1 无法启动：%2。请换一个 --listen 运行“samsa cluster up %3”，或使用“--listen localhost”仅在本机监听</translation></message>
   <message><source>node %1 cannot start: %2. Stop that program (find it with 'ss -ltnp sport = :%3'), or move the stopped cluster to free ports with 'samsa cluster up %4 --port 0', which keeps its data</source>
-    <translation type="unfinished"></translation></message>
+    <translation>节点 %1 无法启动：%2。请停止该程序（可用“ss -ltnp sport = :%3”查找），或用“samsa cluster up %4 --port 0”让已停止的集群改用空闲端口，其数据保持不变</translation></message>
   <message><source>node %1 is not %2: it is %3</source>
     <translation>节点 %1 的状态不是“%2”，而是“%3”</translation></message>
   <message><source>node %1 was not started: %2</source>
@@ -20387,7 +20401,7 @@
   <message><source>only librdkafka supports the setting %1</source>
     <translation>只有 librdkafka 支持配置 %1</translation></message>
   <message><source>only the application can read its classpath; write the path of the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只有应用程序自身能读取其 classpath；请写出文件的路径</translation></message>
   <message><source>open %1: %2</source>
     <translation>打开 %1：%2</translation></message>
   <message><source>out of memory</source>
@@ -20397,7 +20411,7 @@
   <message><source>paused</source>
     <translation>已暂停</translation></message>
   <message><source>port %1 belongs to the cluster's schema registry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>端口 %1 属于该集群的 Schema Registry</translation></message>
   <message><source>port %1 is in use by another program</source>
     <translation>端口 %1 已被其他程序占用</translation></message>
   <message><source>port %1 leaves no room for the other brokers' ports</source>
@@ -20515,11 +20529,11 @@
   <message><source>the client ID is missing</source>
     <translation>缺少客户端 ID</translation></message>
   <message><source>the cluster '%1' cannot move to other ports, because it sets %2; change the ports in that setting instead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群“%1”无法改用其他端口，因为设置了 %2；请改为修改该配置中的端口</translation></message>
   <message><source>the cluster '%1' cannot move to other ports, because its dynamic quorum stores the controllers' addresses</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群“%1”无法改用其他端口，因为其动态仲裁存储了控制器的地址</translation></message>
   <message><source>the cluster '%1' cannot move to other ports, because its snapshot '%2' has a dynamic quorum, which stores the controllers' addresses; delete that snapshot first</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群“%1”无法改用其他端口，因为其快照“%2”使用动态仲裁，其中存储了控制器的地址；请先删除该快照</translation></message>
   <message><source>the cluster '%1' exists and %2; remove it with 'samsa cluster down %1 --delete', or choose another name</source>
     <translation>集群“%1”已存在（%2）；请用“samsa cluster down %1 --delete”将其删除，或选择其他名称</translation></message>
   <message><source>the cluster '%1' exists and has %2 brokers, not %3; 'samsa cluster add %1' adds one, 'samsa cluster down %1 --delete' removes the cluster</source>
@@ -20533,7 +20547,7 @@
   <message><source>the cluster '%1' is running with different settings; run 'samsa cluster down %1' first</source>
     <translation>集群“%1”正以不同的配置运行；请先运行“samsa cluster down %1”</translation></message>
   <message><source>the cluster '%1' is running, and its first port is %2; to move it, run 'samsa cluster down %1' first, which keeps its data</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群“%1”正在运行，其第一个端口是 %2；如需改用其他端口，请先运行“samsa cluster down %1”，其数据保持不变</translation></message>
   <message><source>the cluster '%1' is running; run 'samsa cluster down %1' first</source>
     <translation>集群“%1”正在运行；请先运行“samsa cluster down %1”</translation></message>
   <message><source>the cluster '%1' runs Apache Kafka: raise its feature levels with Kafka's own 'bin/kafka-features.sh --bootstrap-server %2 upgrade'</source>
@@ -20568,6 +20582,8 @@
     <translation>集群“%1”的功能级别未提升：%2</translation></message>
   <message><source>the file has been modified</source>
     <translation>文件已被修改</translation></message>
+  <message><source>the file has no Kafka settings for %1, only for %2</source>
+    <translation>文件中没有 %1 的 Kafka 配置，只有 %2 的</translation></message>
   <message><source>the file is damaged or truncated</source>
     <translation>文件已损坏或被截断</translation></message>
   <message><source>the file is truncated</source>
@@ -20587,7 +20603,7 @@
   <message><source>the listener %1 already exists; choose a different name</source>
     <translation>监听器 %1 已存在；请选择其他名称</translation></message>
   <message><source>the listener %1 cannot move, because port %2 is forwarded to its port %3; give it other ports with --listen</source>
-    <translation type="unfinished"></translation></message>
+    <translation>监听器 %1 无法改用其他端口，因为端口 %2 被转发到其端口 %3；请用 --listen 为其指定其他端口</translation></message>
   <message><source>the login did not finish</source>
     <translation>登录未完成</translation></message>
   <message><source>the login module is not followed by 'required'</source>
@@ -20615,7 +20631,7 @@
   <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
     <translation>配置文件 %1 没有自己的密钥，而可用于获取密钥的 AWS 命令行工具未安装</translation></message>
   <message><source>the profiles %1 connect differently; name one in this variable for the command, or remove the others from the text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Profile %1 的连接方式各不相同；请在运行命令时通过此变量指定其中一个，或从文本中移除其余的</translation></message>
   <message><source>the provider returned %1</source>
     <translation>服务商返回了 %1</translation></message>
   <message><source>the proxy could not reach it</source>
@@ -20631,7 +20647,7 @@
   <message><source>the proxy's rules forbid this server</source>
     <translation>代理的规则禁止访问此服务器</translation></message>
   <message><source>the quotes in line %1 do not match</source>
-    <translation type="unfinished"></translation></message>
+    <translation>第 %1 行的引号不匹配</translation></message>
   <message><source>the realm's Kerberos servers are not responding</source>
     <translation>该领域的 Kerberos 服务器无响应</translation></message>
   <message><source>the response is too large</source>
@@ -20669,11 +20685,11 @@
   <message><source>the value is too large to be shown as JSON</source>
     <translation>值过大，无法显示为 JSON</translation></message>
   <message><source>the value is too long</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值过长</translation></message>
   <message><source>the vault is locked</source>
     <translation>保险库已锁定</translation></message>
   <message><source>there is a login, but no protocol for it; add a line such as KAFKA_SECURITY_PROTOCOL=SASL_SSL</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有登录身份，但未指定相应的协议；请添加一行，例如 KAFKA_SECURITY_PROTOCOL=SASL_SSL</translation></message>
   <message><source>there is no block of free ports from %1 to %2; specify a port with --port</source>
     <translation>%1 到 %2 之间没有连续的空闲端口；请用 --port 指定端口</translation></message>
   <message><source>there is no cluster named '%1'; 'samsa cluster list' shows existing clusters, 'samsa cluster up %1' creates one</source>
@@ -20693,7 +20709,7 @@
   <message><source>there is no vault</source>
     <translation>没有保险库</translation></message>
   <message><source>these belong to different clusters; keep only the variables of one</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些变量属于不同的集群；请只保留一个集群的变量</translation></message>
   <message><source>these messages have been deleted</source>
     <translation>这些消息已被删除</translation></message>
   <message><source>these messages have since been deleted</source>
@@ -20709,7 +20725,7 @@
   <message><source>this file is too large to be a vault</source>
     <translation>此文件过大，不可能是保险库</translation></message>
   <message><source>this file with the login cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取这个包含登录身份的文件</translation></message>
   <message><source>this is not a PKCS#12 key store; convert a Java key store with: keytool -importkeystore -deststoretype PKCS12</source>
     <translation>这不是 PKCS#12 密钥库；Java 密钥库可用以下命令转换：keytool -importkeystore -deststoretype PKCS12</translation></message>
   <message><source>this is not a PKCS#12 store: %1</source>
@@ -23828,7 +23844,7 @@
   <message><source>Paste anything</source>
     <translation>粘贴任意内容</translation></message>
   <message><source>Paste anything: an address, a connection string, or a client.properties, application.yml or .env file. You can also drop a file here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可粘贴任意内容：地址、连接字符串，或 client.properties、application.yml、.env 文件。也可以将文件拖放到此处。</translation></message>
 </context>
 <context>
   <name>ui::connections::PemField</name>
@@ -24812,7 +24828,7 @@
   <message><source>a point in time</source>
     <translation>某个时间点</translation></message>
   <message><source>all topics in which the group has offsets</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组有偏移量的所有主题</translation></message>
   <message><source>an offset, the same for each partition</source>
     <translation>某个偏移量，各分区相同</translation></message>
   <message numerus="yes"><source>and %n more</source>
@@ -26104,7 +26120,7 @@
   <message><source>The folder with libs/. Empty: Samsa's own brokers.</source>
     <translation>含 libs/ 的文件夹。留空则使用 Samsa 自带的 Broker。</translation></message>
   <message><source>The other brokers use the next ports. The cluster keeps its ports unless you move it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其他 Broker 依次使用后续端口。除非您更改，集群的端口保持不变。</translation></message>
   <message><source>Use 1 to 64 letters, digits, “.”, “_” and “-”. Do not start with “.” or “-”.</source>
     <translation>请使用 1 到 64 个字母、数字、“.”、“_”和“-”，且不要以“.”或“-”开头。</translation></message>
   <message><source>automatic</source>
@@ -26951,8 +26967,6 @@
     <translation>此字段已脱敏。请显示原始值后再查找，或将该值输入查询。</translation></message>
   <message><source>This field is masked. Show the originals to follow its value.</source>
     <translation>此字段已脱敏。请先显示原始值，再追踪它。</translation></message>
-  <message><source>This is a dead letter of a masked topic. Choose Show originals first</source>
-    <translation type="unfinished"></translation></message>
   <message><source>This key is masked. Show the originals to see its history.</source>
     <translation>此键已脱敏。显示原始值后可查看其历史。</translation></message>
   <message><source>This key is too long to search for.</source>
