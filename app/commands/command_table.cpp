@@ -11,6 +11,7 @@
 #include "app/common/terminal.h"
 #include "app/common/text.h"
 #include "app/mcp/server.h"
+#include "embedded-broker/platform/terminal.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
 
@@ -41,12 +42,22 @@ models::Result<int> runMcp(const Parsed& parsed) {
 }
 
 /// The parser has refused these for a change. What a reader prints may still be piped into one.
-void warnOfEmptyValues(const Syntax& syntax, const Parsed& parsed) {
-    for (const auto& option : syntax.options)
-        if (const QString& name = option.parameter.name; !option.parameter.required &&
-                                                         parsed.own.texts(name).contains(QString()) &&
-                                                         !common::mayBeEmpty(syntax.command, name))
-            common::printToStderr(Text::tr("%1 is empty, so it might not narrow the result").arg(option.displayName()));
+models::Result<void> checkEmptyValues(const Syntax& syntax, const Parsed& parsed) {
+    for (const auto& option : syntax.options) {
+        const QString& name = option.parameter.name;
+        if (option.parameter.required || !parsed.own.texts(name).contains(QString()) ||
+            common::mayBeEmpty(syntax.command, name))
+            continue;
+        if (common::widensMessages(syntax.command, name) && !platform::isTerminal(platform::kStandardOutput))
+            return models::fail(models::ErrorCode::Invalid, {},
+                                Text::tr("%1 is empty, so every message would match; to get all messages, leave it out")
+                                    .arg(option.displayName()));
+        const bool isFilter = name == u"text" || name == u"regex" || name == u"where";
+        common::printToStderr((isFilter ? Text::tr("%1 is empty, so every message matches")
+                                        : Text::tr("%1 is empty, so it might not narrow the result"))
+                                  .arg(option.displayName()));
+    }
+    return {};
 }
 
 } // namespace
@@ -89,7 +100,8 @@ int runWords(const Syntax& syntax, const QByteArrayList& words,
     if (!parsed.problem.isEmpty())
         return print(
             {ErrorCode::Invalid, {}, Text::tr("%1; see 'samsa %2 --help'").arg(parsed.problem, syntax.command)}, {});
-    warnOfEmptyValues(syntax, parsed);
+    if (const auto checked = checkEmptyValues(syntax, parsed); !checked)
+        return print(checked.error(), {});
     const auto ended = run(parsed);
     if (ended)
         return *ended;

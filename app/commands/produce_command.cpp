@@ -18,6 +18,7 @@
 #include "models/operations/shell_text.h"
 
 #include <QDir>
+#include <QRegularExpression>
 #include <QTemporaryFile>
 
 namespace app::commands {
@@ -30,40 +31,55 @@ using models::compose::Remainder;
 using models::compose::SendMessages;
 
 constexpr qsizetype kLineRangesShown = 20;
+constexpr int kChecksumDigits = 8, kChecksumBase = 16;
 
 void printProduceWarning(const QString& warning) {
     common::printToStderr(Text::tr("warning: %1").arg(warning));
 }
 
-models::Result<NumberRanges> wantedLinesOf(const Parsed& parsed) {
-    if (!parsed.has("only-lines"))
-        return NumberRanges::from(1);
-    const QString list = parsed.text("only-lines");
-    if (!list.startsWith(u'@'))
-        return NumberRanges::parse(list);
-    QFile file(list.sliced(1));
-    if (!file.open(QIODevice::ReadOnly))
-        return models::fail(models::ErrorCode::Invalid, file.fileName(), file.errorString());
-    return NumberRanges::parse(QString::fromUtf8(file.readAll()));
+/// Reads the value of --only-lines: a list that may end with @CHECKSUM, or @FILE with such a list.
+models::Result<void> readWantedLines(QString list, LineFeed::Options& options) {
+    if (list.startsWith(u'@')) {
+        QFile file(list.sliced(1));
+        if (!file.open(QIODevice::ReadOnly))
+            return models::fail(models::ErrorCode::Invalid, file.fileName(), file.errorString());
+        list = QString::fromUtf8(file.readAll());
+    }
+    static const QRegularExpression ending(uR"(@([0-9a-f]{8})\s*$)"_s);
+    if (const auto match = ending.match(list); match.hasMatch()) {
+        options.checksum = match.captured(1).toUInt(nullptr, kChecksumBase);
+        list.truncate(match.capturedStart());
+    }
+    options.wanted = TRY(NumberRanges::parse(list));
+    return {};
+}
+
+/// The list with the checksum of the lines that it passes over, if there are any and they are known.
+QString checkedList(const LineFeed& lines, const NumberRanges& wanted) {
+    const auto checksum = wanted.lastStart() > 1 ? lines.checksumFor(wanted) : std::nullopt;
+    return checksum ? wanted.text() + u"@%1"_s.arg(*checksum, kChecksumDigits, kChecksumBase, QChar(u'0'))
+                    : wanted.text();
 }
 
 /// The value of --only-lines that sends the rest. A long list is written to a file.
-QString remainderArgument(const Remainder& left) {
-    const NumberRanges all = left.all();
+QString remainderArgument(const LineFeed& lines) {
+    const Remainder& left = lines.remainder();
+    const QString list = checkedList(lines, lines.linesToContinue());
     if (std::max(left.notSent.rangeCount(), left.unknown.rangeCount()) <= kLineRangesShown)
-        return all.text();
-    const QByteArray text = u"# These lines did not arrive.\n%1\n# These lines may have arrived.\n%2\n"_s
-                                .arg(left.notSent.text(), left.unknown.text())
+        return list;
+    const QByteArray text = u"# These lines did not arrive: %1\n# These lines may have arrived: %2\n%3\n"_s
+                                .arg(left.notSent.text(), left.unknown.text(), list)
                                 .toUtf8();
     QTemporaryFile file(QDir::temp().filePath(u"samsa-lines-XXXXXX.txt"_s));
     if (!file.open() || file.write(text) != text.size() || !file.flush())
-        return all.text();
+        return list;
     file.setAutoRemove(false);
     return u'@' + file.fileName();
 }
 
 /// Says which lines are missing, and how to send them.
-void printRemainder(const Remainder& left) {
+void printRemainder(const LineFeed& lines) {
+    const Remainder& left = lines.remainder();
     const NumberRanges all = left.all();
     if (all.isEmpty())
         return;
@@ -72,16 +88,19 @@ void printRemainder(const Remainder& left) {
     if (!left.unknown.isEmpty())
         common::printToStderr(
             Text::tr("lines that may or may not have arrived: %1").arg(left.unknown.text(kLineRangesShown)));
-    const QString option = models::operations::shellLine({u"--only-lines"_s, remainderArgument(left)});
-    common::printToStderr(
-        Text::tr("no other line is missing; to continue, give the same input again with %1").arg(option));
+    const QString option = models::operations::shellLine({u"--only-lines"_s, remainderArgument(lines)});
+    const bool wantedAll = lines.options().checksum || lines.options().wanted.text() == NumberRanges::from(1).text();
+    common::printToStderr((wantedAll
+                               ? Text::tr("all other lines arrived; to continue, give the same input again with %1")
+                               : Text::tr("to continue, give the same input again with %1"))
+                              .arg(option));
     if (!left.unknown.isEmpty())
         common::printToStderr(Text::tr("that also sends the lines that may have arrived, so they may be stored twice"));
     if (left.hasHoles)
         common::printToStderr(
             Text::tr("the missing lines then come after later lines with the same key; if the order matters more "
-                     "than duplicates, use --only-lines %1-")
-                .arg(all.first()));
+                     "than duplicates, use --only-lines %1")
+                .arg(checkedList(lines, NumberRanges::from(all.first()))));
 }
 
 /// An open range, such as 40-, may begin right after the last line. Other missing lines suggest a different input.
@@ -111,8 +130,9 @@ models::Result<LineFeed::Options> lineOptionsOf(const Parsed& parsed, QStringLis
     LineFeed::Options options{.headers = TRY(models::compose::headersOf(parsed.own, warnings)),
                               .compression = parsed.text("compression"),
                               .takesAnyText = parsed.has("format"),
-                              .wanted = TRY(wantedLinesOf(parsed)),
                               .listener = {.warn = printProduceWarning}};
+    if (parsed.has("only-lines"))
+        TRY(readWantedLines(parsed.text("only-lines"), options));
     // Lines that are typed come from the same terminal as an answer would.
     if (!parsed.builtIn.flag(u"yes"_s) && !platform::isTerminal(platform::kStandardInput))
         options.listener.agrees = common::continuesAfterWarnings;
@@ -197,9 +217,12 @@ Syntax produceSyntax() {
         .alias("--reader-property");
     for (const auto& parameter : models::compose::schemaParameters(false) + models::compose::schemaParameters(true))
         syntax.addParameter(parameter);
-    syntax.add("--only-lines LIST", "Send only these lines, such as 5-9,12,40-, to continue after a failure. @FILE "
-                                    "reads the list from a file.");
-    syntax.add("--allow-masked", "Send masked input even if the cluster is marked production or read-only.");
+    syntax.add("--only-lines LIST", "Send only these lines, such as 5-9,12,40-, to continue after a failure. A "
+                                    "checksum at its end makes sure that the input is the same. @FILE reads the list "
+                                    "from a file.");
+    syntax.add(
+        "--allow-masked",
+        "Send masked input even if the cluster is marked production or read-only, or if its keys may be pseudonyms.");
     return withCommonOptions(syntax, true);
 }
 
@@ -230,6 +253,8 @@ models::Result<int> runProduce(const Parsed& parsed) {
     }();
     for (const auto& note : std::as_const(change.lines->notes))
         common::printToStderr(note);
+    if (change.control->stopping())
+        common::printToStderr(Text::tr("interrupted after line %1").arg(change.lines->confirmedLines()));
     const qint64 acknowledged = change.control->progress().tally.sent;
     const bool isComplete = applied && change.lines->hasEnded() && !change.control->stopping();
     if (isComplete)
@@ -245,11 +270,11 @@ models::Result<int> runProduce(const Parsed& parsed) {
     if (!applied) {
         const int code = printError(applied.error(), parsed.json(), document);
         if (acknowledged > 0 || !left.unknown.isEmpty())
-            printRemainder(left);
+            printRemainder(*change.lines);
         return change.control->stopping() ? kInterrupted : code;
     }
     if (acknowledged > 0)
-        printRemainder(left);
+        printRemainder(*change.lines);
     return printOutput(parsed.json() ? jsonText(document) : models::changes::outcomeText(plan, *applied) + u'\n',
                        isComplete ? kOk : kInterrupted);
 }

@@ -226,7 +226,7 @@ void printReport(const replay::Report& report) {
         format::rate(static_cast<double>(report.sentNow) / seconds)));
     if (!report.finished && report.tally.repeatedMax == 0)
         return;
-    printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived once in this replay"_qs
+    printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived exactly once"_qs
                : report.tally.repeatedMax > 0
                    ? u"none is missing; up to %1 may have arrived twice"_qs.arg(format::count(report.tally.repeatedMax))
                    : u"none is missing, none was sent twice"_qs);
@@ -281,7 +281,7 @@ public:
             return pipeline.plan(change);
         }();
         if (!planned && planned.error().code == ErrorCode::NotFound && findsNothingOpen()) {
-            const QString nothing = u"no dead letter in that range of %1 is open"_s.arg(order.sourceTopic);
+            const QString nothing = u"there is no open dead letter to send from %1"_s.arg(order.sourceTopic);
             printLines(nothing);
             m_outcome = {{u"nothingToDo"_s, nothing}, {u"sent"_s, 0}, {u"repeatedMax"_s, 0}};
             return kOk;

@@ -23,7 +23,7 @@ void keepPipedInput(replay::ReplayContext& context, bool isQuiet) {
                 kept.error().toString()));
     else if (!isQuiet)
         common::printToStderr(
-            u"until all has arrived, the input is kept in %1"_s.arg(context.store.inputPath(prepared.order.id)));
+            u"until everything has arrived, the input is kept in %1"_s.arg(context.store.inputPath(prepared.order.id)));
 }
 
 UnfinishedImport settleImport(replay::ReplayContext& context, const models::operations::ClusterInfo& target,

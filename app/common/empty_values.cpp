@@ -38,6 +38,12 @@ bool mayBeEmpty(const QString& command, const QString& parameter) {
     });
 }
 
+bool widensMessages(const QString& command, const QString& parameter) {
+    // `search` needs a filter, so an empty text or regular expression is how it is asked for all messages.
+    return (isListed("consume,search", command) && isListed("where,partition,from,until", parameter)) ||
+           (command == u"consume" && isListed("text,regex", parameter));
+}
+
 bool isEmptyValue(const QString& value, bool isList) {
     return isList ? std::ranges::all_of(value, [](QChar each) { return each == u',' || each.isSpace(); })
                   : value.isEmpty();

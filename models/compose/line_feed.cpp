@@ -9,6 +9,7 @@
 #include "models/serdes/json_reader.h"
 
 #include <QDateTime>
+#include <algorithm>
 #include <cstring>
 
 namespace models::compose {
@@ -44,6 +45,17 @@ bool isUnfinishedJson(std::string_view text) {
 bool beginsLongerJson(std::string_view line, std::string_view rest) {
     const bool isContinued = !rest.empty() && std::string_view(" \t\",]}").contains(rest.front());
     return isLoneBracket(line) || (isContinued && isUnfinishedJson(line));
+}
+
+bool endsWithNull(std::string_view value, std::string_view separator, std::string_view marker) {
+    return value.ends_with(marker) && value.substr(0, value.size() - marker.size()).ends_with(separator);
+}
+
+/// Removes the first line from `text`, and returns its share of a checksum.
+quint32 takeLineHash(std::string_view& text) {
+    const auto line = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
+    return static_cast<quint32>(std::hash<std::string_view>()(line));
 }
 
 } // namespace
@@ -109,10 +121,47 @@ Result<bool> LineFeed::fill(std::chrono::milliseconds wait) {
     return true;
 }
 
+std::optional<quint32> LineFeed::checksumFor(const NumberRanges& wanted) const {
+    quint32 checksum = m_confirmedChecksum;
+    auto rest = std::string_view(m_buffer).substr(m_confirmed);
+    for (qint64 line = m_confirmedLines + 1; line < wanted.lastStart(); ++line) {
+        if (m_isClosed ? rest.empty() : !rest.contains('\n'))
+            return std::nullopt;
+        const quint32 hash = takeLineHash(rest);
+        checksum += wanted.contains(line) ? 0 : hash;
+    }
+    return checksum;
+}
+
+Result<bool> LineFeed::verifyInput(std::chrono::milliseconds wait) {
+    const auto checksum = checksumFor(m_options.wanted);
+    if (!checksum && !m_isClosed) {
+        TRY(fill(wait));
+        return false;
+    }
+    if (checksum != m_options.checksum) {
+        notes.append(
+            Text::tr("The output of samsa consume can differ from run to run. If it does no harm to send lines "
+                     "twice, as with tombstones, leave out --only-lines. Otherwise compare the input with the "
+                     "topic. Next time, save the input to a file first, or use 'samsa import -', which keeps "
+                     "a pipe's input."));
+        return fail(ErrorCode::Refused, {},
+                    Text::tr("the input has changed, so the lines that --only-lines passes over are not those that "
+                             "were sent before"));
+    }
+    m_awaitsChecksum = false;
+    return true;
+}
+
 Result<bool> LineFeed::next(client::Record& record, std::chrono::milliseconds wait, replay::ReplayControl& control) {
     constexpr int kStepsMax = 1000; // The caller gets its turn even if only empty lines come.
     constexpr std::chrono::milliseconds kSignalDelay{50};
     for (int step = 0; step < kStepsMax && !hasEnded(); ++step) {
+        if (m_awaitsChecksum && (m_line + 1 >= m_options.wanted.first() || isDrained())) {
+            if (control.stopping() || !TRY(verifyInput(wait)))
+                return false;
+            continue;
+        }
         m_scanned = std::min(m_buffer.find('\n', m_scanned), m_buffer.size());
         m_lineStart = m_at;
         const bool isWhole = m_scanned < m_buffer.size();
@@ -204,6 +253,13 @@ Result<void> LineFeed::parse(std::string_view line, client::Record& record) {
         const auto at = line.find(separator);
         if (at == std::string_view::npos)
             return refuse(Text::tr("it does not have the key separator"));
+        const auto endsLine = [&](const QByteArray& marker) {
+            return endsWithNull(line.substr(at + separator.size()), separator, replay::viewOfBytes(marker));
+        };
+        if (!m_options.takesAnyText && std::ranges::any_of(m_options.nullMarkers, endsLine))
+            return refuse(Text::tr("it looks like a tombstone whose key contains the separator, and would overwrite "
+                                   "another key. Choose a separator that no key contains. To split each line at its "
+                                   "first separator, add --format text"));
         TRY(store(line.substr(0, at), m_isKeyBase64, record.key));
         line.remove_prefix(at + separator.size());
     } else if (m_options.key) {
@@ -228,17 +284,25 @@ std::unexpected<Error> LineFeed::refuse(const QString& why, ErrorCode code, int 
 }
 
 void LineFeed::confirm() {
+    for (auto lines = std::string_view(m_buffer).substr(m_confirmed, m_at - m_confirmed); !lines.empty();)
+        m_confirmedChecksum += takeLineHash(lines);
     m_confirmed = m_at;
     m_confirmedLines = m_line;
 }
 
-void LineFeed::finish(const Remainder& lost, qint64 uncertain) {
+void LineFeed::finish(const Remainder& lost, qint64 uncertain, bool wasInterrupted) {
     const NumberRanges all = lost.all();
-    m_confirmedLines = all.isEmpty() ? m_line : all.first() - 1;
+    m_linesBeforeLoss = all.isEmpty() ? m_line : all.first() - 1;
     m_uncertain = uncertain;
     m_remainder = lost;
-    if (!hasEnded())
+    if (!hasEnded() || wasInterrupted)
         m_remainder.notSent.add(m_options.wanted.startingAt(m_line + 1));
+}
+
+NumberRanges LineFeed::linesToContinue() const {
+    NumberRanges lines = m_remainder.all();
+    lines.add(m_options.wanted.startingAt(m_line + 1));
+    return lines;
 }
 
 void LineFeed::rewind() {

@@ -21,6 +21,8 @@ public:
         bool takesAnyText = false; ///< Whether exported messages and pieces of JSON are sent instead of being refused.
         QStringList words = {};    ///< The same as options of the command, without the content of messages.
         NumberRanges wanted = NumberRanges::from(1); ///< Other lines are passed over.
+        /// If it is set, nothing is sent unless checksumFor(wanted) gives the same.
+        std::optional<quint32> checksum = {};
         sending::Listener listener = {};
     };
     /// It blocks, and behaves like read(2). A thread of its own calls it, and may outlive the feed.
@@ -40,16 +42,22 @@ public:
     /// Goes back to the first line that is not confirmed.
     void rewind();
     /// Ends the sending. `lost` are the lines that were handed over, but not acknowledged.
-    void finish(const Remainder& lost, qint64 uncertain);
+    /// After an interrupt, the input may have been cut short, so its end does not count.
+    void finish(const Remainder& lost, qint64 uncertain, bool wasInterrupted);
 
     [[nodiscard]] const Options& options() const { return m_options; }
-    [[nodiscard]] bool hasEnded() const { return m_isClosed && m_at == m_buffer.size(); }
+    [[nodiscard]] bool hasEnded() const { return isDrained() && !m_awaitsChecksum; }
     /// Whether a line has said that it was exported with masks.
     [[nodiscard]] bool hasMasks() const { return m_hasMasks; }
     /// No line up to this one is missing.
-    [[nodiscard]] qint64 confirmedLines() const { return m_confirmedLines; }
+    [[nodiscard]] qint64 confirmedLines() const { return m_linesBeforeLoss.value_or(m_confirmedLines); }
     /// The wanted lines that have not arrived, including those that were never read.
     [[nodiscard]] const Remainder& remainder() const { return m_remainder; }
+    /// The lines that another run has to send. They include those that a longer input would have after this one's end.
+    [[nodiscard]] NumberRanges linesToContinue() const;
+    /// Identifies the lines that `wanted` passes over before its last range, whatever their order. It is empty if they
+    /// have not all been read. No wanted line may be confirmed yet.
+    [[nodiscard]] std::optional<quint32> checksumFor(const NumberRanges& wanted) const;
     /// How many messages may have arrived without being acknowledged.
     [[nodiscard]] qint64 uncertain() const { return m_uncertain; }
 
@@ -57,6 +65,9 @@ public:
 
 private:
     struct Inbox;
+    [[nodiscard]] bool isDrained() const { return m_isClosed && m_at == m_buffer.size(); }
+    /// Returns false if it has to wait for more of the input.
+    Result<bool> verifyInput(std::chrono::milliseconds wait);
     Result<bool> fill(std::chrono::milliseconds wait);
     Result<void> checkFirstLine(std::string_view line);
     Result<void> checkWholeJson(std::string_view line);
@@ -72,6 +83,9 @@ private:
     std::size_t m_confirmed = 0, m_lineStart = 0;
     std::size_t m_at = 0, m_scanned = 0; ///< The next line begins at the first, and has no end before the second.
     qint64 m_line = 0, m_confirmedLines = 0;
+    std::optional<qint64> m_linesBeforeLoss;
+    quint32 m_confirmedChecksum = 0; ///< Of all confirmed lines.
+    bool m_awaitsChecksum = m_options.checksum.has_value();
     Remainder m_remainder{.notSent = m_options.wanted};
     qint64 m_uncertain = 0;
     bool m_isClosed = false, m_hasMasks = false;

@@ -26,6 +26,8 @@ public:
     [[nodiscard]] qsizetype rangeCount() const { return m_ranges.size(); }
     /// The lowest number. The set must not be empty.
     [[nodiscard]] qint64 first() const { return m_ranges.first().first; }
+    /// Where the last range begins. The set must not be empty.
+    [[nodiscard]] qint64 lastStart() const { return m_ranges.last().first; }
     /// With more than `rangesMax` ranges, the text ends with an ellipsis.
     [[nodiscard]] QString text(qsizetype rangesMax = INT32_MAX) const;
 

@@ -67,7 +67,8 @@ Preview previewDraft(const Draft& draft, const Destination& destination, int row
          ++number) {
         client::Record record;
         const auto failed = composer.compose(number, record);
-        if (record.partition < 0 && !(failed && failed->ofKey))
+        const bool followsKey = !failed && record.key && !record.value && destination.profile.mayBeCompacted();
+        if (record.partition < 0 && !(failed && failed->ofKey) && !followsKey)
             record.partition =
                 destination.partitionerFor(draft).partitionOf(record.key, destination.profile.partitionCount);
         PreviewRow row{number + 1, {composer.shown(true), false, failed && failed->ofKey}, record.partition};

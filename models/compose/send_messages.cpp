@@ -7,6 +7,7 @@
 #include "models/compose/send_run.h"
 #include "models/compose/text.h"
 #include "models/sending/admission.h"
+#include "models/sending/dead_letter_check.h"
 #include "models/store/database.h"
 #include "models/topics/topic_plans.h"
 
@@ -139,6 +140,11 @@ sending::Transfer transferOf(const SendMessages& change, operations::Context& co
     return transfer;
 }
 
+void warnOfDeadLetters(const QList<client::Header>& headers, const QString& topic, operations::Plan& plan) {
+    if (const QString warning = sending::deadLetterWarning(headers, topic); !warning.isEmpty())
+        plan.warnings.append(warning);
+}
+
 /// Sets the change's admission.
 Result<void> admitDraft(SendMessages& change, const MessageSample& sample, const QString& what,
                         operations::Context& context, operations::Plan& plan) {
@@ -179,6 +185,10 @@ Result<void> planDraft(SendMessages& change, const QString& what, operations::Co
     plan.consequences.append(count == 1 ? Text::tr("All consumers of the topic will receive it.")
                                         : Text::tr("All consumers of the topic will receive them."));
     TRY(admitDraft(change, sample, what, context, plan));
+    if (change.admission->hasFoundKeys() && change.admission->transfer().target.isCompacted())
+        plan.headline = (count == 1 ? Text::tr("The key's value will be deleted from %1.")
+                                    : Text::tr("The values of these keys will be deleted from %1."))
+                            .arg(draft.topic);
 
     plan.title = count == 1 ? Text::tr("Send message to %1").arg(draft.topic)
                             : Text::tr("Send %1 to %2").arg(topics::messagesText(count), draft.topic);
@@ -190,6 +200,8 @@ Result<void> planDraft(SendMessages& change, const QString& what, operations::Co
         plan.lines.append({Text::tr("based on"), {}, change.basedOn});
     if (change.original)
         replay::describeOriginal(*change.original, sample.first, context.cluster(), plan);
+    else
+        warnOfDeadLetters(sample.first.headers, draft.topic, plan);
     if (change.sentBefore)
         plan.warnings.append(Text::tr("It has already been sent again. Sending it once more creates a duplicate."));
     if (!sample.unchecked.isEmpty())
@@ -209,6 +221,8 @@ Result<void> planLines(SendMessages& change, const QString& what, operations::Co
     auto& messages = transfer.messages;
     messages.count = 1;
     ++(draft.key.format == PartFormat::Null ? messages.keyless : messages.keyed);
+    messages.tombstones = transfer.target.isCompacted() && !change.lines->options().nullMarkers.isEmpty() ? 1 : 0;
+    warnOfDeadLetters(change.lines->options().headers, draft.topic, plan);
     for (const bool ofKey : {false, true}) {
         const PartFormat format = draft.part(ofKey).format;
         const bool hasSubject = !transfer.target.part(ofKey).subject.isEmpty();

@@ -67,6 +67,9 @@ public:
         return uncertain;
     }
 
+    /// Whether the producer has rejected a line that the sender had already placed.
+    [[nodiscard]] bool hasFailedToQueue() const { return m_hasFailedToQueue; }
+
 private:
     using Clock = std::chrono::steady_clock;
     // A portion fits the producer's queue, so queueing never waits.
@@ -124,6 +127,7 @@ private:
         auto queued = lines.hasMasks() ? m_sender.admitMasked() : Result<void>();
         if (queued)
             queued = m_sender.send(m_record, m_change.draft.partition, {}, {});
+        m_hasFailedToQueue = !queued && !m_sender.hasRefused();
         if (!queued)
             return lines.refuse(queued.error().why, queued.error().code, queued.error().kafkaCode);
         return true;
@@ -178,6 +182,7 @@ private:
     replay::Progress m_progress;
     const Clock::time_point m_start = Clock::now();
     qint64 m_queued = 0, m_queuedBytes = 0;
+    bool m_hasFailedToQueue = false;
     std::vector<qint64> m_numbers; ///< Of the queued lines or messages.
 };
 
@@ -269,15 +274,16 @@ Result<QString> runSend(const SendMessages& change, const client::ApprovedPlan& 
                               ? topics::messagesText(sent)
                               : Text::tr("%1 of %2").arg(format::count(sent), topics::messagesText(draft.count));
     if (change.lines) {
-        change.lines->finish(left, uncertain);
-        // A tombstone deletes its key only if it has arrived.
-        if (done || (left.all().isEmpty() && sender.hasRefused()))
-            change.lines->notes += sender.notes() + sender.keyNotes();
+        change.lines->finish(left, uncertain, control.stopping());
+        const QStringList keyNotes = sender.keyNotes();
+        if (!keyNotes.isEmpty() && (!left.all().isEmpty() || portions->hasFailedToQueue()))
+            change.lines->notes << Text::tr("The following holds only for the tombstones whose lines have arrived.");
+        change.lines->notes += sender.notes() + keyNotes;
     }
     if (done) {
-        const QString outcome = (change.lines ? change.lines->hasEnded() : sent == draft.count)
-                                    ? topics::messagesText(sent)
-                                    : Text::tr("stopped after %1 had arrived").arg(share);
+        const bool isComplete = change.lines ? change.lines->hasEnded() && !control.stopping() : sent == draft.count;
+        const QString outcome =
+            isComplete ? topics::messagesText(sent) : Text::tr("stopped after %1 had arrived").arg(share);
         const QString report =
             wasIdempotent || sent == 0
                 ? outcome

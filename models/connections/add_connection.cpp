@@ -204,7 +204,7 @@ Result<operations::Plan> AddConnection::plan(operations::Context& context) const
     }
     if (profile.opensReadOnly()) {
         plan.consequences.append(Text::tr("Changes to its cluster are refused until it is unlocked by this name."));
-        plan.undoText = Text::tr("An undo never lifts a lock. Remove the connection by its name instead.");
+        plan.undoText = Text::tr("Cannot be undone, because that would lift a lock. You can remove the connection.");
     } else {
         plan.undo = RemoveConnection{decided.profile.id, profile.name};
         plan.undoText = Text::tr("Undo removes the connection.");

@@ -241,7 +241,8 @@ Result<operations::Plan> EditConnection::plan(operations::Context& context) cons
         plan.undoText =
             Text::tr("Cannot be undone, because the audit log keeps no secrets. Edit the connection again.");
     } else if (decided.confirmed || liftsLock(edited, profile)) {
-        plan.undoText = Text::tr("An undo never lifts a lock. Edit the connection by its name instead.");
+        plan.undoText =
+            Text::tr("Cannot be undone, because that would lift a lock. You can edit the connection again.");
     } else {
         plan.undo = undo;
         plan.undoText = Text::tr("Restore the previous settings.");

@@ -74,7 +74,7 @@ Result<operations::Plan> SetConnectionAccess::plan(operations::Context& context)
         plan.undoText = Text::tr("Mark it as %1 again.").arg(accessText(profile.access()));
     } else {
         plan.consequences.append(Text::tr("Changes to its cluster are refused until it is unlocked by this name."));
-        plan.undoText = Text::tr("An undo never lifts a lock. Change the connection's access by its name instead.");
+        plan.undoText = Text::tr("Cannot be undone, because that would lift a lock. You can change the access again.");
     }
     return plan;
 }

@@ -106,7 +106,8 @@ Result<NextMessage> messageToSkip(const SkipMessage& skip, operations::Context& 
                         .arg(format::count(skip.offset), name, format::count(committed)));
     if (skip.offset < sample.begin())
         return fail(ErrorCode::NotFound, what,
-                    SkipText::tr("the message at offset %1 was deleted, and %2 now begins at %3")
+                    SkipText::tr("the message at offset %1 was deleted, and %2 now begins at %3; to move the group "
+                                 "there, reset it to that offset")
                         .arg(format::count(skip.offset), name, format::count(sample.begin())));
     const qint64 position = std::max(committed, sample.begin());
     auto next = TRY(readNamedMessage(skip, position, sample, context.cluster().config));

@@ -3,4 +3,4 @@ samsa_qt_library(models_groups
     create_group.cpp export_offsets.cpp
   SOURCES group_table_model.cpp offset_plans.cpp offsets_file.cpp reset_offsets.cpp verdict_text.cpp recent_commits.cpp
   LINKS models_alerts models_base models_diagnosis models_operations models_session models_store Qt6::Core
-  PRIVATE_LINKS models_changes models_past models_wire)
+  PRIVATE_LINKS models_audit models_changes models_past models_wire)

@@ -1,5 +1,6 @@
 #include "models/groups/recent_commits.h"
 
+#include "models/audit/audit_log.h"
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/text.h"
@@ -7,6 +8,7 @@
 #include "models/wire/admin_client.h"
 
 #include <QDateTime>
+#include <algorithm>
 
 namespace models::groups {
 
@@ -36,6 +38,21 @@ Result<CommitHistory> readCommitHistory(const client::ClientConfig& config, cons
     auto records = past::settleTransactions(found.records).records;
     records.removeIf([&found](const wire::GroupRecord& record) { return record.offset < found.wholeFrom; });
     return CommitHistory{records, found.wholeFrom <= needed && !found.hasMisplaced};
+}
+
+/// Removes the commits that were written while Samsa changed the group, as far as this profile's audit log knows.
+void removeOwnCommits(operations::Context& context, const QString& group, QList<wire::GroupRecord>& records) {
+    constexpr qint64 kClockSkewMs = 1000;
+    const auto log = context.backend<audit::AuditLog>();
+    if (!log)
+        return;
+    const audit::AuditQuery query{.sinceMs = QDateTime::currentMSecsSinceEpoch() - kCommitHistoryMs, .words = group};
+    for (const auto& entry : (*log)->find(query).result().value_or(QList<audit::AuditEntry>()))
+        if (entry.target == group && entry.outcome == audit::Outcome::Done)
+            records.removeIf([&entry](const wire::GroupRecord& record) {
+                return record.kind == wire::GroupRecord::Kind::Commit &&
+                       record.timeMs >= entry.startedMs - kClockSkewMs && record.timeMs <= entry.endedMs + kClockSkewMs;
+            });
 }
 
 /// Whether the group was created by a commit and has never had a member.
@@ -92,11 +109,13 @@ void warnIfStillCommitting(operations::Context& context, const QString& group, o
         });
     }
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    if (commitRunOf(history.records, group).isOngoing(nowMs))
+        removeOwnCommits(context, group, history.records);
     if (const auto run = commitRunOf(history.records, group); run.isOngoing(nowMs))
         plan.warnings.append(
-            Text::tr("The group has no members but still commits, most recently %1. A job such as Flink's is probably "
+            Text::tr("The group has no members but still commits, last at %1. A job such as Flink's is probably "
                      "running. Stop it first, or its next commit overwrites this change.")
-                .arg(format::age(std::max<qint64>(0, nowMs - run.lastMs))));
+                .arg(format::dateTime(run.lastMs)));
     else if (!history.isComplete && onlyStoresOffsets(context, group))
         plan.warnings.append(
             Text::tr("The consumers of this group commit without joining it, as Flink's do, and Samsa could not check "

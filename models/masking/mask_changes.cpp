@@ -175,8 +175,9 @@ Result<operations::Plan> planRules(const operations::Context& context, const QLi
         plan.consequences = {
             Text::tr("Lists, exports, copies to other clusters, commands and assistants get masked values."),
             Text::tr("Messages in which the field cannot be found for certain are withheld."),
-            Text::tr("Dead-letter and retry topics that are named after the topic are masked, too. Those with other "
-                     "names, and the keys of tombstones, need rules of their own.")};
+            Text::tr(
+                "Dead-letter and retry topics that are named after the topic are masked, too, as is any dead letter "
+                "whose headers name it. Other copies, and the keys of tombstones, need rules of their own.")};
         checkFields(context.cluster().config, added, plan);
     }
     plan.consequences.append(Text::tr("The rules are kept on this computer. The cluster is not changed."));
@@ -206,8 +207,9 @@ Result<QString> applyRules(const operations::Context& context, const QList<Rule>
 Result<operations::Verified> verifyRules(const operations::Context& context, const QList<Rule>& added,
                                          const QList<Rule>& removed) {
     const auto own = TRY(currentRules(context));
+    const QString count = Text::tr("%n rule(s)", nullptr, static_cast<int>(own.size()));
     return operations::Verified{
-        Text::tr("%n rule(s)", nullptr, static_cast<int>(own.size())),
+        own.size() > added.size() ? Text::tr("%1 in all").arg(count) : count,
         std::ranges::all_of(added, [&own](const Rule& rule) { return own.contains(rule); }) &&
             std::ranges::none_of(removed, [&own](const Rule& rule) { return ruleForSamePlace(own, rule) != nullptr; })};
 }

@@ -28,6 +28,14 @@ std::string_view viewOfBytes(const std::optional<QByteArray>& bytes) {
     return bytes ? std::string_view(bytes->constData(), static_cast<std::size_t>(bytes->size())) : std::string_view();
 }
 
+std::vector<serdes::HeaderView> viewsOfHeaders(const client::Record& record) {
+    std::vector<serdes::HeaderView> headers;
+    for (const auto& header : record.headers)
+        headers.push_back(
+            {{header.name.constData(), static_cast<std::size_t>(header.name.size())}, viewOfBytes(header.value)});
+    return headers;
+}
+
 /// The binary logarithm of the number of pseudonyms that have the shape of `text`, or less.
 double bitsOfShape(std::string_view text) {
     const auto digits = std::ranges::count_if(text, [](char c) { return c >= '0' && c <= '9'; });
@@ -127,9 +135,10 @@ struct SubstituteFinder::Private final : serdes::Sink {
 
     /// The more values were handed out and are sent, the likelier it is that two of them are equal by chance.
     [[nodiscard]] bool isBeyondChance(std::string_view pseudonym) const {
-        return bitsOfShape(pseudonym) >= std::log2(handedOut->estimatedCount() * valueCount) + kMarginBits;
+        return bitsOfShape(pseudonym) >= std::log2(handedOut->estimatedCount() * (valueCount + keyCount)) + kMarginBits;
     }
 
+    [[nodiscard]] bool mayBeMaskedKey(std::string_view text) const;
     void judge(std::string_view text);
     void read(const serdes::Part& part, serdes::Decoder::Memory& memory);
     void checkRemovedFields(const client::Record& record);
@@ -138,7 +147,7 @@ struct SubstituteFinder::Private final : serdes::Sink {
     std::shared_ptr<HandedOut> handedOut;
     std::unique_ptr<serdes::Decoder> decoder;
     serdes::Decoder::Memory keyMemory, valueMemory;
-    double valueCount = 0;
+    double valueCount = 0, keyCount = 0;
     bool isInDoubt = false;
 
     // These describe the current message.
@@ -146,12 +155,28 @@ struct SubstituteFinder::Private final : serdes::Sink {
     std::vector<std::size_t> groupEnds; ///< The length of the path of each open group.
     serdes::FieldOpener opener;
     std::set<std::string, std::less<>> missing; ///< The fields with the method `remove` that have had no value yet.
-    QStringList found;
+    QStringList found, removed;
+    bool judgesOnlyKey = false, hasMaskedKey = false;
 };
+
+bool SubstituteFinder::Private::mayBeMaskedKey(std::string_view text) const {
+    const auto pseudonym = traceOf(Kind::Pseudonym, text);
+    if (pseudonym.age && hasRule() && isBeyondChance(text))
+        return true;
+    if (!wasMaskedWithin(HandedOut::kRecent))
+        return false;
+    if (isWithin(pseudonym, HandedOut::kRecent))
+        return true;
+    return hasRule() && (pseudonym.mayBeForgotten || isWithin(traceOf(Kind::Common, text), HandedOut::kRecent));
+}
 
 void SubstituteFinder::Private::judge(std::string_view text) {
     if (text.empty())
         return;
+    if (judgesOnlyKey) {
+        hasMaskedKey = hasMaskedKey || mayBeMaskedKey(text);
+        return;
+    }
     if (!missing.empty() && text != "0" && text != "false")
         holdsOnPath([this](std::string_view group) { return missing.erase(std::string(group)) > 0; });
     ++valueCount;
@@ -196,10 +221,14 @@ void SubstituteFinder::Private::read(const serdes::Part& part, serdes::Decoder::
 
 /// The method `remove` leaves nothing to recognize.
 void SubstituteFinder::Private::checkRemovedFields(const client::Record& record) {
+    removed.clear();
     for (const auto& field : missing) {
-        const bool isOfTombstone = !record.value && field.starts_with("value");
-        if (!isOfTombstone && isWithin(traceOf(Kind::Field, field), HandedOut::kRecent))
-            isInDoubt = true;
+        const bool isOfValue = field.starts_with("value");
+        if ((isOfValue && !record.value) || !isWithin(traceOf(Kind::Field, field), HandedOut::kRecent))
+            continue;
+        isInDoubt = true;
+        if (isOfValue)
+            removed.append(QString::fromStdString(field));
     }
 }
 
@@ -234,13 +263,11 @@ QStringList SubstituteFinder::find(const client::Record& record) {
     auto& d = *m_private;
     d.opener = {};
     for (const auto& [field, method] : d.rules)
-        if (method == Method::Remove && !d.isInDoubt)
+        if (method == Method::Remove)
             d.missing.insert(field);
-    std::vector<serdes::HeaderView> headers;
+    const auto headers = viewsOfHeaders(record);
     for (const auto& header : record.headers) {
-        const std::string_view name(header.name.constData(), static_cast<std::size_t>(header.name.size()));
-        headers.push_back({name, viewOfBytes(header.value)});
-        d.path.assign("headers.").append(name);
+        d.path.assign("headers.").append(header.name.constData(), static_cast<std::size_t>(header.name.size()));
         d.judge(viewOfBytes(header.value));
     }
     if (record.key)
@@ -254,6 +281,27 @@ QStringList SubstituteFinder::find(const client::Record& record) {
 
 bool SubstituteFinder::isInDoubt() const {
     return m_private->isInDoubt;
+}
+
+QStringList SubstituteFinder::removedFields() const {
+    return m_private->removed;
+}
+
+bool SubstituteFinder::hasRules() const {
+    return !m_private->rules.empty();
+}
+
+bool SubstituteFinder::mayHaveMaskedKey(const client::Record& record) {
+    if (!hasRules() || !record.key)
+        return false;
+    auto& d = *m_private;
+    const auto headers = viewsOfHeaders(record);
+    d.opener = {};
+    ++d.keyCount;
+    d.judgesOnlyKey = true;
+    d.read({viewOfBytes(record.key), true, headers}, d.keyMemory);
+    d.judgesOnlyKey = false;
+    return std::exchange(d.hasMaskedKey, false);
 }
 
 } // namespace models::masking

@@ -21,6 +21,15 @@ public:
     /// Whether a message so far had a field that the topic's rules mask, with a value that Samsa can neither recognize
     /// nor rule out as a substitute.
     [[nodiscard]] bool isInDoubt() const;
+    /// The fields that the value of the last message of find() lacks, and that the topic's rules have removed from
+    /// recent output.
+    [[nodiscard]] QStringList removedFields() const;
+
+    /// Whether the topic has rules. Any of them can mask a key, because a key may repeat a masked field.
+    [[nodiscard]] bool hasRules() const;
+    /// Whether the key may be a substitute that was handed out. A short one cannot be told from an equal real key, so
+    /// that counts too.
+    bool mayHaveMaskedKey(const client::Record& record);
 
 private:
     struct Private;

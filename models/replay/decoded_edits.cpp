@@ -189,6 +189,12 @@ std::expected<void, QString> DecodedEdits::apply(client::Record& record, const E
             counted.insert(&counts.rounded);
         if (forms->original && same(*forms->original, forms->edited))
             continue;
+        if (*decoded == "null") { // jq also writes null for a field that a line does not have.
+            if (!m_usesDecoded || !forms->original)
+                continue;
+            return std::unexpected(
+                Text::tr("“decodedValue” is null, but “value” is not. To send a tombstone, set “value” to null."));
+        }
         const auto editable = serdes::Editable::open(decoder, part.part(), serdes::SchemaSource::Wait::Yes);
         if (m_usesDecoded) {
             auto encoded = encodeEdit(*forms, editable, caveats);

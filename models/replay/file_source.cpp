@@ -88,6 +88,12 @@ bool mayBeCutShort(const FileFacts& facts, char lastByte) {
     return isText && lastByte != '\n' && facts.sizeBytes >= kBufferBytes;
 }
 
+/// A message that was made a tombstone has lost the substitutes of its value.
+bool holdsSubstitutes(const client::Record& record) {
+    const auto isStillThere = [&record](const QString& field) { return record.value || !field.startsWith(u"value"); };
+    return record.mask && std::ranges::any_of(record.mask->fields, isStillThere);
+}
+
 /// Empty = the unit is a message that can be sent, or nothing at all.
 QString judge(const ImportUnit& unit, UnitReader& reader, FileFacts& facts, std::set<QString>& maskedFields) {
     auto message = reader.read(unit, facts.exported, facts.caveats);
@@ -100,6 +106,7 @@ QString judge(const ImportUnit& unit, UnitReader& reader, FileFacts& facts, std:
     client::Record encoded = **message;
     if (encoded.mask && maskedFields.size() < kMaskedFieldsMax)
         maskedFields.insert(encoded.mask->fields.begin(), encoded.mask->fields.end());
+    facts.isMasked = facts.isMasked || holdsSubstitutes(encoded);
     if (facts.encoder) {
         const auto hadSchema = facts.encoder->encode(encoded, facts.caveats);
         if (!hadSchema)
@@ -165,11 +172,15 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     if (isPipedInput(path) && units.text().form().isEmpty() && mayBeCutShort(facts, lastByte))
         facts.caveats.append(Text::tr("The input ends in the middle of a line. If the program that wrote it was "
                                       "stopped early, the last message is cut and others are missing."));
-    facts.isMasked = !maskedFields.empty();
+    const QString fieldList = QStringList(maskedFields.begin(), maskedFields.end()).join(u", ");
     if (facts.isMasked)
         facts.caveats.append(Text::tr("The file was exported with masks, so these fields have substitutes in place of "
                                       "their real values: %1.")
-                                 .arg(QStringList(maskedFields.begin(), maskedFields.end()).join(u", ")));
+                                 .arg(fieldList));
+    else if (!maskedFields.empty())
+        facts.caveats.append(Text::tr("The file was exported with masks in %1. Its tombstones have no values, so that "
+                                      "matters only if their keys were taken from there.")
+                                 .arg(fieldList));
     facts.lines = units.number();
     facts.fingerprint = hash.result().toHex();
     return facts;

@@ -307,7 +307,10 @@ QString take(JsonMessage& message, QString& keyEncoding, QString& valueEncoding,
     case Role::DecodedKey:
         return put(jsonAsWritten(value, name), notes.decodedKey);
     case Role::DecodedValue:
-        return put(jsonAsWritten(value, name), notes.decodedValue);
+        if (QString problem = put(jsonAsWritten(value, name), notes.decodedValue); !problem.isEmpty())
+            return problem;
+        notes.decodedValue = notes.decodedValue.value_or("null"); // It may be an edit, unlike a missing field.
+        return {};
     case Role::Offset: {
         const auto read = number(value, name);
         return read ? QString() : read.error();

@@ -57,10 +57,10 @@ QList<operations::Affected> readersOf(const QList<Prepared>& parts, const wire::
     QList<operations::Affected> affected;
     for (const auto& group : readers.failed)
         affected.append({Kind::Group, group,
-                         isOne ? Text::tr("Failed on it, and gets it again.")
+                         isOne ? Text::tr("It failed on this message and will get it again.")
                          : readers.failed.size() == 1
-                             ? Text::tr("Failed on them, and gets them again.")
-                             : Text::tr("Failed on some of these messages. It also gets the others "
+                             ? Text::tr("It failed on these messages and will get them again.")
+                             : Text::tr("It failed on some of these messages. It also gets the others "
                                         "again, if it reads their topics."),
                          !isOne && readers.failed.size() > 1});
     for (const auto& [group, topics] : readers.others.asKeyValueRange()) {

@@ -4,6 +4,7 @@
 #include "models/replay/copy_checks.h"
 #include "models/replay/text.h"
 #include "models/sending/admission.h"
+#include "models/sending/dead_letter_check.h"
 
 #include <algorithm>
 
@@ -45,10 +46,15 @@ Result<void> describeFileMessages(Prepared& part, const ReplayControl& control, 
     if (transfer.checksOnlyLimits)
         return {};
     bool lacksSecrets = false;
+    QString ofDeadLetters;
     TRY(visitFile(part, 1, kFileSampleMessages, control, [&](const client::Record& record, int) {
         transfer.messages.add(record);
         lacksSecrets = lacksSecrets || masking::lacksConnectSecrets(record);
+        if (ofDeadLetters.isEmpty())
+            ofDeadLetters = sending::deadLetterWarning(record.headers, transfer.target.topic);
     }));
+    if (!ofDeadLetters.isEmpty())
+        part.findings.append({Finding::Level::Warning, ofDeadLetters});
     transfer.isSample = transfer.messages.count < file.messages;
     transfer.visit = [&part, &control](const sending::MessageVisitor& visit) {
         return visitFile(part, part.positions.value(0, 1), INT64_MAX, control, visit);

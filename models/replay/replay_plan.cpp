@@ -263,8 +263,9 @@ void describeWhole(const QList<Prepared>& parts, operations::Plan& plan) {
         qint64 sent = 0;
         for (const auto& part : parts)
             sent += part.earlier ? part.earlier->tally.sent : 0;
-        plan.consequences.prepend(
-            Text::tr("Continues replay %1, which was interrupted after %2.").arg(order.id, topics::messagesText(sent)));
+        const QString text = order.file.isEmpty() ? Text::tr("Continues replay %1, which was interrupted after %2.")
+                                                  : Text::tr("Continues import %1, which was interrupted after %2.");
+        plan.consequences.prepend(text.arg(order.id, topics::messagesText(sent)));
     }
 }
 

@@ -120,7 +120,7 @@ QString retentionNote(const Coverage& read) {
     constexpr qint64 kHalfYearMs = 182LL * 24 * 3600 * 1000;
     const bool needsYear = std::abs(QDateTime::currentMSecsSinceEpoch() - *shortest) > kHalfYearMs;
     const QString time = needsYear ? format::dateTime(*shortest) : format::dayAndClock(*shortest, false);
-    return CoverageText::tr("%1 reaches back to %2 in partition %3; earlier messages were deleted.")
+    return CoverageText::tr("The oldest message in partition %3 of %1 is from %2; earlier messages were deleted.")
         .arg(read.topic, time, QString::number(shortest.key()));
 }
 

@@ -15,6 +15,32 @@ bool Admission::mayHideSubstitutes(const Transfer& transfer, const operations::C
     return cluster.isProtected && !transfer.areMasked && !transfer.source.isWithinCluster;
 }
 
+QStringList Admission::substitutesIn(const client::Record& record, const Transfer& transfer,
+                                     masking::SubstituteFinder& finder) {
+    QStringList fields = finder.find(record);
+    if (transfer.origin == Transfer::Origin::Lines || transfer.origin == Transfer::Origin::File)
+        for (const auto& field : finder.removedFields())
+            fields.append(Text::tr("%1 (missing, because its rule removes it)").arg(field));
+    return fields;
+}
+
+bool Admission::isAtRiskOfMaskedKeys(const Transfer& transfer) {
+    // Samsa reads the keys of a copy itself, and its plan says whether it masks them.
+    return transfer.source.topic.isEmpty() && !transfer.target.isNew && Tombstones::appliesTo(transfer);
+}
+
+Finding Admission::maskedKeysFinding(const Transfer& transfer) {
+    const QString risk = Text::tr("The keys may be pseudonyms, which can be other people's keys. They could delete or "
+                                  "overwrite the wrong values in %1. For the real keys, read the originals "
+                                  "(--show-originals).")
+                             .arg(transfer.target.topic);
+    const bool areTypedValues = transfer.origin == Transfer::Origin::Form && transfer.messages.tombstones == 0;
+    if (transfer.allowsMasked || transfer.isResumed || areTypedValues)
+        return {Finding::Level::Warning, risk};
+    return {Finding::Level::Blocker,
+            risk + u' ' + Text::tr("If you are sure that you mean these keys, allow them (--allow-masked).")};
+}
+
 QString Admission::doubtText(const operations::ClusterInfo& cluster) {
     return Text::tr("Some values may be masked substitutes, and %1 is protected. If they come from Samsa's masked "
                     "output, they would be stored in place of the real values. To repair messages and keep their real "
@@ -30,22 +56,26 @@ Result<void> Admission::inspect(const operations::Context& context) {
     const Transfer& transfer = m_transfer;
     Inspection& found = m_inspection;
     std::unique_ptr<masking::SubstituteFinder> finder;
-    if (transfer.visit && mayHideSubstitutes(transfer, context.cluster()))
+    const bool mayHide = mayHideSubstitutes(transfer, context.cluster());
+    if (transfer.visit && (mayHide || isAtRiskOfMaskedKeys(transfer)))
         finder = TRY(masking::SubstituteFinder::open(context, transfer.target.topic));
-    const bool searches = finder && finder->isActive();
+    const bool searches = finder && mayHide && finder->isActive();
+    const bool checksKeys = finder && isAtRiskOfMaskedKeys(transfer) && finder->hasRules();
     const bool hasTombstones = transfer.messages.tombstones > 0 && Tombstones::appliesTo(transfer);
     const bool looksUp = hasTombstones && transfer.visitsAll;
     Tombstones tombstones(transfer);
-    if (searches || looksUp)
+    if (searches || checksKeys || looksUp)
         TRY(transfer.visit([&](const client::Record& record, int partition) {
             if (searches && found.substitutes.isEmpty())
-                found.substitutes = finder->find(record);
+                found.substitutes = substitutesIn(record, transfer, *finder);
+            if (checksKeys && !found.mayHaveMaskedKeys)
+                found.mayHaveMaskedKeys = finder->mayHaveMaskedKey(record);
             if (looksUp)
                 tombstones.note(record, partition);
         }));
 
-    found.excludesSubstitutes = finder && transfer.visitsAll;
-    const bool isInDoubt = searches && found.substitutes.isEmpty() && finder->isInDoubt();
+    found.excludesSubstitutes = finder && mayHide && transfer.visitsAll;
+    const bool isInDoubt = searches && found.substitutes.isEmpty() && !found.mayHaveMaskedKeys && finder->isInDoubt();
     if (isInDoubt && transfer.origin != Transfer::Origin::Form)
         found.findings.append({Finding::Level::Warning, doubtText(context.cluster())});
     if (looksUp && tombstones.lookUpNoted()) {
@@ -55,8 +85,8 @@ Result<void> Admission::inspect(const operations::Context& context) {
         found.lines = tombstones.lines();
     } else if (hasTombstones && !transfer.target.isNew) {
         found.findings.append({Finding::Level::Warning,
-                               Text::tr("Tombstones delete their keys in %1. Samsa looks for those keys while it "
-                                        "sends, and then says what it has found.")
+                               Text::tr("Tombstones delete their keys in %1, which cannot be undone. Samsa looks for "
+                                        "those keys while it sends, and then says what it has found.")
                                    .arg(transfer.target.topic)});
     }
     return {};
@@ -78,6 +108,12 @@ void Admission::admitMasks(operations::Context& context, operations::Plan& plan)
     m_needsPermission = admitted.value_or(false);
     if (!admitted)
         m_findings.prepend({Finding::Level::Blocker, admitted.error().why, false, admitted.error().code});
+    if (!m_inspection.mayHaveMaskedKeys)
+        return;
+    m_findings.prepend(maskedKeysFinding(transfer));
+    m_permitsMaskedKeys = transfer.allowsMasked;
+    if (m_permitsMaskedKeys)
+        plan.safety = operations::Safety::Destructive;
 }
 
 void Admission::checkConsumers() {

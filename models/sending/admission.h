@@ -9,6 +9,10 @@
 #include "models/sending/finding.h"
 #include "models/sending/transfer.h"
 
+namespace models::masking {
+class SubstituteFinder;
+}
+
 namespace models::sending {
 
 class Admission;
@@ -35,7 +39,7 @@ public:
     /// Whether tombstones go to the partitions in which their keys were found.
     [[nodiscard]] bool hasFoundKeys() const { return m_inspection.hasFoundKeys; }
     /// Whether the messages pass only because of Transfer::allowsMasked.
-    [[nodiscard]] bool needsPermission() const { return m_needsPermission; }
+    [[nodiscard]] bool needsPermission() const { return m_needsPermission || m_permitsMaskedKeys; }
 
 private:
     friend class Sender;
@@ -46,6 +50,7 @@ private:
     struct Inspection {
         QStringList substitutes;          ///< The fields of the first message that has any.
         bool excludesSubstitutes = false; ///< Every message was searched for them.
+        bool mayHaveMaskedKeys = false;
         std::shared_ptr<KeyIndex> index;
         bool hasFoundKeys = false;
         QList<Finding> findings;
@@ -56,6 +61,13 @@ private:
         : m_transfer(std::move(transfer)) {}
     /// Whether the messages have to be searched for substitutes.
     static bool mayHideSubstitutes(const Transfer& transfer, const operations::ClusterInfo& cluster);
+    /// The fields of the message that hold a substitute, or that a rule seems to have removed.
+    static QStringList substitutesIn(const client::Record& record, const Transfer& transfer,
+                                     masking::SubstituteFinder& finder);
+    /// Whether a masked key, which can be another real key, could delete or overwrite a value.
+    static bool isAtRiskOfMaskedKeys(const Transfer& transfer);
+    /// For keys that may be masked. It is a blocker unless the user has allowed them.
+    static Finding maskedKeysFinding(const Transfer& transfer);
     /// The warning for values that may or may not be substitutes.
     static QString doubtText(const operations::ClusterInfo& cluster);
     Result<void> inspect(const operations::Context& context);
@@ -67,6 +79,7 @@ private:
     Inspection m_inspection;
     QList<Finding> m_findings;
     bool m_needsPermission = false;
+    bool m_permitsMaskedKeys = false;
 };
 
 } // namespace models::sending

@@ -22,7 +22,9 @@ QString partitionerAdvice(const Transfer& transfer, std::optional<client::Partit
     return advice.join(u' ');
 }
 
-QString misplacementEffect() {
+QString misplacementEffect(const Transfer& transfer) {
+    if (transfer.messages.tombstones > 0 && transfer.target.isCompacted())
+        return Text::tr("A message with a value can land in a different partition than earlier ones with its key.");
     return Text::tr("A message can land in a different partition than earlier ones with its key.");
 }
 
@@ -37,7 +39,7 @@ Finding unreadableKeys(const Transfer& transfer) {
         Text::tr("Samsa assumes murmur2, as in Java's producer. If you know the partitioner, choose it "
                  "(--partitioner).");
     const QString sentence = text.endsWith(u'.') ? text : QString(text + u'.');
-    return {Finding::Level::Warning, QStringList{sentence, misplacementEffect(), advice}.join(u' ')};
+    return {Finding::Level::Warning, QStringList{sentence, misplacementEffect(transfer), advice}.join(u' ')};
 }
 
 } // namespace
@@ -66,13 +68,14 @@ QList<Finding> checkPartitioner(const Transfer& transfer) {
         return findings; // These keys change partition under any partitioner.
 
     const QString cause =
-        fitting ? Text::tr("The keys of %1 were placed by the %2 partitioner, but Samsa uses %3.")
-                      .arg(topic, client::nameOf(*fitting), client::nameOf(*used))
-                : Text::tr("Keys of %1 are not where Samsa's partitioner, %2, puts them (%3 of %4 sampled). Its "
-                           "producers choose partitions in another way, or partitions were added.")
-                      .arg(topic, client::nameOf(*used), format::count(found.keys - found.matches.value(*used)),
-                           format::count(found.keys));
-    const QString effect = ofTarget ? misplacementEffect()
+        fitting
+            ? Text::tr("The keys of %1 were placed by the %2 partitioner, but Samsa uses %3.")
+                  .arg(topic, client::nameOf(*fitting), client::nameOf(*used))
+            : Text::tr("In %1, %3 of %4 sampled keys are not in the partition that the %2 partitioner would choose. "
+                       "Its producers choose partitions in another way, or partitions were added.")
+                  .arg(topic, client::nameOf(*used), format::count(found.keys - found.matches.value(*used)),
+                       format::count(found.keys));
+    const QString effect = ofTarget ? misplacementEffect(transfer)
                                     : Text::tr("Keys will land in a different partition than its producers choose.");
     findings.append({Finding::Level::Warning,
                      QStringList{cause, effect, partitionerAdvice(transfer, fitting)}.join(u' ').trimmed()});

@@ -25,7 +25,10 @@ struct Sender::Route {
     const qint64 bytesMax = transfer.target.messageBytesMax().value_or(INT64_MAX);
     Tombstones tombstones{transfer, admission->m_inspection.index};
     bool searchesSubstitutes = false;
-    bool hasAdmittedMasks = transfer.areMasked || admission->needsPermission();
+    bool hasAdmittedMasks = transfer.areMasked || admission->m_needsPermission;
+    bool checksKeys = transfer.isStream && Admission::isAtRiskOfMaskedKeys(transfer); ///< A plan checks all others.
+    /// The lines of a compacted topic cannot be null, so an empty value was probably meant as a tombstone.
+    bool doubtsEmptyValues = transfer.isStream && needsKeys && transfer.messages.tombstones == 0;
     bool hasSentNull = false;
     bool hasSentTombstone = false; ///< It is a null value with a key that was looked up.
     std::unique_ptr<masking::SubstituteFinder> finder;
@@ -168,13 +171,26 @@ Result<void> Sender::admitMasked(Route& route, const QStringList& fields) {
     return {};
 }
 
+Result<void> Sender::openFinder(Route& route) {
+    route.finder = TRY(masking::SubstituteFinder::open(m_context, route.transfer.target.topic));
+    route.searchesSubstitutes = route.searchesSubstitutes && route.finder->isActive();
+    route.checksKeys = route.checksKeys && route.finder->hasRules();
+    return {};
+}
+
+Result<void> Sender::checkKey(Route& route, const client::Record& record) {
+    if (!route.finder->mayHaveMaskedKey(record))
+        return {};
+    const Finding finding = Admission::maskedKeysFinding(route.transfer);
+    if (finding.level == Finding::Level::Blocker)
+        return refuse(finding.code, finding.text);
+    route.checksKeys = false;
+    return confirm(finding.text);
+}
+
 Result<void> Sender::checkSubstitutes(Route& route, const client::Record& record) {
-    if (!route.finder) {
-        route.finder = TRY(masking::SubstituteFinder::open(m_context, route.transfer.target.topic));
-        route.searchesSubstitutes = route.finder->isActive();
-    }
     const bool wasInDoubt = route.finder->isInDoubt();
-    if (const QStringList fields = route.finder->find(record); !fields.isEmpty())
+    if (const QStringList fields = Admission::substitutesIn(record, route.transfer, *route.finder); !fields.isEmpty())
         return admitMasked(route, fields);
     const bool isNewDoubt = !wasInDoubt && route.finder->isInDoubt();
     if (!isNewDoubt || route.transfer.allowsMasked || route.transfer.origin == Transfer::Origin::Form)
@@ -194,6 +210,16 @@ Result<void> Sender::check(Route& route, const client::Record& record) {
             return refuse(ErrorCode::Refused,
                           Text::tr("it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)")
                               .arg(format::count(bytes), topic, format::count(route.bytesMax)));
+    if (route.doubtsEmptyValues && record.value && record.value->isEmpty()) {
+        route.doubtsEmptyValues = false;
+        TRY(confirm(Text::tr("A line has an empty value, which %1 stores in place of its key's value. To delete the "
+                             "key instead, add --tombstones (-Z).")
+                        .arg(topic)));
+    }
+    if (!route.finder && (route.checksKeys || route.searchesSubstitutes))
+        TRY(openFinder(route));
+    if (route.checksKeys)
+        TRY(checkKey(route, record));
     return route.searchesSubstitutes ? checkSubstitutes(route, record) : Result<void>();
 }
 
@@ -257,6 +283,8 @@ QStringList Sender::notes() const {
         for (const auto& finding : route->hasSentNull ? route->tombstones.findings() : QList<Finding>())
             if (!m_heard.contains(finding.text))
                 notes.append(finding.text);
+    if (m_main->transfer.isStream && m_main->transfer.messages.tombstones > 0 && !m_main->hasSentNull)
+        notes.append(Text::tr("No tombstone was sent, so no key was deleted."));
     return notes;
 }
 

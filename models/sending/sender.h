@@ -66,6 +66,8 @@ private:
     [[nodiscard]] client::BulkProducer::Options withSizes(client::BulkProducer::Options options) const;
     Result<void> checkAdmitted() const;
     Result<void> check(Route& route, const client::Record& record);
+    Result<void> openFinder(Route& route);
+    Result<void> checkKey(Route& route, const client::Record& record);
     Result<void> checkSubstitutes(Route& route, const client::Record& record);
     Result<void> admitMasked(Route& route, const QStringList& fields);
     /// The step that every message takes. `deliver` gets the message and its partition, once for each place.

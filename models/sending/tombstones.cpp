@@ -160,21 +160,20 @@ QList<TombstonePlace> Tombstones::route(const Tombstone& tombstone) {
 
 QString Tombstones::deletedText() const {
     const QString& topic = m_transfer.target.topic;
-    if (!m_transfer.target.isCompacted()) {
-        QStringList sentences{
-            Text::tr("Samsa cannot tell whether %1 is compacted. If it is not, a tombstone deletes nothing.")
-                .arg(topic)};
-        if (m_hasRepeated)
-            sentences << Text::tr("A tombstone is sent once for each place in which its key may have a value, so "
-                                  "consumers receive some of them more than once.");
-        return sentences.join(u' ');
-    }
-    if (m_deleted.isEmpty())
-        return {};
-    if (m_deleted.size() == 1)
-        return Text::tr("A tombstone deletes its key's value in %1 (%2).").arg(topic, whereStored(m_deleted.first()));
-    return Text::tr("Tombstones delete %1 values in %2 (partitions: %3).")
-        .arg(format::count(m_deleted.size()), topic, partitionsOf(m_deleted.values()));
+    QStringList sentences;
+    if (!m_transfer.target.isCompacted())
+        sentences << Text::tr("Samsa cannot tell whether %1 is compacted. If it is not, a tombstone deletes nothing.")
+                         .arg(topic);
+    else if (m_deleted.size() == 1)
+        sentences
+            << Text::tr("A tombstone deletes its key's value in %1 (%2).").arg(topic, whereStored(m_deleted.first()));
+    else if (!m_deleted.isEmpty())
+        sentences << Text::tr("Tombstones delete %1 values in %2 (partitions: %3).")
+                         .arg(format::count(m_deleted.size()), topic, partitionsOf(m_deleted.values()));
+    if (m_hasRepeated && !sentences.isEmpty())
+        sentences << Text::tr("A tombstone is sent once for each place in which its key may have a value, so "
+                              "consumers receive some of them more than once.");
+    return sentences.join(u' ');
 }
 
 QString Tombstones::keptText() const {
@@ -225,16 +224,27 @@ QList<operations::PlanLine> Tombstones::lines() const {
     if (!m_transfer.source.topic.isEmpty())
         return {};
     QList<operations::PlanLine> lines;
+    const auto shown = [this](const QByteArray& key) {
+        return key.isEmpty() ? Text::tr("the empty key") : m_index->shown(key);
+    };
+    const auto countRest = [&lines](const QString& what, qsizetype count) {
+        if (count > kKeysListed)
+            lines.append({what, {}, Text::tr("and %1 more").arg(format::count(count - kKeysListed))});
+    };
     const auto list = [&](const QString& what, const Values& values) {
         auto value = values.cbegin();
         for (qsizetype i = 0; i < kKeysListed && value != values.cend(); ++i, ++value)
-            lines.append({what, {}, u"%1 (%2)"_s.arg(m_index->shown(value->bytes), whereStored(*value)), {}, true});
+            lines.append({what, {}, u"%1 (%2)"_s.arg(shown(value->bytes), whereStored(*value)), {}, true});
+        countRest(what, values.size());
     };
     list(m_transfer.target.isCompacted() ? Text::tr("deletes") : Text::tr("found"), m_deleted);
     list(Text::tr("stays"), m_kept);
+    if (m_transfer.target.isNew)
+        return lines;
     auto key = m_missing.cbegin();
-    for (qsizetype i = 0; i < kKeysListed && key != m_missing.cend() && !m_transfer.target.isNew; ++i, ++key)
-        lines.append({Text::tr("not found"), {}, m_index->shown(*key), {}, true});
+    for (qsizetype i = 0; i < kKeysListed && key != m_missing.cend(); ++i, ++key)
+        lines.append({Text::tr("not found"), {}, shown(*key), {}, true});
+    countRest(Text::tr("not found"), std::ssize(m_missing));
     return lines;
 }
 

@@ -177,6 +177,7 @@ private slots:
         VERIFY_EXIT(command(pipe, edited), 3, "--use-decoded");
         VERIFY_EXIT(command(pipe, edited), 3, "del(.decodedKey, .decodedValue)");
         VERIFY_EXIT(command(pipe + u" --use-decoded"_s, start + "{'id':1,'amount':'much'}}\n"), 3, "amount must be");
+        VERIFY_EXIT(command(pipe + u" --use-decoded"_s, start + "null}\n"), 3, "To send a tombstone");
         VERIFY_EXIT(command(pipe + u" --use-decoded"_s, edited), 0, "1 message arrived");
         QCOMPARE(command(u"consume repaired --tail 1"_s).out, "{\"id\":9007199254740993,\"amount\":1.23}\n");
 

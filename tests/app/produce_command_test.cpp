@@ -1,9 +1,11 @@
 // `samsa produce` on a real cluster. kcat reads what has arrived.
+#include "tests/app/terminal_run.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
 #include "tests/support/test_registry.h"
 
 #include <QFile>
+#include <QRegularExpression>
 #include <QTest>
 #include <csignal>
 
@@ -40,6 +42,12 @@ class ProduceCommandTest : public QObject {
         return tests::run(u"kcat"_s, u"-CqeZ -X fetch.wait.max.ms=10 -b %1 -t %2 -f"_s.arg(m_servers, topic).split(u' ')
                                          << format + u'\n')
             .out;
+    }
+
+    /// The first option --only-lines that the text advises.
+    static QString adviceIn(const QByteArray& text) {
+        const QRegularExpression option(uR"(again with --only-lines '?([^'\s]+))"_s);
+        return u" --only-lines "_s + option.match(QString::fromUtf8(text)).captured(1);
     }
 
 private slots:
@@ -145,6 +153,75 @@ private slots:
         QCOMPARE(stored(u"live"_s), "NULL=first\n");
     }
 
+    void anInterruptBetweenTwoLinesIsNoSuccess() {
+        QVERIFY(create(u"cut"_s));
+        tests::TerminalRun run({u"-c"_s, uR"(trap : INT; (echo one; cat /dev/tty) | "$0" produce cut -c dev)"_s,
+                                QStringLiteral(SAMSA_TEST_PROGRAM)},
+                               u"/bin/sh"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(stored(u"cut"_s), "NULL=one\n", 60'000);
+        QVERIFY(run.answer("", "\x03"));
+        QCOMPARE(run.exitCode(), 130);
+        QVERIFY2(run.screen().contains("interrupted after line 1") && run.screen().contains("stopped after"),
+                 run.screen());
+    }
+
+    void theAdviceToContinueRefusesAnotherInput() {
+        QVERIFY(createCompacted(u"again"_s, 1));
+        const QString produce = u"produce again -K : -Z -c dev"_s;
+        QCOMPARE(command(produce, "a:1\nb:2\n").code, 0);
+        const auto failed = command(produce, "a:\nb:\nbad\nd:4\n");
+        QVERIFY2(failed.code != 0 && failed.err.contains("deletes: a") && failed.err.contains("deletes: b"),
+                 failed.err);
+        const QString continuing = produce + adviceIn(failed.err);
+        for (const QByteArray input : {"c:3\nd:4\na:\nb:\n", "c:3\nd:4\n", "a:\n", ""}) {
+            const auto refused = command(continuing, input);
+            QVERIFY2(refused.code == 3 && refused.err.contains("the input has changed"), refused.err);
+        }
+        const auto second = command(continuing, "b:\na:\nc:3\nbad\n");
+        QCOMPARE(command(produce + adviceIn(second.err), "a:\nb:\nc:3\nd:4\n").code, 0);
+        QCOMPARE(stored(u"again"_s), "a=1\nb=2\na=NULL\nb=NULL\nc=3\nd=4\n");
+    }
+
+    void aDoubtfulTombstoneIsNotSentInSilence() {
+        QVERIFY(createCompacted(u"urns"_s, 1));
+        const QString produce = u"produce urns -K : -c dev"_s;
+        const auto split = command(produce + u" -Z"_s, "cust:7:\n");
+        QVERIFY2(split.code == 2 && split.err.contains("key contains the separator"), split.err);
+        const auto meant = command(produce + u" -Z --format text"_s, "cust:7:\n");
+        QVERIFY2(meant.code == 0 && meant.err.contains("No tombstone was sent"), meant.err);
+        QCOMPARE(command(produce, "a:\nb:\n").err.count("add --tombstones"), 1);
+        QCOMPARE(stored(u"urns"_s, u"%k %S"_s), "cust 2\na 0\nb 0\n");
+
+        tests::TerminalRun run(
+            {u"-c"_s, uR"(echo cust: | "$0" produce urns -K : -Z -c dev)"_s, QStringLiteral(SAMSA_TEST_PROGRAM)},
+            u"/bin/sh"_s);
+        QVERIFY2(run.answer("[y/N]", "n\n") && run.screen().contains("Tombstones delete their keys"), run.screen());
+        QCOMPARE(run.exitCode(), 3);
+        const auto unset = tests::samsa({u"consume"_s, u"urns"_s, u"--text"_s, QString(), u"-c"_s, u"dev"_s});
+        QVERIFY2(unset.code == 2 && unset.out.isEmpty() && unset.err.contains("--text is empty"), unset.err);
+        QCOMPARE(liveKeys(u"urns"_s).size(), 3);
+    }
+
+    void aDeadLetterThatReturnsThroughAPipeIsWarnedOf() {
+        QVERIFY(create(u"tickets"_s));
+        const QByteArray letter = R"({"key":"a","value":"x","headers":{"samsa-dlt-topic":"tickets"}})";
+        for (const auto& line :
+             {u"import - -t tickets"_s, u"produce tickets -H samsa-dlt-topic=tickets --format text"_s}) {
+            const auto sent = command(line + u" -c dev"_s, letter);
+            QVERIFY2(sent.code == 0 && sent.err.contains("replay --to-original"), sent.err);
+        }
+        QVERIFY(!command(u"produce tickets -H samsa-dlt-topic=other -c dev"_s, "x").err.contains("dead letters"));
+    }
+
+    void samsasOwnCommitsAreNoRunningJob() {
+        QVERIFY(create(u"skipped"_s));
+        QCOMPARE(command(u"produce skipped -c dev"_s, "a\nb\nc\nd\ne\n").code, 0);
+        for (int offset = 0; offset < 5; ++offset) {
+            const auto reset = command(u"group reset billing --topic skipped --to-offset %1 -y -c dev"_s.arg(offset));
+            QVERIFY2(reset.code == 0 && !(reset.out + reset.err).contains("still commits"), reset.out + reset.err);
+        }
+    }
+
     void aBadLineIsNamedAndThoseBeforeItHaveArrived() {
         QVERIFY(create(u"bad"_s));
         for (const QByteArray& line : QByteArrayList{"no separator", "k:" + QByteArray(2 << 20, 'x')}) {
@@ -200,12 +277,16 @@ private slots:
         QVERIFY(producer.waitForFinished(60'000));
         const auto said = QJsonDocument::fromJson(producer.readAllStandardOutput()).object();
         const QString missing = said[u"notSentLines"].toString();
-        QVERIFY2(missing == u"2" || missing == u"2-", producer.readAllStandardError());
+        const QByteArray advice = producer.readAllStandardError();
+        QVERIFY2(missing == u"2" || missing == u"2-", advice);
         QCOMPARE(said[u"lines"].toInt(), 1);
         QCOMPARE(said[u"uncertain"].toInt(-1), 0);
         QCOMPARE(said[u"acknowledged"].toInt(), stored(u"holes"_s).count('\n'));
         QCOMPARE(command(u"topic set holes max.message.bytes=9000 -y -c dev"_s).code, 0);
-        QCOMPARE(command(u"produce holes -K : -c dev --only-lines "_s + missing, input).code, 0);
+        const QString continuing = u"produce holes -K : -c dev"_s + adviceIn(advice);
+        if (missing == u"2") // A line after the hole has arrived, so it is compared before the hole is sent.
+            QCOMPARE(command(continuing, QByteArray(input).replace("small", "other")).code, 3);
+        QCOMPARE(command(continuing, input).code, 0);
         auto keys = stored(u"holes"_s, u"%k"_s).trimmed().split('\n');
         std::ranges::sort(keys);
         QCOMPARE(keys.join(' '), "21 abc first");
@@ -310,6 +391,17 @@ private slots:
         QCOMPARE(command(u"mask add guarded value.email -c shop --unlock shop -y"_s).code, 0);
         const auto piped = command(send, command(u"consume guarded --tail 1 -c shop"_s).out);
         QVERIFY2(piped.code == 3 && piped.err.contains("value.email") && piped.err.contains("replay --set"), piped.err);
+
+        const QString import = u"import - -t guarded -c shop --unlock shop -y"_s;
+        const auto tombstone = command(import, R"({"key":"a","value":null,"masked":["value.email"]})");
+        QVERIFY2(tombstone.code == 0, tombstone.err);
+        QCOMPARE(command(import, R"({"key":"a","value":null,"masked":["key"]})").code, 3);
+
+        QCOMPARE(command(send, R"({"iban":"DE89","plan":"a"})").code, 0);
+        QCOMPARE(command(u"mask add guarded value.iban=remove -c shop --unlock shop -y"_s).code, 0);
+        const auto erased = command(send, command(u"consume guarded --tail 1 -c shop"_s).out);
+        QVERIFY2(erased.code == 3 && erased.err.contains("value.iban (missing"), erased.err);
+        QCOMPARE(command(send, R"({"iban":"DE89","plan":"b"})").code, 0);
     }
 };
 

@@ -22,9 +22,11 @@ QString unknownTitle(const QList<Stretch>& stretches, const Stretch& time, qint6
     const Stretch& first = stretches.first();
     if (stretches.size() > 1)
         return Text::tr("Unknown at times:");
-    if (first.fromMs > time.fromMs)
-        return Text::tr("Unknown from about %1 to %2:")
-            .arg(minuteLabel(first.fromMs, nowMs), minuteLabel(first.toMs, nowMs));
+    if (first.fromMs > time.fromMs) {
+        const QString from = minuteLabel(first.fromMs, nowMs), to = minuteLabel(first.toMs, nowMs);
+        return from == to ? Text::tr("Unknown at about %1:").arg(from)
+                          : Text::tr("Unknown from about %1 to %2:").arg(from, to);
+    }
     return first.toMs < time.toMs ? Text::tr("Unknown before about %1:").arg(minuteLabel(first.toMs, nowMs))
                                   : Text::tr("Unknown:");
 }

@@ -227,7 +227,7 @@ void DraftCard::refresh() {
                : part.field.isEmpty()          ? part.text.left(40).simplified()
                                                : part.field;
     };
-    m_tabs->setNote(ValueTab, draft.value.format == PartFormat::Null ? tr("null") : QString(), isWrong(ValueTab));
+    m_tabs->setNote(ValueTab, draft.value.format == PartFormat::Null ? tr("tombstone") : QString(), isWrong(ValueTab));
     m_tabs->setNote(KeyTab, noteOf(draft.key), isWrong(KeyTab));
     m_tabs->setNote(HeadersTab, draft.headers.isEmpty() ? QString() : QString::number(draft.headers.size()),
                     isWrong(HeadersTab));

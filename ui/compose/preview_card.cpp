@@ -22,6 +22,14 @@ namespace {
 constexpr qint64 kRateMax = 10'000'000;
 constexpr int kPreviewColumnMax = 260;
 
+models::PlainCell partitionCell(const models::compose::PreviewRow& row) {
+    if (row.partition >= 0)
+        return models::idCell(row.partition);
+    const bool isTombstone = row.record && row.record->key && !row.record->value;
+    return models::stateCell(isTombstone ? PreviewCard::tr("where the key is") : PreviewCard::tr("any"),
+                             CellState::Quiet);
+}
+
 models::PlainTable previewTable(models::compose::Preview preview, const QString& keyField, int rowsMax) {
     // The field that is the key needs no second column, unless it is wrong.
     const qsizetype keyColumn = preview.columns.indexOf(keyField.startsWith(u"value.") ? keyField.mid(6) : keyField);
@@ -37,7 +45,7 @@ models::PlainTable previewTable(models::compose::Preview preview, const QString&
                               {u"partition"_s, PreviewCard::tr("Partition"), true}}};
     const QStringList columns = preview.columns.isEmpty() ? QStringList(u"value"_s) : preview.columns;
     for (qsizetype i = 0; i < columns.size(); ++i)
-        table.columns.append({u"field:"_s + columns[i], columns[i],
+        table.columns.append({u"field:"_s + columns[i], columns[i] == u"value" ? PreviewCard::tr("Value") : columns[i],
                               !preview.rows.isEmpty() && preview.rows.first().cells.value(i).isNumber});
     const auto cellOf = [](const models::compose::PreviewCell& cell) {
         return models::stateCell(cell.text, cell.isWrong ? CellState::Error : CellState::Normal);
@@ -45,8 +53,7 @@ models::PlainTable previewTable(models::compose::Preview preview, const QString&
     for (const auto& row : preview.rows.mid(0, rowsMax)) {
         QList<models::PlainCell> cells{{count(row.number), static_cast<double>(row.number), CellState::Quiet},
                                        cellOf(row.key),
-                                       row.partition < 0 ? models::stateCell(PreviewCard::tr("any"), CellState::Quiet)
-                                                         : models::idCell(row.partition)};
+                                       partitionCell(row)};
         for (qsizetype i = 0; i < columns.size(); ++i)
             cells.append(cellOf(row.cells.value(i)));
         table.rows.append({QString::number(table.rows.size()), cells});

@@ -150,7 +150,7 @@ QString MessageView::markText(int row) const {
     const auto mark = marks != nullptr ? marks->of({id.partition, id.offset}) : models::messages::TransactionMark();
     switch (mark.kind) {
     case Kind::Aborted:
-        return tr("aborted by producer %1").arg(mark.producerId);
+        return tr("aborted (producer ID %1)").arg(mark.producerId);
     case Kind::Waits:
         return tr("not committed yet");
     case Kind::None:

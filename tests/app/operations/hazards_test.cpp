@@ -129,6 +129,7 @@ private slots:
         // Faults spare the clients that have Samsa's own ID.
         must(u"connection add shop --file - --yes"_s, "client.id=shop\nbootstrap.servers=" + m_servers.toUtf8());
         must(u"mask add people* value.name -c dev --yes"_s);
+        must(u"mask add accounts* key -c dev --yes"_s);
     }
     void init() { m_topic = u"topic-%1"_s.arg(++m_topicCount); }
     void cleanupTestCase() {
@@ -215,6 +216,26 @@ private slots:
         const QByteArray text = allText(outcome);
         QVERIFY2(text.contains("could not look for the keys") || text.contains("can neither find its key"), text);
         QVERIFY2(!text.contains("deletes its key") && !text.contains("found no such key"), text);
+    }
+
+    void aMaskedKeyDeletesNoOtherKey_data() { addRows(tests::sendingDoors()); }
+    void aMaskedKeyDeletesNoOtherKey() {
+        m_topic.prepend(u"accounts-");
+        const QByteArray real = "104277";
+        QVERIFY(fillCompacted({messageOf(real, kPlainValue)}));
+        const QByteArray pseudonym = tests::samsa(u"consume %1 -f %k -c dev"_s.arg(m_topic).split(u' ')).out.trimmed();
+        QVERIFY2(pseudonym.size() == real.size() && pseudonym != real, pseudonym);
+        QVERIFY(m_judge->write(m_topic, {messageOf(pseudonym, kPlainValue)}));
+        if (!sender().isCopy) {
+            const auto refused = send(messageOf(pseudonym, std::nullopt));
+            VERIFY_FAILS(refused);
+            VERIFY_SHOWS(refused, "other people's keys");
+        }
+        const auto accepted = send(messageOf(real, std::nullopt));
+        VERIFY_SUCCEEDS(accepted);
+        const auto messages = arrived();
+        QCOMPARE(messages.size(), 1);
+        QVERIFY(messages.first().key == real);
     }
 
     void aCompactedTopicNeedsAKey_data() { addRows(tests::sendingDoors()); }

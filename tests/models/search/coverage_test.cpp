@@ -120,7 +120,7 @@ private slots:
         broker.start();
         QCOMPARE(Searched(broker, PatternKind::Text, u"pay"_s).said(), QString());
         const Searched nothing(broker, PatternKind::Text, u"refund"_s);
-        QVERIFY2(nothing.said().startsWith(u"orders reaches back to 2001-09-"), qPrintable(nothing.said()));
+        QVERIFY2(nothing.said().contains(u" of orders is from 2001-09-"), qPrintable(nothing.said()));
         QVERIFY(nothing.caveats.isComplete());
         SearchOptions earlier;
         earlier.times.untilMs = kWrittenMs + 1;

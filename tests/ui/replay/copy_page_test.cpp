@@ -674,7 +674,7 @@ private slots:
         QVERIFY2(value.contains(u"\"amount\": -1") && !value.contains(u"4111"), qPrintable(value));
         VERIFY_ON(at, at->said().contains(u"1 message will be sent to orders again, and invoices and warehouse will "
                                           u"get it a second time."));
-        QCOMPARE(at->about(u"billing"_s), u"Failed on it, and gets it again."_s);
+        QCOMPARE(at->about(u"billing"_s), u"It failed on this message and will get it again."_s);
         QCOMPARE(at->about(u"warehouse"_s), u"Reads orders, and gets it a second time."_s);
         QCOMPARE(at->about(u"elsewhere"_s), QString());
         keepPicture(*at, u"plan"_s);
