@@ -2930,6 +2930,8 @@
     <translation>Zeit</translation></message>
   <message><source>Unknown</source>
     <translation>Unbekannt</translation></message>
+  <message><source>Unknown at about %1:</source>
+    <translation>Unbekannt um etwa %1:</translation></message>
   <message><source>Unknown at times:</source>
     <translation>Zeitweise unbekannt:</translation></message>
   <message><source>Unknown before about %1:</source>
@@ -3564,10 +3566,14 @@
     <translation>Die Bytes weichen von denen des Originals ab.</translation></message>
   <message><source>The count must be between 1 and %1.</source>
     <translation>Die Anzahl muss zwischen 1 und %1 liegen.</translation></message>
+  <message><source>The following holds only for the tombstones whose lines have arrived.</source>
+    <translation>Das Folgende gilt nur für die Tombstones, deren Zeilen angekommen sind.</translation></message>
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
     <translation>Key und Wert werden wie angegeben gesendet. Mit samsa send können Sie sie nach einem Schema kodieren oder Testdaten erzeugen. Zeilen oder eine Datei senden Sie mit samsa produce oder samsa import.</translation></message>
   <message><source>The key is taken from %1, but the value has no such field.</source>
     <translation>Der Key wird aus %1 genommen, aber der Wert hat kein solches Feld.</translation></message>
+  <message><source>The key's value will be deleted from %1.</source>
+    <translation>Der Wert des Keys wird aus %1 gelöscht.</translation></message>
   <message><source>The key, as text. Without one, the key is null.</source>
     <translation>Der Key als Text. Ohne Angabe ist der Key null.</translation></message>
   <message><source>The key, written like the value. Without one, the key is null.</source>
@@ -3582,6 +3588,8 @@
     <translation>Der Zeitstempel der Nachrichten, etwa 2026-11-26T14:00. Ohne Angabe die aktuelle Zeit.</translation></message>
   <message><source>The number of messages to skip cannot be negative.</source>
     <translation>Die Anzahl zu überspringender Nachrichten darf nicht negativ sein.</translation></message>
+  <message><source>The output of samsa consume can differ from run to run. If it does no harm to send lines twice, as with tombstones, leave out --only-lines. Otherwise compare the input with the topic. Next time, save the input to a file first, or use 'samsa import -', which keeps a pipe's input.</source>
+    <translation>Die Ausgabe von samsa consume kann sich von Lauf zu Lauf unterscheiden. Wenn es nicht schadet, Zeilen doppelt zu senden, etwa bei Tombstones, lassen Sie --only-lines weg. Vergleichen Sie andernfalls die Eingabe mit dem Topic. Speichern Sie die Eingabe beim nächsten Mal zuerst in einer Datei, oder verwenden Sie „samsa import -“, das die Eingabe einer Pipe aufbewahrt.</translation></message>
   <message><source>The partition. Without it, the key decides.</source>
     <translation>Die Partition. Ohne Angabe entscheidet der Key.</translation></message>
   <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
@@ -3602,6 +3610,8 @@
     <translation>Der Wert als Text.</translation></message>
   <message><source>The value: JSON for a schema, or any text. It may have placeholders such as {{uuid}}.</source>
     <translation>Der Wert: JSON für ein Schema oder beliebiger Text. Er darf Platzhalter wie {{uuid}} enthalten.</translation></message>
+  <message><source>The values of these keys will be deleted from %1.</source>
+    <translation>Die Werte dieser Keys werden aus %1 gelöscht.</translation></message>
   <message><source>The version of the subject. Without it, the latest.</source>
     <translation>Die Version des Subjects. Ohne Angabe die neueste.</translation></message>
   <message><source>There is no placeholder {{%1}}.</source>
@@ -3688,6 +3698,8 @@
     <translation>sie ist nicht Base64-kodiert</translation></message>
   <message><source>it is not text. To send its bytes as they are, choose the format Base64 first</source>
     <translation>sie ist kein Text. Um ihre Bytes unverändert zu senden, wählen Sie zuerst das Format Base64</translation></message>
+  <message><source>it looks like a tombstone whose key contains the separator, and would overwrite another key. Choose a separator that no key contains. To split each line at its first separator, add --format text</source>
+    <translation>sie sieht aus wie ein Tombstone, dessen Key das Trennzeichen enthält, und würde einen anderen Key überschreiben. Wählen Sie ein Trennzeichen, das in keinem Key vorkommt. Um jede Zeile am ersten Trennzeichen zu teilen, ergänzen Sie --format text</translation></message>
   <message><source>it needs a name</source>
     <translation>sie braucht einen Namen</translation></message>
   <message><source>key</source>
@@ -3746,6 +3758,8 @@
     <translation>der Inhalt von Nachrichten wird nicht gespeichert und muss daher erneut eingegeben werden</translation></message>
   <message><source>the input cannot be read: %1</source>
     <translation>die Eingabe lässt sich nicht lesen: %1</translation></message>
+  <message><source>the input has changed, so the lines that --only-lines passes over are not those that were sent before</source>
+    <translation>die Eingabe hat sich geändert, daher sind die Zeilen, die --only-lines überspringt, nicht die zuvor gesendeten</translation></message>
   <message><source>the input is compressed or in UTF-16, which samsa import reads</source>
     <translation>die Eingabe ist komprimiert oder in UTF-16 kodiert; samsa import kann sie lesen</translation></message>
   <message><source>the input is empty, so there is nothing to send</source>
@@ -4856,16 +4870,16 @@
     <translation>Aiven ignoriert Adressen, die nicht auf der IP-Freigabeliste des Dienstes stehen. Fügen Sie die öffentliche Adresse dieses Computers seinem IP-Filter hinzu und prüfen Sie, ob der Dienst eingeschaltet ist.</translation></message>
   <message><source>Amazon MSK is reachable only from its VPC unless public access is on, and its security group must allow this computer's address.</source>
     <translation>Amazon MSK ist ohne öffentlichen Zugriff nur aus seiner VPC erreichbar, und seine Sicherheitsgruppe muss die Adresse dieses Computers zulassen.</translation></message>
-  <message><source>An undo never lifts a lock. Change the connection's access by its name instead.</source>
-    <translation>Rückgängigmachen hebt nie eine Sperre auf. Ändern Sie den Zugriff der Verbindung stattdessen über ihren Namen.</translation></message>
-  <message><source>An undo never lifts a lock. Edit the connection by its name instead.</source>
-    <translation>Rückgängigmachen hebt nie eine Sperre auf. Bearbeiten Sie die Verbindung stattdessen über ihren Namen.</translation></message>
-  <message><source>An undo never lifts a lock. Remove the connection by its name instead.</source>
-    <translation>Rückgängigmachen hebt nie eine Sperre auf. Entfernen Sie die Verbindung stattdessen über ihren Namen.</translation></message>
   <message><source>Any Kafka</source>
     <translation>Beliebiges Kafka</translation></message>
   <message><source>Cannot be undone, because an address in its settings contains a password.</source>
     <translation>Lässt sich nicht rückgängig machen, weil eine Adresse in ihren Einstellungen ein Passwort enthält.</translation></message>
+  <message><source>Cannot be undone, because that would lift a lock. You can change the access again.</source>
+    <translation>Kann nicht rückgängig gemacht werden, weil das eine Sperre aufheben würde. Sie können den Zugriff erneut ändern.</translation></message>
+  <message><source>Cannot be undone, because that would lift a lock. You can edit the connection again.</source>
+    <translation>Kann nicht rückgängig gemacht werden, weil das eine Sperre aufheben würde. Sie können die Verbindung erneut bearbeiten.</translation></message>
+  <message><source>Cannot be undone, because that would lift a lock. You can remove the connection.</source>
+    <translation>Kann nicht rückgängig gemacht werden, weil das eine Sperre aufheben würde. Sie können die Verbindung entfernen.</translation></message>
   <message><source>Cannot be undone, because the audit log keeps no secrets. Edit the connection again.</source>
     <translation>Kann nicht rückgängig gemacht werden, weil das Audit-Log keine Secrets enthält. Bearbeiten Sie die Verbindung erneut.</translation></message>
   <message><source>Cannot read the file %1</source>
@@ -5400,8 +5414,6 @@
     <translation>%1 reicht nicht bis zu seiner ersten Nachricht zurück; frühere Nachrichten wurden gelöscht.</translation></message>
   <message><source>%1 holds dead letters of masked topics, so the result has substitutes for %2.</source>
     <translation>%1 enthält Dead Letters maskierter Topics, daher enthält das Ergebnis Ersatzwerte für %2.</translation></message>
-  <message><source>%1 reaches back to %2 in partition %3; earlier messages were deleted.</source>
-    <translation>%1 reicht in Partition %3 bis %2 zurück; frühere Nachrichten wurden gelöscht.</translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
     <translation><numerusform>%Ln Nachricht von %1 konnte nicht dekodiert werden (%2)</numerusform><numerusform>%Ln Nachrichten von %1 konnten nicht dekodiert werden (%2)</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, and may match (%2)</source>
@@ -5430,6 +5442,8 @@
     <translation><numerusform>Die neuesten Werte von %1 lassen %Ln Nachricht ohne Key aus.</numerusform><numerusform>Die neuesten Werte von %1 lassen %Ln Nachrichten ohne Key aus.</numerusform></translation></message>
   <message><source>The oldest %1 offsets of %2 are in remote storage, and were skipped.</source>
     <translation>Die ältesten %1 Offsets von %2 liegen im Remote-Speicher und wurden übersprungen.</translation></message>
+  <message><source>The oldest message in partition %3 of %1 is from %2; earlier messages were deleted.</source>
+    <translation>Die älteste Nachricht in Partition %3 von %1 stammt vom %2; frühere Nachrichten wurden gelöscht.</translation></message>
   <message numerus="yes"><source>The result includes %Ln message(s) of %1 from aborted transactions, which consumers of committed messages never get.</source>
     <translation><numerusform>Das Ergebnis enthält %Ln Nachricht von %1 aus einer abgebrochenen Transaktion. Consumer, die nur committete Nachrichten lesen, erhalten sie nie.</numerusform><numerusform>Das Ergebnis enthält %Ln Nachrichten von %1 aus abgebrochenen Transaktionen. Consumer, die nur committete Nachrichten lesen, erhalten sie nie.</numerusform></translation></message>
   <message numerus="yes"><source>The result includes %Ln message(s) of %1 from open transactions, which may still be aborted.</source>
@@ -9058,8 +9072,8 @@
     <translation>Die Gruppe vergisst ihre Zustellzähler und welche späteren Nachrichten bestätigt wurden.</translation></message>
   <message><source>The group gets no offset in %1, so auto.offset.reset decides where consumers start there.</source>
     <translation>Die Gruppe erhält keinen Offset in %1, daher bestimmt auto.offset.reset, wo Consumer dort beginnen.</translation></message>
-  <message><source>The group has no members but still commits, most recently %1. A job such as Flink's is probably running. Stop it first, or its next commit overwrites this change.</source>
-    <translation>Die Gruppe hat keine Mitglieder, committet aber noch, zuletzt %1. Wahrscheinlich läuft ein Job, etwa von Flink. Stoppen Sie ihn zuerst, sonst überschreibt sein nächster Commit diese Änderung.</translation></message>
+  <message><source>The group has no members but still commits, last at %1. A job such as Flink's is probably running. Stop it first, or its next commit overwrites this change.</source>
+    <translation>Die Gruppe hat keine Mitglieder, committet aber noch, zuletzt am %1. Wahrscheinlich läuft ein Job, etwa von Flink. Stoppen Sie ihn zuerst, sonst überschreibt sein nächster Commit diese Änderung.</translation></message>
   <message><source>The group has no topology yet.</source>
     <translation>Die Gruppe hat noch keine Topologie.</translation></message>
   <message><source>The group keeps its own offsets in %1.</source>
@@ -11580,6 +11594,8 @@
     <translation>%1 hat keine solche Regel; samsa mask list zeigt die Regeln</translation></message>
   <message><source>%1 in %2</source>
     <translation>%1 in %2</translation></message>
+  <message><source>%1 in all</source>
+    <translation>insgesamt %1</translation></message>
   <message numerus="yes"><source>%n field(s)</source>
     <translation><numerusform>%n Feld</numerusform><numerusform>%n Felder</numerusform></translation></message>
   <message numerus="yes"><source>%n message(s) could not be decoded</source>
@@ -11596,8 +11612,8 @@
     <translation>Maskierungsregeln hinzufügen</translation></message>
   <message><source>An error text may quote parts of the failed message.</source>
     <translation>Ein Fehlertext kann Teile der fehlgeschlagenen Nachricht zitieren.</translation></message>
-  <message><source>Dead-letter and retry topics that are named after the topic are masked, too. Those with other names, and the keys of tombstones, need rules of their own.</source>
-    <translation>Dead-Letter- und Retry-Topics, die nach dem Topic benannt sind, werden ebenfalls maskiert. Solche mit anderen Namen und die Keys von Tombstones brauchen eigene Regeln.</translation></message>
+  <message><source>Dead-letter and retry topics that are named after the topic are masked, too, as is any dead letter whose headers name it. Other copies, and the keys of tombstones, need rules of their own.</source>
+    <translation>Dead-Letter- und Retry-Topics, die nach dem Topic benannt sind, werden ebenfalls maskiert, ebenso jeder Dead Letter, dessen Header es nennen. Andere Kopien und die Keys von Tombstones brauchen eigene Regeln.</translation></message>
   <message><source>Field</source>
     <translation>Feld</translation></message>
   <message><source>Find fields that look personal</source>
@@ -13007,8 +13023,12 @@
     <translation>Nr.</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
+  <message><source>Value</source>
+    <translation>Wert</translation></message>
   <message><source>any</source>
     <translation>beliebig</translation></message>
+  <message><source>where the key is</source>
+    <translation>wo der Key liegt</translation></message>
 </context>
 <context>
   <name>Problem</name>
@@ -14100,6 +14120,8 @@
     <translation>%1 (%2 Nachricht)</translation></message>
   <message><source>%1 (%2 messages)</source>
     <translation>%1 (%2 Nachrichten)</translation></message>
+  <message><source>%1 (missing, because its rule removes it)</source>
+    <translation>%1 (fehlt, weil seine Regel es entfernt)</translation></message>
   <message><source>%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.</source>
     <translation>%1 akzeptiert höchstens %2 Bytes (max.message.bytes), aber eine der Nachrichten belegt %3.</translation></message>
   <message><source>%1 and %2</source>
@@ -14258,10 +14280,14 @@
     <translation>Ein Header ist kein gültiges JSON.</translation></message>
   <message><source>A letter counts as sent back only if Samsa sent it from this computer.</source>
     <translation>Ein Dead Letter gilt nur dann als zurückgesendet, wenn Samsa ihn von diesem Computer aus gesendet hat.</translation></message>
+  <message><source>A line has an empty value, which %1 stores in place of its key's value. To delete the key instead, add --tombstones (-Z).</source>
+    <translation>Eine Zeile hat einen leeren Wert, den %1 anstelle des bisherigen Werts ihres Keys speichert. Um stattdessen den Key zu löschen, ergänzen Sie --tombstones (-Z).</translation></message>
   <message><source>A long number was moved and rounded. Use a tool that keeps all digits.</source>
     <translation>Eine lange Zahl wurde verschoben und gerundet. Verwenden Sie ein Werkzeug, das alle Ziffern erhält.</translation></message>
   <message><source>A message can land in a different partition than earlier ones with its key.</source>
     <translation>Eine Nachricht kann in einer anderen Partition landen als frühere mit ihrem Key.</translation></message>
+  <message><source>A message with a value can land in a different partition than earlier ones with its key.</source>
+    <translation>Eine Nachricht mit Wert kann in einer anderen Partition landen als frühere mit ihrem Key.</translation></message>
   <message><source>A row begins with “Total”. It is sent like the others.</source>
     <translation>Eine Zeile beginnt mit „Total“. Sie wird wie die anderen gesendet.</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
@@ -14296,6 +14322,8 @@
     <translation>Zeitstempel werden geprüft: %1 von höchstens %2</translation></message>
   <message><source>Comparing dead letters: %1 of at most %2</source>
     <translation>Dead Letters werden verglichen: %1 von höchstens %2</translation></message>
+  <message><source>Continues import %1, which was interrupted after %2.</source>
+    <translation>Setzt den unterbrochenen Import %1 fort (bisher %2).</translation></message>
   <message><source>Continues replay %1, which was interrupted after %2.</source>
     <translation>Setzt das unterbrochene Replay %1 fort (bisher %2).</translation></message>
   <message><source>Copied %1 to %2</source>
@@ -14324,12 +14352,6 @@
     <translation>Fehler</translation></message>
   <message><source>Export with samsa search, kcat -J or the tool's JSON output instead</source>
     <translation>Exportieren Sie stattdessen mit samsa search, kcat -J oder der JSON-Ausgabe des Werkzeugs</translation></message>
-  <message><source>Failed on it, and gets it again.</source>
-    <translation>Ist daran gescheitert und erhält sie erneut.</translation></message>
-  <message><source>Failed on some of these messages. It also gets the others again, if it reads their topics.</source>
-    <translation>Ist an einigen dieser Nachrichten gescheitert. Erhält auch die übrigen erneut, falls sie deren Topics liest.</translation></message>
-  <message><source>Failed on them, and gets them again.</source>
-    <translation>Ist daran gescheitert und erhält sie erneut.</translation></message>
   <message><source>First</source>
     <translation>Zuerst</translation></message>
   <message><source>Give --key-separator or --key.</source>
@@ -14348,6 +14370,8 @@
     <translation>Die Idempotenz war ausgeschaltet oder wurde vom Ziel abgelehnt. Ein erneuter Versuch kann daher Nachrichten verdoppelt haben.</translation></message>
   <message><source>If a message cannot be masked, the copy stops before sending it.</source>
     <translation>Lässt sich eine Nachricht nicht maskieren, stoppt die Kopie, bevor sie gesendet wird.</translation></message>
+  <message><source>If you are sure that you mean these keys, allow them (--allow-masked).</source>
+    <translation>Wenn Sie sicher sind, dass Sie diese Keys meinen, erlauben Sie sie (--allow-masked).</translation></message>
   <message><source>If you choose a new name, all of this input is sent, including what has arrived before.</source>
     <translation>Wenn Sie einen neuen Namen wählen, wird die gesamte Eingabe gesendet, auch was bereits angekommen ist.</translation></message>
   <message><source>Import</source>
@@ -14356,6 +14380,8 @@
     <translation>%1 in %2 importieren</translation></message>
   <message><source>Imported %1 into %2</source>
     <translation>%1 in %2 importiert</translation></message>
+  <message><source>In %1, %3 of %4 sampled keys are not in the partition that the %2 partitioner would choose. Its producers choose partitions in another way, or partitions were added.</source>
+    <translation>In %1 liegen %3 von %4 Keys der Stichprobe nicht in der Partition, die der Partitioner %2 wählen würde. Die Producer des Topics wählen Partitionen auf andere Weise, oder es wurden Partitionen hinzugefügt.</translation></message>
   <message><source>In transactions: each message arrives once for consumers with isolation.level=read_committed, even if Samsa is killed. After an interruption other consumers may get some twice.</source>
     <translation>In Transaktionen: Für Consumer mit isolation.level=read_committed kommt jede Nachricht einmal an, auch wenn Samsa hart beendet wird. Nach einer Unterbrechung können andere Consumer manche doppelt erhalten.</translation></message>
   <message><source>It contains U+FFFD, which the exporting tool writes in place of binary data, so the original bytes are lost. Export with samsa search or kcat -J instead.</source>
@@ -14364,6 +14390,12 @@
     <translation>Es wird ohne Ratenlimit fortgesetzt. Die frühere Version von Samsa, die es begonnen hat, hat nicht festgehalten, ob es eines hatte.</translation></message>
   <message><source>It differs from the console consumer's other lines, probably because a message contains a line break or a tab. %1.</source>
     <translation>Sie weicht von den anderen Zeilen des Console Consumers ab, vermutlich weil eine Nachricht einen Zeilenumbruch oder Tabulator enthält. %1.</translation></message>
+  <message><source>It failed on some of these messages. It also gets the others again, if it reads their topics.</source>
+    <translation>Sie ist an einigen dieser Nachrichten gescheitert. Sie erhält auch die übrigen erneut, falls sie deren Topics liest.</translation></message>
+  <message><source>It failed on these messages and will get them again.</source>
+    <translation>Sie ist an diesen Nachrichten gescheitert und erhält sie erneut.</translation></message>
+  <message><source>It failed on this message and will get it again.</source>
+    <translation>Sie ist an dieser Nachricht gescheitert und erhält sie erneut.</translation></message>
   <message><source>It has no value because rpk ran with --meta-only.</source>
     <translation>Sie hat keinen Wert, weil rpk mit --meta-only lief.</translation></message>
   <message><source>It has no “value”; null writes a tombstone.</source>
@@ -14412,8 +14444,6 @@
     <translation>Kafka oder einer seiner Dienste speichert in diesem Topic eigene Daten und kann an anderen Nachrichten scheitern.</translation></message>
   <message><source>Kafka's console consumer</source>
     <translation>Kafkas Console Consumer</translation></message>
-  <message><source>Keys of %1 are not where Samsa's partitioner, %2, puts them (%3 of %4 sampled). Its producers choose partitions in another way, or partitions were added.</source>
-    <translation>Keys von %1 liegen nicht dort, wo Samsas Partitioner %2 sie ablegt (%3 von %4 in der Stichprobe). Die Producer wählen Partitionen anders, oder es wurden Partitionen hinzugefügt.</translation></message>
   <message><source>Keys that repeat a masked value get a pseudonym, but those of tombstones do not, so they would delete nothing. Add a masking rule for the key.</source>
     <translation>Keys, die einen maskierten Wert wiederholen, erhalten ein Pseudonym, die von Tombstones aber nicht; diese würden also nichts löschen. Fügen Sie eine Maskierungsregel für den Key hinzu.</translation></message>
   <message><source>Keys will land in a different partition than its producers choose.</source>
@@ -14466,6 +14496,8 @@
     <translation>Keine Nachricht ist angekommen.</translation></message>
   <message><source>No sampled message has %1 (%2 were read). Check its spelling. If the field is only rare, add it to the source's masking rules.</source>
     <translation>Keine Nachricht der Stichprobe hat %1 (gelesen: %2). Prüfen Sie die Schreibweise. Wenn das Feld nur selten ist, nehmen Sie es in die Maskierungsregeln der Quelle auf.</translation></message>
+  <message><source>No tombstone was sent, so no key was deleted.</source>
+    <translation>Es wurde kein Tombstone gesendet, daher wurde kein Key gelöscht.</translation></message>
   <message><source>No topic is named as a dead-letter topic.</source>
     <translation>Kein Topic ist dem Namen nach ein Dead-Letter-Topic.</translation></message>
   <message><source>No topic is named as the dead-letter topic of %1. If its dead letters go to a topic with another name, give that topic.</source>
@@ -14644,6 +14676,8 @@
     <translation>Der Ausdruck für %1 ergibt in %2 der Nachrichten NULL und ändert dort nichts. Prüfen Sie die Namen seiner Felder.</translation></message>
   <message><source>The file has masks in place of Kafka Connect's secrets, so connectors cannot work with it. Export the originals, or copy the topic.</source>
     <translation>Die Datei enthält Masken statt der Secrets von Kafka Connect, daher können Connectors nicht damit arbeiten. Exportieren Sie die Originale, oder kopieren Sie das Topic.</translation></message>
+  <message><source>The file was exported with masks in %1. Its tombstones have no values, so that matters only if their keys were taken from there.</source>
+    <translation>Die Datei wurde mit Maskierung in %1 exportiert. Ihre Tombstones haben keine Werte, daher spielt das nur eine Rolle, wenn ihre Keys von dort stammen.</translation></message>
   <message><source>The file was exported with masks, so these fields have substitutes in place of their real values: %1.</source>
     <translation>Die Datei wurde mit Maskierung exportiert, daher enthalten diese Felder Ersatzwerte statt ihrer echten Werte: %1.</translation></message>
   <message><source>The filter could not decode %1 of the messages: %2</source>
@@ -14668,6 +14702,8 @@
     <translation>Der Key eines Tombstones hat in einer anderen Partition oder unter einer anderen Schema-ID einen Wert, der in %1 erhalten bleibt (%2).</translation></message>
   <message><source>The keys are masked but keep their partitions, so they will not be where a producer would put them.</source>
     <translation>Die Keys werden maskiert, behalten aber ihre Partitionen. Sie liegen daher nicht dort, wo ein Producer sie ablegen würde.</translation></message>
+  <message><source>The keys may be pseudonyms, which can be other people's keys. They could delete or overwrite the wrong values in %1. For the real keys, read the originals (--show-originals).</source>
+    <translation>Die Keys sind möglicherweise Pseudonyme, die mit den Keys anderer Personen übereinstimmen können. Sie könnten in %1 die falschen Werte löschen oder überschreiben. Lesen Sie die Originale, um die echten Keys zu erhalten (--show-originals).</translation></message>
   <message><source>The keys of %1 were placed by the %2 partitioner, but Samsa uses %3.</source>
     <translation>Die Keys von %1 wurden vom Partitioner %2 verteilt, aber Samsa verwendet %3.</translation></message>
   <message><source>The keys of tombstones have %1 values in other partitions or under other schema IDs, which stay in %2 (partitions: %3).</source>
@@ -14748,6 +14784,8 @@
     <translation>Es gibt kein Beispiel.</translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>Es kann weitere geben. Grund: %1.</translation></message>
+  <message><source>These messages include dead letters of %1. Sent this way, they keep their failure headers and stay open, so they may be sent a second time. To send them back, use samsa replay --to-original.</source>
+    <translation>Unter diesen Nachrichten sind Dead Letters von %1. Auf diesem Weg gesendet, behalten sie ihre Fehler-Header und bleiben offen, sodass sie ein zweites Mal gesendet werden könnten. Um sie zurückzusenden, verwenden Sie samsa replay --to-original.</translation></message>
   <message><source>This input repeats messages that have already arrived (%1).</source>
     <translation>Diese Eingabe wiederholt Nachrichten, die bereits angekommen sind (%1).</translation></message>
   <message><source>This input starts a new import, which may repeat messages of an earlier one.</source>
@@ -14780,8 +14818,8 @@
     <translation>So senden Sie die offenen zurück (--cause TEXT wählt eine Ursache aus): %1</translation></message>
   <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
     <translation>Tombstones löschen %1 Werte in %2 (Partitionen: %3).</translation></message>
-  <message><source>Tombstones delete their keys in %1. Samsa looks for those keys while it sends, and then says what it has found.</source>
-    <translation>Tombstones löschen ihre Keys in %1. Samsa sucht beim Senden nach diesen Keys und meldet danach, was es gefunden hat.</translation></message>
+  <message><source>Tombstones delete their keys in %1, which cannot be undone. Samsa looks for those keys while it sends, and then says what it has found.</source>
+    <translation>Tombstones löschen ihre Keys in %1, was sich nicht rückgängig machen lässt. Samsa sucht beim Senden nach diesen Keys und meldet danach, was es gefunden hat.</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
@@ -14832,6 +14870,8 @@
     <translation>eine alte Excel-Datei: Speichern Sie das Blatt als CSV</translation></message>
   <message><source>an xz archive: unpack it</source>
     <translation>ein xz-Archiv: Entpacken Sie es</translation></message>
+  <message><source>and %1 more</source>
+    <translation>und %1 weitere</translation></message>
   <message><source>and %1 more change</source>
     <translation>und %1 weitere Änderung</translation></message>
   <message><source>and %1 more changes</source>
@@ -15090,6 +15130,8 @@
     <translation>die Broker haben diese Nachrichten nicht geliefert</translation></message>
   <message><source>the connection has no schema registry; add one to it (or use --registry)</source>
     <translation>die Verbindung hat keine Schema Registry; fügen Sie ihr eine hinzu (oder verwenden Sie --registry)</translation></message>
+  <message><source>the empty key</source>
+    <translation>der leere Key</translation></message>
   <message><source>the field “%1” holds a list of exported messages: import that list alone (jq .%1), or read the whole object as one value (--values)</source>
     <translation>das Feld „%1“ enthält eine Liste exportierter Nachrichten: Importieren Sie nur diese Liste (jq .%1) oder lesen Sie das ganze Objekt als einen Wert (--values)</translation></message>
   <message><source>the file contains no messages</source>
@@ -15200,6 +15242,8 @@
     <translation>„decodedKey“ oder „decodedValue“ weicht von „key“ oder „value“ ab (%1). Samsa sendet „key“ und „value“. Wenn Sie die dekodierte Form bearbeitet haben, fordern Sie stattdessen diese an (--use-decoded).</translation></message>
   <message><source>“decodedValue” cannot be encoded: %1</source>
     <translation>„decodedValue“ kann nicht kodiert werden: %1</translation></message>
+  <message><source>“decodedValue” is null, but “value” is not. To send a tombstone, set “value” to null.</source>
+    <translation>„decodedValue“ ist null, „value“ aber nicht. Um einen Tombstone zu senden, setzen Sie „value“ auf null.</translation></message>
   <message><source>“headers” is not valid JSON.</source>
     <translation>„headers“ ist kein gültiges JSON.</translation></message>
   <message><source>“headers” must be a list of objects with “key” and “value”, or an object of names and values.</source>
@@ -16734,8 +16778,8 @@
     <translation>die Maskierungsregeln sind unbekannt: %1</translation></message>
   <message><source>the masking rules of %1 do not cover %2; choose a name such as %1.DLT, which they do</source>
     <translation>die Maskierungsregeln von %1 gelten nicht für %2; wählen Sie einen Namen wie %1.DLT, für den sie gelten</translation></message>
-  <message><source>the message at offset %1 was deleted, and %2 now begins at %3</source>
-    <translation>die Nachricht bei Offset %1 wurde gelöscht, und %2 beginnt jetzt bei %3</translation></message>
+  <message><source>the message at offset %1 was deleted, and %2 now begins at %3; to move the group there, reset it to that offset</source>
+    <translation>die Nachricht bei Offset %1 wurde gelöscht, und %2 beginnt jetzt bei %3; um die Gruppe dorthin zu bringen, setzen Sie sie auf diesen Offset zurück</translation></message>
   <message><source>the message belongs to an aborted or open transaction, and a copy would count as committed; skip it without a copy</source>
     <translation>die Nachricht gehört zu einer abgebrochenen oder offenen Transaktion, und eine Kopie würde als committet gelten; überspringen Sie sie ohne Kopie</translation></message>
   <message><source>the partition and the offset must be whole numbers, 0 or more</source>
@@ -22807,6 +22851,8 @@
     <translation>null</translation></message>
   <message><source>timestamp</source>
     <translation>Zeitstempel</translation></message>
+  <message><source>tombstone</source>
+    <translation>Tombstone</translation></message>
   <message><source>type {{ to insert one</source>
     <translation>{{ fügt einen ein</translation></message>
 </context>
@@ -26626,8 +26672,8 @@
     <translation>Topic</translation></message>
   <message><source>Value</source>
     <translation>Wert</translation></message>
-  <message><source>aborted by producer %1</source>
-    <translation>von Producer %1 abgebrochen</translation></message>
+  <message><source>aborted (producer ID %1)</source>
+    <translation>abgebrochen (Producer-ID %1)</translation></message>
   <message><source>no key</source>
     <translation>kein Key</translation></message>
   <message><source>not committed yet</source>

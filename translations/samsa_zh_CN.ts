@@ -2930,6 +2930,8 @@
     <translation>时间</translation></message>
   <message><source>Unknown</source>
     <translation>未知</translation></message>
+  <message><source>Unknown at about %1:</source>
+    <translation>%1 前后未知：</translation></message>
   <message><source>Unknown at times:</source>
     <translation>部分时间未知：</translation></message>
   <message><source>Unknown before about %1:</source>
@@ -3564,10 +3566,14 @@
     <translation>字节与原消息不同。</translation></message>
   <message><source>The count must be between 1 and %1.</source>
     <translation>数量必须在 1 到 %1 之间。</translation></message>
+  <message><source>The following holds only for the tombstones whose lines have arrived.</source>
+    <translation>以下内容仅适用于所在行已送达的墓碑消息。</translation></message>
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
     <translation>键和值按原样发送。如需按 Schema 编码或生成测试数据，请使用 samsa send。如需逐行发送或发送文件，请使用 samsa produce 或 samsa import。</translation></message>
   <message><source>The key is taken from %1, but the value has no such field.</source>
     <translation>键取自 %1，但值中没有该字段。</translation></message>
+  <message><source>The key's value will be deleted from %1.</source>
+    <translation>该键的值将从 %1 中删除。</translation></message>
   <message><source>The key, as text. Without one, the key is null.</source>
     <translation>键（文本）。未指定时，键为 null。</translation></message>
   <message><source>The key, written like the value. Without one, the key is null.</source>
@@ -3582,6 +3588,8 @@
     <translation>消息的时间戳，例如 2026-11-26T14:00。未指定时为当前时间。</translation></message>
   <message><source>The number of messages to skip cannot be negative.</source>
     <translation>要跳过的消息数不能为负。</translation></message>
+  <message><source>The output of samsa consume can differ from run to run. If it does no harm to send lines twice, as with tombstones, leave out --only-lines. Otherwise compare the input with the topic. Next time, save the input to a file first, or use 'samsa import -', which keeps a pipe's input.</source>
+    <translation>samsa consume 每次运行的输出可能不同。如果重复发送各行没有影响（例如墓碑消息），请去掉 --only-lines；否则请将输入与主题进行比对。下次请先将输入保存到文件，或使用会保存管道输入的“samsa import -”。</translation></message>
   <message><source>The partition. Without it, the key decides.</source>
     <translation>分区。未指定时由键决定。</translation></message>
   <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
@@ -3602,6 +3610,8 @@
     <translation>值（文本）。</translation></message>
   <message><source>The value: JSON for a schema, or any text. It may have placeholders such as {{uuid}}.</source>
     <translation>值：符合 Schema 的 JSON，或任意文本。可包含 {{uuid}} 等占位符。</translation></message>
+  <message><source>The values of these keys will be deleted from %1.</source>
+    <translation>这些键的值将从 %1 中删除。</translation></message>
   <message><source>The version of the subject. Without it, the latest.</source>
     <translation>Subject 的版本。未指定时使用最新版本。</translation></message>
   <message><source>There is no placeholder {{%1}}.</source>
@@ -3688,6 +3698,8 @@
     <translation>该行不是 Base64 编码</translation></message>
   <message><source>it is not text. To send its bytes as they are, choose the format Base64 first</source>
     <translation>它不是文本。要原样发送其字节，请先选择 Base64 格式</translation></message>
+  <message><source>it looks like a tombstone whose key contains the separator, and would overwrite another key. Choose a separator that no key contains. To split each line at its first separator, add --format text</source>
+    <translation>该行看起来是键中含有分隔符的墓碑消息，会覆盖另一个键。请选择任何键都不包含的分隔符。如需在每行的第一个分隔符处拆分，请加上 --format text</translation></message>
   <message><source>it needs a name</source>
     <translation>需要名称</translation></message>
   <message><source>key</source>
@@ -3746,6 +3758,8 @@
     <translation>消息内容不会保存，因此必须重新输入</translation></message>
   <message><source>the input cannot be read: %1</source>
     <translation>无法读取输入：%1</translation></message>
+  <message><source>the input has changed, so the lines that --only-lines passes over are not those that were sent before</source>
+    <translation>输入已改变，因此 --only-lines 跳过的行并非之前已发送的行</translation></message>
   <message><source>the input is compressed or in UTF-16, which samsa import reads</source>
     <translation>输入经过压缩或采用 UTF-16 编码，可用 samsa import 读取</translation></message>
   <message><source>the input is empty, so there is nothing to send</source>
@@ -4856,16 +4870,16 @@
     <translation>Aiven 会忽略不在服务 IP 允许列表中的地址。请将本机的公网地址添加到其 IP 过滤器，并确认服务已开启。</translation></message>
   <message><source>Amazon MSK is reachable only from its VPC unless public access is on, and its security group must allow this computer's address.</source>
     <translation>除非开启公共访问，否则 Amazon MSK 只能从其 VPC 内访问，且其安全组必须允许本机地址。</translation></message>
-  <message><source>An undo never lifts a lock. Change the connection's access by its name instead.</source>
-    <translation>撤销从不解除锁定。请改为按名称更改连接的访问权限。</translation></message>
-  <message><source>An undo never lifts a lock. Edit the connection by its name instead.</source>
-    <translation>撤销从不解除锁定。请改为按名称编辑该连接。</translation></message>
-  <message><source>An undo never lifts a lock. Remove the connection by its name instead.</source>
-    <translation>撤销从不解除锁定。请改为按名称移除该连接。</translation></message>
   <message><source>Any Kafka</source>
     <translation>任意 Kafka</translation></message>
   <message><source>Cannot be undone, because an address in its settings contains a password.</source>
     <translation>无法撤销，因为其配置中的某个地址包含密码。</translation></message>
+  <message><source>Cannot be undone, because that would lift a lock. You can change the access again.</source>
+    <translation>无法撤销，因为这会解除锁定。您可以再次更改访问权限。</translation></message>
+  <message><source>Cannot be undone, because that would lift a lock. You can edit the connection again.</source>
+    <translation>无法撤销，因为这会解除锁定。您可以重新编辑连接。</translation></message>
+  <message><source>Cannot be undone, because that would lift a lock. You can remove the connection.</source>
+    <translation>无法撤销，因为这会解除锁定。您可以移除该连接。</translation></message>
   <message><source>Cannot be undone, because the audit log keeps no secrets. Edit the connection again.</source>
     <translation>无法撤销，因为审计日志不保存机密。请重新编辑连接。</translation></message>
   <message><source>Cannot read the file %1</source>
@@ -5400,8 +5414,6 @@
     <translation>%1 无法追溯到第一条消息；更早的消息已被删除。</translation></message>
   <message><source>%1 holds dead letters of masked topics, so the result has substitutes for %2.</source>
     <translation>%1 含有已脱敏主题的死信，因此结果中的 %2 为替代值。</translation></message>
-  <message><source>%1 reaches back to %2 in partition %3; earlier messages were deleted.</source>
-    <translation>%1 的分区 %3 最早可追溯到 %2；更早的消息已被删除。</translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
     <translation><numerusform>%1 的 %Ln 条消息无法解码（%2）</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, and may match (%2)</source>
@@ -5430,6 +5442,8 @@
     <translation><numerusform>%1 的最新值不包含 %Ln 条没有键的消息。</numerusform></translation></message>
   <message><source>The oldest %1 offsets of %2 are in remote storage, and were skipped.</source>
     <translation>%2 最早的 %1 个偏移量位于远程存储，已跳过。</translation></message>
+  <message><source>The oldest message in partition %3 of %1 is from %2; earlier messages were deleted.</source>
+    <translation>%1 的分区 %3 中最早的消息时间为 %2；更早的消息已被删除。</translation></message>
   <message numerus="yes"><source>The result includes %Ln message(s) of %1 from aborted transactions, which consumers of committed messages never get.</source>
     <translation><numerusform>结果包含 %1 中 %Ln 条来自已中止事务的消息，只读取已提交消息的消费者永远不会收到这些消息。</numerusform></translation></message>
   <message numerus="yes"><source>The result includes %Ln message(s) of %1 from open transactions, which may still be aborted.</source>
@@ -9058,7 +9072,7 @@
     <translation>该组会忘记其投递次数，以及之后哪些消息已被确认。</translation></message>
   <message><source>The group gets no offset in %1, so auto.offset.reset decides where consumers start there.</source>
     <translation>该组在 %1 中不会获得偏移量，因此消费者在那里的起始位置由 auto.offset.reset 决定。</translation></message>
-  <message><source>The group has no members but still commits, most recently %1. A job such as Flink's is probably running. Stop it first, or its next commit overwrites this change.</source>
+  <message><source>The group has no members but still commits, last at %1. A job such as Flink's is probably running. Stop it first, or its next commit overwrites this change.</source>
     <translation>该组没有成员但仍在提交，最近一次是 %1。可能有 Flink 之类的作业正在运行。请先停止它，否则其下一次提交会覆盖此更改。</translation></message>
   <message><source>The group has no topology yet.</source>
     <translation>该组尚无拓扑。</translation></message>
@@ -11580,6 +11594,8 @@
     <translation>%1 没有这样的规则；samsa mask list 可显示其规则</translation></message>
   <message><source>%1 in %2</source>
     <translation>%2 中的 %1</translation></message>
+  <message><source>%1 in all</source>
+    <translation>共 %1</translation></message>
   <message numerus="yes"><source>%n field(s)</source>
     <translation><numerusform>%n 个字段</numerusform></translation></message>
   <message numerus="yes"><source>%n message(s) could not be decoded</source>
@@ -11596,8 +11612,8 @@
     <translation>添加脱敏规则</translation></message>
   <message><source>An error text may quote parts of the failed message.</source>
     <translation>错误文本可能引用失败消息的部分内容。</translation></message>
-  <message><source>Dead-letter and retry topics that are named after the topic are masked, too. Those with other names, and the keys of tombstones, need rules of their own.</source>
-    <translation>以该主题命名的死信主题和重试主题也会脱敏。其他名称的主题以及墓碑消息的键需要单独的规则。</translation></message>
+  <message><source>Dead-letter and retry topics that are named after the topic are masked, too, as is any dead letter whose headers name it. Other copies, and the keys of tombstones, need rules of their own.</source>
+    <translation>以该主题命名的死信主题和重试主题也会脱敏，消息头中标明该主题的死信同样如此。其他数据拷贝以及墓碑消息的键需要单独的规则。</translation></message>
   <message><source>Field</source>
     <translation>字段</translation></message>
   <message><source>Find fields that look personal</source>
@@ -13007,8 +13023,12 @@
     <translation>序号</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
+  <message><source>Value</source>
+    <translation>值</translation></message>
   <message><source>any</source>
     <translation>任意</translation></message>
+  <message><source>where the key is</source>
+    <translation>键所在的分区</translation></message>
 </context>
 <context>
   <name>Problem</name>
@@ -14100,6 +14120,8 @@
     <translation>%1（%2 条消息）</translation></message>
   <message><source>%1 (%2 messages)</source>
     <translation>%1（%2 条消息）</translation></message>
+  <message><source>%1 (missing, because its rule removes it)</source>
+    <translation>%1（已被其规则移除，因此缺失）</translation></message>
   <message><source>%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.</source>
     <translation>%1 最多接受 %2 字节（max.message.bytes），但其中一条消息有 %3 字节。</translation></message>
   <message><source>%1 and %2</source>
@@ -14258,10 +14280,14 @@
     <translation>有消息头不是有效的 JSON。</translation></message>
   <message><source>A letter counts as sent back only if Samsa sent it from this computer.</source>
     <translation>只有 Samsa 从本机发送的死信才算作已发回。</translation></message>
+  <message><source>A line has an empty value, which %1 stores in place of its key's value. To delete the key instead, add --tombstones (-Z).</source>
+    <translation>有一行的值为空，%1 会用该空值取代其键原有的值。如需改为删除该键，请加上 --tombstones（-Z）。</translation></message>
   <message><source>A long number was moved and rounded. Use a tool that keeps all digits.</source>
     <translation>有一个长数字被移动并舍入。请使用能保留所有数位的工具。</translation></message>
   <message><source>A message can land in a different partition than earlier ones with its key.</source>
     <translation>消息可能与同键的早期消息落入不同分区。</translation></message>
+  <message><source>A message with a value can land in a different partition than earlier ones with its key.</source>
+    <translation>有值的消息可能与同键的早期消息落入不同分区。</translation></message>
   <message><source>A row begins with “Total”. It is sent like the others.</source>
     <translation>有一行以“Total”开头。它将与其他行一样发送。</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
@@ -14296,6 +14322,8 @@
     <translation>正在检查时间戳：%1 / 最多 %2</translation></message>
   <message><source>Comparing dead letters: %1 of at most %2</source>
     <translation>正在比较死信：已比较 %1 条，最多 %2 条</translation></message>
+  <message><source>Continues import %1, which was interrupted after %2.</source>
+    <translation>继续导入 %1，该导入在 %2 后中断。</translation></message>
   <message><source>Continues replay %1, which was interrupted after %2.</source>
     <translation>继续重放 %1，该重放在 %2 后中断。</translation></message>
   <message><source>Copied %1 to %2</source>
@@ -14324,12 +14352,6 @@
     <translation>错误</translation></message>
   <message><source>Export with samsa search, kcat -J or the tool's JSON output instead</source>
     <translation>请改用 samsa search、kcat -J 或该工具的 JSON 输出来导出</translation></message>
-  <message><source>Failed on it, and gets it again.</source>
-    <translation>曾处理失败，将再次收到它。</translation></message>
-  <message><source>Failed on some of these messages. It also gets the others again, if it reads their topics.</source>
-    <translation>处理其中部分消息时失败。如果该组也读取其余消息的主题，同样会再次收到那些消息。</translation></message>
-  <message><source>Failed on them, and gets them again.</source>
-    <translation>曾处理失败，将再次收到它们。</translation></message>
   <message><source>First</source>
     <translation>最早</translation></message>
   <message><source>Give --key-separator or --key.</source>
@@ -14348,6 +14370,8 @@
     <translation>幂等性已关闭或被目标拒绝，因此重试可能已造成消息重复。</translation></message>
   <message><source>If a message cannot be masked, the copy stops before sending it.</source>
     <translation>如果某条消息无法脱敏，复制会在发送该消息之前停止。</translation></message>
+  <message><source>If you are sure that you mean these keys, allow them (--allow-masked).</source>
+    <translation>如果您确定要使用这些键，请明确允许（--allow-masked）。</translation></message>
   <message><source>If you choose a new name, all of this input is sent, including what has arrived before.</source>
     <translation>如果选择新名称，将发送此输入的全部内容，包括此前已送达的部分。</translation></message>
   <message><source>Import</source>
@@ -14356,6 +14380,8 @@
     <translation>将 %1 导入 %2</translation></message>
   <message><source>Imported %1 into %2</source>
     <translation>已将 %1 导入 %2</translation></message>
+  <message><source>In %1, %3 of %4 sampled keys are not in the partition that the %2 partitioner would choose. Its producers choose partitions in another way, or partitions were added.</source>
+    <translation>在 %1 中，抽样的 %4 个键里有 %3 个不在 %2 分区器会选择的分区中。其生产者以其他方式选择分区，或者曾添加过分区。</translation></message>
   <message><source>In transactions: each message arrives once for consumers with isolation.level=read_committed, even if Samsa is killed. After an interruption other consumers may get some twice.</source>
     <translation>使用事务：对于 isolation.level=read_committed 的消费者，即使 Samsa 被强制终止，每条消息也只到达一次。中断后，其他消费者可能会重复收到部分消息。</translation></message>
   <message><source>It contains U+FFFD, which the exporting tool writes in place of binary data, so the original bytes are lost. Export with samsa search or kcat -J instead.</source>
@@ -14364,6 +14390,12 @@
     <translation>将不限速继续。开始此重放的旧版 Samsa 未记录是否限速。</translation></message>
   <message><source>It differs from the console consumer's other lines, probably because a message contains a line break or a tab. %1.</source>
     <translation>它与控制台消费者的其他行不同，可能是因为消息中含有换行符或制表符。%1。</translation></message>
+  <message><source>It failed on some of these messages. It also gets the others again, if it reads their topics.</source>
+    <translation>该组处理其中部分消息时失败。如果该组也读取其余消息的主题，同样会再次收到那些消息。</translation></message>
+  <message><source>It failed on these messages and will get them again.</source>
+    <translation>该组处理这些消息时失败，将再次收到这些消息。</translation></message>
+  <message><source>It failed on this message and will get it again.</source>
+    <translation>该组处理此消息时失败，将再次收到此消息。</translation></message>
   <message><source>It has no value because rpk ran with --meta-only.</source>
     <translation>它没有值，因为 rpk 运行时带有 --meta-only。</translation></message>
   <message><source>It has no “value”; null writes a tombstone.</source>
@@ -14412,8 +14444,6 @@
     <translation>Kafka 或其某个服务在此主题中保存自身数据，遇到其他消息可能会出错。</translation></message>
   <message><source>Kafka's console consumer</source>
     <translation>Kafka 控制台消费者</translation></message>
-  <message><source>Keys of %1 are not where Samsa's partitioner, %2, puts them (%3 of %4 sampled). Its producers choose partitions in another way, or partitions were added.</source>
-    <translation>%1 的键不在 Samsa 的分区器 %2 会放置的位置（抽样 %4 个中有 %3 个）。其生产者以其他方式选择分区，或曾经添加过分区。</translation></message>
   <message><source>Keys that repeat a masked value get a pseudonym, but those of tombstones do not, so they would delete nothing. Add a masking rule for the key.</source>
     <translation>与已脱敏值重复的键会得到假名，但墓碑消息的键不会，因此它们不会删除任何内容。请为键添加脱敏规则。</translation></message>
   <message><source>Keys will land in a different partition than its producers choose.</source>
@@ -14466,6 +14496,8 @@
     <translation>没有消息送达。</translation></message>
   <message><source>No sampled message has %1 (%2 were read). Check its spelling. If the field is only rare, add it to the source's masking rules.</source>
     <translation>抽样的消息中都没有 %1（已读取 %2 条）。请检查拼写。如果该字段只是很少出现，请将其加入源的脱敏规则。</translation></message>
+  <message><source>No tombstone was sent, so no key was deleted.</source>
+    <translation>未发送墓碑消息，因此没有删除任何键。</translation></message>
   <message><source>No topic is named as a dead-letter topic.</source>
     <translation>从名称看，没有主题是死信主题。</translation></message>
   <message><source>No topic is named as the dead-letter topic of %1. If its dead letters go to a topic with another name, give that topic.</source>
@@ -14644,6 +14676,8 @@
     <translation>%1 的表达式在 %2 条消息中得到 NULL，因此不会改动它们。请检查字段名。</translation></message>
   <message><source>The file has masks in place of Kafka Connect's secrets, so connectors cannot work with it. Export the originals, or copy the topic.</source>
     <translation>文件中 Kafka Connect 的机密信息已被掩码替换，连接器无法使用。请导出原始值，或复制该主题。</translation></message>
+  <message><source>The file was exported with masks in %1. Its tombstones have no values, so that matters only if their keys were taken from there.</source>
+    <translation>该文件导出时对 %1 做了脱敏。其中的墓碑消息没有值，因此只有当其键取自这些字段时才有影响。</translation></message>
   <message><source>The file was exported with masks, so these fields have substitutes in place of their real values: %1.</source>
     <translation>该文件导出时经过脱敏，因此这些字段是替代值而非真实值：%1。</translation></message>
   <message><source>The filter could not decode %1 of the messages: %2</source>
@@ -14668,6 +14702,8 @@
     <translation>某条墓碑消息的键在其他分区或其他 Schema ID 下有值，该值将保留在 %1 中（%2）。</translation></message>
   <message><source>The keys are masked but keep their partitions, so they will not be where a producer would put them.</source>
     <translation>键已脱敏但保留原分区，因此不会位于生产者会放置的位置。</translation></message>
+  <message><source>The keys may be pseudonyms, which can be other people's keys. They could delete or overwrite the wrong values in %1. For the real keys, read the originals (--show-originals).</source>
+    <translation>这些键可能是假名，而假名可能恰好是其他人的键，从而删除或覆盖 %1 中不该改动的值。如需真实的键，请读取原始内容（--show-originals）。</translation></message>
   <message><source>The keys of %1 were placed by the %2 partitioner, but Samsa uses %3.</source>
     <translation>%1 的键由 %2 分区器分配，但 Samsa 使用 %3。</translation></message>
   <message><source>The keys of tombstones have %1 values in other partitions or under other schema IDs, which stay in %2 (partitions: %3).</source>
@@ -14748,6 +14784,8 @@
     <translation>没有示例。</translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>可能还有更多，原因：%1。</translation></message>
+  <message><source>These messages include dead letters of %1. Sent this way, they keep their failure headers and stay open, so they may be sent a second time. To send them back, use samsa replay --to-original.</source>
+    <translation>这些消息中含有 %1 的死信。以这种方式发送时，死信会保留失败信息消息头并仍算作待处理，因此可能被再次发送。如需发回，请使用 samsa replay --to-original。</translation></message>
   <message><source>This input repeats messages that have already arrived (%1).</source>
     <translation>此输入包含已送达的消息（%1）。</translation></message>
   <message><source>This input starts a new import, which may repeat messages of an earlier one.</source>
@@ -14780,8 +14818,8 @@
     <translation>发回待处理的死信（--cause TEXT 可选择一种原因）：%1</translation></message>
   <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
     <translation>墓碑消息将删除 %2 中的 %1 个值（分区：%3）。</translation></message>
-  <message><source>Tombstones delete their keys in %1. Samsa looks for those keys while it sends, and then says what it has found.</source>
-    <translation>墓碑消息将删除其在 %1 中的键。Samsa 会在发送时查找这些键，随后报告查找结果。</translation></message>
+  <message><source>Tombstones delete their keys in %1, which cannot be undone. Samsa looks for those keys while it sends, and then says what it has found.</source>
+    <translation>墓碑消息将删除其在 %1 中的键，且无法撤销。Samsa 会在发送时查找这些键，随后报告查找结果。</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
@@ -14832,6 +14870,8 @@
     <translation>旧版 Excel 文件：请将工作表另存为 CSV</translation></message>
   <message><source>an xz archive: unpack it</source>
     <translation>xz 压缩包：请先解压</translation></message>
+  <message><source>and %1 more</source>
+    <translation>另有 %1 个</translation></message>
   <message><source>and %1 more change</source>
     <translation>以及另外 %1 项更改</translation></message>
   <message><source>and %1 more changes</source>
@@ -15090,6 +15130,8 @@
     <translation>Broker 未返回这些消息</translation></message>
   <message><source>the connection has no schema registry; add one to it (or use --registry)</source>
     <translation>该连接没有 Schema Registry；请为其添加一个（或使用 --registry）</translation></message>
+  <message><source>the empty key</source>
+    <translation>空键</translation></message>
   <message><source>the field “%1” holds a list of exported messages: import that list alone (jq .%1), or read the whole object as one value (--values)</source>
     <translation>字段“%1”含有导出消息的列表：请单独导入该列表（jq .%1），或将整个对象作为一个值读取（--values）</translation></message>
   <message><source>the file contains no messages</source>
@@ -15200,6 +15242,8 @@
     <translation>“decodedKey”或“decodedValue”与“key”或“value”不一致（%1）。Samsa 将发送“key”和“value”。如果您修改的是解码形式，请指定改为发送解码形式（--use-decoded）。</translation></message>
   <message><source>“decodedValue” cannot be encoded: %1</source>
     <translation>无法编码“decodedValue”：%1</translation></message>
+  <message><source>“decodedValue” is null, but “value” is not. To send a tombstone, set “value” to null.</source>
+    <translation>“decodedValue”为 null，但“value”不是。如需发送墓碑消息，请将“value”设为 null。</translation></message>
   <message><source>“headers” is not valid JSON.</source>
     <translation>“headers”不是有效的 JSON。</translation></message>
   <message><source>“headers” must be a list of objects with “key” and “value”, or an object of names and values.</source>
@@ -16734,8 +16778,8 @@
     <translation>脱敏规则未知：%1</translation></message>
   <message><source>the masking rules of %1 do not cover %2; choose a name such as %1.DLT, which they do</source>
     <translation>%1 的脱敏规则未涵盖 %2；请选择规则涵盖的名称，例如 %1.DLT</translation></message>
-  <message><source>the message at offset %1 was deleted, and %2 now begins at %3</source>
-    <translation>偏移量 %1 处的消息已被删除，%2 现在从 %3 开始</translation></message>
+  <message><source>the message at offset %1 was deleted, and %2 now begins at %3; to move the group there, reset it to that offset</source>
+    <translation>偏移量 %1 处的消息已被删除，%2 现在从 %3 开始；如需将该组移到那里，请将其重置到该偏移量</translation></message>
   <message><source>the message belongs to an aborted or open transaction, and a copy would count as committed; skip it without a copy</source>
     <translation>该消息属于已中止或未结束的事务，而其拷贝会被视为已提交；请直接跳过，不要保留拷贝</translation></message>
   <message><source>the partition and the offset must be whole numbers, 0 or more</source>
@@ -22807,6 +22851,8 @@
     <translation>null</translation></message>
   <message><source>timestamp</source>
     <translation>时间戳</translation></message>
+  <message><source>tombstone</source>
+    <translation>墓碑消息</translation></message>
   <message><source>type {{ to insert one</source>
     <translation>输入 {{ 即可插入</translation></message>
 </context>
@@ -26626,8 +26672,8 @@
     <translation>主题</translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
-  <message><source>aborted by producer %1</source>
-    <translation>已被生产者 %1 中止</translation></message>
+  <message><source>aborted (producer ID %1)</source>
+    <translation>已中止（生产者 ID %1）</translation></message>
   <message><source>no key</source>
     <translation>无键</translation></message>
   <message><source>not committed yet</source>
