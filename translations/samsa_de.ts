@@ -2396,7 +2396,7 @@
     <translation>Schemas lesen</translation></message>
   <message><source>restoring, %1</source>
     <translation>wird wiederhergestellt, %1</translation></message>
-  <message><source>retention would delete all restored messages of %1 at once, and an undo works only once; add --set retention.ms=-1 to keep them, or choose another retention in that way</source>
+  <message><source>retention would delete all restored messages of %1 at once, and an undo works only once; add --set retention.ms=-1 to keep them, or set another retention</source>
     <translation>die Retention würde alle wiederhergestellten Nachrichten von %1 sofort löschen, und Rückgängigmachen ist nur einmal möglich; ergänzen Sie --set retention.ms=-1, um sie zu behalten, oder wählen Sie auf diesem Weg eine andere Retention</translation></message>
   <message><source>saving, %1</source>
     <translation>wird gesichert, %1</translation></message>
@@ -3566,7 +3566,7 @@
     <translation>Die Bytes weichen von denen des Originals ab.</translation></message>
   <message><source>The count must be between 1 and %1.</source>
     <translation>Die Anzahl muss zwischen 1 und %1 liegen.</translation></message>
-  <message><source>The following holds only for the tombstones whose lines have arrived.</source>
+  <message><source>The following applies only to the tombstones that arrived.</source>
     <translation>Das Folgende gilt nur für die Tombstones, deren Zeilen angekommen sind.</translation></message>
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
     <translation>Key und Wert werden wie angegeben gesendet. Mit samsa send können Sie sie nach einem Schema kodieren oder Testdaten erzeugen. Zeilen oder eine Datei senden Sie mit samsa produce oder samsa import.</translation></message>
@@ -5410,10 +5410,10 @@
   <name>Coverage</name>
   <message><source>%1 could not be read (%2)</source>
     <translation>%1 konnte nicht gelesen werden (%2)</translation></message>
-  <message><source>%1 does not reach back to its first message; earlier messages were deleted.</source>
-    <translation>%1 reicht nicht bis zu seiner ersten Nachricht zurück; frühere Nachrichten wurden gelöscht.</translation></message>
   <message><source>%1 holds dead letters of masked topics, so the result has substitutes for %2.</source>
     <translation>%1 enthält Dead Letters maskierter Topics, daher enthält das Ergebnis Ersatzwerte für %2.</translation></message>
+  <message><source>%1 no longer begins at offset 0; earlier messages were deleted.</source>
+    <translation>%1 reicht nicht bis zu seiner ersten Nachricht zurück; frühere Nachrichten wurden gelöscht.</translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
     <translation><numerusform>%Ln Nachricht von %1 konnte nicht dekodiert werden (%2)</numerusform><numerusform>%Ln Nachrichten von %1 konnten nicht dekodiert werden (%2)</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, and may match (%2)</source>
@@ -5448,7 +5448,7 @@
     <translation><numerusform>Das Ergebnis enthält %Ln Nachricht von %1 aus einer abgebrochenen Transaktion. Consumer, die nur committete Nachrichten lesen, erhalten sie nie.</numerusform><numerusform>Das Ergebnis enthält %Ln Nachrichten von %1 aus abgebrochenen Transaktionen. Consumer, die nur committete Nachrichten lesen, erhalten sie nie.</numerusform></translation></message>
   <message numerus="yes"><source>The result includes %Ln message(s) of %1 from open transactions, which may still be aborted.</source>
     <translation><numerusform>Das Ergebnis enthält %Ln Nachricht von %1 aus einer offenen Transaktion, die noch abgebrochen werden kann.</numerusform><numerusform>Das Ergebnis enthält %Ln Nachrichten von %1 aus offenen Transaktionen, die noch abgebrochen werden können.</numerusform></translation></message>
-  <message><source>The schema of %1 lacks %2, which a Protobuf Any holds, so those fields have numbers instead of names.</source>
+  <message><source>The schema of %1 lacks %2, the type inside a Protobuf Any, so those fields have numbers instead of names.</source>
     <translation>Im Schema von %1 fehlt %2, das in einem Protobuf-Any steckt. Daher haben diese Felder Nummern statt Namen.</translation></message>
   <message><source>a list in %1 was too long to compare</source>
     <translation>eine Liste in %1 war zu lang für den Vergleich</translation></message>
@@ -5542,7 +5542,7 @@
     <translation>Das Programm %1 meldet einen Fehler.</translation></message>
   <message><source>The program %1 was not chosen on this computer, so Samsa does not run it. Choose it as the topic's decoder if you trust it.</source>
     <translation>Das Programm %1 wurde nicht auf diesem Computer gewählt, daher führt Samsa es nicht aus. Wählen Sie es als Decoder des Topics, wenn Sie ihm vertrauen.</translation></message>
-  <message><source>The schema lacks %1, which a Protobuf Any holds. Use a schema file, and put the .proto file of that type into its folder.</source>
+  <message><source>The schema lacks %1, the type inside a Protobuf Any. Use a schema file, and put the .proto file of that type into its folder.</source>
     <translation>Im Schema fehlt %1, das in einem Protobuf-Any steckt. Verwenden Sie eine Schemadatei, und legen Sie die .proto-Datei dieses Typs in deren Ordner.</translation></message>
   <message><source>The text is not UTF-8, and its encoding is unknown.</source>
     <translation>Der Text ist nicht in UTF-8, und seine Kodierung ist unbekannt.</translation></message>
@@ -14268,6 +14268,8 @@
     <translation>1 Partition</translation></message>
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>Eine Zelle beginnt mit einem Anführungszeichen, endet aber nicht mit einem. Setzen Sie die ganze Zelle in Anführungszeichen, und verdoppeln Sie die darin enthaltenen.</translation></message>
+  <message><source>A dead letter counts as sent back only if Samsa sent it from this computer.</source>
+    <translation>Ein Dead Letter gilt nur dann als zurückgesendet, wenn Samsa ihn von diesem Computer aus gesendet hat.</translation></message>
   <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
     <translation>Ein Dead-Letter-Topic oder das Topic, dessen Dead Letters Sie suchen.</translation></message>
   <message><source>A header has no “key”.</source>
@@ -14278,8 +14280,6 @@
     <translation>Ein Header in der Liste ist kein Objekt mit „key“ und „value“.</translation></message>
   <message><source>A header is not valid JSON.</source>
     <translation>Ein Header ist kein gültiges JSON.</translation></message>
-  <message><source>A letter counts as sent back only if Samsa sent it from this computer.</source>
-    <translation>Ein Dead Letter gilt nur dann als zurückgesendet, wenn Samsa ihn von diesem Computer aus gesendet hat.</translation></message>
   <message><source>A line has an empty value, which %1 stores in place of its key's value. To delete the key instead, add --tombstones (-Z).</source>
     <translation>Eine Zeile hat einen leeren Wert, den %1 anstelle des bisherigen Werts ihres Keys speichert. Um stattdessen den Key zu löschen, ergänzen Sie --tombstones (-Z).</translation></message>
   <message><source>A long number was moved and rounded. Use a tool that keeps all digits.</source>
@@ -14498,7 +14498,7 @@
     <translation>Keine Nachricht der Stichprobe hat %1 (gelesen: %2). Prüfen Sie die Schreibweise. Wenn das Feld nur selten ist, nehmen Sie es in die Maskierungsregeln der Quelle auf.</translation></message>
   <message><source>No tombstone was sent, so no key was deleted.</source>
     <translation>Es wurde kein Tombstone gesendet, daher wurde kein Key gelöscht.</translation></message>
-  <message><source>No topic is named as a dead-letter topic.</source>
+  <message><source>No topic has a name like orders.DLT or orders-dlq.</source>
     <translation>Kein Topic ist dem Namen nach ein Dead-Letter-Topic.</translation></message>
   <message><source>No topic is named as the dead-letter topic of %1. If its dead letters go to a topic with another name, give that topic.</source>
     <translation>Kein Topic ist dem Namen nach das Dead-Letter-Topic von %1. Wenn seine Dead Letters in ein Topic mit anderem Namen gehen, geben Sie dieses an.</translation></message>
@@ -14636,15 +14636,15 @@
     <translation>Einige Keys oder Werte (%1) beginnen wie eine Schema-ID, die die Registry der Quelle nicht kennt. Sie werden unverändert kopiert.</translation></message>
   <message><source>Some keys or values (%1) start like a schema ID, such as %2 of the subject %3, but may be numbers or other bytes. They are copied unchanged. If they do have that schema, the target's consumers cannot decode them.</source>
     <translation>Einige Keys oder Werte (%1) beginnen wie eine Schema-ID, etwa %2 des Subjects %3, können aber Zahlen oder andere Bytes sein. Sie werden unverändert kopiert. Falls sie doch dieses Schema haben, können die Consumer des Ziels sie nicht dekodieren.</translation></message>
+  <message><source>Some later ones may also have arrived.</source>
+    <translation>Einige der folgenden möglicherweise auch.</translation></message>
   <message><source>Some messages contain U+FFFD. If kcat's output went through jq or an editor, binary data was lost there.</source>
     <translation>Einige Nachrichten enthalten U+FFFD. Wenn die Ausgabe von kcat durch jq oder einen Editor lief, gingen dort Binärdaten verloren.</translation></message>
   <message><source>Some messages may be out of order, because sending was interrupted or ran without idempotence.</source>
     <translation>Manche Nachrichten können in falscher Reihenfolge stehen, weil das Senden unterbrochen wurde oder ohne Idempotenz lief.</translation></message>
   <message><source>Some messages may have arrived.</source>
     <translation>Einige Nachrichten können angekommen sein.</translation></message>
-  <message><source>Some of the next ones may have, too.</source>
-    <translation>Einige der folgenden möglicherweise auch.</translation></message>
-  <message><source>Some of these have none.</source>
+  <message><source>Some of these messages have no key.</source>
     <translation>Einige von diesen haben keinen.</translation></message>
   <message><source>Some rows have fewer cells than the header. The missing cells are taken as empty.</source>
     <translation>Einige Zeilen haben weniger Zellen als die Kopfzeile. Die fehlenden Zellen gelten als leer.</translation></message>
@@ -14702,7 +14702,7 @@
     <translation>Der Key eines Tombstones hat in einer anderen Partition oder unter einer anderen Schema-ID einen Wert, der in %1 erhalten bleibt (%2).</translation></message>
   <message><source>The keys are masked but keep their partitions, so they will not be where a producer would put them.</source>
     <translation>Die Keys werden maskiert, behalten aber ihre Partitionen. Sie liegen daher nicht dort, wo ein Producer sie ablegen würde.</translation></message>
-  <message><source>The keys may be pseudonyms, which can be other people's keys. They could delete or overwrite the wrong values in %1. For the real keys, read the originals (--show-originals).</source>
+  <message><source>The keys may be pseudonyms, and a pseudonym can match another person's real key. They could delete or overwrite the wrong values in %1. For the real keys, read the originals (--show-originals).</source>
     <translation>Die Keys sind möglicherweise Pseudonyme, die mit den Keys anderer Personen übereinstimmen können. Sie könnten in %1 die falschen Werte löschen oder überschreiben. Lesen Sie die Originale, um die echten Keys zu erhalten (--show-originals).</translation></message>
   <message><source>The keys of %1 were placed by the %2 partitioner, but Samsa uses %3.</source>
     <translation>Die Keys von %1 wurden vom Partitioner %2 verteilt, aber Samsa verwendet %3.</translation></message>
@@ -14948,8 +14948,6 @@
     <translation>Header</translation></message>
   <message><source>it began with another connection to the source, which gives other pseudonyms. Continue it with that connection, or forget it in Running tasks</source>
     <translation>es begann mit einer anderen Verbindung zur Quelle, die andere Pseudonyme ergibt. Setzen Sie es mit dieser Verbindung fort, oder verwerfen Sie es unter „Laufende Aufgaben“</translation></message>
-  <message><source>it began with other options. Leave them out, and it continues as it began</source>
-    <translation>er wurde mit anderen Optionen begonnen. Lassen Sie die Optionen weg, dann wird er wie begonnen fortgesetzt</translation></message>
   <message><source>it can be read only with print.timestamp=true and the default separators</source>
     <translation>sie ist nur mit print.timestamp=true und den Standard-Trennzeichen lesbar</translation></message>
   <message><source>it ends in the middle of its %1</source>
@@ -14970,6 +14968,8 @@
     <translation>der Vorgang wurde nicht bestätigt</translation></message>
   <message><source>it was started for another cluster or with other settings: start a new one</source>
     <translation>es wurde für einen anderen Cluster oder mit anderen Einstellungen gestartet: Starten Sie ein neues</translation></message>
+  <message><source>it was started with different options. Leave yours out to continue with the original ones</source>
+    <translation>er wurde mit anderen Optionen begonnen. Lassen Sie die Optionen weg, dann wird er wie begonnen fortgesetzt</translation></message>
   <message><source>it was stopped before anything was sent</source>
     <translation>es wurde gestoppt, bevor etwas gesendet wurde</translation></message>
   <message><source>its %1 is damaged</source>
@@ -16716,7 +16716,7 @@
     <translation>Nachricht überspringen, an der eine Gruppe festhängt</translation></message>
   <message><source>Skipped a message for %1</source>
     <translation>Nachricht für %1 übersprungen</translation></message>
-  <message><source>The aborted messages from offset %1 on are passed too. A consumer with read_uncommitted, which is Java's default, receives them, and may be stuck on offset %1 instead.</source>
+  <message><source>The aborted messages from offset %1 on are skipped too. A consumer with read_uncommitted, which is Java's default, receives them, and may be stuck on offset %1 instead.</source>
     <translation>Die abgebrochenen Nachrichten ab Offset %1 werden ebenfalls übersprungen. Ein Consumer mit read_uncommitted, dem Standard in Java, erhält sie und hängt möglicherweise stattdessen bei Offset %1 fest.</translation></message>
   <message><source>The copy stays in %1.</source>
     <translation>Die Kopie bleibt in %1.</translation></message>
@@ -20674,7 +20674,7 @@
     <translation>der Principal eines Zertifikats ist sein vollständiger Name</translation></message>
   <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
     <translation>das Profil %1 hat keine eigenen Schlüssel, und das AWS-Kommandozeilenprogramm, das sie holen könnte, ist nicht installiert</translation></message>
-  <message><source>the profiles %1 connect differently; name one in this variable for the command, or remove the others from the text</source>
+  <message><source>the profiles %1 have different connection settings; set this variable to one of them, or remove the others from the text</source>
     <translation>die Profile %1 verbinden sich unterschiedlich; nennen Sie eines für den Befehl in dieser Variablen, oder entfernen Sie die anderen aus dem Text</translation></message>
   <message><source>the provider returned %1</source>
     <translation>der Anbieter antwortete mit %1</translation></message>

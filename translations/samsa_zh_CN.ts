@@ -2396,7 +2396,7 @@
     <translation>读取 Schema</translation></message>
   <message><source>restoring, %1</source>
     <translation>正在恢复，%1</translation></message>
-  <message><source>retention would delete all restored messages of %1 at once, and an undo works only once; add --set retention.ms=-1 to keep them, or choose another retention in that way</source>
+  <message><source>retention would delete all restored messages of %1 at once, and an undo works only once; add --set retention.ms=-1 to keep them, or set another retention</source>
     <translation>保留策略会立即删除 %1 中恢复的所有消息，而撤销只能执行一次；请加上 --set retention.ms=-1 以保留这些消息，或用同样的方式指定其他保留时间</translation></message>
   <message><source>saving, %1</source>
     <translation>正在备份，%1</translation></message>
@@ -3566,7 +3566,7 @@
     <translation>字节与原消息不同。</translation></message>
   <message><source>The count must be between 1 and %1.</source>
     <translation>数量必须在 1 到 %1 之间。</translation></message>
-  <message><source>The following holds only for the tombstones whose lines have arrived.</source>
+  <message><source>The following applies only to the tombstones that arrived.</source>
     <translation>以下内容仅适用于所在行已送达的墓碑消息。</translation></message>
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
     <translation>键和值按原样发送。如需按 Schema 编码或生成测试数据，请使用 samsa send。如需逐行发送或发送文件，请使用 samsa produce 或 samsa import。</translation></message>
@@ -5410,10 +5410,10 @@
   <name>Coverage</name>
   <message><source>%1 could not be read (%2)</source>
     <translation>无法读取 %1（%2）</translation></message>
-  <message><source>%1 does not reach back to its first message; earlier messages were deleted.</source>
-    <translation>%1 无法追溯到第一条消息；更早的消息已被删除。</translation></message>
   <message><source>%1 holds dead letters of masked topics, so the result has substitutes for %2.</source>
     <translation>%1 含有已脱敏主题的死信，因此结果中的 %2 为替代值。</translation></message>
+  <message><source>%1 no longer begins at offset 0; earlier messages were deleted.</source>
+    <translation>%1 无法追溯到第一条消息；更早的消息已被删除。</translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded (%2)</source>
     <translation><numerusform>%1 的 %Ln 条消息无法解码（%2）</numerusform></translation></message>
   <message numerus="yes"><source>%Ln message(s) of %1 could not be decoded, and may match (%2)</source>
@@ -5448,7 +5448,7 @@
     <translation><numerusform>结果包含 %1 中 %Ln 条来自已中止事务的消息，只读取已提交消息的消费者永远不会收到这些消息。</numerusform></translation></message>
   <message numerus="yes"><source>The result includes %Ln message(s) of %1 from open transactions, which may still be aborted.</source>
     <translation><numerusform>结果包含 %1 中 %Ln 条来自未结束事务的消息，这些事务仍可能被中止。</numerusform></translation></message>
-  <message><source>The schema of %1 lacks %2, which a Protobuf Any holds, so those fields have numbers instead of names.</source>
+  <message><source>The schema of %1 lacks %2, the type inside a Protobuf Any, so those fields have numbers instead of names.</source>
     <translation>%1 的 Schema 缺少 Protobuf Any 中所含的类型 %2，因此这些字段只有编号，没有名称。</translation></message>
   <message><source>a list in %1 was too long to compare</source>
     <translation>%1 中有列表过长，无法完整比较</translation></message>
@@ -5542,7 +5542,7 @@
     <translation>程序 %1 报告了错误。</translation></message>
   <message><source>The program %1 was not chosen on this computer, so Samsa does not run it. Choose it as the topic's decoder if you trust it.</source>
     <translation>程序 %1 不是在这台计算机上选择的，因此 Samsa 不会运行它。如果信任它，请将其选为该主题的解码器。</translation></message>
-  <message><source>The schema lacks %1, which a Protobuf Any holds. Use a schema file, and put the .proto file of that type into its folder.</source>
+  <message><source>The schema lacks %1, the type inside a Protobuf Any. Use a schema file, and put the .proto file of that type into its folder.</source>
     <translation>Schema 缺少 Protobuf Any 中所含的类型 %1。请使用 Schema 文件，并将该类型的 .proto 文件放入同一文件夹。</translation></message>
   <message><source>The text is not UTF-8, and its encoding is unknown.</source>
     <translation>文本不是 UTF-8，且编码未知。</translation></message>
@@ -14268,6 +14268,8 @@
     <translation>1 个分区</translation></message>
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>有单元格以引号开头却未以引号结尾。请给整个单元格加引号，并将其中的引号写两次。</translation></message>
+  <message><source>A dead letter counts as sent back only if Samsa sent it from this computer.</source>
+    <translation>只有 Samsa 从本机发送的死信才算作已发回。</translation></message>
   <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
     <translation>死信主题，或您要查看其死信的主题。</translation></message>
   <message><source>A header has no “key”.</source>
@@ -14278,8 +14280,6 @@
     <translation>列表中有消息头不是包含“key”和“value”的对象。</translation></message>
   <message><source>A header is not valid JSON.</source>
     <translation>有消息头不是有效的 JSON。</translation></message>
-  <message><source>A letter counts as sent back only if Samsa sent it from this computer.</source>
-    <translation>只有 Samsa 从本机发送的死信才算作已发回。</translation></message>
   <message><source>A line has an empty value, which %1 stores in place of its key's value. To delete the key instead, add --tombstones (-Z).</source>
     <translation>有一行的值为空，%1 会用该空值取代其键原有的值。如需改为删除该键，请加上 --tombstones（-Z）。</translation></message>
   <message><source>A long number was moved and rounded. Use a tool that keeps all digits.</source>
@@ -14498,7 +14498,7 @@
     <translation>抽样的消息中都没有 %1（已读取 %2 条）。请检查拼写。如果该字段只是很少出现，请将其加入源的脱敏规则。</translation></message>
   <message><source>No tombstone was sent, so no key was deleted.</source>
     <translation>未发送墓碑消息，因此没有删除任何键。</translation></message>
-  <message><source>No topic is named as a dead-letter topic.</source>
+  <message><source>No topic has a name like orders.DLT or orders-dlq.</source>
     <translation>从名称看，没有主题是死信主题。</translation></message>
   <message><source>No topic is named as the dead-letter topic of %1. If its dead letters go to a topic with another name, give that topic.</source>
     <translation>从名称看，没有主题是 %1 的死信主题。如果其死信写入其他名称的主题，请指定该主题。</translation></message>
@@ -14636,15 +14636,15 @@
     <translation>部分键或值（%1）的开头像是源端 Registry 不认识的 Schema ID。它们将按原样复制。</translation></message>
   <message><source>Some keys or values (%1) start like a schema ID, such as %2 of the subject %3, but may be numbers or other bytes. They are copied unchanged. If they do have that schema, the target's consumers cannot decode them.</source>
     <translation>部分键或值（%1）的开头像 Schema ID，例如 Subject %3 的 %2，但也可能是数字或其他字节。它们将原样复制。如果它们确实使用该 Schema，目标端的消费者将无法解码。</translation></message>
+  <message><source>Some later ones may also have arrived.</source>
+    <translation>其后的一部分也可能已送达。</translation></message>
   <message><source>Some messages contain U+FFFD. If kcat's output went through jq or an editor, binary data was lost there.</source>
     <translation>部分消息包含 U+FFFD。如果 kcat 的输出经过了 jq 或编辑器，二进制数据已在那时丢失。</translation></message>
   <message><source>Some messages may be out of order, because sending was interrupted or ran without idempotence.</source>
     <translation>部分消息可能乱序，因为发送曾被中断或未使用幂等性。</translation></message>
   <message><source>Some messages may have arrived.</source>
     <translation>部分消息可能已送达。</translation></message>
-  <message><source>Some of the next ones may have, too.</source>
-    <translation>其后的一部分也可能已送达。</translation></message>
-  <message><source>Some of these have none.</source>
+  <message><source>Some of these messages have no key.</source>
     <translation>其中部分消息没有键。</translation></message>
   <message><source>Some rows have fewer cells than the header. The missing cells are taken as empty.</source>
     <translation>部分行的单元格少于表头。缺少的单元格视为空。</translation></message>
@@ -14702,7 +14702,7 @@
     <translation>某条墓碑消息的键在其他分区或其他 Schema ID 下有值，该值将保留在 %1 中（%2）。</translation></message>
   <message><source>The keys are masked but keep their partitions, so they will not be where a producer would put them.</source>
     <translation>键已脱敏但保留原分区，因此不会位于生产者会放置的位置。</translation></message>
-  <message><source>The keys may be pseudonyms, which can be other people's keys. They could delete or overwrite the wrong values in %1. For the real keys, read the originals (--show-originals).</source>
+  <message><source>The keys may be pseudonyms, and a pseudonym can match another person's real key. They could delete or overwrite the wrong values in %1. For the real keys, read the originals (--show-originals).</source>
     <translation>这些键可能是假名，而假名可能恰好是其他人的键，从而删除或覆盖 %1 中不该改动的值。如需真实的键，请读取原始内容（--show-originals）。</translation></message>
   <message><source>The keys of %1 were placed by the %2 partitioner, but Samsa uses %3.</source>
     <translation>%1 的键由 %2 分区器分配，但 Samsa 使用 %3。</translation></message>
@@ -14948,8 +14948,6 @@
     <translation>消息头</translation></message>
   <message><source>it began with another connection to the source, which gives other pseudonyms. Continue it with that connection, or forget it in Running tasks</source>
     <translation>它是通过另一个源连接开始的，该连接生成的假名不同。请用那个连接继续，或在“运行中的任务”中将其放弃</translation></message>
-  <message><source>it began with other options. Leave them out, and it continues as it began</source>
-    <translation>该导入开始时使用了其他选项。去掉这些选项，即可按开始时的方式继续</translation></message>
   <message><source>it can be read only with print.timestamp=true and the default separators</source>
     <translation>只有使用 print.timestamp=true 和默认分隔符时才能读取</translation></message>
   <message><source>it ends in the middle of its %1</source>
@@ -14970,6 +14968,8 @@
     <translation>操作未获确认</translation></message>
   <message><source>it was started for another cluster or with other settings: start a new one</source>
     <translation>它是针对其他集群或使用其他配置启动的：请重新开始</translation></message>
+  <message><source>it was started with different options. Leave yours out to continue with the original ones</source>
+    <translation>该导入开始时使用了其他选项。去掉这些选项，即可按开始时的方式继续</translation></message>
   <message><source>it was stopped before anything was sent</source>
     <translation>在发送任何内容之前已停止</translation></message>
   <message><source>its %1 is damaged</source>
@@ -16716,7 +16716,7 @@
     <translation>跳过使组卡住的消息</translation></message>
   <message><source>Skipped a message for %1</source>
     <translation>已为 %1 跳过一条消息</translation></message>
-  <message><source>The aborted messages from offset %1 on are passed too. A consumer with read_uncommitted, which is Java's default, receives them, and may be stuck on offset %1 instead.</source>
+  <message><source>The aborted messages from offset %1 on are skipped too. A consumer with read_uncommitted, which is Java's default, receives them, and may be stuck on offset %1 instead.</source>
     <translation>从偏移量 %1 起的已中止消息也会被跳过。使用 read_uncommitted（Java 的默认值）的消费者会收到这些消息，因此实际上可能卡在偏移量 %1 处。</translation></message>
   <message><source>The copy stays in %1.</source>
     <translation>拷贝仍保留在 %1 中。</translation></message>
@@ -20674,7 +20674,7 @@
     <translation>证书的主体是其完整名称</translation></message>
   <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
     <translation>配置文件 %1 没有自己的密钥，而可用于获取密钥的 AWS 命令行工具未安装</translation></message>
-  <message><source>the profiles %1 connect differently; name one in this variable for the command, or remove the others from the text</source>
+  <message><source>the profiles %1 have different connection settings; set this variable to one of them, or remove the others from the text</source>
     <translation>Profile %1 的连接方式各不相同；请在运行命令时通过此变量指定其中一个，或从文本中移除其余的</translation></message>
   <message><source>the provider returned %1</source>
     <translation>服务商返回了 %1</translation></message>

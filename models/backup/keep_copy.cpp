@@ -368,7 +368,7 @@ Result<void> checkUndoLasts(const Plan& plan) {
         return {};
     return fail(ErrorCode::Refused, {},
                 Text::tr("retention would delete all restored messages of %1 at once, and an undo works only once; add "
-                         "--set retention.ms=-1 to keep them, or choose another retention in that way")
+                         "--set retention.ms=-1 to keep them, or set another retention")
                     .arg(changes::someOf(undo->restore.expiring)));
 }
 

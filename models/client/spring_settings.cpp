@@ -311,8 +311,8 @@ SettingsText readSpring(const QList<SettingsDocument>& documents, const QProcess
     const bool needsChoice =
         profiles.size() > kProfilesMax || connections.count(connections.value(0)) < connections.size();
     if (needsChoice && std::ranges::none_of(named, [&choices](const QString& each) { return choices.contains(each); }))
-        return refusal(variable, Reason::tr("the profiles %1 connect differently; name one in this variable for "
-                                            "the command, or remove the others from the text")
+        return refusal(variable, Reason::tr("the profiles %1 have different connection settings; set this variable to "
+                                            "one of them, or remove the others from the text")
                                      .arg(choices.join(u", ")));
     const QStringList active = named.isEmpty() ? QStringList{choices.value(0, none)} : named;
     SettingsText read = readWith(active);

@@ -277,7 +277,7 @@ Result<QString> runSend(const SendMessages& change, const client::ApprovedPlan& 
         change.lines->finish(left, uncertain, control.stopping());
         const QStringList keyNotes = sender.keyNotes();
         if (!keyNotes.isEmpty() && (!left.all().isEmpty() || portions->hasFailedToQueue()))
-            change.lines->notes << Text::tr("The following holds only for the tombstones whose lines have arrived.");
+            change.lines->notes << Text::tr("The following applies only to the tombstones that arrived.");
         change.lines->notes += sender.notes() + keyNotes;
     }
     if (done) {

@@ -127,7 +127,7 @@ void explainPassedOffsets(const NextMessage& next, operations::Plan& plan) {
                                           "with read_uncommitted can be stuck on it."));
     if (next.firstStored < next.record.offset)
         plan.warnings.append(
-            SkipText::tr("The aborted messages from offset %1 on are passed too. A consumer with read_uncommitted, "
+            SkipText::tr("The aborted messages from offset %1 on are skipped too. A consumer with read_uncommitted, "
                          "which is Java's default, receives them, and may be stuck on offset %1 instead.")
                 .arg(format::count(next.firstStored)));
     else if (next.position < next.record.offset)

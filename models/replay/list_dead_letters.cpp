@@ -78,7 +78,7 @@ Result<Answer> listLetterTopics(operations::Context& context) {
                                             {u"messages"_s, Text::tr("Messages"), true},
                                             {u"open"_s, Text::tr("Open"), true}}},
                                 changes::topicVisibility(context)};
-    section.emptyText = Text::tr("No topic is named as a dead-letter topic.");
+    section.emptyText = Text::tr("No topic has a name like orders.DLT or orders-dlq.");
     for (const auto& topic : named->topics) {
         const Figure messages{topic.messages, topic.messageCertainty};
         const auto counted = std::ranges::find(counts, topic.name, &WaitingLetters::topic);
@@ -218,7 +218,7 @@ private:
         if (std::ranges::any_of(letters.letters, [](const auto& each) { return !each.maskedFields.isEmpty(); }))
             m_notes.append(Text::tr("The dead letters of %1 are masked, including their error texts.").arg(topic));
         if (letters.count > 0)
-            m_notes.append(Text::tr("A letter counts as sent back only if Samsa sent it from this computer."));
+            m_notes.append(Text::tr("A dead letter counts as sent back only if Samsa sent it from this computer."));
         m_notes.removeDuplicates();
     }
 

@@ -120,8 +120,9 @@ Result<void> continueKeptInput(Order& order, ReplayStore& store) {
     const bool changesReading = order.reading != ImportOptions() && order.reading != begun.reading;
     const bool changesPlacement = order.placement == Placement::Keep && begun.placement != Placement::Keep;
     if (changesReading || changesPlacement)
-        return fail(ErrorCode::Invalid, Text::tr("continue import %1").arg(id),
-                    Text::tr("it began with other options. Leave them out, and it continues as it began"));
+        return fail(
+            ErrorCode::Invalid, Text::tr("continue import %1").arg(id),
+            Text::tr("it was started with different options. Leave yours out to continue with the original ones"));
     order.id = id;
     order.named = order.named || !id.startsWith(u"r-");
     order.reading = begun.reading;
@@ -159,7 +160,7 @@ QString describe(const ArrivedLines& arrived, Framing framing) {
     else if (framing == Framing::Rows)
         first = Text::tr("Rows 1 to %1 arrived.");
     return first.arg(format::count(arrived.count)) + u' ' +
-           (arrived.isExact ? Text::tr("The others did not.") : Text::tr("Some of the next ones may have, too."));
+           (arrived.isExact ? Text::tr("The others did not.") : Text::tr("Some later ones may also have arrived."));
 }
 
 QString howToContinuePiped(const StoredReplay& stored, const ReplayStore& store) {

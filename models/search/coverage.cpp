@@ -77,9 +77,10 @@ void addUndecoded(const Coverage& read, Caveats& to) {
                                          nullptr, pluralCount(read.opaque))
                             .arg(read.topic));
     if (!read.unknownTypes.isEmpty())
-        to.notes.append(CoverageText::tr("The schema of %1 lacks %2, which a Protobuf Any holds, so those fields have "
-                                         "numbers instead of names.")
-                            .arg(read.topic, read.unknownTypes.mid(0, kReasonsListedMax).join(u", ")));
+        to.notes.append(
+            CoverageText::tr("The schema of %1 lacks %2, the type inside a Protobuf Any, so those fields have "
+                             "numbers instead of names.")
+                .arg(read.topic, read.unknownTypes.mid(0, kReasonsListedMax).join(u", ")));
 }
 
 void addNotesOnResult(const Coverage& read, qint64 found, QStringList& notes) {
@@ -115,8 +116,7 @@ void addNotesOnResult(const Coverage& read, qint64 found, QStringList& notes) {
 QString retentionNote(const Coverage& read) {
     const auto shortest = std::max_element(read.oldestMs.cbegin(), read.oldestMs.cend());
     if (*shortest < 0)
-        return CoverageText::tr("%1 does not reach back to its first message; earlier messages were deleted.")
-            .arg(read.topic);
+        return CoverageText::tr("%1 no longer begins at offset 0; earlier messages were deleted.").arg(read.topic);
     constexpr qint64 kHalfYearMs = 182LL * 24 * 3600 * 1000;
     const bool needsYear = std::abs(QDateTime::currentMSecsSinceEpoch() - *shortest) > kHalfYearMs;
     const QString time = needsYear ? format::dateTime(*shortest) : format::dayAndClock(*shortest, false);

@@ -30,10 +30,12 @@ bool Admission::isAtRiskOfMaskedKeys(const Transfer& transfer) {
 }
 
 Finding Admission::maskedKeysFinding(const Transfer& transfer) {
-    const QString risk = Text::tr("The keys may be pseudonyms, which can be other people's keys. They could delete or "
-                                  "overwrite the wrong values in %1. For the real keys, read the originals "
-                                  "(--show-originals).")
-                             .arg(transfer.target.topic);
+    const QString risk =
+        Text::tr(
+            "The keys may be pseudonyms, and a pseudonym can match another person's real key. They could delete or "
+            "overwrite the wrong values in %1. For the real keys, read the originals "
+            "(--show-originals).")
+            .arg(transfer.target.topic);
     const bool areTypedValues = transfer.origin == Transfer::Origin::Form && transfer.messages.tombstones == 0;
     if (transfer.allowsMasked || transfer.isResumed || areTypedValues)
         return {Finding::Level::Warning, risk};

@@ -60,7 +60,7 @@ QList<Finding> checkCompaction(const Transfer& transfer) {
     if (transfer.isStream)
         text += u' ' + Text::tr("Give --key-separator or --key.");
     else if (transfer.isCopy())
-        text += u' ' + Text::tr("Some of these have none.");
+        text += u' ' + Text::tr("Some of these messages have no key.");
     return {misfit(transfer, text)};
 }
 

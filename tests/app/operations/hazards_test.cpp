@@ -214,7 +214,7 @@ private slots:
             {.judge = *m_judge, .topic = m_topic, .message = messageOf("C-1", std::nullopt), .cluster = u"shop"_s});
         must(u"cluster heal dev"_s);
         const QByteArray text = allText(outcome);
-        QVERIFY2(text.contains("could not look for the keys") || text.contains("can neither find its key"), text);
+        QVERIFY2(text.contains("could not look for the keys"), text);
         QVERIFY2(!text.contains("deletes its key") && !text.contains("found no such key"), text);
     }
 
@@ -229,7 +229,7 @@ private slots:
         if (!sender().isCopy) {
             const auto refused = send(messageOf(pseudonym, std::nullopt));
             VERIFY_FAILS(refused);
-            VERIFY_SHOWS(refused, "other people's keys");
+            VERIFY_SHOWS(refused, "another person's real key");
         }
         const auto accepted = send(messageOf(real, std::nullopt));
         VERIFY_SUCCEEDS(accepted);
