@@ -96,7 +96,7 @@ private slots:
         QVERIFY(add(letter("a", 4))); // What was sent back has failed again.
         QCOMPARE(sendBack(u"--open"_s).code, 0);
         const auto none = sendBack(u"--open"_s);
-        QVERIFY2(none.code == 0 && none.err.contains("no dead letter"), none.err);
+        QVERIFY2(none.code == 0 && none.err.contains("no open dead letter"), none.err);
         QCOMPARE(arrived(), "a b c d a");
     }
 

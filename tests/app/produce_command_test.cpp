@@ -215,8 +215,8 @@ private slots:
 
     void samsasOwnCommitsAreNoRunningJob() {
         QVERIFY(create(u"skipped"_s));
-        QCOMPARE(command(u"produce skipped -c dev"_s, "a\nb\nc\nd\ne\n").code, 0);
-        for (int offset = 0; offset < 5; ++offset) {
+        QCOMPARE(command(u"produce skipped -c dev"_s, QByteArray("a\n").repeated(40)).code, 0);
+        for (int offset = 0; offset < 40; ++offset) { // Commits in quick succession count as one.
             const auto reset = command(u"group reset billing --topic skipped --to-offset %1 -y -c dev"_s.arg(offset));
             QVERIFY2(reset.code == 0 && !(reset.out + reset.err).contains("still commits"), reset.out + reset.err);
         }

@@ -83,7 +83,9 @@ private slots:
     void aKeyIsDeletedWhereverItHasAValue() {
         Tombstones tombstones(m_transfer);
         QCOMPARE(partitions(tombstones, "abc"), (QList<int>{0, 2}));
-        QCOMPARE(said(tombstones), u"Tombstones delete 2 values in customers (partitions: 0, 2)."_s);
+        QCOMPARE(said(tombstones),
+                 u"Tombstones delete 2 values in customers (partitions: 0, 2). A tombstone is sent once for each place "
+                 "in which its key may have a value, so consumers receive some of them more than once."_s);
         QVERIFY(tombstones.lines().first().after.startsWith(u"abc (partition 0, offset 0, written "));
     }
 
