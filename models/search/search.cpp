@@ -106,7 +106,6 @@ void Search::start(const client::ClientConfig& config, const QList<Topic>& topic
     clear();
     m_config = config;
     m_topics = topics;
-    m_runMasks = m_masks;
     QStringList names;
     for (const auto& topic : topics) {
         names.append(topic.name);
@@ -171,7 +170,7 @@ void Search::begin() {
     m_run = std::make_shared<Run>();
     m_run->owner = this;
     if (const auto& topic = m_topics[m_at]; !topic.showsOriginals)
-        m_run->maskWith(m_runMasks, topic.name, pattern.decoders());
+        m_run->maskWith(m_masks, topic.name, pattern.decoders());
     m_run->rowsLeft = kRowsMax - m_results->rowCount();
     m_run->bytesLeft = kBytesMax - m_resultBytes;
     m_run->run = std::make_unique<SearchRun>(std::move(*scan), std::move(pattern), *m_run);

@@ -31,8 +31,8 @@ public:
     explicit Search(QObject* parent = nullptr);
     ~Search() override;
 
-    /// From the next start() on, matches are masked on the search's threads with the decoders of their topic. The
-    /// pattern is still matched against the originals.
+    /// From the next start() or goOn(), matches are masked on the search's threads with the decoders of their topic.
+    /// The pattern is still matched against the originals.
     void setMasks(const masking::Masks& masks) { m_masks = masks; }
     /// Another search: what was found before is gone.
     void start(const client::ClientConfig& config, const QString& topic, const Pattern& pattern, const SearchOptions& options);
@@ -87,7 +87,6 @@ private:
 
     client::ClientConfig m_config;
     masking::Masks m_masks;
-    masking::Masks m_runMasks; ///< Those of the last start().
     QList<Topic> m_topics;
     int m_at = 0;
     qint64 m_bytesAtStart = 0; ///< the read limit counts from the last start() or goOn()

@@ -292,6 +292,7 @@ void MessagesPage::leaveTopic() {
     m_view->clearSelection();
     dropResults();
     m_maskings.clear();
+    m_letterMaskings.clear();
     hideOriginals();
     m_decoding->forgetLines();
     m_marks->setTopic(m_session->config().client, {});

@@ -157,6 +157,8 @@ private:
     // messages_page_masking.cpp
     void makeMasking();
     void applyMasks();
+    /// Whether the rules of other topics may matter to the messages that are listed or being searched.
+    [[nodiscard]] bool mayShowDeadLetters();
     [[nodiscard]] models::masking::Masks masks() const;
     [[nodiscard]] MaskedFields maskedFieldsOf(const QString& topic) const;
     [[nodiscard]] QStringList maskedFieldNames() const;
@@ -233,6 +235,7 @@ private:
     /// The ID of the topic when it was last listed, which may be empty. None if it has not been listed.
     std::optional<QString> m_topicId;
     QHash<QString, QString> m_maskings; ///< By topic, a text that changes whenever its messages are masked differently.
+    QHash<QString, QString> m_letterMaskings; ///< The same for dead letters, which get the rules of other topics too.
     QList<models::masking::Rule> m_revealed; ///< The rules whose originals the user asked to see.
     Latest m_summing;
     QStringList m_sums; ///< The number of selected messages, and the sums of their columns.

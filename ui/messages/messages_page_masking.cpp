@@ -1,5 +1,6 @@
 // How the Messages page applies the cluster's masks, and shows originals. The window and the search mask what they
 // read, so after any change the page drops its rows and reads them again.
+#include "models/client/failure_headers.h"
 #include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
@@ -15,6 +16,22 @@ namespace ui::messages {
 
 using namespace Qt::StringLiterals;
 using models::masking::Masks;
+
+namespace {
+
+/// A text that changes whenever these rules would mask the topic's messages differently.
+QString maskingText(const models::messages::TopicDecoding& decoding, const Masks& masks,
+                    const QList<models::masking::Rule>& rules) {
+    QString text = u"%1 %2 %3 "_s.arg(quintptr(decoding.decoder(true).get()))
+                       .arg(quintptr(decoding.decoder(false).get()))
+                       .arg(qHash(masks.key)) +
+                   masks.problem;
+    for (const auto& rule : rules)
+        text += u'\n' + rule.topic + u' ' + toText(rule);
+    return text;
+}
+
+} // namespace
 
 void MessagesPage::makeMasking() {
     addCommand("originals"_L1, tr("Show originals"), {},
@@ -46,6 +63,20 @@ MaskedFields MessagesPage::maskedFieldsOf(const QString& topic) const {
     return m_showsOriginals && topic == m_place.name ? MaskedFields() : MaskedFields{masks().rulesFor(topic)};
 }
 
+bool MessagesPage::mayShowDeadLetters() {
+    const auto hasDeadLetter = [](const models::messages::MessageWindow& window) {
+        for (int row = 0; row < window.rowCount(); ++row) {
+            const auto& record = window.row(row);
+            const bool isWithheld = record.mask && !record.mask->withheld.isEmpty(); // It has lost its headers.
+            if (isWithheld || models::client::deadLetterOf(record.headers))
+                return true;
+        }
+        return false;
+    };
+    return m_search.isRunning() || m_mode == Mode::Sorted || hasDeadLetter(*m_window) ||
+           hasDeadLetter(*m_search.results());
+}
+
 void MessagesPage::applyMasks() {
     const Masks all = masks();
     QStringList topics{m_place.name};
@@ -60,17 +91,17 @@ void MessagesPage::applyMasks() {
         sources.append({decoding,
                         decoding == m_decoding ? m_marks : decoding->findChild<models::messages::TransactionMarks*>(),
                         fields});
-        QString masking;
-        if (all.mayApplyTo(topic) && !(m_showsOriginals && topic == m_place.name)) {
-            masking = u"%1 %2 %3 "_s.arg(quintptr(decoding->decoder(true).get()))
-                          .arg(quintptr(decoding->decoder(false).get()))
-                          .arg(qHash(all.key)) +
-                      all.problem;
-            for (const auto& rule : all.rules) // A dead letter also gets those of its original topic.
-                masking += u'\n' + rule.topic + u' ' + toText(rule);
-        }
-        changed = changed || m_maskings.value(topic, masking) != masking;
-        m_maskings.insert(topic, masking);
+        const bool isRevealed = m_showsOriginals && topic == m_place.name;
+        const auto differs = [&](QHash<QString, QString>& known, bool applies,
+                                 const QList<models::masking::Rule>& rules) {
+            const QString masking = applies && !isRevealed ? maskingText(*decoding, all, rules) : QString();
+            const bool isOther = known.value(topic, masking) != masking;
+            known.insert(topic, masking);
+            return isOther;
+        };
+        const bool ownDiffer = differs(m_maskings, all.appliesTo(topic), fields.rules);
+        const bool inheritedDiffer = differs(m_letterMaskings, all.mayApplyTo(topic), all.rules);
+        changed = changed || ownDiffer || (inheritedDiffer && mayShowDeadLetters());
     }
     const Mode mode = m_mode;
     if (changed) {
@@ -90,6 +121,7 @@ void MessagesPage::applyMasks() {
             kept.reset();
     }
     m_window->setMasks(m_showsOriginals ? Masks() : all, m_decoding->decoder(true), m_decoding->decoder(false));
+    m_search.setMasks(all);
     m_view->setSources(sources.mid(0, 1));
     m_found->setSources(sources);
     if (!changed)
