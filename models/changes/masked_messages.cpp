@@ -11,17 +11,17 @@ namespace {
 
 // A plan relies on whether its messages are masked. As assumptions, these facts reach batches and wrapping changes.
 constexpr QLatin1String kMaskedMessagesKey("masked-messages:");
-constexpr QLatin1String kUnmaskedMessagesKey("messages:");
+constexpr QLatin1String kUnmaskedMessagesKey("unmasked-messages:");
 
-QString maskedRefusalText(const ArrivingMessages& messages, const QString& cluster) {
+QString maskedRefusalText(const ArrivingMessages& messages, bool isFromMaskedCopy, const QString& cluster) {
     QStringList sentences;
-    if (!messages.fields.isEmpty())
+    if (isFromMaskedCopy)
+        sentences << Text::tr("The source holds a masked copy, and %1 is protected.").arg(cluster);
+    else if (!messages.fields.isEmpty())
         sentences << Text::tr("These messages have masked values in %1, and %2 is protected.")
                          .arg(someOf(messages.fields), cluster);
-    else if (messages.areMasked)
-        sentences << Text::tr("These messages are masked, and %1 is protected.").arg(cluster);
     else
-        sentences << Text::tr("The source holds a masked copy, and %1 is protected.").arg(cluster);
+        sentences << Text::tr("These messages are masked, and %1 is protected.").arg(cluster);
     sentences << Text::tr("Its consumers would take the substitutes for real values.");
     if (messages.mayBeRepair)
         sentences << Text::tr("To repair messages and keep their real values, use samsa replay --set.");
@@ -32,14 +32,15 @@ QString maskedRefusalText(const ArrivingMessages& messages, const QString& clust
 } // namespace
 
 Result<bool> admitMessages(operations::Context& context, operations::Plan& plan, const ArrivingMessages& messages) {
-    const bool areMasked = messages.areMasked || TRY(holdsMaskedMessages(context, messages.sourceTopicId));
+    const bool isFromMaskedCopy = TRY(holdsMaskedMessages(context, messages.sourceTopicId));
+    const bool areMasked = messages.areMasked || isFromMaskedCopy;
     for (const auto& topic : messages.topics)
         plan.assumptions.append({(areMasked ? kMaskedMessagesKey : kUnmaskedMessagesKey) + topic, {}, {}, {}});
     const auto& cluster = context.cluster();
     if (!areMasked || !cluster.isProtected || (messages.isWithinCluster && !messages.areMasked))
         return false;
     if (!messages.isAllowed)
-        return fail(ErrorCode::Refused, plan.title, maskedRefusalText(messages, cluster.name));
+        return fail(ErrorCode::Refused, plan.title, maskedRefusalText(messages, isFromMaskedCopy, cluster.name));
     const QString warning =
         Text::tr("%1 gets masked messages. Its consumers will take their substitutes for real values.")
             .arg(cluster.name);
