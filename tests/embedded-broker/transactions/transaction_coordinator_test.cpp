@@ -277,9 +277,10 @@ private slots:
         bench.log.readable = false;
         bench.restart();
         SAME(bench.add(producer, {kOrders})->error, TransactionError::NotCoordinator);
-        SAME(bench.coordinator->list().error, TransactionError::None);
+        SAME(bench.coordinator->list().error, TransactionError::CoordinatorLoadInProgress);
         bench.log.readable = true;
         bench.scheduler.advance(seconds(10));
+        SAME(bench.coordinator->list().error, TransactionError::None);
         SAME(bench.add(producer, {kOrders})->error, TransactionError::None);
     }
 
