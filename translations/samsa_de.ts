@@ -6930,6 +6930,8 @@
     <translation>Eine Nachricht erst committen, wenn ihr Ergebnis bestätigt ist</translation></message>
   <message><source>Commit every message that was processed, or expect 'at least once'</source>
     <translation>Jede verarbeitete Nachricht committen oder „at least once“ erwarten</translation></message>
+  <message><source>Commit once per getmany(), or pass %1</source>
+    <translation>Committen Sie einmal pro getmany() oder übergeben Sie %1</translation></message>
   <message><source>Commit once per poll(), or pass %1</source>
     <translation>Committen Sie einmal pro poll() oder übergeben Sie %1</translation></message>
   <message><source>Commit once per poll(), or set %1</source>
@@ -7106,6 +7108,10 @@
     <translation>Lassen Sie Consumer geöffnet und ihre Topics abonniert</translation></message>
   <message><source>Keep consumers open and subscribed, or set %1</source>
     <translation>Lassen Sie Consumer geöffnet und ihre Topics abonniert, oder setzen Sie %1</translation></message>
+  <message><source>Keep consumers started and subscribed, or pass %1</source>
+    <translation>Lassen Sie Consumer gestartet und ihre Topics abonniert, oder übergeben Sie %1</translation></message>
+  <message><source>Keep fetching after errors, and resume() what was paused</source>
+    <translation>Lesen Sie auch nach Fehlern weiter und setzen Sie pausierte Partitionen mit resume() fort</translation></message>
   <message><source>Keep polling after errors, and resume what was paused</source>
     <translation>Pollen Sie auch nach Fehlern und setzen Sie pausierte Partitionen fort</translation></message>
   <message><source>Keep the %1 open</source>
@@ -7346,6 +7352,8 @@
     <translation>Beim frühesten Offset beginnen, wenn die Gruppe keinen hat (auto.offset.reset=earliest)</translation></message>
   <message><source>Start broker %1</source>
     <translation>Broker %1 starten</translation></message>
+  <message><source>Start one %1 and share it</source>
+    <translation>Starten Sie einen einzigen %1 und verwenden Sie ihn überall</translation></message>
   <message><source>Started answering %1 with %2</source>
     <translation>%1 wird ab jetzt mit %2 beantwortet</translation></message>
   <message><source>Started answering %1 with %2 for %3</source>

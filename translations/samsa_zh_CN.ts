@@ -6930,6 +6930,8 @@
     <translation>在结果得到确认后再提交消息</translation></message>
   <message><source>Commit every message that was processed, or expect 'at least once'</source>
     <translation>提交每条已处理的消息，或改为期望“at least once”</translation></message>
+  <message><source>Commit once per getmany(), or pass %1</source>
+    <translation>每次 getmany() 只提交一次，或传入 %1</translation></message>
   <message><source>Commit once per poll(), or pass %1</source>
     <translation>每次 poll() 只提交一次，或传入 %1</translation></message>
   <message><source>Commit once per poll(), or set %1</source>
@@ -7106,6 +7108,10 @@
     <translation>保持消费者开启并处于订阅状态</translation></message>
   <message><source>Keep consumers open and subscribed, or set %1</source>
     <translation>保持消费者开启并处于订阅状态，或设置 %1</translation></message>
+  <message><source>Keep consumers started and subscribed, or pass %1</source>
+    <translation>保持消费者运行并处于订阅状态，或传入 %1</translation></message>
+  <message><source>Keep fetching after errors, and resume() what was paused</source>
+    <translation>出错后继续拉取，并用 resume() 恢复已暂停的分区</translation></message>
   <message><source>Keep polling after errors, and resume what was paused</source>
     <translation>出错后继续轮询，并恢复已暂停的分区</translation></message>
   <message><source>Keep the %1 open</source>
@@ -7346,6 +7352,8 @@
     <translation>组没有偏移量时，从最早的偏移量开始（auto.offset.reset=earliest）</translation></message>
   <message><source>Start broker %1</source>
     <translation>启动 Broker %1</translation></message>
+  <message><source>Start one %1 and share it</source>
+    <translation>只启动一个 %1 并复用</translation></message>
   <message><source>Started answering %1 with %2</source>
     <translation>开始以 %2 响应 %1</translation></message>
   <message><source>Started answering %1 with %2 for %3</source>

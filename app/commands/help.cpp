@@ -138,7 +138,6 @@ QString commandsHelp(const models::operations::Registry& registry) {
     text += u'\n';
     for (const auto& command : commandTable())
         text += helpEntry(u"samsa "_s + command.name, command.summary);
-    text += helpEntry(u"samsa dead-letters"_s, Text::tr("list dead letters by cause (short for topic dead-letters)"));
     return text + u"  samsa --version\n\n"_s +
            wrapped(Text::tr("Name the cluster with -c NAME (a saved connection or a local cluster), -b HOST:PORT or -F "
                             "client.properties, or choose one with samsa use. A change shows its plan and asks first. "

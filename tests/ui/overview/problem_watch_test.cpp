@@ -30,7 +30,8 @@ private slots:
         Failed failed(QByteArray::fromStdString(cluster.bootstrap()));
         for (const char* topic : {"orders", "orders.DLT", "big-dlq", "empty.DLT"})
             QVERIFY(failed.topic(topic, 1));
-        QVERIFY(failed.send("orders.DLT", "o", "{}", Failed::spring("orders", 0, 40, "java.lang.Error"), 3));
+        for (const int offset : {40, 41, 42}) // Dead letters of one original would count as sent back together.
+            QVERIFY(failed.send("orders.DLT", "o", "{}", Failed::spring("orders", 0, offset, "java.lang.Error")));
         QVERIFY(failed.send("big-dlq", "b", "{}", Failed::spring("big", 0, 1, "java.lang.Error"), 1001));
 
         const auto database = models::store::Database::open(home.path() + u"/samsa.db"_s).value();
