@@ -128,7 +128,7 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
         return printError(allowed.error(), json, document);
 
     const auto gate = std::make_shared<InterruptGate>();
-    pipeline.setup().backends->provide<InterruptGate>([gate] { return gate; });
+    pipeline.setup().backends->provide<InterruptGate>([shared = gate] { return shared; });
     std::atomic<bool> interrupted = false;
     const auto applied = [&] {
         const common::InterruptScope interrupts([&] {

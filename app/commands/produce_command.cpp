@@ -64,7 +64,7 @@ QString checkedList(const LineFeed& lines, const NumberRanges& wanted) {
 /// The value of --only-lines that sends the rest. A long list is written to a file.
 QString remainderArgument(const LineFeed& lines) {
     const Remainder& left = lines.remainder();
-    const QString list = checkedList(lines, lines.linesToContinue());
+    QString list = checkedList(lines, lines.linesToContinue());
     if (std::max(left.notSent.rangeCount(), left.unknown.rangeCount()) <= kLineRangesShown)
         return list;
     const QByteArray text = u"# These lines did not arrive: %1\n# These lines may have arrived: %2\n%3\n"_s

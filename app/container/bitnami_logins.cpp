@@ -23,7 +23,8 @@ using Passwords = std::map<std::string, std::string>; ///< By user.
 
 /// Each of these variables has a twin that ends in _FILE.
 Result<std::string> takeSecret(Settings& settings, const std::string& name) {
-    const std::string value = takeValue(settings, name), file = takeValue(settings, name + ".file");
+    std::string value = takeValue(settings, name);
+    const std::string file = takeValue(settings, name + ".file");
     if (file.empty())
         return value;
     const std::string text = TRY(broker::cluster::readFile(file, kSecretBytesMax));

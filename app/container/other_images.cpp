@@ -28,7 +28,7 @@ constexpr auto kCommandVariables =
 
 Result<std::string> outputOfVariable(const Container& container, const char* variable) {
     const auto ran = platform::outputOf(platform::shellLaunch(container.variable(variable)));
-    const std::string output(broker::trimmedAsKafka(ran ? std::string_view(ran->out) : std::string_view()));
+    std::string output(broker::trimmedAsKafka(ran ? std::string_view(ran->out) : std::string_view()));
     if (output.empty() || output.contains('\n'))
         return fail(ErrorCode::InvalidArgument,
                     fmt::format("{} must print one line, but it did not. The image has Bash and BusyBox, but no docker "

@@ -61,6 +61,7 @@ bool areDistinct(const std::vector<Introduction>& brokers, Member member) {
 
 std::string votersLine(const std::vector<Introduction>& voters, const std::string& port) {
     std::vector<std::string> entries;
+    entries.reserve(voters.size());
     for (const auto& voter : voters)
         entries.push_back(fmt::format("{}@{}:{}", voter.id, voter.host, port));
     return fmt::format("\n\n    KAFKA_CONTROLLER_QUORUM_VOTERS: {}\n\n", fmt::join(entries, ","));
@@ -142,6 +143,7 @@ std::string siblingAdvice(const NodeSettings& node, const Introduction& own, std
     std::ranges::sort(all, {}, key);
     all.erase(std::ranges::unique(all, {}, key).begin(), all.end());
     std::vector<std::string> descriptions;
+    descriptions.reserve(all.size());
     for (const auto& each : all)
         descriptions.push_back(fmt::format("{} (ID {})", each.host, each.id));
 

@@ -328,7 +328,7 @@ private:
     std::optional<models::search::SearchRun> m_run;
     QDeadlineTimer m_nextTransactionCheck;
     QMap<int, qint64> m_heldBackAt; ///< By partition, the offset of the open transaction at the last check.
-    SearchProgress m_counted; ///< What the totals have of this topic.
+    SearchProgress m_counted;       ///< What the totals have of this topic.
     SearchEnd m_end = SearchEnd::Finished;
     Caveats m_ofLatest;
     QSet<QString> m_printed;

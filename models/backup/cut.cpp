@@ -17,7 +17,7 @@ namespace {
 
 constexpr auto kCutWaitMax = 3s;
 constexpr auto kBusyCutWaitMax = 10s; ///< It applies while transactions keep ending.
-constexpr auto kCutPause = 70ms; ///< It is out of step with the usual commit interval of 100 ms.
+constexpr auto kCutPause = 70ms;      ///< It is out of step with the usual commit interval of 100 ms.
 /// So many offsets after the start of an open transaction are read, to see whether it holds back other messages.
 constexpr qint64 kOpenOffsetsMax = 10'000;
 constexpr int kGroupThreads = 16;
@@ -106,7 +106,7 @@ private:
                             m_after,
                             [this] { return ask(client::OffsetAt::Latest, false); },
                             [this] { return readProducers(); }};
-        const BusyCut cut = TRY(findBusyCut(logs, probes, deadline));
+        BusyCut cut = TRY(findBusyCut(logs, probes, deadline));
         if (!cut.ends)
             return cut;
         m_ends = *cut.ends;

@@ -25,7 +25,7 @@ enum class PartFormat {
 /// The key or the value.
 struct DraftPart {
     PartFormat format = PartFormat::Text;
-    QString text = {};                ///< With placeholders. It is kept, but not used, if the format is Null.
+    QString text = {};                 ///< With placeholders. It is kept, but not used, if the format is Null.
     sending::SchemaChoice schema = {}; ///< For PartFormat::Schema.
     /// Only for a key of the format Text or Schema. If set, the key is this field of the value, such as
     /// "value.orderId" or "items[0].sku", and `text` is not used.

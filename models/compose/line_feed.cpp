@@ -21,7 +21,7 @@ bool isLoneBracket(std::string_view line) {
 
 /// Whether the text would be JSON if its open objects and lists were closed.
 bool isUnfinishedJson(std::string_view text) {
-    QByteArray json = QByteArray(text.data(), std::ssize(text)).trimmed();
+    QByteArray json = QByteArrayView(text).toByteArray().trimmed();
     QByteArray closers;
     bool isInString = false;
     for (qsizetype i = 0; i < json.size(); ++i) {

@@ -61,7 +61,7 @@ public:
     /// How many messages may have arrived without being acknowledged.
     [[nodiscard]] qint64 uncertain() const { return m_uncertain; }
 
-    QStringList notes;    ///< Sentences for the user. They may quote a line, so no error contains them.
+    QStringList notes; ///< Sentences for the user. They may quote a line, so no error contains them.
 
 private:
     struct Inbox;

@@ -131,7 +131,7 @@ Result<sending::AdmissionPointer> admitLetter(const SkipMessage& skip, const cli
             transfer.target.settings.insert(setting, value);
     }
     transfer.messages.add(letterOf(skip, message));
-    const auto admission = TRY(sending::admit(context, std::move(transfer), plan));
+    auto admission = TRY(sending::admit(context, std::move(transfer), plan));
     TRY(sending::addFindings(admission->findings(), CopyText::tr("copy the message to %1").arg(name), plan));
     return admission;
 }

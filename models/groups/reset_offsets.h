@@ -24,8 +24,8 @@ struct ResetOffsets {
     QString topic = {};
     QList<client::TopicPartition> partitions = {};
     QList<client::CommittedOffset> targets = {}; ///< An offset of client::kUnknown deletes the group's offset.
-    bool share = false; ///< The offsets are a share group's start offsets. The plan finds out if the group exists.
-    bool isCopied = false;    ///< `targets` come from a file or another group, so the plan brings them into range.
+    bool share = false;    ///< The offsets are a share group's start offsets. The plan finds out if the group exists.
+    bool isCopied = false; ///< `targets` come from a file or another group, so the plan brings them into range.
     QString sourceGroup = {}; ///< It is set if `targets` are meant to be all offsets of that group.
     SAMSA_CHANGE(ResetOffsets);
 };

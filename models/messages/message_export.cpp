@@ -128,7 +128,7 @@ Result<Transactions> readTransactions(const client::ClientConfig& config, const 
         ranges[record.partition] = {record.partition, std::min(range.from, record.offset),
                                     std::max(range.to, record.offset + 1)};
     }
-    const auto found = TRY(scanTransactions(*scan, topic, ranges.values()));
+    auto found = TRY(scanTransactions(*scan, topic, ranges.values()));
     QSet<int> undecided;
     for (const auto& [partition, offset] : found.keys(wire::TransactionState::Open))
         undecided.insert(partition);

@@ -15,7 +15,7 @@ struct ImportOptions {
     bool encode = false;
     std::optional<SchemaChoice> valueSchema = {}; ///< If set, values are encoded, even without `encode`.
     std::optional<SchemaChoice> keySchema = {};
-    bool hasHeader = false; ///< The file is a table with a header row, even if that row could be data.
+    bool hasHeader = false;   ///< The file is a table with a header row, even if that row could be data.
     bool usesDecoded = false; ///< Where an export's decoded key or value differs from its bytes, it is what gets sent.
 
     [[nodiscard]] bool encodes() const { return encode || valueSchema || keySchema; }

@@ -10,8 +10,8 @@ namespace models::replay {
 
 struct PlanMemory {
     wire::SharedConnections connections;
-    std::shared_future<wire::AllGroups> groups; ///< Of the target's cluster.
-    QMap<QString, sending::TargetSample> samples = {}; ///< By the topic that the messages go to.
+    std::shared_future<wire::AllGroups> groups;               ///< Of the target's cluster.
+    QMap<QString, sending::TargetSample> samples = {};        ///< By the topic that the messages go to.
     QMap<QString, sending::AdmissionPointer> admissions = {}; ///< By the same topic.
 };
 

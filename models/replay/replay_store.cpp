@@ -200,7 +200,8 @@ Result<void> ReplayStore::setRate(const QString& id, qint64 messagesPerSecond) {
 
 Result<void> ReplayStore::setState(const QString& id, ReplayState state, const QString& detail) {
     TRY(wait(m_database->run<bool>([=](Connection& connection) {
-        return asBool(connection.execute("UPDATE replay SET state = ?, detail = ?, updated_ms = ? WHERE id = ?", {toString(state), detail, QDateTime::currentMSecsSinceEpoch(), id}));
+        return asBool(connection.execute("UPDATE replay SET state = ?, detail = ?, updated_ms = ? WHERE id = ?",
+                                         {toString(state), detail, QDateTime::currentMSecsSinceEpoch(), id}));
     })));
     if (state == ReplayState::Done)
         QFile::remove(inputPath(id));

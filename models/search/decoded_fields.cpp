@@ -134,7 +134,7 @@ void FieldFinder::open(bool object, const serdes::ValueSpan& spot) {
         if (const auto type = serdes::unknownTypeIn(spot); !type.empty() && needsNamesInAny())
             m_problem = Text::tr("The schema lacks %1, the type inside a Protobuf Any. Use a schema file, and put the "
                                  ".proto file of that type into its folder.")
-                            .arg(QString::fromUtf8(type.data(), std::ssize(type)));
+                            .arg(QString::fromUtf8(QByteArrayView(type)));
         m_seen.push_back(0);
         return;
     }

@@ -175,7 +175,7 @@ struct Evaluator::Private {
         std::vector<PathStep> path;
         serdes::EnvelopePath other;
     };
-    std::vector<BareName> unseen; ///< No message has had these fields yet.
+    std::vector<BareName> unseen;       ///< No message has had these fields yet.
     std::vector<const Operand*> sought; ///< The other fields and the headers that are still looked for.
     std::vector<std::optional<LegacyTextFinder>> legacyFinders; ///< One for each operand.
     const wire::RawRecord* record = nullptr;

@@ -19,7 +19,7 @@ public:
     bool field(std::string_view name) override {
         if (names.size() == kNamesCollectedMax)
             return false;
-        m_steps.last() = serdes::memberStep(QString::fromUtf8(name.data(), std::ssize(name)));
+        m_steps.last() = serdes::memberStep(QString::fromUtf8(QByteArrayView(name)));
         names.append(m_steps.join(QString()));
         return true;
     }

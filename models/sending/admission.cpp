@@ -138,7 +138,7 @@ void Admission::checkConsumers() {
 
 Result<AdmissionPointer> admit(operations::Context& context, Transfer transfer, operations::Plan& plan,
                                const AdmissionPointer& earlier) {
-    const std::shared_ptr<Admission> admission(new Admission(std::move(transfer)));
+    std::shared_ptr<Admission> admission(new Admission(std::move(transfer)));
     admission->m_findings = checkLimits(admission->m_transfer, QDateTime::currentMSecsSinceEpoch());
     if (earlier)
         admission->m_inspection = earlier->m_inspection;

@@ -1,6 +1,7 @@
 #include "models/sending/key_identity.h"
 
 #include "models/sending/text.h"
+#include "models/serdes/decode.h"
 #include "models/serdes/encoder.h"
 #include "models/serdes/json_value.h"
 
@@ -79,7 +80,7 @@ std::optional<KeyIdentity::Decoded> KeyIdentity::decode(std::string_view key) {
 QByteArray KeyIdentity::of(std::string_view key) {
     const auto decoded = m_record ? decode(key) : std::nullopt;
     if (!decoded)
-        return QByteArray::fromRawData(key.data(), std::ssize(key));
+        return serdes::asByteArray(key);
     // No text begins like this, so a key without a schema is not mistaken for one that has one.
     const std::string prefix = "\xff\xfeschema " + decoded->record.toStdString();
     std::string identity = prefix + " encoded ";

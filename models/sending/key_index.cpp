@@ -154,7 +154,7 @@ bool KeyIndex::note(std::string_view key, StoredKey message) {
             return true;
         }
     }
-    message.bytes = QByteArray(key.data(), std::ssize(key));
+    message.bytes = QByteArrayView(key).toByteArray();
     m_memoryBytes += kIndexEntryBytes + identity.size() + message.bytes.size();
     entry->append(std::move(message));
     return true;

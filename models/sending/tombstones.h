@@ -67,7 +67,7 @@ private:
     const Transfer& m_transfer;
     std::shared_ptr<KeyIndex> m_index;
     std::unique_ptr<KeyIndex> m_sourceIndex; ///< It is read only if a copied tombstone meets other bytes.
-    std::vector<bool> m_sentKeys; ///< By hash. A collision costs one needless tombstone at most.
+    std::vector<bool> m_sentKeys;            ///< By hash. A collision costs one needless tombstone at most.
     QList<Tombstone> m_noted;
     bool m_hasPlaced = false;
     bool m_hasRepeated = false; ///< A tombstone has gone to several places.

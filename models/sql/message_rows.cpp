@@ -49,7 +49,7 @@ public:
     }
     void open(bool object, const serdes::ValueSpan& spot) override {
         if (const auto type = serdes::unknownTypeIn(spot); !type.empty())
-            m_rows.remark(RemarkKind::UnknownType, QString::fromUtf8(type.data(), std::ssize(type)));
+            m_rows.remark(RemarkKind::UnknownType, QString::fromUtf8(QByteArrayView(type)));
         writeName();
         ++m_depth;
         JsonWriter::open(object, spot);

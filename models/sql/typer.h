@@ -67,8 +67,8 @@ private:
         QString name, id;
         Term term;
         bool hasAlias = false;
-        bool isHidden = false; ///< From *.
-        bool isJoined = false; ///< USING has merged it with an earlier one.
+        bool isHidden = false;        ///< From *.
+        bool isJoined = false;        ///< USING has merged it with an earlier one.
         QStringList bareColumns = {}; ///< Of a result: the columns that it reads outside of aggregates.
     };
     /// What the expressions of the current SELECT have read so far.

@@ -11,6 +11,7 @@
 #include "models/base/error.h"
 #include "models/sql/column_type.h"
 
+#include <QMap>
 #include <QSet>
 #include <functional>
 #include <map>

@@ -88,8 +88,7 @@ private slots:
     }
 
     void copiesAndBackupsAreMasked() {
-        const QByteArray plan =
-            printed(u"replay rejects -c dev --to-cluster other --create-topics --yes"_s);
+        const QByteArray plan = printed(u"replay rejects -c dev --to-cluster other --create-topics --yes"_s);
         QVERIFY2(!plan.startsWith("failed") && plan.contains("dead letters of masked topics"), plan);
         const QString folder = m_files.filePath(u"backup"_s);
         for (const auto& line : {u"backup create %1 -t rejects --masked -c dev --yes"_s,

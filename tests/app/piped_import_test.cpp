@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 #define VERIFY_EXIT(outcome, expectedCode, text)                                                                       \
     do {                                                                                                               \
-        const tests::Outcome ended = (outcome);                                                                        \
+        const tests::Outcome& ended = (outcome);                                                                       \
         QVERIFY2(ended.code == (expectedCode) && ended.err.contains(text), ended.err);                                 \
     } while (false)
 

@@ -236,7 +236,7 @@ private:
     std::optional<QString> m_topicId;
     QHash<QString, QString> m_maskings; ///< By topic, a text that changes whenever its messages are masked differently.
     QHash<QString, QString> m_letterMaskings; ///< The same for dead letters, which get the rules of other topics too.
-    QList<models::masking::Rule> m_revealed; ///< The rules whose originals the user asked to see.
+    QList<models::masking::Rule> m_revealed;  ///< The rules whose originals the user asked to see.
     Latest m_summing;
     QStringList m_sums; ///< The number of selected messages, and the sums of their columns.
     bool m_topicGone = false;

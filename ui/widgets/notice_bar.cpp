@@ -36,8 +36,8 @@ NoticeBar::NoticeBar(QWidget* over, const QWidget* strip)
     m_text = new PlainLabel({}, this);
     m_do = localAction(this, QString(), [this] {
         hide();
-        if (m_action)
-            m_action();
+        if (const auto action = m_action) // It may show another notice, which replaces m_action.
+            action();
     });
     m_link = localAction(this, QString(), [this] {
         m_link->setVisible(false);

@@ -173,6 +173,22 @@ private slots:
         QVERIFY2(corner.y() >= contentEnd, qPrintable(QStringLiteral("%1 < %2").arg(corner.y()).arg(contentEnd)));
     }
 
+    void anActionMayReplaceItsOwnNotice() {
+        auto captured = std::make_shared<int>();
+        const std::weak_ptr<int> watched = captured;
+        bool wasAlive = false;
+        const auto start = [&] {
+            m_window->notify({QStringLiteral("Starting"), ui::theme::Tone::Info});
+            wasAlive = !watched.expired();
+        };
+        m_window->notify({QStringLiteral("The port is taken"), ui::theme::Tone::Bad, QStringLiteral("Move"),
+                          [&start, kept = std::move(captured)] { start(); }});
+        for (auto* button : m_window->findChild<ui::widgets::NoticeBar*>()->findChildren<QAbstractButton*>())
+            if (button->text() == u"Move")
+                button->click();
+        QVERIFY(wasAlive);
+    }
+
     void aLongFailureWrapsInItsNotice() {
         m_window->go(at("topics"));
         const auto* notice = m_window->findChild<ui::widgets::NoticeBar*>();
