@@ -24,6 +24,7 @@ class ResetApplicationTest : public QObject {
     Q_OBJECT
     tests::ProcessCluster m_brokers{1, 1, "offsets.topic.num.partitions=1\noffsets.topic.replication.factor=1\n"};
     std::unique_ptr<tests::OperationRig> m_rig;
+    std::unique_ptr<tests::OperationRig> m_job; ///< It commits. The commits in m_rig's own audit log would not count.
 
     wire::AdminClient& admin() { return *m_rig->context().backend<wire::AdminClient>().value(); }
     void create(const QString& names) {
@@ -32,7 +33,7 @@ class ResetApplicationTest : public QObject {
     }
     bool commit(const QString& group, const QString& topic, qint64 offset, const QString& metadata = {}) {
         const client::CommittedOffset target{{topic, 0}, offset, -1, metadata, {}};
-        return m_rig
+        return m_job
             ->run(groups::ResetOffsets{.group = group, .to = groups::ResetOffsets::To::Given, .targets = {target}})
             .has_value();
     }
@@ -52,10 +53,15 @@ private slots:
         m_rig = std::make_unique<tests::OperationRig>(config);
         m_rig->provide(std::make_shared<session::Observer>(config));
         applications::registerOperations(m_rig->registry);
+        m_job = std::make_unique<tests::OperationRig>(config);
+        m_job->provide(std::make_shared<session::Observer>(config));
         create(u"orders"_s);
         QTRY_VERIFY_WITH_TIMEOUT(admin().committed(u"any"_s), 60'000); // The coordinator is ready.
     }
-    void cleanupTestCase() { m_rig.reset(); }
+    void cleanupTestCase() {
+        m_job.reset();
+        m_rig.reset();
+    }
 
     void itDeletesOnlyWhatIsCertainlyItsOwn() {
         create(u"shop-counts-changelog shop-by-user-repartition shop-eu-counts-changelog shop-top-ten-changelog"_s);
