@@ -127,7 +127,7 @@ PlannedCount countOf(const QList<Prepared>& parts);
 Result<Prepared> prepareReplay(const Order& order, ReplayStore& store, ReplayControl& control,
                                PlanMemory* kept = nullptr);
 
-/// What stands in the way of the replay as a whole. models/sending checks its messages.
+/// Checks the replay as a whole. models/sending checks its messages.
 QList<Finding> judge(const Order& order, const SourceFacts& source, const TargetFacts& target, bool transactional);
 
 /// "r-" and 8 hexadecimal digits.

@@ -1,4 +1,4 @@
-// What stands in the way of a replay as a whole, judged from what both clusters said.
+// Finds the blockers and warnings of a replay as a whole in what both clusters have reported.
 
 #include "models/base/format.h"
 #include "models/client/producer.h"
