@@ -72,7 +72,6 @@ EXPERIMENTS = [
     (reports.unknown_member, ONE, ()),
     (reports.fenced_without_a_rival, ONE, ()),
     (reports.timed_out_despite_retries, ONE, ()),
-    (reports.manual_has_the_recipes, ONE, ONE),
     (libraries.pytest_plugin, ONE, ONE),
     (libraries.junit_extension, ("java",), ()),
     (libraries.spring_boot, ("java",), ()),

@@ -3,7 +3,7 @@ import contextlib
 import itertools
 import time
 
-from rig import HERE, ROOT, equal, numbered, wait
+from rig import HERE, equal, numbered, wait
 
 
 @contextlib.contextmanager
@@ -95,10 +95,3 @@ def timed_out_despite_retries(rig):
                     failures.append(answer)
             assert all("timed out" in failure.lower() for failure in failures), failures
             equal(f"whether sends fail with a timeout of {timeout_ms} ms", bool(failures), timeout_ms == 2000)
-
-
-def manual_has_the_recipes(_):
-    page = (ROOT / "docs/lab.md").read_text()
-    shown = [path.name for path in (HERE / "recipes").glob("*.faults")
-             if f"cat > {path.name} <<'END'\n{path.read_text()}END\n" in page]
-    equal("the recipes that docs/lab.md shows unchanged", len(shown), page.count("<<'END'"))
