@@ -3,6 +3,7 @@ samsa_qt_library(models_compose
   SOURCES composer.cpp fake_text.cpp message_template.cpp pattern_text.cpp placeholder.cpp value_generator.cpp
           check_draft.cpp completion.cpp destination.cpp draft.cpp editing.cpp field_guess.cpp library.cpp preview.cpp
           send_messages.cpp send_run.cpp line_feed.cpp header_text.cpp number_ranges.cpp
+          key_past.cpp next_message.cpp route.cpp
   LINKS models_base models_client models_messages models_operations models_replay models_sending models_serdes models_store
         Qt6::Core
   PRIVATE_LINKS models_changes models_registry models_topics)

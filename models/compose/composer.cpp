@@ -239,7 +239,7 @@ std::optional<ValueFault> Composer::takeKeyFromField(std::optional<QByteArray>& 
 
 std::optional<Composer::Fault> Composer::compose(qint64 number, client::Record& record, int probe) {
     Filling filling{.index = m_draft.skip + number,
-                    .nowMs = QDateTime::currentMSecsSinceEpoch(),
+                    .nowMs = QDateTime::currentMSecsSinceEpoch() + m_clockAheadMs,
                     .todayMs = m_destination.todayMs,
                     .probe = probe};
     const auto useStream = [&](std::uint64_t stream) {

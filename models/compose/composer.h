@@ -25,6 +25,8 @@ public:
     /// Makes the message with this number, from 0 on, and reuses the memory of `record`. Its partition is the
     /// draft's. `probe` is explained in Filling.
     std::optional<Fault> compose(qint64 number, client::Record& record, int probe = -1);
+    /// Later messages are made as if it were this much later.
+    void advanceClock(qint64 ms) { m_clockAheadMs += ms; }
     /// Replaces the value by a text without placeholders. An error is a sentence.
     std::expected<void, QString> setLiteralValue(const QByteArray& text);
 
@@ -65,6 +67,7 @@ private:
     std::vector<Part> m_varyingHeaders;
     std::string m_buffer;
     QString m_unchecked;
+    qint64 m_clockAheadMs = 0;
 };
 
 } // namespace models::compose

@@ -12,6 +12,7 @@ namespace models::compose {
 namespace {
 
 constexpr qsizetype kHistoryFormLengthMax = 256 << 10;
+constexpr QLatin1String kSentMessageKey("sentMessage");
 
 QString idOfKind(TemplateKind kind) {
     return kind == TemplateKind::Compose ? u"compose"_s : u"copy"_s;
@@ -28,6 +29,15 @@ QString textOfForm(const QJsonObject& form) {
 
 QJsonObject formOfText(const QVariant& text) {
     return QJsonDocument::fromJson(text.toString().toUtf8()).object();
+}
+
+QJsonObject historyForm(const Draft& draft, const std::optional<SentMessage>& message) {
+    QJsonObject form = draft.toJson();
+    if (message)
+        form.insert(kSentMessageKey, QJsonObject{{u"partition"_s, message->partition},
+                                                 {u"offset"_s, message->offset},
+                                                 {u"key"_s, message->key}});
+    return form;
 }
 
 /// Runs `work` in a transaction and waits for its rows.
@@ -117,12 +127,15 @@ Result<QList<HistoryEntry>> listHistory(store::Database& database, const QString
         all.append({row[0].toLongLong(), row[1].toString(), row[2].toString(),
                     form.isEmpty() ? std::nullopt : std::optional(Draft::fromJson(form)), row[4].toLongLong(),
                     row[5].toLongLong(), row[6].toLongLong(), row[7].toString()});
+        if (const auto message = form[kSentMessageKey].toObject(); !message.isEmpty())
+            all.last().message =
+                SentMessage{message[u"partition"].toInt(), message[u"offset"].toInteger(), message[u"key"].toString()};
     }
     return all;
 }
 
 Result<void> addToHistory(store::Database& database, const QString& clusterKey, const HistoryEntry& entry) {
-    QString form = entry.draft ? textOfForm(entry.draft->toJson()) : QString();
+    QString form = entry.draft ? textOfForm(historyForm(*entry.draft, entry.message)) : QString();
     if (form.size() > kHistoryFormLengthMax)
         form.clear();
     TRY(transact(database, [&](store::Connection& connection) -> Result<QList<store::Row>> {

@@ -30,6 +30,14 @@ Result<qint64> saveTemplate(store::Database& database, const QString& clusterKey
 Result<void> renameTemplate(store::Database& database, qint64 id, const QString& name);
 Result<void> removeTemplate(store::Database& database, qint64 id);
 
+/// Where a message that was sent alone has arrived.
+struct SentMessage {
+    int partition = 0;
+    qint64 offset = 0;
+    QString key = {}; ///< One short line for people. It is empty if the key is null or not known.
+    bool operator==(const SentMessage&) const = default;
+};
+
 struct HistoryEntry {
     qint64 id = 0;
     QString name = {}; ///< The template's name; it may be empty.
@@ -39,6 +47,7 @@ struct HistoryEntry {
     qint64 wanted = 0;
     qint64 sent = 0;      ///< It is less than `wanted` if sending was stopped or failed.
     QString problem = {}; ///< Why it failed; empty if it finished or was stopped.
+    std::optional<SentMessage> message = {};
     bool operator==(const HistoryEntry&) const = default;
 };
 

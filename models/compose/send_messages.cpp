@@ -4,6 +4,7 @@
 #include "models/changes/cluster_reads.h"
 #include "models/compose/library.h"
 #include "models/compose/line_feed.h"
+#include "models/compose/next_message.h"
 #include "models/compose/send_run.h"
 #include "models/compose/text.h"
 #include "models/sending/admission.h"
@@ -243,6 +244,13 @@ Result<void> planLines(SendMessages& change, const QString& what, operations::Co
     return {};
 }
 
+std::optional<SentMessage> sentMessageOf(const SendMessages& change) {
+    const auto& delivery = change.firstDelivery;
+    if (!delivery || delivery->offset < 0)
+        return std::nullopt;
+    return SentMessage{delivery->partition, delivery->offset, nextMessage(change.draft, *change.destination).keyText};
+}
+
 } // namespace
 
 operations::ChangeType SendMessages::type() {
@@ -319,7 +327,7 @@ Result<QString> SendMessages::apply(const client::ApprovedPlan& approved, operat
     if (const auto database = historyName ? context.backend<store::Database>().value_or(nullptr) : nullptr)
         (void)addToHistory(*database, context.cluster().key, // The messages are sent, even if this fails.
                            {0, *historyName, draft.topic, draft, startedMs, draft.count, progress.tally.sent,
-                            report ? QString() : report.error().why});
+                            report ? QString() : report.error().why, sentMessageOf(*this)});
     return report;
 }
 

@@ -5,6 +5,7 @@
 #include "models/registry/registry.h"
 #include "models/sending/key_identity.h"
 #include "models/sending/text.h"
+#include "models/sending/tombstones.h"
 #include "models/wire/record_copy.h"
 #include "models/wire/topic_scan.h"
 
@@ -25,6 +26,15 @@ std::string_view asView(const QByteArray& bytes) {
 
 QByteArray deepCopyOf(const QByteArray& bytes) {
     return {bytes.constData(), bytes.size()};
+}
+
+/// A partition's messages arrive in their true order, whatever their timestamps say.
+void insertByAge(QList<client::Record>& messages, const client::Record& record) {
+    qsizetype at = messages.size();
+    while (at > 0 && messages[at - 1].partition != record.partition &&
+           messages[at - 1].timestampMs > record.timestampMs)
+        --at;
+    messages.insert(at, record);
 }
 
 } // namespace
@@ -84,10 +94,18 @@ private:
         return {};
     }
 
+    [[nodiscard]] QString whyStop() const {
+        if (m_bounds.isCancelled && m_bounds.isCancelled())
+            return Text::tr("reading it was cancelled");
+        if (m_deadline.hasExpired())
+            return Text::tr("reading it takes too long");
+        return m_index.m_memoryBytes > m_bounds.memoryBytes ? Text::tr("it has too many keys") : QString();
+    }
+
     Result<void> take(int, const wire::ScanBatch& batch) override {
         std::unique_lock lock(m_mutex);
-        if (m_deadline.hasExpired() || m_index.m_memoryBytes > m_bounds.memoryBytes) {
-            noteGap(m_deadline.hasExpired() ? Text::tr("reading it takes too long") : Text::tr("it has too many keys"));
+        if (const QString why = whyStop(); !why.isEmpty()) {
+            noteGap(why);
             lock.unlock();
             m_scan->cancel();
             return {};
@@ -180,29 +198,38 @@ QString KeyIndex::shown(const QByteArray& key) const {
 }
 
 Result<KeyHistory> historyOfKey(const operations::Context& context, const QString& topic, const QByteArray& key,
-                                qsizetype messagesMax) {
+                                const HistoryOptions& options) {
     const auto& config = context.cluster().config;
     const auto masks = TRY(masking::masksForReading(context, topic, false));
     KeyHistory history;
-    auto& messages = history.messages;
-    KeyIndex index(config, topic, {key}, KeyIndex::Scope::TheseKeys);
-    index.read({}, [&](const client::Record& record) {
+    const auto index = std::make_shared<KeyIndex>(config, topic, QByteArrayList{key}, KeyIndex::Scope::TheseKeys);
+    index->read(options.bounds, [&](const client::Record& record) {
         ++history.messageCount;
-        const auto later = std::ranges::upper_bound(messages, record.timestampMs, {}, &client::Record::timestampMs);
-        messages.insert(later - messages.begin(), record);
-        if (messages.size() > messagesMax)
-            messages.removeFirst();
+        insertByAge(history.messages, record);
+        if (history.messages.size() > options.messagesMax)
+            history.messages.removeFirst();
+        if (record.value)
+            ++history.valueCounts[record.partition];
+        if (record.value && options.foundValue)
+            options.foundValue();
     });
+    history.gap = index->gap();
+
     const auto decoder = std::make_shared<serdes::Decoder>(serdes::Choice(), registry::Registry::of(config), topic);
     masking::Masker masker(masks, topic, decoder, decoder);
-    for (auto& message : messages)
-        message = masker.maskOrWithhold(message);
-    for (auto place : index.find(key)) {
+    for (auto& message : history.messages) {
+        const auto stored = std::exchange(message, masker.maskOrWithhold(message));
+        const bool isWithheld = message.mask && !message.mask->withheld.isEmpty();
+        history.isKeyMasked = history.isKeyMasked || (!isWithheld && message.key != stored.key);
+    }
+    for (auto place : index->find(key)) {
         place.bytes.clear();
         if (place.hasValue)
             history.places.append(place);
     }
-    history.gap = index.gap();
+    const Transfer transfer{.config = config, .target = {.topic = topic}, .encodesKeys = options.encodesKey};
+    for (const auto& place : Tombstones(transfer, index).place(key, -1))
+        history.tombstonePartitions.append(place.partition);
     return history;
 }
 

@@ -26,6 +26,7 @@ struct LookupBounds {
     std::chrono::milliseconds time{15'000};
     qint64 readBytes = 512 << 20;
     qint64 memoryBytes = 128 << 20;
+    std::function<bool()> isCancelled = {}; ///< Any thread may call it. It is asked before each batch.
 };
 
 class KeyIndex {
@@ -68,13 +69,25 @@ private:
 
 /// What one key has held, for display.
 struct KeyHistory {
-    /// Where it has a value now, and so where a tombstone goes. The bytes are left out, because they are not masked.
-    QList<StoredKey> places;
-    QList<client::Record> messages; ///< The newest ones by timestamp, oldest first. They are masked.
-    qint64 messageCount = 0;        ///< Of all that were found.
-    QString gap;                    ///< As KeyIndex::gap().
+    /// Where it has a value now. The bytes are left out, because they are not masked.
+    QList<StoredKey> places = {};
+    /// The partitions that a tombstone goes to if it asks for none. -1 is the one that a value would go to.
+    QList<int> tombstonePartitions = {};
+    /// The newest ones, oldest first: by offset within a partition, and otherwise by timestamp. They are masked.
+    QList<client::Record> messages = {};
+    qint64 messageCount = 0;            ///< Of all that were found.
+    QMap<int, qint64> valueCounts = {}; ///< By partition. Tombstones do not count.
+    bool isKeyMasked = false;           ///< Whether a rule has changed the key of one of `messages`.
+    QString gap = {};                   ///< As KeyIndex::gap().
+};
+
+struct HistoryOptions {
+    qsizetype messagesMax = 20;
+    bool encodesKey = false; ///< As Transfer::encodesKeys.
+    LookupBounds bounds = {};
+    std::function<void()> foundValue = {}; ///< It is called on a reading thread for each value.
 };
 Result<KeyHistory> historyOfKey(const operations::Context& context, const QString& topic, const QByteArray& key,
-                                qsizetype messagesMax = 20);
+                                const HistoryOptions& options = {});
 
 } // namespace models::sending

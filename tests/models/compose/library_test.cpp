@@ -45,6 +45,11 @@ private slots:
         QCOMPARE(history.size(), kHistoryMax);
         QCOMPARE(history.last().sent, 3);
         QCOMPARE(history.first().draft.value(), draft);
+        QVERIFY(!history.first().message);
+        const SentMessage message{2, 7'630, u"C-1"_s};
+        QVERIFY(addToHistory(*m_database, u"a"_s, {.draft = draft, .message = message}));
+        const auto single = listHistory(*m_database, u"a"_s)->first();
+        QVERIFY(single.message == message && single.draft == draft);
         QVERIFY(clearHistory(*m_database, u"a"_s));
         QVERIFY(listHistory(*m_database, u"a"_s)->isEmpty());
         QVERIFY(!listHistory(*m_database, u"b"_s)->at(0).draft);

@@ -160,13 +160,18 @@ private slots:
             }});
         });
         const operations::Context context({.key = {}, .name = {}, .config = m_transfer.config}, backends);
-        const auto history = historyOfKey(context, u"customers"_s, "abc", 1).value();
+        const auto history = historyOfKey(context, u"customers"_s, "abc", {.messagesMax = 1}).value();
         QCOMPARE(history.gap, QString());
         QCOMPARE(history.places.size(), 2);
         QCOMPARE(history.messageCount, 2);
+        QCOMPARE(history.tombstonePartitions, history.valueCounts.keys());
         QCOMPARE(history.messages.size(), 1);
         const QByteArray value = history.messages.first().value.value();
         QVERIFY2(value.contains("email") && !value.contains("ann@"), value);
+
+        const auto cancelled =
+            historyOfKey(context, u"customers"_s, "abc", {.bounds = {.isCancelled = [] { return true; }}}).value();
+        QVERIFY(!cancelled.gap.isEmpty() && cancelled.messageCount == 0);
     }
 };
 
