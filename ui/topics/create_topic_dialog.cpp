@@ -71,22 +71,31 @@ CreateTopicDialog::CreateTopicDialog(const Facts& facts, QWidget* near)
     m_problem->setWordWrap(true);
     body()->addWidget(m_problem);
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
-    m_do = addChoice(tr("Create topic"), theme::ButtonKind::Primary, [this] {
-        models::client::NewTopic topic;
-        topic.name = m_name->text().trimmed();
-        topic.partitions = m_partitions->value();
-        topic.replicationFactor = m_replicas->value();
-        if (m_cleanup->currentIndex() > 0)
-            topic.configs[QStringLiteral("cleanup.policy")] = m_cleanup->currentData().toString();
-        if (!m_retention->currentData().toString().isEmpty())
-            topic.configs[QStringLiteral("retention.ms")] = m_retention->currentData().toString();
-        m_do->setEnabled(false);
-        setProblem({});
-        emit requested(topic);
-    });
+    m_doAndSend = addChoice(tr("Create and send…"), theme::ButtonKind::Normal, [this] { request(true); });
+    m_doAndSend->setToolTip(tr("Create the topic, and then write its first message"));
+    m_do = addChoice(tr("Create topic"), theme::ButtonKind::Primary, [this] { request(false); });
     connect(this, &Dialog::resumed, this, [this] { check(); });
     connect(m_name, &QLineEdit::textChanged, this, [this] { check(); });
-    m_do->setEnabled(false);
+    setCanCreate(false);
+}
+
+void CreateTopicDialog::request(bool sendsNext) {
+    models::client::NewTopic topic;
+    topic.name = m_name->text().trimmed();
+    topic.partitions = m_partitions->value();
+    topic.replicationFactor = m_replicas->value();
+    if (m_cleanup->currentIndex() > 0)
+        topic.configs[QStringLiteral("cleanup.policy")] = m_cleanup->currentData().toString();
+    if (!m_retention->currentData().toString().isEmpty())
+        topic.configs[QStringLiteral("retention.ms")] = m_retention->currentData().toString();
+    setCanCreate(false);
+    setProblem({});
+    emit requested(topic, sendsNext);
+}
+
+void CreateTopicDialog::setCanCreate(bool canCreate) {
+    m_doAndSend->setEnabled(canCreate);
+    m_do->setEnabled(canCreate);
 }
 
 void CreateTopicDialog::showRefusal(const QString& reason) {
@@ -101,7 +110,7 @@ void CreateTopicDialog::check() {
         problem = tr("A topic with this name already exists.");
     m_problem->setText(problem);
     widgets::setFieldState(m_name, problem.isEmpty() ? widgets::FieldState::Neutral : widgets::FieldState::Invalid);
-    m_do->setEnabled(!name.isEmpty() && problem.isEmpty());
+    setCanCreate(!name.isEmpty() && problem.isEmpty());
 }
 
 void promptForPartitions(const QString& topic, int present, changes::ChangeFlow* flow, QWidget* near) {

@@ -33,10 +33,12 @@ public:
 
 signals:
     /// The dialog stays open until the receiver dismisses it.
-    void requested(const models::client::NewTopic& topic);
+    void requested(const models::client::NewTopic& topic, bool sendsNext);
 
 private:
     void check();
+    void request(bool sendsNext);
+    void setCanCreate(bool canCreate);
     Facts m_facts;
     QLineEdit* m_name;
     QSpinBox* m_partitions;
@@ -44,6 +46,7 @@ private:
     QComboBox* m_cleanup;
     QComboBox* m_retention;
     widgets::PlainLabel* m_problem;
+    QAction* m_doAndSend;
     QAction* m_do;
 };
 

@@ -116,15 +116,20 @@ void TopicsPage::createTopic() {
         for (const auto& topic : topics->topics)
             facts.taken.insert(topic.name);
     auto* dialog = new CreateTopicDialog(facts, this);
-    connect(dialog, &CreateTopicDialog::requested, this, [this, dialog](const models::client::NewTopic& topic) {
+    const auto create = [this, dialog](const models::client::NewTopic& topic, bool sendsNext) {
         const auto refused = [dialog](const models::Error& error) { dialog->showRefusal(shell::whatFailed(error)); };
-        const auto select = [this, name = topic.name] { m_table->selectKey(name); };
+        const auto select = [this, name = topic.name, sendsNext] {
+            m_table->selectKey(name);
+            if (sendsNext && isVisible())
+                context().go({m_session->key(), QStringLiteral("send"), name, {}});
+        };
         // A provider may add to what the form says, so its plan is always shown.
         if (models::providers::hasProviderAdmin(m_session->config().client))
             m_flow->startFrom(dialog, models::topics::CreateTopic{topic}, refused, select);
         else
             m_flow->saveFrom(dialog, models::topics::CreateTopic{topic}, refused, select);
-    });
+    };
+    connect(dialog, &CreateTopicDialog::requested, this, create);
     dialog->open();
 }
 
