@@ -22,7 +22,8 @@ if(TARGET app_desktop)
     target_compile_definitions(app_sample_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\""
       "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
     add_dependencies(app_sample_test samsa samsa-broker samsa-registry)
-    samsa_test(app_five_jobs_test LABEL cluster TIMEOUT 400 SOURCES five_jobs_test.cpp LIBS app_desktop samsa_translations test_cluster_home WIDGETS)
+    samsa_test(app_five_jobs_test LABEL cluster TIMEOUT 400 SOURCES first_message_test.cpp five_jobs_test.cpp
+      LIBS app_desktop samsa_translations test_cluster_home WIDGETS)
     target_compile_definitions(app_five_jobs_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\""
       "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
     add_dependencies(app_five_jobs_test samsa samsa-broker samsa-registry)

@@ -180,7 +180,7 @@ class RemoteStoryTest : public QObject, tests::StoryHands {
         m_desktop->key(u"ctrl+r"_s);
         EXPECT(u"they are chosen on the page that sends"_s,
                sight.place().contains(u"/copy"_s) && sight.says(u"^%1 search results from"_s.arg(kFound)));
-        EXPECT(u"no button sends something else"_s, sight.find(u"button"_s, u"^Send 1$"_s).isEmpty());
+        EXPECT(u"no draft can be sent instead"_s, sight.find(u"button"_s, u"^Generate many$"_s).isEmpty());
         fillTarget(u"letters-again"_s);
         applyPlan(u"^Send %1 to letters-again$"_s.arg(kFound));
         EXPECT(u"each of them arrived"_s, sight.says(u"^%1 messages arrived"_s.arg(kFound)), 60'000);

@@ -164,13 +164,15 @@ protected:
     /// From a topic's messages; it ends in a new tab. A local cluster shows no plan.
     void sendMessage(const QString& topic, const QString& value, bool showsPlan) {
         act(u"send a message"_s, {});
-        EXPECT(u"a draft is ready, and its editor has the keyboard"_s,
-               sight.place().contains(u"send/"_s + topic) && sight.focusName() == u"Value"_s &&
+        EXPECT(u"a draft is ready, and its key has the keyboard"_s,
+               sight.place().contains(u"send/"_s + topic) && sight.focusName() == u"Key"_s &&
                    !sight.says(u"still loading"_s),
                30'000);
+        m_desktop->key(u"Return"_s);
+        EXPECT(u"Enter leads to the value"_s, sight.focusName() == u"Value"_s);
         fill(value);
         EXPECT(u"the value is typed"_s, sight.all[u"focus"_s][u"value"_s].toString() == value &&
-                                            sight.find(u"button"_s, u"^Send 1$"_s)[u"enabled"_s].toBool(true));
+                                            sight.find(u"button"_s, u"^Send$"_s)[u"enabled"_s].toBool(true));
         m_desktop->key(u"ctrl+Return"_s);
         if (showsPlan)
             approve(u"Send"_s);

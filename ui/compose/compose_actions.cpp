@@ -8,9 +8,9 @@
 #include "ui/compose/compose_page.h"
 #include "ui/compose/composer.h"
 #include "ui/compose/draft_card.h"
-#include "ui/compose/library_panel.h"
+#include "ui/compose/key_watch.h"
+#include "ui/compose/library.h"
 #include "ui/compose/part_file.h"
-#include "ui/compose/preview_card.h"
 #include "ui/compose/sending.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
@@ -35,6 +35,18 @@ constexpr qsizetype kCommandShownMax = 4000;
 const Problem* firstError(const Composer& composer) {
     const auto& problems = composer.check().problems;
     return composer.isChecked() && !problems.isEmpty() && !problems.first().isWarning ? &problems.first() : nullptr;
+}
+
+bool lacksKey(const Composer& composer) {
+    const auto destination = composer.destination();
+    return composer.draft().key.format == PartFormat::Null && destination &&
+           !destination->profile.whyNeedsKeys().isEmpty();
+}
+
+QString sendTitle(const Draft& draft) {
+    if (draft.count > 1)
+        return ComposePage::tr("Send 1");
+    return draft.value.format == PartFormat::Null ? ComposePage::tr("Send tombstone") : ComposePage::tr("Send");
 }
 
 QString whatToFix(const Problem& problem) {
@@ -67,8 +79,8 @@ void ComposePage::makeActions() {
                                        this);
     };
     m_sendOne = add(
-        u"message"_s, tr("Send message"), tr("Ctrl+Return"), tr("Send the next message to the topic"),
-        [this] { send(false); }, shell::Safety::Changes);
+        u"message"_s, tr("Send"), tr("Ctrl+Return"), tr("Send the next message to the topic"), [this] { send(false); },
+        shell::Safety::Changes);
     m_sendAll = add(
         u"all"_s, tr("Send all"), tr("Ctrl+Shift+Return"), tr("Send as many messages as Count says"),
         [this] { send(true); }, shell::Safety::Changes);
@@ -79,15 +91,17 @@ void ComposePage::makeActions() {
     m_reload = add(u"again"_s, tr("Refresh"), tr("F5"), tr("Reload the topics and the schemas"), [this] {
         m_services.session->refresh();
         m_composer->reload();
+        m_keyWatch->reload();
         m_library->reload();
     });
-    m_new = add(u"new"_s, tr("New draft"), tr("Ctrl+N"), tr("Start another message for this topic"), [this] {
+    auto* newDraft = add(u"new"_s, tr("New draft"), tr("Ctrl+N"), tr("Start another message for this topic"), [this] {
         if (!movesToNewTab({m_services.session->key(), u"send"_s, m_composer->draft().topic, {}}))
             m_composer->startBlank(m_composer->draft().topic);
-        m_card->focusEditor();
+        m_card->focusKey();
     });
     m_fill = add(u"fill"_s, tr("Fill from the schema"), {}, tr("Replace the text with a sample that has every field"),
-                 [this] { fillFromSchema(); });
+                 [this] { fillFromSchema(false); });
+    m_fillKey = add(u"fillKey"_s, tr("Fill the key from its schema"), {}, {}, [this] { fillFromSchema(true); });
     m_format = add(u"format"_s, tr("Format"), tr("Ctrl+Shift+F"), tr("Indent the JSON"), [this] { formatText(); });
     m_shuffle = add(u"shuffle"_s, tr("Shuffle"), {}, tr("Choose another seed for the random values"), [this] {
         m_composer->editOpen([](OpenDraft& open) {
@@ -98,10 +112,10 @@ void ComposePage::makeActions() {
     m_startOver = add(u"startOver"_s, tr("Start over"), {}, tr("Begin again with the seed's first message"),
                       [this] { m_composer->edit([](Draft& draft) { draft.skip = 0; }); });
     m_leaveEmpty = add(u"leaveEmpty"_s, tr("Leave it empty"), {},
-                       tr("Allow a value of zero bytes. For a tombstone, choose Null as the value's format."),
+                       tr("Allow a value of zero bytes. To send a null value, choose Tombstone."),
                        [this] { m_composer->editOpen([](OpenDraft& open) { open.isValueUntouched = false; }); });
-    m_command = add(u"command"_s, tr("Show as a command"), {}, tr("The samsa command that sends these messages"),
-                    [this] { showCommand(); });
+    auto* command = add(u"command"_s, tr("Show as a command"), {}, tr("The samsa command that sends these messages"),
+                        [this] { showCommand(); });
     m_save = add(u"saveTemplate"_s, tr("Save template"), tr("Ctrl+S"), tr("Keep this draft under a name"),
                  [this] { m_library->save(false); });
     m_saveAs = add(u"saveTemplateAs"_s, tr("Save as a new template\u2026"), tr("Ctrl+Shift+S"), {},
@@ -110,12 +124,16 @@ void ComposePage::makeActions() {
                    [this] { m_library->rename(m_composer->current().templateId); });
     m_delete = add(u"deleteTemplate"_s, tr("Delete template\u2026"), {}, {},
                    [this] { m_library->remove(m_composer->current().templateId); });
-    m_needTopic = {m_new, m_shuffle, m_command};
-    m_needTopic << add(u"openFile"_s, tr("Open a file\u2026"), tr("Ctrl+O"), tr("Take the value or key from a file"),
-                       [this] { openFile(); })
-                << add(u"problem"_s, tr("Go to the problem"), {}, {}, [this] { showFirstProblem(); })
-                << add(u"clear"_s, tr("Clear"), {}, tr("Discard the draft and start again"), [this] { clear(); })
-                << add(u"clearHistory"_s, tr("Clear the history\u2026"), {}, {}, [this] { m_library->clearHistory(); });
+    auto* openValue =
+        add(u"openFile"_s, tr("Take the value from a file\u2026"), tr("Ctrl+O"), {}, [this] { openFile(false); });
+    auto* openKey = add(u"openKeyFile"_s, tr("Take the key from a file\u2026"), {}, {}, [this] { openFile(true); });
+    auto* clearDraft =
+        add(u"clear"_s, tr("Clear the draft"), {}, tr("Discard the draft and start again"), [this] { clear(); });
+    auto* clearHistory =
+        add(u"clearHistory"_s, tr("Clear the history\u2026"), {}, {}, [this] { m_library->clearHistory(); });
+    auto* goToProblem = add(u"problem"_s, tr("Go to the problem"), {}, {}, [this] { showFirstProblem(); });
+    m_needTopic = {newDraft, m_shuffle, command, openValue, openKey, clearDraft, clearHistory, goToProblem};
+    m_more = {newDraft, openValue, openKey, m_fillKey, command, m_reload, clearDraft, clearHistory};
     m_topics = widgets::localAction(this, tr("Go to Topics"),
                                     [this] { context().go({m_services.session->key(), u"topics"_s, {}, {}}); });
 }
@@ -132,8 +150,10 @@ QString ComposePage::sendRefusal() const {
         return tr("The draft is still loading.");
     if (!m_composer->timestampProblem().isEmpty())
         return tr("Fix the timestamp to send.");
-    if (QString problem = m_preview->numberProblem(); !problem.isEmpty())
+    if (QString problem = m_card->numberProblem(); !problem.isEmpty())
         return problem;
+    if (lacksKey(*m_composer))
+        return tr("Type a key to send.");
     if (open.lacksValue())
         return tr("Write a value to send.");
     const auto* error = firstError(*m_composer);
@@ -152,6 +172,7 @@ void ComposePage::refreshActions() {
     QString cluster = m_services.session->name();
     if (cluster.size() > kClusterNameShownMax)
         cluster = cluster.left(kClusterNameShownMax - 1) + u'\u2026';
+    m_sendOne->setText(sendTitle(draft));
     m_sendOne->setRefusal(refusal);
     m_sendAll->setText(tr("Send %1 to %2").arg(models::format::count(draft.count), cluster.replace(u'&', u"&&"_s)));
     m_sendAll->setRefusal(refusal);
@@ -159,23 +180,15 @@ void ComposePage::refreshActions() {
     m_stop->setVisible(isRunning);
     m_leaveEmpty->setVisible(open.lacksValue() && !draft.topic.isEmpty() && !m_composer->isLoading());
     m_startOver->setVisible(draft.skip > 0 && !draft.origin);
-    const auto& problems = m_composer->check().problems;
-    const auto warning = std::ranges::find(problems, Problem::Place::Options, &Problem::place);
-    if (isRunning)
-        m_preview->setVerdict(tr("Sent %1").arg(m_sending->progress().text), theme::Ink::Secondary);
-    else if (refusal.isEmpty() && warning != problems.end() && m_composer->isChecked())
-        m_preview->setVerdict(warning->sentence(), theme::Ink::Warn);
-    else
-        m_preview->setVerdict(refusal, m_composer->isLoading() || open.isBlank || open.lacksValue()
-                                           ? theme::Ink::Secondary
-                                           : theme::Ink::Bad);
+    m_card->setCluster(m_services.session->name());
+    refreshVerdict(refusal);
 
-    const bool ofKey = m_card->tab() == DraftCard::KeyTab;
-    const auto format = draft.part(ofKey).format;
     const auto destination = m_composer->destination();
-    m_fill->setRefusal(destination && destination->part(ofKey).outline ? QString() : tr("Choose a subject first."));
-    m_format->setRefusal(format == PartFormat::Null || format == PartFormat::Base64 ? tr("Only JSON can be formatted.")
-                                                                                    : noTopic);
+    for (const bool ofKey : {false, true}) {
+        const bool hasSchema = destination && destination->part(ofKey).outline;
+        (ofKey ? m_fillKey : m_fill)->setRefusal(hasSchema ? QString() : tr("Choose a subject first."));
+    }
+    m_format->setRefusal(draft.value.format == PartFormat::Base64 ? tr("Only JSON can be formatted.") : noTopic);
     const QString cannotSave = !m_services.database  ? tr("Samsa's database could not be opened.")
                                : open.holdsOriginals ? tr("This draft holds masked fields, so it cannot be saved.")
                                                      : noTopic;
@@ -183,6 +196,19 @@ void ComposePage::refreshActions() {
     m_saveAs->setRefusal(cannotSave);
     for (auto* action : {m_rename, m_delete})
         action->setRefusal(open.templateId == 0 ? tr("Open a template first.") : QString());
+}
+
+void ComposePage::refreshVerdict(const QString& refusal) {
+    const auto& open = m_composer->current();
+    const auto& problems = m_composer->check().problems;
+    const auto warning = std::ranges::find(problems, Problem::Place::Options, &Problem::place);
+    const bool isUnfinished = m_composer->isLoading() || open.isBlank || open.lacksValue() || lacksKey(*m_composer);
+    if (m_sending && !m_sending->isFinished)
+        m_card->setVerdict(tr("Sent %1").arg(m_sending->progress().text), theme::Ink::Secondary);
+    else if (refusal.isEmpty() && warning != problems.end() && m_composer->isChecked())
+        m_card->setVerdict(warning->sentence(), theme::Ink::Warn);
+    else
+        m_card->setVerdict(refusal, isUnfinished ? theme::Ink::Secondary : theme::Ink::Bad);
 }
 
 void ComposePage::send(bool all) {
@@ -213,6 +239,7 @@ void ComposePage::send(bool all) {
                                           [this](const Sending& done) {
                                               m_composer->noteOutcome(done.change.draft, done.arrived());
                                               m_library->reload();
+                                              m_keyWatch->reload();
                                               refresh();
                                           });
         if (all)
@@ -229,7 +256,7 @@ void ComposePage::showFirstProblem() {
     const auto& problems = m_composer->check().problems;
     if (!m_composer->timestampProblem().isEmpty())
         m_card->showProblem({.place = Problem::Place::Options});
-    else if (const QString problem = m_preview->numberProblem(); !problem.isEmpty())
+    else if (const QString problem = m_card->numberProblem(); !problem.isEmpty())
         context().notify({problem, theme::Tone::Warn});
     else if (problems.isEmpty())
         context().notify({tr("No problem was found in the draft."), theme::Tone::Info});
@@ -240,7 +267,7 @@ void ComposePage::showFirstProblem() {
 }
 
 void ComposePage::showCommand() {
-    if (const QString problem = m_preview->numberProblem(); !problem.isEmpty())
+    if (const QString problem = m_card->numberProblem(); !problem.isEmpty())
         return context().notify({problem, theme::Tone::Warn});
     const auto destination = m_composer->destination();
     if (!destination || !m_composer->timestampProblem().isEmpty())
@@ -265,9 +292,8 @@ void ComposePage::showCommand() {
     dialog->open();
 }
 
-void ComposePage::fillFromSchema() {
-    m_card->focusEditor();
-    const bool ofKey = m_card->tab() == DraftCard::KeyTab;
+void ComposePage::fillFromSchema(bool ofKey) {
+    ofKey ? m_card->focusKey() : m_card->focusValue();
     const auto destination = m_composer->destination();
     if (!destination)
         return;
@@ -278,17 +304,17 @@ void ComposePage::fillFromSchema() {
 }
 
 void ComposePage::formatText() {
-    m_card->focusEditor();
-    const bool ofKey = m_card->tab() == DraftCard::KeyTab;
+    const bool ofKey = m_card->isEditingJsonKey();
+    if (!ofKey)
+        m_card->focusValue();
     const auto formatted = models::compose::formatText(m_composer->draft().part(ofKey).text);
     if (!formatted)
         return context().notify({tr("The text is not valid JSON, so it cannot be formatted."), theme::Tone::Warn});
     m_composer->edit([&](Draft& draft) { draft.part(ofKey).text = *formatted; });
 }
 
-void ComposePage::openFile() {
-    m_card->focusEditor();
-    const bool ofKey = m_card->tab() == DraftCard::KeyTab;
+void ComposePage::openFile(bool ofKey) {
+    ofKey ? m_card->focusKey() : m_card->focusValue();
     const QPointer self(this);
     const QString path = QFileDialog::getOpenFileName(this, ofKey ? tr("Open a key") : tr("Open a value"));
     if (path.isEmpty() || !self)
@@ -329,7 +355,7 @@ void ComposePage::moveDraftHere() {
         moved->draft.origin->isDeadLetter = false;
     m_composer->discard(std::exchange(m_leftTopic, {}));
     m_composer->replace(*moved);
-    m_card->focusEditor();
+    m_card->focusKey();
 }
 
 } // namespace ui::compose

@@ -1,12 +1,13 @@
 #include "ui/compose/compose_fields.h"
 
+#include "ui/theme/icons.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
 #include "ui/widgets/number_box.h"
 
 #include <QAbstractItemView>
 #include <QFocusEvent>
-#include <QHBoxLayout>
+#include <QMenu>
 #include <QStylePainter>
 
 namespace ui::compose {
@@ -14,9 +15,9 @@ namespace ui::compose {
 namespace {
 
 constexpr int kLabelGap = 6;
-constexpr int kCardHeadHeight = 36;
 constexpr int kChoiceRoomMin = 110;
-constexpr int kTabNoteMax = 130;
+constexpr int kChoiceFrame = 44; ///< The padding and the arrow.
+constexpr int kFittedChoiceMin = 84, kFittedChoiceMax = 300;
 constexpr int kNumberLengthMax = 18;
 constexpr Qt::Alignment kLeadingMiddle = Qt::AlignLeading | Qt::AlignVCenter;
 
@@ -35,24 +36,25 @@ void drawLeading(QPainter& painter, const QWidget* widget, QRect& room, const QS
 
 } // namespace
 
-LabeledChoice::LabeledChoice(const QString& label, int width, theme::Face face, QWidget* parent)
+LabeledChoice::LabeledChoice(const QString& name, int width, theme::Face face, QWidget* parent)
     : ChoiceBox(parent)
     , m_width(width)
     , m_face(face) {
-    setLabel(label);
+    setAccessibleName(name);
     setMaxVisibleItems(20);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
 }
 
 void LabeledChoice::setLabel(const QString& label) {
-    m_label = label;
-    setAccessibleName(label);
+    if (std::exchange(m_label, label) == label)
+        return;
+    updateGeometry();
     update();
 }
 
 void LabeledChoice::setChoices(const QStringList& choices, qsizetype current) {
-    const bool isSame = choices == this->choices();
-    if (isSame && current == currentIndex())
+    updateGeometry(); // The user may have taken a choice of another width.
+    if (choices == this->choices() && current == currentIndex())
         return;
     ChoiceBox::setChoices(choices);
     setCurrentIndex(static_cast<int>(current));
@@ -62,11 +64,16 @@ void LabeledChoice::setChoices(const QStringList& choices, qsizetype current) {
 }
 
 QSize LabeledChoice::sizeHint() const {
-    return {qRound(m_width * theme::of(this).textScale), ChoiceBox::sizeHint().height()};
+    const int label = m_label.isEmpty() ? 0 : fontMetrics().horizontalAdvance(m_label) + kLabelGap;
+    const int fitted = label + theme::textWidth(theme::of(this).font(m_face), currentText()) + kChoiceFrame;
+    const int width = m_width == kFitsChoice
+                          ? std::clamp(fitted, kFittedChoiceMin, theme::scaled(this, kFittedChoiceMax))
+                          : theme::scaled(this, m_width);
+    return {width, ChoiceBox::sizeHint().height()};
 }
 
 QSize LabeledChoice::minimumSizeHint() const {
-    return {std::min(m_width, 104), sizeHint().height()};
+    return {std::min(sizeHint().width(), theme::scaled(this, 180)), sizeHint().height()};
 }
 
 void LabeledChoice::paintEvent(QPaintEvent*) {
@@ -174,61 +181,64 @@ void NumberField::paintEvent(QPaintEvent* event) {
         theme::drawLine(&painter, theme.font(theme::Face::Text), room, Qt::AlignTrailing | Qt::AlignVCenter, m_unit);
 }
 
-NotedTabs::NotedTabs(QWidget* parent)
-    : QTabBar(parent) {
-    setDrawBase(false);
-    setExpanding(false);
-    setUsesScrollButtons(false);
+MenuButton::MenuButton(const QString& text, const std::function<void(QMenu*)>& fill, QWidget* parent)
+    : Button(widgets::localAction(parent, text, [this, fill] { showChoices(fill); }), theme::ButtonKind::Quiet,
+             parent) {}
+
+void MenuButton::initStyleOption(QStyleOptionButton* option) const {
+    Button::initStyleOption(option);
+    option->features |= QStyleOptionButton::HasMenu;
 }
 
-void NotedTabs::setNote(int index, const QString& note, bool isWrong) {
-    if (tabWhatsThis(index) == note && tabData(index).toBool() == isWrong)
+void MenuButton::showChoices(const std::function<void(QMenu*)>& fill) {
+    auto* choices = new QMenu(this);
+    choices->setAttribute(Qt::WA_DeleteOnClose);
+    choices->setAccessibleName(text());
+    choices->setToolTipsVisible(true);
+    fill(choices);
+    choices->popup(mapToGlobal(rect().bottomLeft() + QPoint(0, 2)));
+}
+
+Fold::Fold(const QString& title, QWidget* parent)
+    : QWidget(parent)
+    , m_button(new widgets::Button(widgets::localAction(this, title, [this] { setOpen(!m_isOpen); }),
+                                   theme::ButtonKind::Quiet, this))
+    , m_note(fieldNote({}, this)) {
+    auto* row = fieldRow(this);
+    row->setSpacing(0);
+    row->addWidget(m_button);
+    row->addWidget(m_note, 1);
+    showState();
+}
+
+void Fold::setNote(const QString& note, theme::Ink ink) {
+    m_note->setText(note);
+    m_note->setInk(ink);
+}
+
+void Fold::setOpen(bool isOpen) {
+    if (std::exchange(m_isOpen, isOpen) == isOpen)
         return;
-    setTabWhatsThis(index, note);
-    setTabData(index, isWrong);
-    setTabText(index, tabText(index)); // It makes the bar ask for the sizes again.
+    showState();
+    emit toggled(isOpen);
 }
 
-QSize NotedTabs::minimumTabSizeHint(int index) const {
-    const auto& theme = theme::of(this);
-    return {theme::textWidth(theme.font(theme::Face::Medium), tabText(index)) + theme::kPad,
-            std::max(kCardHeadHeight, theme.rowHeight() + theme::kGap)};
+void Fold::showState() {
+    m_button->setIcon(theme::icon(m_isOpen ? QStringLiteral("chevron-down") : QStringLiteral("chevron-right")));
+    m_button->setAccessibleDescription(m_isOpen ? tr("Expanded") : tr("Collapsed"));
 }
 
-QSize NotedTabs::tabSizeHint(int index) const {
-    const int note = theme::textWidth(theme::of(this).font(theme::Face::MonoSmall), tabWhatsThis(index));
-    return minimumTabSizeHint(index) + QSize(note > 0 ? std::min(note, kTabNoteMax) + kLabelGap : 0, 0);
+widgets::PlainLabel* fieldNote(const QString& objectName, QWidget* parent) {
+    auto* note = (new widgets::PlainLabel({}, parent, theme::Face::Small, theme::Ink::Secondary))->shrinkable();
+    note->setObjectName(objectName);
+    return note;
 }
 
-void NotedTabs::paintEvent(QPaintEvent*) {
-    const auto& theme = theme::of(this);
-    QPainter painter(this);
-    for (int index = 0; index < count(); ++index) {
-        if (!isTabVisible(index))
-            continue;
-        const bool isCurrent = index == currentIndex();
-        QRect room = tabRect(index).adjusted(theme::kGap, 0, -theme::kGap, 0);
-        if (isCurrent)
-            painter.fillRect(QRect(room.left(), room.bottom() - 1, room.width(), 2), theme.accent);
-        if (isCurrent && hasFocus())
-            theme::drawFocusRing(&painter, tabRect(index).adjusted(2, 4, -2, -4), theme, 4);
-        const bool isWrong = tabData(index).toBool();
-        const QColor ink = isCurrent ? theme.ink : theme.ink2;
-        drawLeading(painter, this, room, tabText(index), isCurrent ? theme::Face::Medium : theme::Face::Text,
-                    isWrong && !isCurrent ? theme.bad : ink);
-        drawLeading(painter, this, room, tabWhatsThis(index), theme::Face::MonoSmall, theme.ink3);
-    }
-}
-
-QHBoxLayout* cardHead(widgets::Card* card) {
-    auto* head = new QHBoxLayout;
-    head->setContentsMargins(12, 0, theme::kGap, 0);
-    head->setSpacing(theme::kGap);
-    head->addStrut(kCardHeadHeight);
-    card->body()->setContentsMargins(1, 1, 1, 4);
-    card->body()->setSpacing(0);
-    card->body()->addLayout(head);
-    return head;
+QHBoxLayout* fieldRow(QWidget* owner) {
+    auto* row = new QHBoxLayout(owner);
+    row->setContentsMargins({});
+    row->setSpacing(theme::kGap);
+    return row;
 }
 
 } // namespace ui::compose

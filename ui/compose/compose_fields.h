@@ -1,18 +1,25 @@
 #pragma once
-// The small controls of the Compose page. Its fields carry their labels inside their frames.
+// The small controls of the Compose page.
 
-#include "ui/widgets/card.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
+#include "ui/widgets/label.h"
 
-#include <QTabBar>
+#include <QBoxLayout>
 #include <optional>
 
 namespace ui::compose {
 
+inline constexpr int kFieldWidth = 420; ///< Of the topic, of the key with its format, and of a header.
+inline constexpr int kFormMargin = 12;
+
+/// A list of choices with a label inside its frame.
 class LabeledChoice : public widgets::ChoiceBox {
 public:
-    /// An empty `label` shows none. `width` is the preferred one.
-    LabeledChoice(const QString& label, int width, theme::Face face, QWidget* parent);
+    static constexpr int kFitsChoice = 0;
+
+    /// `name` is for screen readers. `width` is the preferred one.
+    LabeledChoice(const QString& name, int width, theme::Face face, QWidget* parent);
     void setLabel(const QString& label);
     void setChoices(const QStringList& choices, qsizetype current);
     [[nodiscard]] QSize sizeHint() const override;
@@ -60,19 +67,41 @@ private:
     bool m_groupsDigits = true;
 };
 
-/// Tabs with a small note after their titles, such as "Headers 2".
-class NotedTabs : public QTabBar {
+/// A quiet button that opens a menu, which is filled each time.
+class MenuButton : public widgets::Button {
 public:
-    explicit NotedTabs(QWidget* parent);
-    void setNote(int index, const QString& note, bool isWrong);
+    MenuButton(const QString& text, const std::function<void(QMenu*)>& fill, QWidget* parent);
 
 protected:
-    [[nodiscard]] QSize tabSizeHint(int index) const override;
-    [[nodiscard]] QSize minimumTabSizeHint(int index) const override;
-    void paintEvent(QPaintEvent* event) override;
+    void initStyleOption(QStyleOptionButton* option) const override;
+
+private:
+    void showChoices(const std::function<void(QMenu*)>& fill);
 };
 
-/// The row at the top of a card.
-QHBoxLayout* cardHead(widgets::Card* card);
+/// The title of something that folds away, with a note on what is in it. Its owner shows and hides that.
+class Fold : public QWidget {
+    Q_OBJECT
+public:
+    Fold(const QString& title, QWidget* parent);
+    void setNote(const QString& note, theme::Ink ink = theme::Ink::Secondary);
+    void setOpen(bool isOpen);
+    [[nodiscard]] bool isOpen() const { return m_isOpen; }
+
+signals:
+    void toggled(bool isOpen);
+
+private:
+    void showState();
+
+    widgets::Button* m_button;
+    widgets::PlainLabel* m_note;
+    bool m_isOpen = false;
+};
+
+/// A small grey remark beside a field. It gives way in a narrow window.
+widgets::PlainLabel* fieldNote(const QString& objectName, QWidget* parent);
+/// A row of fields without margins.
+QHBoxLayout* fieldRow(QWidget* owner = nullptr);
 
 } // namespace ui::compose

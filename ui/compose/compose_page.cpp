@@ -6,18 +6,20 @@
 #include "models/masking/cluster_masks.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
+#include "ui/compose/card_arrangement.h"
+#include "ui/compose/compose_fields.h"
 #include "ui/compose/composer.h"
 #include "ui/compose/draft_card.h"
-#include "ui/compose/library_panel.h"
-#include "ui/compose/part_editor.h"
-#include "ui/compose/preview_card.h"
+#include "ui/compose/key_past_card.h"
+#include "ui/compose/key_watch.h"
+#include "ui/compose/last_sent_card.h"
+#include "ui/compose/library.h"
+#include "ui/compose/readers_card.h"
+#include "ui/compose/route_view.h"
 #include "ui/compose/sending.h"
-#include "ui/compose/target_bar.h"
 #include "ui/masking/show_originals.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
-#include "ui/widgets/button.h"
-#include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
 
 #include <QTimer>
@@ -32,13 +34,13 @@ using models::session::SessionState;
 
 namespace {
 
-constexpr int kLibraryBesideMin = 1060; ///< In a narrower page, the templates and the history become a tab.
-constexpr int kPlaceholdersBesideMin = 880;
-constexpr int kFullPreviewMin = 700;
-
 bool isInternalTopic(const ClusterSession& session, const QString& name) {
     const auto* topic = session.topics() ? session.topics()->find(name) : nullptr;
     return (topic != nullptr && topic->internal) || models::isInternalTopic(name);
+}
+
+QMap<QString, QString> placeView(int partition, qint64 offset) {
+    return {{u"partition"_s, QString::number(partition)}, {u"offset"_s, QString::number(offset)}};
 }
 
 QStringList writableTopics(const ClusterSession& session) {
@@ -53,60 +55,24 @@ ComposePage::ComposePage(shell::PageContext& context, ComposeServices services, 
     : Page(context, parent)
     , m_services(std::move(services))
     , m_flow(new changes::ChangeFlow(m_services.changes, context, this))
-    , m_composer(new Composer(context, m_services.session, m_services.database, m_services.masks, this)) {
+    , m_composer(new Composer(context, m_services.session, m_services.database, m_services.masks, this))
+    , m_keyWatch(new KeyWatch(m_composer, m_services.changes, this))
+    , m_library(new Library(m_composer, context, m_services.database, m_services.session->key(), this)) {
     makeActions();
-    auto* content = new QWidget(this);
-    m_target = new TargetBar(m_composer, content);
-    m_noteRow = new QWidget(content);
-    m_note = new widgets::PlainLabel({}, m_noteRow, theme::Face::Small, theme::Ink::Secondary);
-    m_note->setObjectName(u"note"_s);
-    m_note->setWordWrap(true);
-    m_retryButton = (new widgets::Button(m_reload, tr("Try again"), theme::ButtonKind::Normal, m_noteRow))->small();
-    m_moveButton = (new widgets::Button(widgets::localAction(this, tr("Move it here"), [this] { moveDraftHere(); }),
-                                        theme::ButtonKind::Normal, m_noteRow))
-                       ->small();
-    auto* noteLayout = new QHBoxLayout(m_noteRow);
-    noteLayout->setContentsMargins(4, 0, 0, 0);
-    noteLayout->addWidget(m_note, 1);
-    noteLayout->addWidget(m_retryButton);
-    noteLayout->addWidget(m_moveButton);
-    m_card = new DraftCard(m_composer, m_fill, m_format, content);
-    m_preview =
-        new PreviewCard(m_composer, {m_sendOne, m_sendAll, m_stop, m_shuffle, m_startOver, m_leaveEmpty}, content);
-    m_library = new LibraryPanel(m_composer, context, m_services.database, m_services.session->key(), m_new, content);
-
-    auto* column = new QVBoxLayout;
-    column->setSpacing(theme::kCardGap);
-    column->addWidget(m_target);
-    column->addWidget(m_noteRow);
-    column->addWidget(m_card, 1);
-    column->addWidget(m_preview);
-    m_columns = new QHBoxLayout(content);
-    m_columns->setContentsMargins({});
-    m_columns->setSpacing(theme::kCardGap);
-    m_columns->addLayout(column, 1);
-    m_columns->addWidget(m_library);
-    m_stack = new widgets::StateStack(content, this);
+    m_templatesButton =
+        new MenuButton(tr("Templates"), [this](QMenu* menu) { m_library->fillMenu(menu, {m_save, m_saveAs}); }, this);
+    m_templatesButton->hide(); // The header shows it.
+    m_stack = new widgets::StateStack(makeContent(), this);
     m_stack->state()->asCard();
     // The page rearranges itself to fit, so its wide arrangement must not keep the window from shrinking.
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     widgets::pageLayout(this)->addWidget(m_stack);
 
     connect(m_composer, &Composer::changed, this, [this] { refresh(); });
-    connect(m_composer, &Composer::foundMaskedLetter, this, &ComposePage::openMessage);
-    connect(m_target, &TargetBar::topicChosen, this, [this](const QString& topic) {
-        if (!m_composer->draft().topic.isEmpty()) // Otherwise the request has been waiting for a topic.
-            m_request.clear();
-        showTopic(topic);
-    });
-    connect(m_card, &DraftCard::tabChanged, this, [this] {
-        m_target->showKey(m_card->tab() == DraftCard::KeyTab);
-        refreshActions();
-    });
-    connect(m_preview, &PreviewCard::verdictClicked, this, [this] { showFirstProblem(); });
-    connect(m_library, &LibraryPanel::templateChosen, this, [this](qint64 id) { openSaved(u"template"_s, id); });
-    connect(m_library, &LibraryPanel::historyChosen, this, [this](qint64 id) { openSaved(u"history"_s, id); });
-    connect(m_library, &LibraryPanel::loaded, this, [this] { meetRequest(); });
+    connect(m_composer, &Composer::foundMaskedLetter, this,
+            [this](const DraftOrigin& origin) { openMessage(origin, false); });
+    connect(m_library, &Library::templateChosen, this, [this](qint64 id) { openSaved(u"template"_s, id); });
+    connect(m_library, &Library::loaded, this, [this] { meetRequest(); });
     const auto follow = [this] {
         if (isVisible())
             followCluster();
@@ -114,11 +80,16 @@ ComposePage::ComposePage(shell::PageContext& context, ComposeServices services, 
     connect(m_services.session, &ClusterSession::topicsChanged, this, follow);
     connect(m_services.session, &ClusterSession::stateChanged, this, [this, follow] {
         follow();
+        m_keyWatch->reload();
         if (isVisible())
             m_composer->resume();
     });
     if (m_services.masks != nullptr)
-        connect(m_services.masks, &models::masking::ClusterMasks::changed, this, follow);
+        connect(m_services.masks, &models::masking::ClusterMasks::changed, this, [this, follow] {
+            m_keyWatch->reload();
+            m_library->reload();
+            follow();
+        });
     connect(m_services.changes, &models::changes::ChangeService::applied, this,
             [this](const models::operations::Plan& plan) {
                 m_schemasChanged = m_schemasChanged || (plan.change && plan.change->type().needs.registry);
@@ -129,6 +100,51 @@ ComposePage::ComposePage(shell::PageContext& context, ComposeServices services, 
             refreshActions();
     });
     refresh();
+}
+
+QWidget* ComposePage::makeContent() {
+    auto* content = new CardArrangement(this);
+    auto* noteRow = makeNoteRow(content);
+    m_card =
+        new DraftCard(m_composer, m_keyWatch,
+                      {m_sendOne, m_sendAll, m_stop, m_leaveEmpty, m_fill, m_format, m_shuffle, m_startOver}, content);
+    auto* route = new RouteView(m_composer, m_keyWatch, content);
+    auto* keyPast = new KeyPastCard(m_composer, m_keyWatch, content);
+    auto* lastSent = new LastSentCard(m_composer, m_library, content);
+    auto* readers = new ReadersCard(m_composer, m_services.session, content);
+    content->arrange({noteRow, m_card, route, keyPast, lastSent, readers});
+
+    connect(m_card, &DraftCard::topicChosen, this, [this](const QString& topic) {
+        if (!m_composer->draft().topic.isEmpty()) // Otherwise the request has been waiting for a topic.
+            m_request.clear();
+        showTopic(topic);
+    });
+    connect(m_card, &DraftCard::verdictClicked, this, [this] { showFirstProblem(); });
+    connect(keyPast, &KeyPastCard::editRequested, this, &ComposePage::editLatest);
+    connect(keyPast, &KeyPastCard::messageChosen, this, &ComposePage::showStored);
+    connect(lastSent, &LastSentCard::messageChosen, this, &ComposePage::showStored);
+    connect(lastSent, &LastSentCard::draftChosen, this, [this](qint64 id) { openSaved(u"history"_s, id); });
+    connect(readers, &ReadersCard::groupChosen, this, [this](const QString& group) {
+        context().goInNewTab({m_services.session->key(), u"groups"_s, group, {}});
+    });
+    return content;
+}
+
+QWidget* ComposePage::makeNoteRow(QWidget* parent) {
+    m_noteRow = new QWidget(parent);
+    m_note = new widgets::PlainLabel({}, m_noteRow, theme::Face::Small, theme::Ink::Secondary);
+    m_note->setObjectName(u"note"_s);
+    m_note->setWordWrap(true);
+    m_retryButton = (new widgets::Button(m_reload, tr("Try again"), theme::ButtonKind::Normal, m_noteRow))->small();
+    m_moveButton = (new widgets::Button(widgets::localAction(this, tr("Move it here"), [this] { moveDraftHere(); }),
+                                        theme::ButtonKind::Normal, m_noteRow))
+                       ->small();
+    auto* row = new QHBoxLayout(m_noteRow);
+    row->setContentsMargins(4, 0, 0, 0);
+    row->addWidget(m_note, 1);
+    row->addWidget(m_retryButton);
+    row->addWidget(m_moveButton);
+    return m_noteRow;
 }
 
 void ComposePage::open(const shell::Location& place) {
@@ -146,23 +162,14 @@ void ComposePage::open(const shell::Location& place) {
 void ComposePage::showEvent(QShowEvent* event) {
     Page::showEvent(event);
     m_library->reload();
+    m_keyWatch->setActive(true);
     followCluster();
     m_composer->resume();
 }
 
-void ComposePage::resizeEvent(QResizeEvent* event) {
-    Page::resizeEvent(event);
-    const double scale = theme::of(this).textScale;
-    const bool isNarrow = width() < kLibraryBesideMin * scale;
-    if (std::exchange(m_isNarrow, isNarrow) != isNarrow) {
-        m_library->setSideBySide(isNarrow);
-        m_card->setLibrary(isNarrow ? m_library : nullptr);
-        if (!isNarrow)
-            m_columns->addWidget(m_library);
-    }
-    const bool isTall = height() >= kFullPreviewMin * scale;
-    m_card->setRoom(width() >= kPlaceholdersBesideMin * scale, isTall ? 8 : 3);
-    m_preview->setRowsShown(isTall ? Composer::kPreviewRows : 3);
+void ComposePage::hideEvent(QHideEvent* event) {
+    Page::hideEvent(event);
+    m_keyWatch->setActive(false);
 }
 
 void ComposePage::showTopic(const QString& topic) {
@@ -178,14 +185,17 @@ void ComposePage::followCluster() {
     const QString name = m_composer->draft().topic;
     const auto* topic = session.topics() ? session.topics()->find(name) : nullptr;
     const int partitions = topic != nullptr ? static_cast<int>(topic->partitions.size()) : 0;
-    m_target->setTopics(writableTopics(session), partitions);
+    m_card->setTopics(writableTopics(session));
 
     const QString identity = topic != nullptr ? topic->id + u'/' + QString::number(partitions) : QString();
     const QString before = std::exchange(m_topicId, name + u'/' + identity);
+    m_wasTopicListed = topic != nullptr || (m_wasTopicListed && before.startsWith(name + u'/'));
     const bool wasReplaced = topic != nullptr && before != m_topicId && before.startsWith(name + u'/') &&
                              (m_composer->destination() || m_composer->loadError());
-    if (std::exchange(m_schemasChanged, false) || wasReplaced)
+    if (std::exchange(m_schemasChanged, false) || wasReplaced) {
         m_composer->reload();
+        m_keyWatch->reload();
+    }
     meetRequest();
     refresh();
 }
@@ -209,7 +219,7 @@ void ComposePage::meetRequest() {
     if (wantsMessage) {
         const bool isOpen = m_composer->draft().origin == origin && m_composer->current().hasUnsentChanges();
         if (!isOpen && !movesToNewTab({m_services.session->key(), u"send"_s, topic, request}))
-            openMessage(origin);
+            openMessage(origin, request.value(u"timestamp"_s) == u"now");
     } else if (request.contains(saved)) {
         openSaved(saved, request.value(saved).toLongLong());
     } else if (request.contains(u"subject"_s) &&
@@ -228,19 +238,34 @@ bool ComposePage::movesToNewTab(const shell::Location& request) {
     return true;
 }
 
-void ComposePage::openMessage(const DraftOrigin& origin) {
+void ComposePage::openMessage(const DraftOrigin& origin, bool isUpdate) {
     const QString topic = m_composer->draft().topic;
-    m_composer->startBlank(topic);
-    m_card->showTab(DraftCard::ValueTab);
+    if (!isUpdate) // An update keeps the typed key until its message has been read.
+        m_composer->startBlank(topic);
     if (!m_composer->isMasked(origin, topic))
-        return m_composer->editMessage(origin);
+        return m_composer->editMessage(origin, isUpdate);
     // The audit log is not translated.
     const QString what = u"partition %1, offset %2"_s.arg(origin.partition).arg(origin.offset);
     masking::askToShowOriginals(m_services.masks, origin.topic, what, this,
-                                [this, origin, number = m_composer->draftNumber()] {
+                                [this, origin, isUpdate, number = m_composer->draftNumber()] {
                                     if (number == m_composer->draftNumber())
-                                        m_composer->editMessage(origin);
+                                        m_composer->editMessage(origin, isUpdate);
                                 });
+}
+
+void ComposePage::editLatest(int partition, qint64 offset) {
+    const auto& open = m_composer->current();
+    const bool hasOnlyKey = open.isValueUntouched && open.draft.headers.isEmpty();
+    auto view = placeView(partition, offset);
+    view.insert(u"timestamp"_s, u"now"_s);
+    if (!hasOnlyKey && movesToNewTab({m_services.session->key(), u"send"_s, open.draft.topic, view}))
+        return;
+    m_card->focusValue();
+    openMessage({open.draft.topic, partition, offset}, true);
+}
+
+void ComposePage::showStored(const QString& topic, int partition, qint64 offset) {
+    context().goInNewTab({m_services.session->key(), u"messages"_s, topic, placeView(partition, offset)});
 }
 
 void ComposePage::openSubject(const QString& subject, int version) {
@@ -248,7 +273,6 @@ void ComposePage::openSubject(const QString& subject, int version) {
     m_composer->startBlank(m_composer->draft().topic);
     m_composer->chooseSchema(ofKey, {.subject = subject, .version = version > 0 ? version : -1});
     m_composer->editOpen([](OpenDraft& open) { open.settled = open.draft; });
-    m_card->showTab(ofKey ? DraftCard::KeyTab : DraftCard::ValueTab);
 }
 
 void ComposePage::openSaved(const QString& kind, qint64 id) {
@@ -263,7 +287,6 @@ void ComposePage::openSaved(const QString& kind, qint64 id) {
         m_leftTopic.clear();
         m_composer->replace(*saved);
         followCluster();
-        m_card->showTab(DraftCard::ValueTab);
     };
     if (!draft.origin || !m_composer->isMasked(*draft.origin, draft.topic))
         return show();
@@ -273,7 +296,9 @@ void ComposePage::openSaved(const QString& kind, qint64 id) {
 
 bool ComposePage::isTopicMissing() const {
     const auto& topics = m_services.session->topics();
-    return topics && topics->find(m_composer->draft().topic) == nullptr &&
+    // A topic that was just created can be loaded before the session lists it.
+    const bool mayBeNew = !m_wasTopicListed && !m_composer->loadError();
+    return topics && topics->find(m_composer->draft().topic) == nullptr && !mayBeNew &&
            m_services.session->state() == SessionState::Connected;
 }
 
@@ -293,8 +318,6 @@ void ComposePage::refresh() {
 void ComposePage::refreshState() {
     const auto& session = *m_services.session;
     const bool hasTopic = !m_composer->draft().topic.isEmpty();
-    m_card->setEnabled(hasTopic);
-    m_preview->setEnabled(hasTopic);
     if (hasTopic || (session.state() == SessionState::Connected && !writableTopics(session).isEmpty()))
         return m_stack->showContent();
     auto* state = m_stack->state();
@@ -382,10 +405,9 @@ void ComposePage::refreshNote() {
 
 shell::PageHeader ComposePage::header() const {
     shell::PageHeader header{tr("Send")};
-    if (!m_composer->draft().topic.isEmpty()) {
-        header.actions = {m_command, m_save};
-        header.quiet = {m_command};
-    }
+    header.tools = m_templatesButton;
+    if (!m_composer->draft().topic.isEmpty())
+        header.actions = header.quiet = m_more;
     return header;
 }
 
@@ -406,9 +428,7 @@ shell::Location ComposePage::location() const {
 }
 
 QWidget* ComposePage::firstFocus() {
-    if (m_stack->showsContent() && m_composer->draft().topic.isEmpty())
-        return m_target;
-    return m_stack->showsContent() && m_card->tab() <= DraftCard::KeyTab ? m_card->editor() : nullptr;
+    return m_stack->showsContent() ? m_card->firstField() : nullptr;
 }
 
 QString ComposePage::tabTitle() const {

@@ -2,6 +2,7 @@
 // The page on which messages are written and sent. The Location's name is the topic. Its view may ask for a draft:
 //
 //     partition, offset, from   a stored message, which is a dead letter of the topic `from` if that is given
+//     timestamp=now             that message is sent with the current time, and not with its own
 //     subject, version          a sample of this schema
 //     template, history         the ID of a saved draft
 //
@@ -9,8 +10,6 @@
 
 #include "ui/compose/open_draft.h"
 #include "ui/shell/page.h"
-
-class QHBoxLayout;
 
 namespace models::changes {
 class ChangeService;
@@ -37,9 +36,8 @@ namespace ui::compose {
 
 class Composer;
 class DraftCard;
-class LibraryPanel;
-class PreviewCard;
-class TargetBar;
+class KeyWatch;
+class Library;
 struct Sending;
 
 struct ComposeServices {
@@ -65,14 +63,18 @@ public:
 
 protected:
     void showEvent(QShowEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
 
 private:
     // compose_page.cpp
+    QWidget* makeContent();
+    QWidget* makeNoteRow(QWidget* parent);
     void followCluster();
     void showTopic(const QString& topic);
     void meetRequest();
-    void openMessage(const models::compose::DraftOrigin& origin);
+    void openMessage(const models::compose::DraftOrigin& origin, bool isUpdate);
+    void editLatest(int partition, qint64 offset);
+    void showStored(const QString& topic, int partition, qint64 offset);
     void openSubject(const QString& subject, int version);
     void openSaved(const QString& kind, qint64 id);
     [[nodiscard]] bool movesToNewTab(const shell::Location& request);
@@ -85,53 +87,53 @@ private:
     void makeActions();
     void refreshActions();
     [[nodiscard]] QString sendRefusal() const;
+    void refreshVerdict(const QString& refusal);
     void send(bool all);
     void showFirstProblem();
     void showCommand();
-    void fillFromSchema();
+    void fillFromSchema(bool ofKey);
     void formatText();
-    void openFile();
+    void openFile(bool ofKey);
     void clear();
     void moveDraftHere();
 
     ComposeServices m_services;
     changes::ChangeFlow* m_flow;
     Composer* m_composer;
+    KeyWatch* m_keyWatch;
+    Library* m_library;
     widgets::StateStack* m_stack = nullptr;
-    QHBoxLayout* m_columns = nullptr;
-    TargetBar* m_target = nullptr;
+    QWidget* m_templatesButton = nullptr;
     QWidget* m_noteRow = nullptr;
     widgets::PlainLabel* m_note = nullptr;
     widgets::Button* m_retryButton = nullptr;
     widgets::Button* m_moveButton = nullptr;
     DraftCard* m_card = nullptr;
-    PreviewCard* m_preview = nullptr;
-    LibraryPanel* m_library = nullptr;
 
     shell::Action* m_sendOne = nullptr;
     shell::Action* m_sendAll = nullptr;
     shell::Action* m_stop = nullptr;
     shell::Action* m_reload = nullptr;
     QAction* m_topics = nullptr;
-    shell::Action* m_new = nullptr;
     shell::Action* m_fill = nullptr;
+    shell::Action* m_fillKey = nullptr;
     shell::Action* m_format = nullptr;
     shell::Action* m_shuffle = nullptr;
     shell::Action* m_startOver = nullptr;
     shell::Action* m_leaveEmpty = nullptr;
-    shell::Action* m_command = nullptr;
     shell::Action* m_save = nullptr;
     shell::Action* m_saveAs = nullptr;
     shell::Action* m_rename = nullptr;
     shell::Action* m_delete = nullptr;
     QList<shell::Action*> m_needTopic;
+    QList<shell::Action*> m_more; ///< Those in the header's menu.
 
     QMap<QString, QString> m_request; ///< The view of a Location that still waits for topics, masks or templates.
     QString m_leftTopic;              ///< The topic that was shown before this one.
     QString m_topicId;                ///< It tells when the topic was created again, or has other partitions.
     QStringList m_lastHeader;
     bool m_schemasChanged = false;
-    bool m_isNarrow = false;
+    bool m_wasTopicListed = false;
     std::shared_ptr<const Sending> m_sending; ///< The last send of several messages.
 };
 

@@ -146,7 +146,8 @@ void Composer::editOpen(const std::function<void(OpenDraft&)>& change) {
         now.partition = keyIdentity(now.key) == m_current.pinnedKey ? m_current.pinnedPartition : -1;
     m_current.isBlank = false;
     m_current.isValueUntouched = m_current.isValueUntouched && before.value == now.value;
-    m_needsStart = m_needsStart && hasSameContent(before, now);
+    // The key and the headers may be typed while the topic's sample is still on its way.
+    m_needsStart = m_needsStart && before.value == now.value && now.key.format != PartFormat::Schema;
     store(m_current);
     const bool isTyping = before.value.text != now.value.text || before.key.text != now.key.text;
     update(isTyping ? kTypingPauseMs : 0);
@@ -230,12 +231,13 @@ void Composer::protectMaskedDrafts() {
     }
 }
 
-void Composer::editMessage(const DraftOrigin& origin) {
-    readOriginalOf(origin, true);
+void Composer::editMessage(const DraftOrigin& origin, bool isUpdate) {
+    readOriginalOf(origin, isUpdate ? Purpose::Update : Purpose::Repair);
     emit changed();
 }
 
-void Composer::readOriginalOf(const DraftOrigin& origin, bool becomesDraft) {
+void Composer::readOriginalOf(const DraftOrigin& origin, Purpose purpose) {
+    const bool becomesDraft = purpose != Purpose::Compare;
     models::messages::TopicDecoding decoding;
     const auto kept = m_context.state({m_session->key(), u"messages"_s, {}, {}}, u"decoding/"_s + origin.topic);
     decoding.open(config(), origin.topic, QJsonDocument::fromJson(kept.toByteArray()).object());
@@ -246,7 +248,8 @@ void Composer::readOriginalOf(const DraftOrigin& origin, bool becomesDraft) {
     if (!masked && m_masks != nullptr)
         request.masks = m_masks->current();
     m_readingOriginal = true;
-    const auto take = [this, number = m_draftNumber, origin, becomesDraft, masked](const OriginalMessage& original) {
+    const auto take = [this, number = m_draftNumber, origin, purpose, becomesDraft,
+                       masked](const OriginalMessage& original) {
         if (number != m_draftNumber)
             return;
         m_readingOriginal = false;
@@ -261,7 +264,10 @@ void Composer::readOriginalOf(const DraftOrigin& origin, bool becomesDraft) {
         m_original = original;
         if (!becomesDraft || !original.stored)
             return update(0);
-        auto open = OpenDraft::of(original.draft);
+        Draft edited = original.draft;
+        if (purpose == Purpose::Update)
+            edited.timestampMs = models::client::kUnknown;
+        auto open = OpenDraft::of(edited);
         open.holdsOriginals = masked;
         open.pinnedPartition = open.draft.partition;
         open.pinnedKey = keyIdentity(open.draft.key);
@@ -301,7 +307,7 @@ void Composer::reload() {
     m_loading = false;
     m_loadError.reset();
     m_destination.reset();
-    m_needsStart = m_current.isBlank;
+    m_needsStart = m_current.isBlank || m_current.lacksValue();
     if (m_original && !m_original->stored)
         m_original.reset();
     update(0);
@@ -311,7 +317,7 @@ void Composer::load() {
     if (draft().topic.isEmpty() || m_session->state() != models::session::SessionState::Connected)
         return;
     if (draft().origin && !m_original && !m_readingOriginal && (m_masks == nullptr || m_masks->isLoaded()))
-        readOriginalOf(*draft().origin, false);
+        readOriginalOf(*draft().origin, Purpose::Compare);
     if (m_loading || m_loadError || (destination() && !m_needsStart))
         return;
     if (!m_destination)
@@ -343,11 +349,8 @@ void Composer::takeLoaded(const models::Result<StartedDraft>& loaded, bool start
     }
     m_destination = loaded->destination;
     auto& open = m_current.draft;
-    if (started && std::exchange(m_needsStart, false)) {
-        open.key = loaded->draft.key;
-        open.value = loaded->draft.value;
-        m_current.settled = open;
-    }
+    if (started && std::exchange(m_needsStart, false))
+        takeStart(loaded->draft);
     for (const bool ofKey : {false, true}) {
         auto& replaceable = m_replaceable.at(ofKey ? 1 : 0);
         if (!destination() || std::exchange(replaceable, std::nullopt) != open.part(ofKey).text)
@@ -362,6 +365,22 @@ void Composer::takeLoaded(const models::Result<StartedDraft>& loaded, bool start
     update(0);
 }
 
+void Composer::takeStart(const Draft& started) {
+    auto& open = m_current.draft;
+    open.value = started.value;
+    const bool isKeyTyped = !m_current.isBlank && open.key.format != PartFormat::Null;
+    // A command makes up a key if the topic needs one. Here the user is asked for it.
+    const bool isKeyMadeUp = started.key.format == PartFormat::Text && started.key.field.isEmpty();
+    if (!isKeyTyped) {
+        open.key = isKeyMadeUp ? Draft().key : started.key;
+    } else if (open.key.format == PartFormat::Text && started.key.format == PartFormat::Schema) {
+        open.key.format = PartFormat::Schema;
+        open.key.schema = started.key.schema;
+    }
+    if (m_current.isBlank)
+        m_current.settled = open;
+}
+
 void Composer::loadSubjects() {
     const auto take = [this, number = ++m_subjectsNumber](const models::Result<QStringList>& subjects) {
         if (number != m_subjectsNumber || !subjects) // The topic's profile reports a registry that fails.
@@ -373,15 +392,23 @@ void Composer::loadSubjects() {
         this, [config = config()] { return models::sending::listSubjects(config); }, take, Lane::Blocking);
 }
 
+const models::compose::NextMessage& Composer::next() const {
+    static const models::compose::NextMessage unknown;
+    const Draft& checked = m_check.draft;
+    const bool hasSameNumbers = checked.seed == draft().seed && checked.skip == draft().skip;
+    const bool hasSameKey = checked.key == draft().key && (hasSameNumbers || !m_check.next.isKeyGenerated);
+    return hasSameKey ? m_check.next : unknown;
+}
+
 void Composer::startCheck() {
     const auto known = destination();
     if (m_checking || !known)
         return;
     m_checking = true;
     const auto work = [checked = draft(), known, original = m_original ? m_original->stored : nullptr] {
-        DraftCheck check{models::compose::checkDraft(checked, *known),
-                         models::compose::previewDraft(checked, *known, kPreviewRows),
-                         models::compose::keyFields(checked, *known)};
+        DraftCheck check{
+            models::compose::checkDraft(checked, *known), models::compose::previewDraft(checked, *known, kPreviewRows),
+            models::compose::keyFields(checked, *known), models::compose::nextMessage(checked, *known), checked};
         if (original && checked.origin && !check.preview.rows.isEmpty() && check.preview.rows.first().record)
             check.changes = describeChanges(*original, *check.preview.rows.first().record);
         return check;

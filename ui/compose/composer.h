@@ -4,7 +4,7 @@
 // what is on screen. Use it on the interface thread.
 
 #include "models/compose/editing.h"
-#include "models/compose/preview.h"
+#include "models/compose/next_message.h"
 #include "ui/compose/open_draft.h"
 #include "ui/compose/original_message.h"
 
@@ -30,13 +30,15 @@ struct DraftCheck {
     QList<models::compose::Problem> problems = {};
     models::compose::Preview preview = {};
     QStringList keyFields = {};
+    models::compose::NextMessage next = {};
+    Draft draft = {};                        ///< The one that was checked.
     std::optional<QStringList> changes = {}; ///< From the original message, if there is one to compare with.
 };
 
 class Composer : public QObject {
     Q_OBJECT
 public:
-    static constexpr int kPreviewRows = 6;
+    static constexpr int kPreviewRows = 4;
 
     /// `database` and `masks` may be null.
     Composer(shell::PageContext& context, models::session::ClusterSession* session,
@@ -71,7 +73,8 @@ public:
     /// Whether masking rules apply to the message, or are not known.
     [[nodiscard]] bool isMasked(const models::compose::DraftOrigin& origin, const QString& targetTopic) const;
     /// Reads a stored message and makes it the current draft. The caller has asked for permission if it is masked.
-    void editMessage(const models::compose::DraftOrigin& origin);
+    /// An update of a key's value is sent with the current time, and a repair with the original's.
+    void editMessage(const models::compose::DraftOrigin& origin, bool isUpdate = false);
     [[nodiscard]] bool isReadingOriginal() const { return m_readingOriginal; }
     [[nodiscard]] const std::optional<OriginalMessage>& original() const { return m_original; }
 
@@ -91,6 +94,8 @@ public:
     /// The last check. It is that of an earlier text unless isChecked() is true.
     [[nodiscard]] const DraftCheck& check() const { return m_check; }
     [[nodiscard]] bool isChecked() const { return m_checkedRevision == m_revision; }
+    /// That of the last check, unless the key has been changed since. Its key is then unknown.
+    [[nodiscard]] const models::compose::NextMessage& next() const;
     [[nodiscard]] QString timestampProblem() const;
 
 signals:
@@ -105,8 +110,10 @@ private:
     void update(int checkDelayMs);
     void load();
     void takeLoaded(const models::Result<models::compose::StartedDraft>& loaded, bool started);
+    void takeStart(const Draft& started);
     void loadSubjects();
-    void readOriginalOf(const models::compose::DraftOrigin& origin, bool becomesDraft);
+    enum class Purpose { Compare, Repair, Update };
+    void readOriginalOf(const models::compose::DraftOrigin& origin, Purpose purpose);
     void protectMaskedDrafts();
     void startCheck();
 

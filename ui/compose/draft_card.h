@@ -1,69 +1,94 @@
 #pragma once
-// The card in which a draft is written: Value, Key, Headers and Options, with the placeholders beside them.
+// The card in which a draft is written and sent. Its form scrolls in a small window, and Send stays in view.
 
-#include "ui/compose/open_draft.h"
 #include "ui/widgets/card.h"
 
-class QStackedWidget;
+class QScrollArea;
 
 namespace models::compose {
 struct Problem;
 }
 
+namespace ui::widgets {
+class Button;
+}
+
 namespace ui::compose {
 
 class Composer;
+class ContentForm;
+class Fold;
+class GeneratorForm;
 class HeadersForm;
+class KeyForm;
+class KeyWatch;
 class LabeledChoice;
-class NotedTabs;
-class PartEditor;
+class OptionsForm;
 
 class DraftCard : public widgets::Card {
     Q_OBJECT
 public:
-    enum Tab { ValueTab, KeyTab, HeadersTab, OptionsTab, LibraryTab };
+    struct Actions {
+        QAction* sendOne;
+        QAction* sendAll;
+        QAction* stop;
+        QAction* leaveEmpty;
+        QAction* fill;
+        QAction* format;
+        QAction* shuffle;
+        QAction* startOver;
+    };
+    DraftCard(Composer* composer, KeyWatch* keyWatch, const Actions& actions, QWidget* parent);
 
-    /// `fill` and `format` become the buttons in its head.
-    DraftCard(Composer* composer, QAction* fill, QAction* format, QWidget* parent);
+    void setTopics(const QStringList& topics);
+    void setCluster(const QString& name);
+    /// The sentence beside the buttons, such as "Fix line 3 to send."
+    void setVerdict(const QString& text, theme::Ink ink);
+    /// Places a widget between the form and Send.
+    void addAboveSend(QWidget* line);
 
-    [[nodiscard]] Tab tab() const;
-    void showTab(Tab tab);
-    void focusEditor();
-    [[nodiscard]] PartEditor* editor() const;
-    /// Opens the problem's tab and puts the cursor on it.
+    /// The key, or the topic while there is none.
+    [[nodiscard]] QWidget* firstField() const;
+    void focusKey();
+    void focusValue();
+    [[nodiscard]] bool isEditingJsonKey() const;
+    /// Puts the cursor on it.
     void showProblem(const models::compose::Problem& problem);
-    /// Shows the templates and the history as a tab. Null takes that tab away.
-    void setLibrary(QWidget* library);
-    /// `changesShown` is the number of lines for the changes to an original message.
-    void setRoom(bool showsPlaceholders, int changesShown);
+    /// Why Count, Rate or Seed is not a number, or an empty string.
+    [[nodiscard]] QString numberProblem() const;
 
 signals:
-    void tabChanged();
+    void topicChosen(const QString& topic);
+    void verdictClicked();
+
+protected:
+    /// Enter in the key or in a header leads to the value.
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    QWidget* makePlaceholders();
+    void addFields(KeyWatch* keyWatch, const Actions& actions, QVBoxLayout* form);
+    void addFolds(const Actions& actions, QVBoxLayout* form);
+    void addSendBar(const Actions& actions);
     void refresh();
-    void refreshFormats();
-    void refreshKeySource();
-    void refreshChanges();
-    void chooseFormat(PartFormat format);
-    void insertPlaceholder(const QString& example);
+    void refreshFolds();
 
     Composer* m_composer;
-    NotedTabs* m_tabs;
-    LabeledChoice* m_format;
-    QList<PartFormat> m_formats; ///< One for each entry of m_format.
-    QList<QWidget*> m_editorButtons;
-    QStackedWidget* m_pages;
-    PartEditor* m_value;
-    LabeledChoice* m_keySource;
-    PartEditor* m_key;
-    HeadersForm* m_headers;
-    QWidget* m_libraryPage;
-    QWidget* m_placeholders;
-    widgets::PlainLabel* m_changes;
-    bool m_showsPlaceholders = true;
-    int m_changesShown = 8;
+    QScrollArea* m_scroll;
+    QStringList m_topics;
+    QString m_cluster;
+    LabeledChoice* m_topic = nullptr;
+    widgets::PlainLabel* m_topicNote = nullptr;
+    KeyForm* m_key = nullptr;
+    HeadersForm* m_headers = nullptr;
+    ContentForm* m_content = nullptr;
+    Fold* m_generatorFold = nullptr;
+    GeneratorForm* m_generator = nullptr;
+    Fold* m_optionsFold = nullptr;
+    OptionsForm* m_options = nullptr;
+    widgets::PlainLabel* m_target = nullptr;
+    widgets::PlainLabel* m_verdict = nullptr;
+    widgets::Button* m_sendOne = nullptr;
+    quint64 m_draftNumber = 0;
 };
 
 } // namespace ui::compose

@@ -39,10 +39,9 @@ OptionsForm::OptionsForm(Composer* composer, QWidget* parent)
     addRow(tr("Partitioner"), m_partitioner);
     addRow(tr("Schema ID"), m_placement);
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(12, 12, 12, 0);
+    column->setContentsMargins(12, 0, 12, 12);
     column->addLayout(form);
     column->addWidget(m_problem);
-    column->addStretch(1);
     setFocusProxy(m_timestamp);
 
     connect(m_timestamp, &QLineEdit::textEdited, composer, &Composer::setTimestamp);
@@ -60,6 +59,18 @@ OptionsForm::OptionsForm(Composer* composer, QWidget* parent)
     connect(composer, &Composer::changed, this, [this] { refresh(); });
 }
 
+QString OptionsForm::summary() const {
+    const auto& draft = m_composer->draft();
+    QStringList parts;
+    if (const QString timestamp = m_composer->current().timestamp.trimmed(); !timestamp.isEmpty())
+        parts << tr("timestamp %1").arg(timestamp);
+    if (draft.partitioner)
+        parts << tr("partitioner %1").arg(models::client::nameOf(*draft.partitioner));
+    if (draft.value.schema.placement)
+        parts << models::serdes::toTitle(*draft.value.schema.placement);
+    return parts.join(u", ");
+}
+
 void OptionsForm::refresh() {
     const auto& draft = m_composer->draft();
     if (m_timestamp->text() != m_composer->current().timestamp)
@@ -72,6 +83,7 @@ void OptionsForm::refresh() {
     m_placement->setEnabled(draft.value.format == PartFormat::Schema || draft.key.format == PartFormat::Schema);
     const QString problem = m_composer->timestampProblem();
     m_problem->setText(problem);
+    m_problem->setVisible(!problem.isEmpty());
     widgets::setFieldState(m_timestamp,
                            problem.isEmpty() ? widgets::FieldState::Neutral : widgets::FieldState::Invalid);
 }

@@ -18,6 +18,8 @@ class OptionsForm : public QWidget {
     Q_OBJECT
 public:
     OptionsForm(Composer* composer, QWidget* parent);
+    /// Those that differ from their defaults, in words. It is empty if there are none.
+    [[nodiscard]] QString summary() const;
 
 private:
     void refresh();

@@ -15,6 +15,12 @@ constexpr qsizetype kShownTextMax = 4 << 20;
 constexpr qsizetype kShownLineMax = 64 << 10; ///< Qt needs minutes to lay out a line of megabytes.
 constexpr qsizetype kUnderlinedMax = 100;
 constexpr int kBarMargin = 4;
+constexpr int kFieldMargin = 7;
+
+/// An editor whose lines have no numbers has no gutter, and looks like any other field.
+bool hasGutter(const QList<int>& lineNumbers) {
+    return lineNumbers.isEmpty() || std::ranges::any_of(lineNumbers, [](int number) { return number > 0; });
+}
 
 bool isTooLongForEditor(const QString& text) {
     if (text.size() > kShownTextMax)
@@ -79,6 +85,7 @@ void CodeEditor::setMarksPlaceholders(bool on) {
 
 void CodeEditor::setLineNumbers(const QList<int>& numbers) {
     m_lineNumbers = numbers;
+    fitGutter();
     m_gutter->update();
 }
 
@@ -273,7 +280,7 @@ void CodeEditor::paintEvent(QPaintEvent* event) {
         if (hasFocus() && block == textCursor().block())
             current = row;
     });
-    if (!current.isNull())
+    if (!current.isNull() && hasGutter(m_lineNumbers))
         QPainter(viewport()).fillRect(current, theme::of(this).sunken);
     QPlainTextEdit::paintEvent(event);
 }
@@ -300,7 +307,9 @@ void CodeEditor::paintGutter(QPainter& painter) {
 
 void CodeEditor::fitGutter() {
     const QString widest(std::max<qsizetype>(3, QString::number(blockCount()).size()), u'0');
-    const int width = theme::textWidth(theme::of(this).font(theme::Face::MonoSmall), widest) + 2 * theme::kGap;
+    const int numbers = theme::textWidth(theme::of(this).font(theme::Face::MonoSmall), widest) + 2 * theme::kGap;
+    const int width = hasGutter(m_lineNumbers) ? numbers : kFieldMargin;
+    m_gutter->setVisible(hasGutter(m_lineNumbers));
     if (const QMargins margins(width, EditorLayout::kLeading, 0, 0); viewportMargins() != margins)
         setViewportMargins(margins);
     const QRect text = viewport()->geometry();

@@ -29,15 +29,14 @@ private slots:
         QVERIFY2(tab.said().contains(u"JSON, 7 B"), qPrintable(tab.said()));
         tab.write(u"plain words"_s);
         QVERIFY(tab.settles());
-        QVERIFY(!tab.said().contains(u"JSON") && tab.card->editor()->problems().isEmpty());
+        QVERIFY(!tab.said().contains(u"JSON") && tab.editor()->problems().isEmpty());
         tab.write(u"{\n  \"a\": 1,\n  \"b\": nope\n}"_s);
         QVERIFY(tab.settles());
         QCOMPARE(tab.composer->check().problems.value(0).line, 3);
-        QCOMPARE(tab.card->editor()->problems().value(0).tone, ui::theme::Tone::Warn);
+        QCOMPARE(tab.editor()->problems().value(0).tone, ui::theme::Tone::Warn);
         tab.write(u"{\"to\": \"\u202Emoc.elpmaxe\"}"_s);
         QVERIFY(tab.settles());
         QVERIFY2(tab.said().contains(u"U+202E at position 9"), qPrintable(tab.said()));
-        tab.card->showTab(ui::compose::DraftCard::KeyTab);
         tab.write(u"a\u2067b"_s, u"Key"_s);
         QVERIFY(tab.settles());
         QVERIFY2(tab.said().contains(u"U+2067 at position 2"), qPrintable(tab.said()));
@@ -47,13 +46,11 @@ private slots:
         ComposeTab tab(*m_cluster);
         QVERIFY(tab.open(u"notes"_s));
         QVERIFY(!tab.next().key);
-        tab.choose(u"Value format"_s, u"Null"_s);
-        tab.card->showTab(ui::compose::DraftCard::KeyTab);
-        QTest::keyClicks(tab.card->editor(), u"/w=="_s);
+        QTest::keyClicks(tab.editor(u"Key"_s), u"/w=="_s);
+        tab.click(u"Tombstone"_s);
+        QVERIFY2(tab.said().contains(u"Sends a null value. Nothing is deleted."), qPrintable(tab.said()));
         QCOMPARE(tab.next().key, std::optional(QByteArray("/w==")));
         tab.choose(u"Key format"_s, u"Base64"_s);
-        tab.card->showTab(ui::compose::DraftCard::HeadersTab);
-        tab.click(u"Add header"_s);
         QTest::keyClicks(tab.named<QLineEdit>(u"Header name"_s), u"trace"_s);
         tab.choose(u"Header value format"_s, u"Null"_s);
         auto* timestamp = tab.named<QLineEdit>(u"Timestamp"_s);
@@ -61,6 +58,7 @@ private slots:
         QCOMPARE(tab.action(u"message"_s)->refusal(), u"Fix the timestamp to send."_s);
         QTest::keyClick(timestamp, Qt::Key_Backspace);
         QTest::keyClicks(timestamp, u"14:05 UTC"_s);
+        QVERIFY(!timestamp->isVisible() && tab.said().contains(u"timestamp 2026-01-31 14:05 UTC"));
         const auto sent = tab.send();
         QVERIFY2(sent, qPrintable(tab.notices.join(u'|')));
         QCOMPARE(sent->key, std::optional(QByteArray("\xff")));
@@ -68,6 +66,23 @@ private slots:
         QCOMPARE(sent->headers[0].name, "trace");
         QCOMPARE(sent->timestampMs, 1'769'868'300'000);
         QCOMPARE(tab.plansShown, 1); // A tombstone is warned about.
+    }
+
+    void aBlankRowIsNoHeader() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"notes"_s));
+        auto* name = tab.named<QLineEdit>(u"Header name"_s);
+        QTest::keyClicks(name, u"a"_s);
+        tab.click(u"Add a header"_s);
+        QCOMPARE(tab.next().headers.size(), 1);
+        auto* second = qobject_cast<QLineEdit*>(tab.window.focusWidget());
+        QVERIFY(second != nullptr && second != name);
+        QTest::keyClicks(second, u"b"_s);
+        tab.named<QPushButton>(u"Remove the header"_s)->click();
+        QVERIFY(tab.next().headers.size() == 1 && name->text() == u"b");
+        name->selectAll();
+        QTest::keyClick(name, Qt::Key_Delete);
+        QVERIFY(tab.composer->draft().headers.isEmpty() && name->isVisible());
     }
 
     void aMessageKeepsItsPartitionUntilItsKeyChanges() {
@@ -82,8 +97,8 @@ private slots:
         tab.write(u"new"_s, u"Key"_s);
         QCOMPARE(tab.composer->draft().partition, -1);
         tab.write(u"old"_s, u"Key"_s);
-        QCOMPARE(tab.named<QComboBox>(u"Partition"_s)->currentText(), QString::number(partition));
-        tab.choose(u"Partition"_s, u"2"_s);
+        QCOMPARE(tab.named<QComboBox>(u"Partition"_s)->currentText(), u"Partition %1"_s.arg(partition));
+        tab.choose(u"Partition"_s, u"Partition 2"_s);
         tab.write(u"new"_s, u"Key"_s);
         QCOMPARE(tab.composer->draft().partition, 2);
 
@@ -121,7 +136,7 @@ private slots:
         ComposeTab tab(*m_cluster);
         const QByteArray three("\0\0\0\3", 4), large(200'000, 'x');
         QVERIFY(tab.open(u"numbers"_s, m_cluster->store("numbers", "k", large + '\xff', {{"attempts", three}})));
-        QVERIFY(tab.card->editor()->isTooLongToShow() && tab.next().value == large + '\xff');
+        QVERIFY(tab.editor()->isTooLongToShow() && tab.next().value == large + '\xff');
         auto* field = tab.named<QLineEdit>(u"Header value"_s);
         QCOMPARE(field->text(), u"3"_s);
         field->selectAll();

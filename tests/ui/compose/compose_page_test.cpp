@@ -4,7 +4,7 @@
 #include "models/masking/cluster_masks.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/compose/compose_stage.h"
-#include "ui/compose/entry_list.h"
+#include "ui/compose/library.h"
 
 #include <QLineEdit>
 
@@ -57,7 +57,7 @@ private slots:
     void plainTextForATopicWithASchemaIsWarnedAbout() {
         ComposeTab tab(*m_cluster);
         QVERIFY(tab.open(u"orders"_s));
-        tab.choose(u"Subject"_s, u"None"_s);
+        tab.choose(u"Value format"_s, u"Text"_s);
         QVERIFY(tab.settles());
         tab.action(u"message"_s)->trigger();
         QVERIFY(soon([&] { return tab.plan() != nullptr; }));
@@ -84,6 +84,7 @@ private slots:
     void aFractionIsNeverReadAsAnotherCount() {
         ComposeTab tab(*m_cluster);
         QVERIFY(tab.open(u"orders"_s));
+        tab.click(u"Generate many"_s);
         auto* count = tab.named<QLineEdit>(u"Count"_s);
         for (const QString& typed : {u"1,5"_s, u"1.5"_s, u"1e3"_s}) {
             enter(count, typed);
@@ -97,7 +98,7 @@ private slots:
         QCOMPARE(tab.action(u"all"_s)->refusal(), QString());
         tab.window.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&tab.window));
-        tab.card->focusEditor();
+        tab.card->focusValue();
         QCOMPARE(count->text(), u"1,500"_s);
         count->setFocus();
         QTest::keyClick(count, Qt::Key_End);
@@ -126,16 +127,22 @@ private slots:
         QVERIFY2(tab.copied.contains(u"orders-value") && tab.copied.contains(u"notes"), qPrintable(tab.copied));
     }
 
-    void theSideCardsBecomeATabInASmallWindow() {
+    void theSideCardsFoldInASmallWindow() {
         ComposeTab tab(*m_cluster);
         QVERIFY(tab.open(u"notes"_s));
-        const auto* history = tab.named<ui::compose::EntryList>(u"History"_s);
+        const auto* history = tab.named<ui::compose::FittedTable>(u"Last sent"_s);
+        const auto* route = tab.window.findChild<QLabel*>(u"route"_s);
+        QVERIFY(history->isVisible() && !tab.card->isAncestorOf(route));
         tab.window.resize(856, 536);
         QVERIFY(soon([&] { return !history->isVisible(); }));
-        tab.card->showTab(ui::compose::DraftCard::LibraryTab);
+        QVERIFY(route->isVisible() && tab.card->isAncestorOf(route));
+        QCOMPARE(route->text(), u"Any partition"_s);
+        tab.click(u"Last sent"_s);
         QVERIFY(history->isVisible());
+        tab.click(u"Who reads it"_s);
+        QVERIFY(!history->isVisible());
         tab.window.resize(1240, 796);
-        QVERIFY(soon([&] { return tab.card->tab() == ui::compose::DraftCard::ValueTab && history->isVisible(); }));
+        QVERIFY(soon([&] { return history->isVisible() && route->isVisible() && !tab.card->isAncestorOf(route); }));
     }
 
     void itNeverChoosesATopicNorOpensOnAnInternalOne() {
@@ -147,7 +154,7 @@ private slots:
             QVERIFY(tab.said().contains(u"Choose the topic") && !tab.action(u"message"_s)->isEnabled());
             QCOMPARE(tab.named<QComboBox>(u"Topic"_s)->findText(u"_schemas"_s), -1);
             tab.choose(u"Topic"_s, u"notes"_s);
-            QVERIFY(tab.settles() && tab.card->isEnabled());
+            QVERIFY(tab.settles() && tab.editor()->isEnabled());
         }
     }
 
@@ -158,7 +165,7 @@ private slots:
         QCOMPARE(tab.action(u"message"_s)->refusal(), u"Write a value to send."_s);
         ComposeTab restarted(*m_cluster, tab.keptInTab);
         QVERIFY(restarted.open(u"notes"_s) && !restarted.action(u"message"_s)->isEnabled());
-        restarted.choose(u"Value format"_s, u"Null"_s);
+        restarted.click(u"Tombstone"_s);
         QVERIFY(restarted.settles() && restarted.action(u"message"_s)->isEnabled());
         tab.click(u"Leave it empty"_s);
         QVERIFY(tab.settles() && tab.action(u"message"_s)->isEnabled());
@@ -174,8 +181,8 @@ private slots:
         const QStringList fields{u"Seed"_s, u"Count"_s, u"Rate"_s};
         const auto isShown = [&tab](const QString& name) { return tab.said().split(u'|').contains(name); };
         QVERIFY(std::ranges::none_of(fields, isShown));
-        tab.write(u"{\"note\": \"{{uuid}}\"}"_s);
-        QTRY_VERIFY(std::ranges::all_of(fields, isShown));
+        tab.click(u"Generate many"_s);
+        QVERIFY(std::ranges::all_of(fields, isShown));
     }
 
     void aRepairSurvivesOtherTopicsAndARestart() {
@@ -242,14 +249,18 @@ private slots:
         tab.action(u"saveTemplate"_s)->trigger();
         enter(tab.named<QLineEdit>(u"Template name"_s), u"Greeting"_s);
         tab.click(u"Save"_s);
-        auto* list = tab.named<ui::compose::EntryList>(u"Templates"_s);
-        QVERIFY(soon([&] { return list->count() == 1; }));
+        auto* library = tab.page->findChild<ui::compose::Library*>();
+        const auto firstEntry = [&] {
+            auto* menu = new QMenu(&tab.window);
+            library->fillMenu(menu, {});
+            return menu->actions().first();
+        };
+        QVERIFY(soon([&] { return firstEntry()->text() == u"Greeting\tnotes"; }));
         QCOMPARE(tab.page->tabTitle(), u"Greeting"_s);
         QVERIFY(tab.page->workInProgress().isEmpty());
         tab.write(u"changed"_s);
-        QCOMPARE(list->entries().first().note, u"edited"_s);
-        list->setCurrentRow(0);
-        QTest::keyClick(list, Qt::Key_Return);
+        QCOMPARE(firstEntry()->text(), u"Greeting (edited)\tnotes"_s);
+        firstEntry()->trigger();
         QVERIFY(soon([&] { return !tab.wentInNewTab.isEmpty(); }));
         QCOMPARE(tab.value(), u"changed"_s);
 
@@ -258,7 +269,7 @@ private slots:
         QVERIFY(soon([&] { return other.value() == u"hello"; }));
         tab.action(u"deleteTemplate"_s)->trigger();
         tab.click(u"Delete template"_s);
-        QVERIFY(soon([&] { return list->count() == 0; }));
+        QVERIFY(soon([&] { return firstEntry()->text() == u"No templates yet"; }));
         QCOMPARE(tab.value(), u"changed"_s);
     }
 
@@ -278,8 +289,7 @@ private slots:
         QVERIFY2(task.progress().outcome.text.startsWith(u"Stopped"), qPrintable(task.progress().outcome.text));
         ComposeTab other(*m_cluster);
         QVERIFY(other.open(u"notes"_s));
-        const auto* history = other.named<ui::compose::EntryList>(u"History"_s);
-        QVERIFY(soon([&] { return history->entries().value(1).detail.startsWith(u"Stopped after"); }));
+        QVERIFY(soon([&] { return other.rows(u"Last sent"_s).value(0).contains(u"|Stopped after"); }));
     }
 
     void failuresAreSaidAndTheDraftStays() {
@@ -288,12 +298,14 @@ private slots:
         QVERIFY(tab.open(u"orders"_s));
         m_cluster->registryFails = false;
         QVERIFY2(tab.said().contains(u"schema registry could not be read"), qPrintable(tab.said()));
+        QVERIFY(tab.said().contains(u"Not checked"));
         tab.click(u"Try again"_s);
         QVERIFY(soon([&] { return tab.value().contains(u"orderId"); }));
 
         tab.page->open({u"dev"_s, u"send"_s, u"gone"_s, {}});
         tab.write(u"mine"_s);
-        QVERIFY(tab.said().contains(u"The topic gone does not exist") && !tab.action(u"message"_s)->isEnabled());
+        QVERIFY(soon([&] { return tab.said().contains(u"The topic gone does not exist"); }));
+        QVERIFY(!tab.action(u"message"_s)->isEnabled());
         tab.choose(u"Topic"_s, u"notes"_s);
         tab.click(u"Move it here"_s);
         m_cluster->session->disconnectFromCluster();

@@ -3,6 +3,7 @@
 
 #include "models/audit/audit_log.h"
 #include "models/changes/change_service.h"
+#include "models/masking/saved_masks.h"
 #include "models/replay/message_fetch.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"
@@ -14,6 +15,8 @@
 #include "ui/compose/compose_page.h"
 #include "ui/compose/composer.h"
 #include "ui/compose/draft_card.h"
+#include "ui/compose/fitted_table.h"
+#include "ui/compose/key_watch.h"
 #include "ui/compose/part_editor.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/plan_dialog.h"
@@ -21,6 +24,7 @@
 #include <QComboBox>
 #include <QJsonDocument>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QTest>
 
@@ -36,11 +40,13 @@ inline bool soon(const std::function<bool()>& condition) {
 class ComposeCluster {
 public:
     /// Creates each topic with nine partitions. The subject "orders-value" has the schema ID 14.
-    [[nodiscard]] bool start(const QByteArrayList& topics) {
+    [[nodiscard]] bool start(const QByteArrayList& topics, const QByteArrayList& compacted = {}) {
         ui::theme::install(ui::theme::make(ui::theme::Scheme::Light));
         if (!m_brokers.start())
             return false;
         producer = std::make_unique<FailedMessages>(QByteArray::fromStdString(m_brokers.bootstrap()));
+        if (!std::ranges::all_of(compacted, [this](const QByteArray& topic) { return createCompacted(topic); }))
+            return false;
         for (const auto& topic : topics)
             if (!producer->topic(topic.constData(), 9))
                 return false;
@@ -52,6 +58,10 @@ public:
         settings.cadence = models::session::Cadence::local();
         const auto provide = [this](models::operations::Backends& backends) {
             backends.provide<models::store::Database>([kept = database] { return kept; });
+            using models::masking::MaskSource;
+            backends.provide<MaskSource>([this]() -> models::Result<std::shared_ptr<MaskSource>> {
+                return std::make_shared<MaskSource>(MaskSource{[rules = savedMasks](bool) { return rules; }});
+            });
         };
         session = std::make_unique<models::session::ClusterSession>(settings);
         changes = std::make_unique<models::changes::ChangeService>(models::workbench::targetOf(session.get(), provide),
@@ -70,8 +80,18 @@ public:
     }
 
     std::atomic<bool> registryFails = false;
+    models::masking::Masks savedMasks; ///< Those that operations read. Set them before start().
 
 private:
+    [[nodiscard]] bool createCompacted(const QByteArray& topic) {
+        std::array<char, 256> reason{};
+        auto* settings = rd_kafka_conf_new();
+        rd_kafka_conf_set(settings, "bootstrap.servers", m_brokers.bootstrap().c_str(), reason.data(), reason.size());
+        auto* handle = rd_kafka_new(RD_KAFKA_PRODUCER, settings, reason.data(), reason.size());
+        const bool isCreated = createTopic(handle, topic.constData(), 9, {{"cleanup.policy", "compact"}});
+        rd_kafka_destroy(handle);
+        return isCreated;
+    }
     [[nodiscard]] std::string answer(const std::string& request) const {
         const QString path = QString::fromStdString(request).section(u' ', 1, 1).section(u'?', 0, 0);
         const QJsonObject version{
@@ -116,6 +136,7 @@ public:
             *this, {cluster.session.get(), cluster.changes.get(), cluster.database, masks}, &window);
         composer = page->findChild<ui::compose::Composer*>();
         card = page->findChild<ui::compose::DraftCard*>();
+        keyWatch = page->findChild<ui::compose::KeyWatch*>();
         (new QVBoxLayout(&window))->addWidget(page);
         window.layout()->setContentsMargins({});
         window.resize(1240, 796);
@@ -140,6 +161,21 @@ public:
     void write(const QString& text, const QString& part = u"Value"_s) const {
         named<ui::compose::PartEditor>(part)->replaceText(text);
     }
+    [[nodiscard]] ui::compose::PartEditor* editor(const QString& part = u"Value"_s) const {
+        return named<ui::compose::PartEditor>(part);
+    }
+    /// Each row has its cells joined by '|'.
+    [[nodiscard]] QStringList rows(const QString& table) const {
+        const auto* model = named<ui::compose::FittedTable>(table)->model();
+        QStringList all;
+        for (int row = 0; row < model->rowCount(); ++row) {
+            QStringList cells;
+            for (int column = 0; column < model->columnCount(); ++column)
+                cells.append(model->index(row, column).data().toString());
+            all.append(cells.join(u'|'));
+        }
+        return all;
+    }
     [[nodiscard]] QString value() const { return named<ui::compose::PartEditor>(u"Value"_s)->text(); }
     void choose(const QString& name, const QString& text) const {
         auto* box = named<QComboBox>(name);
@@ -150,7 +186,7 @@ public:
         emit box->textActivated(text);
     }
     void click(const QString& text) const {
-        for (auto* button : window.findChildren<QPushButton*>())
+        for (auto* button : window.findChildren<QAbstractButton*>())
             if (button->isVisible() && button->text() == text)
                 return button->click();
         QFAIL(qPrintable(u"no button "_s + text));
@@ -173,7 +209,7 @@ public:
         return settles() ? composer->check().preview.rows.value(0).record.value_or(models::client::Record())
                          : models::client::Record();
     }
-    /// Presses Send 1, approves a plan if there is one, and reads the message that the notice links to.
+    /// Presses Send, approves a plan if there is one, and reads the message that the notice links to.
     [[nodiscard]] std::optional<models::client::Record> send() {
         const auto before = tasks.size();
         action(u"message"_s)->trigger();
@@ -201,6 +237,7 @@ public:
     ui::compose::ComposePage* page;
     ui::compose::Composer* composer;
     ui::compose::DraftCard* card;
+    ui::compose::KeyWatch* keyWatch;
     int plansShown = 0;
 
 private:

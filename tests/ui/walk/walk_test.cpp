@@ -9,7 +9,7 @@
 #include "tests/ui/walk/faults.h"
 #include "tests/ui/walk/long_english.h"
 #include "ui/changes/settings_editor.h"
-#include "ui/compose/draft_card.h"
+#include "ui/compose/compose_fields.h"
 #include "ui/lab/page_specs.h"
 #include "ui/query/query_bar.h"
 #include "ui/shell/other_page_commands.h"
@@ -229,11 +229,14 @@ class WalkTest : public QObject {
 
     /// Pages that look different once something was chosen on them.
     void lookAtForms(Stage& stage) {
-        using ui::compose::DraftCard;
         stage.go(u"send"_s, u"orders"_s);
-        for (const auto tab : {DraftCard::KeyTab, DraftCard::HeadersTab, DraftCard::OptionsTab, DraftCard::ValueTab}) {
-            stage.main().page()->findChild<DraftCard*>()->showTab(tab);
-            look(stage, u"send part %1"_s.arg(tab));
+        const auto folds = stage.main().page()->findChildren<ui::compose::Fold*>();
+        for (qsizetype i = 0; i < folds.size(); ++i) {
+            if (!folds[i]->isVisible())
+                continue;
+            folds[i]->setOpen(true);
+            look(stage, u"send with fold %1"_s.arg(i));
+            folds[i]->setOpen(false);
         }
         stage.go(u"copy"_s, u"orders-again"_s,
                  {{u"source"_s, stage.cluster()},

@@ -1,39 +1,43 @@
 #pragma once
-// The cards of a cluster's templates and of its history of sent drafts.
+// A cluster's templates and its history of sent drafts, with the menu and the dialogs that change them.
 
 #include "models/compose/library.h"
 #include "ui/compose/open_draft.h"
 
-#include <QWidget>
+#include <QHash>
+#include <QObject>
 
-class QBoxLayout;
+class QAction;
+class QMenu;
 
 namespace ui::shell {
 class PageContext;
-}
-namespace ui::widgets {
-class Card;
 }
 
 namespace ui::compose {
 
 class Composer;
-class EntryList;
 
-class LibraryPanel : public QWidget {
+class Library : public QObject {
     Q_OBJECT
 public:
-    /// `database` may be null, in which case the cards say that nothing can be saved.
-    LibraryPanel(Composer* composer, shell::PageContext& context, std::shared_ptr<models::store::Database> database,
-                 QString clusterKey, QAction* newDraft, QWidget* parent);
+    /// `database` may be null. Nothing is saved then.
+    Library(Composer* composer, shell::PageContext& context, std::shared_ptr<models::store::Database> database,
+            QString clusterKey, QWidget* page);
 
     void reload();
     [[nodiscard]] bool isLoaded() const { return m_loaded; }
-    void setSideBySide(bool on);
+    [[nodiscard]] bool hasDatabase() const { return m_database != nullptr; }
+    /// The newest first.
+    [[nodiscard]] const QList<models::compose::HistoryEntry>& history() const { return m_history; }
+    /// The value of an entry of the history in one line.
+    [[nodiscard]] QString summaryOf(qint64 id) const { return m_summaries.value(id); }
     /// These return nothing if there is no such entry, or if its draft was too large to keep.
     [[nodiscard]] std::optional<OpenDraft> templateDraft(qint64 id) const;
     [[nodiscard]] std::optional<OpenDraft> historyDraft(qint64 id) const;
 
+    /// Lists the templates, then `saveActions`, and then the ways to rename and delete one.
+    void fillMenu(QMenu* menu, const QList<QAction*>& saveActions);
     /// Saves the current draft. It asks for a name if the draft has no template yet, or if `asNew` is set.
     void save(bool asNew);
     void rename(qint64 id);
@@ -43,14 +47,11 @@ public:
 signals:
     void loaded();
     void templateChosen(qint64 id);
-    void historyChosen(qint64 id);
 
 private:
     using Write = std::function<models::Result<void>(models::store::Database&)>;
     [[nodiscard]] const models::compose::SavedTemplate* findTemplate(qint64 id) const;
-    void showTemplates();
-    void showHistory();
-    void addTemplateMenu();
+    [[nodiscard]] bool isEdited(const models::compose::SavedTemplate& saved) const;
     void askForName(const QString& title, const QString& name, qint64 ownId,
                     const std::function<void(const QString&)>& accept);
     void confirm(const QString& question, const QString& action, const std::function<void()>& confirmed);
@@ -61,13 +62,10 @@ private:
     shell::PageContext& m_context;
     std::shared_ptr<models::store::Database> m_database;
     QString m_clusterKey;
-    QBoxLayout* m_layout;
-    widgets::Card* m_templateCard;
-    EntryList* m_templateList;
-    EntryList* m_historyList;
+    QWidget* m_page;
     QList<models::compose::SavedTemplate> m_templates;
-    QHash<qint64, Draft> m_templateDrafts;
     QList<models::compose::HistoryEntry> m_history;
+    QHash<qint64, QString> m_summaries;
     quint64 m_loadNumber = 0;
     bool m_loaded = false;
 };

@@ -1,0 +1,131 @@
+// The key on the Compose page: that it is never lost, what it has held, and that the page says what Send then does.
+#include "tests/support/test_registry.h"
+#include "tests/ui/compose/compose_stage.h"
+
+#include <QRadioButton>
+
+using namespace Qt::StringLiterals;
+using models::client::Partitioner;
+using models::client::partitionOfKey;
+using tests::ComposeTab;
+using tests::soon;
+
+class ComposeKeyTest : public QObject {
+    Q_OBJECT
+    std::unique_ptr<tests::ComposeCluster> m_cluster;
+    const QString m_values = u"Values of this key"_s;
+    /// The test's producer hashes with CRC32. Samsa sees too few keys to tell, and takes murmur2.
+    const int m_stored = partitionOfKey(Partitioner::Crc32, "C-1", 9);
+    const int m_hashed = partitionOfKey(Partitioner::Murmur2, "C-1", 9);
+
+    [[nodiscard]] static bool lookUp(ComposeTab& tab, const QString& key) {
+        tab.write(key, u"Key"_s);
+        return soon([&] { return tab.keyWatch->past().isComplete(); });
+    }
+
+private slots:
+    void initTestCase() {
+        QVERIFY(m_stored != m_hashed);
+        m_cluster = std::make_unique<tests::ComposeCluster>();
+        m_cluster->savedMasks = {{{u"people"_s, u"value.email"_s}, {u"users"_s, u"key"_s}}, "secret"};
+        QVERIFY(m_cluster->start({"orders", "people", "users"}, {"customers", "leavers"}));
+        for (const char* topic : {"customers", "leavers"})
+            for (const char* value : {R"({"id":"C-1","tier":"BASIC"})", R"({"id":"C-1","tier":"GOLD"})"})
+                QVERIFY(!m_cluster->store(topic, "C-1", value).isEmpty());
+    }
+    void cleanupTestCase() { m_cluster.reset(); }
+
+    void aKeyThatIsTypedAtOnceStaysAndTheSampleStillComes() {
+        ComposeTab tab(*m_cluster);
+        tab.page->open({u"dev"_s, u"send"_s, u"orders"_s, {}});
+        tab.window.show();
+        auto* key = tab.editor(u"Key"_s);
+        QVERIFY(tab.page->firstFocus() == key && tab.composer->isLoading());
+        key->insertPlainText(u"A-7"_s);
+        QVERIFY(tab.settles());
+        QTest::keyClick(key, Qt::Key_Return);
+        const auto next = tab.next();
+        QCOMPARE(next.key, std::optional(QByteArray("A-7")));
+        QVERIFY(next.value.value_or(QByteArray()).startsWith('\0'));
+        QVERIFY2(tab.said().contains(u"Differs from orderId in the value"), qPrintable(tab.said()));
+        tab.write({}, u"Key"_s);
+        QVERIFY(!tab.next().key);
+    }
+
+    void theValueGoesWhereTheCardSaysAndIsListedThen() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"customers"_s));
+        QCOMPARE(tab.action(u"message"_s)->refusal(), u"Type a key to send."_s);
+        tab.write(uR"({"id":"C-1","tier":"PLUS"})"_s);
+        QVERIFY(lookUp(tab, u"C-1"_s));
+        QVERIFY2(tab.said().contains(u"The key has earlier values in partition %1."_s.arg(m_stored)),
+                 qPrintable(tab.said()));
+        QVERIFY(tab.said().contains(u"|Partition %1|"_s.arg(m_hashed)));
+        const QStringList rows = tab.rows(m_values);
+        QVERIFY2(rows.size() == 3 && rows[0].endsWith(u"|PLUS") && rows[1].endsWith(u"|GOLD"),
+                 qPrintable(rows.join(u'\n')));
+        const auto sent = tab.send();
+        QVERIFY(sent && sent->partition == m_hashed);
+        QVERIFY(soon([&] { return tab.rows(m_values).size() == 4; }));
+        const QString listed = u"|customers|C-1|id C-1  tier PLUS|%1|0|Open"_s.arg(m_hashed);
+        QVERIFY(soon([&] { return tab.rows(u"Last sent"_s).value(0).endsWith(listed); }));
+    }
+
+    void anotherKeyOrTopicNeverShowsAnEarlierAnswer() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"leavers"_s) && lookUp(tab, u"C-1"_s) && !tab.rows(m_values).isEmpty());
+        bool showedValues = false;
+        connect(tab.keyWatch, &ui::compose::KeyWatch::changed, &tab.window,
+                [&] { showedValues = showedValues || !tab.rows(m_values).isEmpty(); });
+        tab.keyWatch->reload();
+        QVERIFY(soon([&, before = tab.keyWatch->readMs()] { return tab.keyWatch->readMs() != before; }));
+        tab.write(u"C-2"_s, u"Key"_s);
+        QVERIFY(tab.rows(m_values).isEmpty());
+        showedValues = false;
+        QVERIFY(soon([&] { return tab.keyWatch->past().isComplete(); }));
+        tab.choose(u"Topic"_s, u"people"_s);
+        QVERIFY(lookUp(tab, u"C-1"_s));
+        QVERIFY(!showedValues);
+        tab.keyWatch->disconnect(&tab.window);
+    }
+
+    void theLatestValueBecomesTheDraftWithTheCurrentTime() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"leavers"_s) && lookUp(tab, u"C-1"_s));
+        tab.click(u"Edit the latest"_s);
+        QVERIFY(soon([&] { return tab.value().contains(u"GOLD"); }));
+        QVERIFY(tab.wentInNewTab.isEmpty() && tab.composer->draft().timestampMs < 0);
+        QCOMPARE(tab.next().partition, m_stored);
+    }
+
+    void aTombstoneGoesWhereTheKeyIs() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"leavers"_s));
+        QVERIFY(!tab.window.findChildren<QRadioButton*>().last()->isEnabled());
+        QVERIFY(lookUp(tab, u"C-1"_s));
+        tab.click(u"Tombstone"_s);
+        QVERIFY(tab.settles() && !tab.editor()->isVisible());
+        QCOMPARE(tab.action(u"message"_s)->text(), u"Send tombstone"_s);
+        QVERIFY2(tab.said().contains(u"Deletes the key C-1: 2 values in partition %1."_s.arg(m_stored)),
+                 qPrintable(tab.said()));
+        const auto sent = tab.send();
+        QVERIFY(sent && !sent->value && sent->partition == m_stored);
+        QVERIFY(soon([&] { return tab.said().contains(u"Deletes nothing, because the key C-1 has no value."); }));
+        tab.click(u"Value"_s);
+        QCOMPARE(tab.action(u"message"_s)->refusal(), u"Write a value to send."_s);
+    }
+
+    void theValuesOfAKeyAreMasked() {
+        ComposeTab tab(*m_cluster);
+        for (const char* topic : {"people", "users"})
+            QVERIFY(!m_cluster->store(topic, "ada", R"({"email":"ada@example.com","city":"Ghent"})").isEmpty());
+        QVERIFY(tab.open(u"people"_s) && lookUp(tab, u"ada"_s));
+        const QString shown = tab.rows(m_values).join(u'\n');
+        QVERIFY2(tab.rows(m_values).size() == 2 && !shown.contains(u"ada@"), qPrintable(shown));
+        QVERIFY(tab.open(u"users"_s) && lookUp(tab, u"ada"_s));
+        QVERIFY(tab.keyWatch->past().valueCount == 1 && tab.rows(m_values).isEmpty());
+    }
+};
+
+SAMSA_TEST(ComposeKeyTest)
+#include "compose_key_test.moc"

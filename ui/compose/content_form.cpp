@@ -1,0 +1,174 @@
+#include "ui/compose/content_form.h"
+
+#include "models/base/format.h"
+#include "ui/compose/compose_fields.h"
+#include "ui/compose/composer.h"
+#include "ui/compose/format_choice.h"
+#include "ui/compose/key_watch.h"
+#include "ui/compose/part_editor.h"
+
+#include <QRadioButton>
+
+using namespace Qt::StringLiterals;
+
+namespace ui::compose {
+
+namespace {
+
+constexpr int kValueHeightMin = 120;
+constexpr int kChoiceColumnWidth = 100;
+constexpr qsizetype kChangesShown = 5;
+
+/// "JSON, 7 B", or an empty string while the value is not known.
+QString plainValueText(const Composer& composer) {
+    const auto& check = composer.check();
+    const auto record = check.preview.rows.value(0).record;
+    if (!record || !record->value || record->value->isEmpty())
+        return {};
+    const QByteArray start = record->value->left(64).trimmed();
+    const bool isJson = check.problems.isEmpty() && composer.draft().value.format == PartFormat::Text &&
+                        (start.startsWith('{') || start.startsWith('['));
+    const QString size = models::format::bytes(record->value->size());
+    return isJson ? ContentForm::tr("JSON, %1").arg(size) : size;
+}
+
+} // namespace
+
+ContentForm::ContentForm(Composer* composer, KeyWatch* keyWatch, QAction* fill, QAction* format, QWidget* parent)
+    : QWidget(parent)
+    , m_composer(composer)
+    , m_keyWatch(keyWatch)
+    , m_value(new QRadioButton(tr("Value"), this)) {
+    auto* formats = new FormatChoice(composer, false, this);
+    m_fill = (new widgets::Button(fill, theme::ButtonKind::Quiet, this))->small();
+    auto* formatButton = (new widgets::Button(format, theme::ButtonKind::Quiet, this))->small();
+    m_editor = new PartEditor(composer, false, this);
+    m_editor->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_editor->setMinimumHeight(kValueHeightMin);
+    m_changes = new widgets::PlainLabel({}, this, theme::Face::Mono);
+    m_changes->setAccessibleName(tr("Changes to the message"));
+    m_changes->setWordWrap(true);
+    m_tombstone = new QRadioButton(tr("Tombstone"), this);
+    m_effect = (new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Secondary))->shrinkable();
+    m_effect->setObjectName(u"tombstoneEffect"_s);
+    m_check = fieldNote(u"valueCheck"_s, this);
+    m_valueWidgets = {formats, formatButton, m_editor, m_check};
+    for (auto* choice : {m_value, m_tombstone})
+        choice->setMinimumWidth(std::max(choice->sizeHint().width(), kChoiceColumnWidth));
+
+    auto* top = fieldRow();
+    top->addStrut(theme::scaled(this, theme::kFieldHeight));
+    top->addWidget(m_value);
+    top->addWidget(formats);
+    top->addStretch(1);
+    top->addWidget(m_fill);
+    top->addWidget(formatButton);
+    auto* bottom = fieldRow();
+    bottom->addStrut(theme::scaled(this, theme::kControlHeight));
+    bottom->addWidget(m_tombstone);
+    bottom->addWidget(m_effect);
+    bottom->addStretch(1);
+    bottom->addWidget(m_check);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(theme::kGap);
+    column->addLayout(top);
+    column->addWidget(m_editor, 1000);
+    column->addWidget(m_changes);
+    column->addLayout(bottom);
+    column->addStretch(1); // It takes the editor's room when that is hidden.
+
+    connect(m_value, &QRadioButton::clicked, this, [this] { chooseValue(); });
+    connect(m_tombstone, &QRadioButton::clicked, this, [this] { chooseTombstone(); });
+    connect(keyWatch, &KeyWatch::changed, this, [this] { refresh(); });
+    refresh();
+}
+
+std::optional<DraftPart> ContentForm::tombstoneKey() const {
+    DraftPart key = m_composer->draft().key;
+    if (key.format == PartFormat::Null)
+        return std::nullopt;
+    if (key.field.isEmpty())
+        return key;
+    // A sample's made-up key could be a real one, which nobody has asked to delete.
+    const auto& next = m_composer->next();
+    if (!next.hasKey() || next.isKeyGenerated || key.format != PartFormat::Text)
+        return std::nullopt;
+    key.field.clear();
+    key.text = models::compose::escapePlaceholders(QString::fromUtf8(next.key));
+    return key;
+}
+
+void ContentForm::chooseTombstone() {
+    const auto key = tombstoneKey();
+    if (!key || m_composer->draft().value.format == PartFormat::Null)
+        return refresh();
+    m_valueFormat = m_composer->draft().value.format;
+    m_composer->edit([&key](Draft& draft) {
+        draft.key = *key;
+        draft.value.format = PartFormat::Null;
+    });
+}
+
+void ContentForm::chooseValue() {
+    const DraftPart value = m_composer->draft().value;
+    if (value.format != PartFormat::Null)
+        return;
+    const auto destination = m_composer->destination();
+    const bool hasSubject =
+        !value.schema.subject.isEmpty() || (destination && !destination->profile.value.subject.isEmpty());
+    const PartFormat usual = hasSubject ? PartFormat::Schema : PartFormat::Text;
+    const PartFormat format = m_valueFormat.value_or(value.original.isEmpty() ? usual : PartFormat::Edited);
+    if (format == PartFormat::Schema)
+        return m_composer->chooseSchema(false, value.schema);
+    m_composer->edit([format](Draft& draft) { draft.value.format = format; });
+    if (value.text.isEmpty())
+        m_composer->editOpen([](OpenDraft& open) { open.isValueUntouched = true; });
+}
+
+void ContentForm::refresh() {
+    if (std::exchange(m_draftNumber, m_composer->draftNumber()) != m_composer->draftNumber())
+        m_valueFormat.reset();
+    const PartFormat format = m_composer->draft().value.format;
+    const bool isTombstone = format == PartFormat::Null;
+    (isTombstone ? m_tombstone : m_value)->setChecked(true);
+    for (auto* widget : std::as_const(m_valueWidgets))
+        widget->setVisible(!isTombstone);
+    m_fill->setVisible(format == PartFormat::Schema || format == PartFormat::Edited);
+    const bool canBeTombstone = isTombstone || tombstoneKey();
+    m_tombstone->setEnabled(canBeTombstone);
+    m_effect->setText(canBeTombstone ? m_keyWatch->route().tombstoneEffect : tr("Type its key first."));
+    m_effect->setInk(isTombstone ? theme::Ink::Primary : theme::Ink::Secondary);
+    m_tombstone->setAccessibleDescription(m_effect->text());
+    refreshCheck();
+    refreshChanges();
+}
+
+void ContentForm::refreshCheck() {
+    const auto destination = m_composer->destination();
+    const bool lacksRegistry = destination && destination->profile.registryError && !destination->value.outline;
+    m_check->setInk(lacksRegistry ? theme::Ink::Warn : theme::Ink::Secondary);
+    if (m_composer->isLoading())
+        m_check->setText(tr("Loading\u2026"));
+    else if (lacksRegistry)
+        m_check->setText(tr("Not checked: the registry could not be read."));
+    else if (destination && !destination->value.title.isEmpty())
+        m_check->setText(destination->value.title);
+    else
+        m_check->setText(plainValueText(*m_composer));
+}
+
+void ContentForm::refreshChanges() {
+    const auto& changes = m_composer->check().changes;
+    const bool hasChanges = changes && m_composer->draft().value.format != PartFormat::Null;
+    m_changes->setVisible(hasChanges);
+    if (!hasChanges)
+        return m_changes->setText({});
+    QStringList lines = changes->mid(0, kChangesShown);
+    if (const auto more = static_cast<int>(changes->size() - lines.size()); more > 0)
+        lines.append(tr("and %n more", nullptr, more));
+    m_changes->setInk(lines.isEmpty() || !m_composer->isChecked() ? theme::Ink::Secondary : theme::Ink::Primary);
+    m_changes->setText(lines.isEmpty() ? tr("No changes yet") : lines.join(u'\n'));
+}
+
+} // namespace ui::compose
