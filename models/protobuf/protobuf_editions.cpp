@@ -1,5 +1,7 @@
 #include "models/protobuf/protobuf_editions.h"
 
+#include "models/protobuf/protobuf_text.h"
+
 #include <algorithm>
 #include <array>
 #include <google/protobuf/io/tokenizer.h>
@@ -12,7 +14,7 @@ namespace {
 namespace pb = google::protobuf;
 using ProtoToken = pb::io::Tokenizer::Token;
 
-// Field numbers of descriptor.proto that the library does not know.
+// Field numbers of descriptor.proto that older libraries do not know.
 constexpr int kFileEditionNumber = 14;
 constexpr int kFileFeaturesNumber = 50;
 constexpr int kFieldFeaturesNumber = 21;
@@ -40,7 +42,7 @@ struct EditionFeatures {
         }
     }
     /// Applies a serialized FeatureSet.
-    void merge(const std::string& bytes) {
+    void merge(std::string_view bytes) {
         struct Value {
             int field;
             std::uint64_t number;
@@ -54,7 +56,7 @@ struct EditionFeatures {
                                                        {5, 1, "LENGTH_PREFIXED"},
                                                        {5, 2, "DELIMITED"}}};
         pb::UnknownFieldSet fields;
-        if (!fields.ParseFromString(bytes))
+        if (!fields.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
             return;
         for (int i = 0; i < fields.field_count(); ++i)
             for (const auto& value : kValues)
@@ -84,31 +86,43 @@ EditionFeatures withOptions(EditionFeatures features, const Options& options, in
             rest.remove_prefix(std::min(rest.size(), word.size() + 1));
         }
     }
-    const auto& unknown = options.unknown_fields();
-    for (int i = 0; i < unknown.field_count(); ++i)
-        if (const auto& field = unknown.field(i);
+    // Only newer libraries have an accessor for the features, so they are found by their number.
+    pb::UnknownFieldSet fields;
+    if (!fields.ParseFromString(options.SerializePartialAsString()))
+        return features;
+    for (int i = 0; i < fields.field_count(); ++i)
+        if (const auto& field = fields.field(i);
             field.number() == featuresNumber && field.type() == pb::UnknownField::TYPE_LENGTH_DELIMITED)
             features.merge(field.length_delimited());
     return features;
 }
 
-/// Removes `features` from all options within `message`, because the library would refuse them.
-void dropFeatureOptions(pb::Message& message) {
+bool isOnlyForEditions(const pb::FieldDescriptor& field) {
+    const auto& name = field.name();
+    return name == "edition" || name == "features" || name == "option_dependency" || name == "visibility";
+}
+
+/// Removes from `message` and its parts what only editions have, because the library would refuse it in proto2.
+void dropEditionParts(pb::Message& message) {
     const auto* reflection = message.GetReflection();
     std::vector<const pb::FieldDescriptor*> fields;
     reflection->ListFields(message, &fields);
     for (const auto* field : fields) {
+        if (isOnlyForEditions(*field)) {
+            reflection->ClearField(&message, field);
+            continue;
+        }
         if (field->cpp_type() != pb::FieldDescriptor::CPPTYPE_MESSAGE)
             continue;
         if (!field->is_repeated()) {
-            dropFeatureOptions(*reflection->MutableMessage(&message, field));
+            dropEditionParts(*reflection->MutableMessage(&message, field));
             continue;
         }
         for (int i = reflection->FieldSize(message, field) - 1; i >= 0; --i) {
             auto* element = reflection->MutableRepeatedMessage(&message, field, i);
             const auto* option = dynamic_cast<const pb::UninterpretedOption*>(element);
             if (option == nullptr) {
-                dropFeatureOptions(*element);
+                dropEditionParts(*element);
             } else if (isFeatureOption(*option)) {
                 reflection->SwapElements(&message, field, i, reflection->FieldSize(message, field) - 1);
                 reflection->RemoveLast(&message, field);
@@ -150,7 +164,7 @@ void lowerFile(pb::FileDescriptorProto& file, const EditionFeatures& defaults) {
     lowerFields(*file.mutable_extension(), features);
     for (auto& message : *file.mutable_message_type())
         lowerMessage(message, features);
-    dropFeatureOptions(file);
+    dropEditionParts(file);
     file.mutable_unknown_fields()->DeleteByNumber(kFileEditionNumber);
     file.set_syntax("proto2");
     markLowered(file);
@@ -166,16 +180,13 @@ std::optional<std::uint64_t> marksOf(const pb::UnknownFieldSet& options) {
 
 /// Returns nothing unless the text starts with `edition` and all of it can be split into tokens.
 std::vector<ProtoToken> editionTokens(std::string_view text) {
-    struct Errors : pb::io::ErrorCollector {
-        bool any = false;
-        void AddError(int, int, const std::string&) override { any = true; }
-    } errors;
+    FirstErrorCollector errors;
     pb::io::ArrayInputStream stream(text.data(), static_cast<int>(text.size()));
     pb::io::Tokenizer tokenizer(&stream, &errors);
     std::vector<ProtoToken> tokens;
     while (tokenizer.Next() && (!tokens.empty() || tokenizer.current().text == "edition"))
         tokens.push_back(tokenizer.current());
-    if (errors.any)
+    if (!errors.text.empty())
         tokens.clear();
     return tokens;
 }

@@ -1,5 +1,5 @@
 #pragma once
-// Protobuf editions for a libprotobuf that predates them.
+// Protobuf editions, handled alike whether libprotobuf knows them or not.
 //
 // A file of an edition becomes a proto2 file, because proto2 allows everything that editions allow. The three features
 // that affect the bytes are resolved for each field and kept in a private field option, which featuresOf() reads back.

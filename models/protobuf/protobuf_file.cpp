@@ -1,12 +1,12 @@
 #include "models/protobuf/protobuf_file.h"
 
+#include "embedded-broker/security/crypto.h"
 #include "models/protobuf/protobuf_editions.h"
 #include "models/protobuf/protobuf_text.h"
 #include "models/protobuf/well_known.h"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <google/protobuf/stubs/strutil.h>
 #include <map>
 #include <set>
 
@@ -148,7 +148,7 @@ Written writtenAs(const pb::FieldDescriptor& field) {
 /// "Order.Line" of shop.Order.Line: the package of an imported type may change.
 std::string localName(const pb::Descriptor& message) {
     const auto& package = message.file()->package();
-    return package.empty() ? message.full_name() : message.full_name().substr(package.size() + 1);
+    return std::string(message.full_name().substr(package.empty() ? 0 : package.size() + 1));
 }
 
 class Comparison {
@@ -219,7 +219,7 @@ private:
             tell(
                 fmt::format("fields of {} moved into the oneof {}, which keeps only one of them", name, reader.name()));
     }
-    void fields(const pb::FieldDescriptor& reader, const pb::FieldDescriptor& writer, const std::string& message) {
+    void fields(const pb::FieldDescriptor& reader, const pb::FieldDescriptor& writer, std::string_view message) {
         const auto mine = writtenAs(reader), theirs = writtenAs(writer);
         const auto changed = [&] {
             tell(fmt::format("the field {} of {} (number {}) changed from {} to {}", reader.name(), message,
@@ -245,7 +245,7 @@ private:
     static std::string typeOf(const pb::FieldDescriptor& field) {
         const std::string one = field.is_map()                    ? std::string("map")
                                 : field.message_type() != nullptr ? localName(*field.message_type())
-                                : field.enum_type() != nullptr    ? field.enum_type()->name()
+                                : field.enum_type() != nullptr    ? std::string(field.enum_type()->name())
                                                                   : std::string(field.type_name());
         return field.is_repeated() && !field.is_map() ? "repeated " + one : one;
     }
@@ -394,9 +394,7 @@ std::string ProtobufFile::serialized() const {
         return std::string(encoded);
     pb::FileDescriptorProto file;
     m_private->file->CopyTo(&file);
-    std::string encoded;
-    pb::Base64Escape(file.SerializeAsString(), &encoded);
-    return encoded;
+    return broker::security::toBase64(broker::asBytes(file.SerializeAsString()));
 }
 
 std::vector<std::string> ProtobufFile::cannotRead(const ProtobufFile& writer) const {

@@ -1,13 +1,17 @@
 #include "models/protobuf/protobuf_text.h"
 
+#include "embedded-broker/security/crypto.h"
 #include "models/protobuf/protobuf_editions.h"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <google/protobuf/compiler/parser.h>
 #include <google/protobuf/io/zero_copy_stream_impl_lite.h>
-#include <google/protobuf/stubs/strutil.h>
+#include <mutex>
 #include <vector>
+#if GOOGLE_PROTOBUF_VERSION >= 4022000
+#include <absl/log/globals.h>
+#endif
 
 // The catalog of translations collects the sentences that this name marks.
 #define QT_TRANSLATE_NOOP(context, text) text
@@ -74,23 +78,34 @@ private:
     const FirstErrorCollector& m_errors;
 };
 
+/// The library would print what is wrong with other people's schemas.
+void silenceLibrary() {
+#if GOOGLE_PROTOBUF_VERSION >= 4022000
+    absl::SetMinLogLevel(absl::LogSeverityAtLeast::kFatal);
+#else
+    pb::SetLogHandler(nullptr);
+#endif
+}
+
+/// The padding of `base64` may be missing.
+bool readDescriptor(std::string_view base64, pb::FileDescriptorProto& file) {
+    std::string padded(base64.substr(0, base64.find('=')));
+    padded.append((4 - padded.size() % 4) % 4, '=');
+    const auto bytes = broker::security::fromBase64(padded);
+    return bytes && file.ParsePartialFromArray(bytes->data(), static_cast<int>(bytes->size()));
+}
+
 } // namespace
 
 std::string Complaint::inEnglish() const {
     return line > 0 ? fmt::format("line {}: {}", line, text) : text;
 }
 
-void FirstErrorCollector::AddError(int lineIndex, int, const std::string& message) {
+void FirstErrorCollector::keep(const std::string& message, int lineNumber) {
     if (text.empty()) {
         text = message;
-        line = lineIndex + 1;
+        line = lineNumber;
     }
-}
-
-void FirstErrorCollector::AddError(const std::string&, const std::string& element, const pb::Message*, ErrorLocation,
-                                   const std::string& message) {
-    if (text.empty())
-        text = fmt::format("{}: {}", element, message);
 }
 
 std::string_view serializedProtobuf(std::string_view text) {
@@ -103,8 +118,8 @@ std::string_view serializedProtobuf(std::string_view text) {
 }
 
 std::expected<pb::FileDescriptorProto, Complaint> parseProtobufText(std::string_view text) {
-    [[maybe_unused]] static auto* const loud =
-        pb::SetLogHandler(nullptr); // it would print what is wrong with strangers' schemas
+    static std::once_flag silenced;
+    std::call_once(silenced, silenceLibrary);
     pb::FileDescriptorProto file;
     if (text.starts_with("\xEF\xBB\xBF")) // a byte order mark
         text.remove_prefix(3);
@@ -113,9 +128,7 @@ std::expected<pb::FileDescriptorProto, Complaint> parseProtobufText(std::string_
         return refuse(QT_TRANSLATE_NOOP("Schema", "the schema is larger than 16 MB"));
     const char* const tooDeep = QT_TRANSLATE_NOOP("Schema", "the schema's types are nested more than 100 levels deep");
     if (const auto encoded = serializedProtobuf(text); !encoded.empty()) {
-        std::string bytes;
-        if (!pb::Base64Unescape(std::string(encoded.substr(0, encoded.find('='))), &bytes) ||
-            !file.ParsePartialFromString(bytes))
+        if (!readDescriptor(encoded, file))
             return refuse(QT_TRANSLATE_NOOP("Schema", "it is neither a .proto file nor a descriptor in base64"));
         if (hasTooDeepOption(file))
             return refuse(tooDeep);

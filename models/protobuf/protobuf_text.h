@@ -5,6 +5,7 @@
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/descriptor.pb.h>
 #include <google/protobuf/io/tokenizer.h>
+#include <google/protobuf/stubs/common.h>
 #include <string_view>
 
 namespace models::protobuf {
@@ -20,9 +21,24 @@ struct Complaint {
 struct FirstErrorCollector : Complaint,
                              google::protobuf::io::ErrorCollector,
                              google::protobuf::DescriptorPool::ErrorCollector {
-    void AddError(int lineIndex, int column, const std::string& message) override;
-    void AddError(const std::string& file, const std::string& element, const google::protobuf::Message* descriptor,
-                  ErrorLocation location, const std::string& message) override;
+#if GOOGLE_PROTOBUF_VERSION >= 4022000
+    void RecordError(int lineIndex, int /*column*/, absl::string_view message) override {
+        keep(std::string(message), lineIndex + 1);
+    }
+    void RecordError(absl::string_view /*file*/, absl::string_view element, const google::protobuf::Message*,
+                     ErrorLocation, absl::string_view message) override {
+        keep(std::string(element) + ": " + std::string(message), 0);
+    }
+#else
+    void AddError(int lineIndex, int /*column*/, const std::string& message) override { keep(message, lineIndex + 1); }
+    void AddError(const std::string& /*file*/, const std::string& element, const google::protobuf::Message*,
+                  ErrorLocation, const std::string& message) override {
+        keep(element + ": " + message, 0);
+    }
+#endif
+
+private:
+    void keep(const std::string& message, int lineNumber);
 };
 
 /// Some registries keep a schema as a FileDescriptorProto in base64. Returns that without the white space around it,

@@ -257,7 +257,7 @@ private:
         from->file()->pool()->FindAllExtensions(from, &extensions);
         for (const auto* extension : extensions) {
             made.fields.push_back(copy(extension));
-            made.fields.back().name = '[' + extension->full_name() + ']';
+            made.fields.back().name = '[' + std::string(extension->full_name()) + ']';
         }
         for (std::size_t i = 0; i < made.fields.size(); ++i)
             made.byNumber.emplace_back(made.fields[i].number, static_cast<int>(i));
