@@ -5,10 +5,6 @@ endif()
 find_package(ZLIB REQUIRED)
 find_path(JSONCONS_INCLUDE jsoncons_ext/jsonschema/jsonschema.hpp HINTS "${PROJECT_SOURCE_DIR}/build/prefix/include"
   NO_CMAKE_FIND_ROOT_PATH REQUIRED) # Its headers serve a cross build too.
-file(STRINGS "${JSONCONS_INCLUDE}/jsoncons/config/version.hpp" jsoncons_version REGEX "define JSONCONS_VERSION_M")
-if(NOT jsoncons_version MATCHES "MAJOR 1;.*MINOR 3$")
-  message(WARNING "json_validator.cpp adapts the internals of jsoncons 1.3. Run json-schema-suite to check this release.")
-endif()
 pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
 samsa_qt_library(models_serdes

@@ -1,6 +1,7 @@
 // jsoncons knows the drafts, but it trusts its input: it follows reference cycles until the stack ends, and it matches
 // with std::regex, which recurses once per character. It has no settings for either, so this file adapts it in two ways
 // that leave its headers unchanged: a nested namespace supplies the regex names, and a few members are specialized.
+// The types that differ between its releases are deduced from its declarations.
 #include "models/serdes/json_validator.h"
 
 #include "models/serdes/ecma_pattern.h"
@@ -18,6 +19,7 @@
 #include <re2/re2.h>
 #include <regex>
 #include <stdexcept>
+#include <tuple>
 
 namespace models::serdes::validation {
 
@@ -73,13 +75,15 @@ private:
 class Pattern {
 public:
     static constexpr int ECMAScript = 0; // NOLINT(readability-identifier-naming)
-    Pattern(const std::string& source, int /*syntax*/)
+    Pattern(const char* source, std::size_t length, int syntax)
+        : Pattern({source, length}, syntax) {}
+    Pattern(std::string_view source, int /*syntax*/)
         : m_source(source) {
         RE2::Options options;
         options.set_log_errors(false);
         options.set_never_capture(true);
         options.set_max_mem(kProgramBytesMax);
-        if (const auto translated = ecmaPatternToRe2(source))
+        if (const auto translated = ecmaPatternToRe2(m_source))
             m_program = std::make_shared<RE2>(*translated, options);
         if (m_program && !m_program->ok())
             m_program.reset();
@@ -104,43 +108,6 @@ private:
 };
 
 } // namespace models::serdes::validation
-
-/// This is behind const, enum and uniqueItems. The library's own takes exponential time for nested values, and ends the
-/// process when it meets a huge integer and a string.
-template <>
-// NOLINTNEXTLINE(bugprone-exception-escape): as<T>() is called only after the type was checked.
-int jsoncons::json::compare(const json& other) const noexcept {
-    const auto order = [](const auto& a, const auto& b) { return a < b ? -1 : b < a ? 1 : 0; };
-    const auto rank = [](const json& value) {
-        return value.is_null()     ? 0
-               : value.is_bool()   ? 1
-               : value.is_number() ? 2
-               : value.is_string() ? 3
-               : value.is_array()  ? 4
-                                   : 5;
-    };
-    if (rank(*this) != rank(other) || is_null())
-        return order(rank(*this), rank(other));
-    if (is_bool())
-        return order(as_bool(), other.as_bool());
-    if (is_int64() && other.is_int64())
-        return order(as<std::int64_t>(), other.as<std::int64_t>());
-    if (is_uint64() && other.is_uint64())
-        return order(as<std::uint64_t>(), other.as<std::uint64_t>());
-    if (is_string() && other.is_string()) // two huge integers are strings too
-        return as_string_view().compare(other.as_string_view());
-    if (is_number())
-        return order(as_double(), other.as_double());
-    int result = order(size(), other.size());
-    for (std::size_t i = 0; result == 0 && i < size(); ++i) {
-        const auto at = static_cast<std::ptrdiff_t>(i);
-        if (is_object())
-            result = (object_range().begin() + at)->key().compare((other.object_range().begin() + at)->key());
-        if (result == 0)
-            result = (*this)[i].compare(other[i]);
-    }
-    return result;
-}
 
 // Inside jsoncons::jsonschema, std::regex now finds these declarations; every other name falls through to ::std.
 // NOLINTBEGIN(readability-identifier-naming)
@@ -173,8 +140,53 @@ namespace {
 
 using Json = jsoncons::json;
 using Pointer = jsoncons::jsonpointer::json_pointer;
-using jsoncons::jsonschema::error_reporter;
+using Context = jsoncons::jsonschema::eval_context<Json>;
+using Keyword = jsoncons::jsonschema::keyword_base<Json>;
 using jsoncons::jsonschema::validation_message;
+using jsoncons::jsonschema::walk_result;
+
+template <std::size_t Index, class Member>
+struct ParameterOf;
+template <std::size_t Index, class Result, class Class, class... Parameters>
+struct ParameterOf<Index, Result (Class::*)(Parameters...)> {
+    using Type = std::remove_cvref_t<std::tuple_element_t<Index, std::tuple<Parameters...>>>;
+};
+template <std::size_t Index, class Result, class Class, class... Parameters>
+struct ParameterOf<Index, Result (Class::*)(Parameters...) const>
+    : ParameterOf<Index, Result (Class::*)(Parameters...)> {};
+
+using Validate = decltype(&jsoncons::jsonschema::validator_base<Json>::validate);
+using MakeSubschema =
+    decltype(&jsoncons::jsonschema::schema_validator_factory_base<Json>::make_cross_draft_schema_validator);
+using Reporter = ParameterOf<4, Validate>::Type;             ///< Later releases make it a template.
+using Patch = ParameterOf<5, Validate>::Type;                ///< Later releases make it optional.
+using Key = ParameterOf<2, MakeSubschema>::Type::value_type; ///< Later releases make it a view.
+
+std::string_view nameOf(const auto& keyword) {
+    if constexpr (requires { keyword.keyword(); })
+        return keyword.keyword();
+    else
+        return keyword.keyword_name();
+}
+
+/// The patch collects defaults, which nobody asks for.
+template <class AnyPatch>
+void discard(AnyPatch& patch) {
+    if constexpr (std::is_same_v<AnyPatch, Json>)
+        patch.clear();
+    else if (patch)
+        patch->clear();
+}
+
+walk_result report(const Keyword& keyword, const std::string& text, const Context& context, const Pointer& location,
+                   auto& reporter, [[maybe_unused]] auto& patch) {
+    const auto message =
+        keyword.make_validation_message(context.eval_path() / std::string(nameOf(keyword)), location, text);
+    if constexpr (requires { reporter.error(message, patch); })
+        return reporter.error(message, patch);
+    else
+        return reporter.error(message);
+}
 
 constexpr std::size_t kBaseWork = 4'000'000;
 constexpr std::size_t kWorkPerValue = 200;
@@ -184,7 +196,7 @@ constexpr std::string_view kBaseAddress = "https://schema.invalid/";
 
 /// A keyword or a subschema that is being applied to a value.
 struct Step {
-    Step(std::string_view name, const Json& value, const Pointer& where, error_reporter& to)
+    Step(std::string_view name, const Json& value, const Pointer& where, Reporter& to)
         : keyword(name)
         , instance(&value)
         , location(&where)
@@ -201,7 +213,7 @@ struct Step {
     std::string_view keyword; ///< empty for a subschema
     const Json* instance;
     const Pointer* location;
-    error_reporter* reporter;
+    Reporter* reporter;
     const Step* parent;
     std::size_t depth;
 };
@@ -215,6 +227,32 @@ std::size_t valueCount(const Json& value) {
         for (const auto& member : value.object_range())
             count += valueCount(member.value());
     return count;
+}
+
+/// For const, enum and uniqueItems. The library's comparison takes exponential time for nested values, and ends the
+/// process when it meets a huge integer and a string.
+bool areEqual(const Json& a, const Json& b) {
+    if (a.is_number() != b.is_number())
+        return false;
+    if (a.is_string() && b.is_string()) // Huge integers are strings too.
+        return a.as_string_view() == b.as_string_view();
+    if (a.is_int64() && b.is_int64())
+        return a.as<std::int64_t>() == b.as<std::int64_t>();
+    if (a.is_uint64() && b.is_uint64())
+        return a.as<std::uint64_t>() == b.as<std::uint64_t>();
+    if (a.is_number())
+        return a.as_double() == b.as_double();
+    if (a.is_bool() && b.is_bool())
+        return a.as_bool() == b.as_bool();
+    if (a.is_array() && b.is_array())
+        return a.size() == b.size() &&
+               std::equal(a.array_range().begin(), a.array_range().end(), b.array_range().begin(), areEqual);
+    if (a.is_object() && b.is_object()) // Their members are sorted.
+        return a.size() == b.size() && std::equal(a.object_range().begin(), a.object_range().end(),
+                                                  b.object_range().begin(), [](const auto& x, const auto& y) {
+                                                      return x.key() == y.key() && areEqual(x.value(), y.value());
+                                                  });
+    return a.is_null() && b.is_null();
 }
 
 /// jsoncons asserts draft 7's content keywords, which are annotations, and it keeps huge integers as strings.
@@ -279,17 +317,18 @@ namespace samsa = ::models::serdes::validation;
 template <>
 // NOLINTNEXTLINE(readability-identifier-naming): the name is the library's.
 uri compilation_context<json>::get_base_uri() const {
-    samsa::Run::current().spend(uris_.size() * (1 + base_uri_.uri().string().size() / 64));
-    return base_uri_.uri();
+    const auto& base = uris().back().uri();
+    samsa::Run::current().spend(uris().size() * (1 + base.string().size() / 64));
+    return base;
 }
 
 /// Every keyword and every subschema is applied through this function.
 template <>
 walk_result validator_base<json>::validate(const eval_context<json>& context, const json& instance,
                                            const jsonpointer::json_pointer& location, evaluation_results& results,
-                                           error_reporter& reporter, json& patch) const {
+                                           samsa::Reporter& reporter, samsa::Patch& patch) const {
     const auto* keyword = dynamic_cast<const keyword_base<json>*>(this);
-    samsa::Step step(keyword != nullptr ? std::string_view(keyword->keyword_name()) : "", instance, location, reporter);
+    samsa::Step step(keyword != nullptr ? samsa::nameOf(*keyword) : "", instance, location, reporter);
     if (samsa::isInapplicable(step.keyword, instance))
         return walk_result::advance;
 
@@ -321,7 +360,7 @@ walk_result validator_base<json>::validate(const eval_context<json>& context, co
         if (step.keyword.ends_with("Of"))
             run.spend((run.failures - failuresBefore) * step.depth / 4);
     }
-    patch.clear(); // it collects defaults, which nobody asks for
+    samsa::discard(patch);
     return result;
 }
 
@@ -334,12 +373,41 @@ bool boolean_schema_validator<json>::always_fails() const {
 template <>
 walk_result multiple_of_validator<json>::do_validate(const eval_context<json>& context, const json& instance,
                                                      const jsonpointer::json_pointer& location, evaluation_results&,
-                                                     error_reporter& reporter, json&) const {
+                                                     samsa::Reporter& reporter, samsa::Patch& patch) const {
     if (!instance.is_number() || samsa::isDecimalMultiple(instance, value_))
         return walk_result::advance;
     std::string message = "Must be a multiple of ";
     ::models::serdes::appendReal(message, value_, false);
-    return reporter.error(make_validation_message(context.eval_path() / keyword_name(), location, message));
+    return samsa::report(*this, message, context, location, reporter, patch);
+}
+
+template <>
+walk_result const_validator<json>::do_validate(const eval_context<json>& context, const json& instance,
+                                               const jsonpointer::json_pointer& location, evaluation_results&,
+                                               samsa::Reporter& reporter, samsa::Patch& patch) const {
+    if (samsa::areEqual(value_, instance))
+        return walk_result::advance;
+    return samsa::report(*this, "Must be the value of const", context, location, reporter, patch);
+}
+
+template <>
+walk_result enum_validator<json>::do_validate(const eval_context<json>& context, const json& instance,
+                                              const jsonpointer::json_pointer& location, evaluation_results&,
+                                              samsa::Reporter& reporter, samsa::Patch& patch) const {
+    for (const auto& allowed : value_.array_range())
+        if (samsa::areEqual(allowed, instance))
+            return walk_result::advance;
+    return samsa::report(*this, "Must be one of the values of enum", context, location, reporter, patch);
+}
+
+template <>
+// NOLINTNEXTLINE(readability-identifier-naming): the name is the library's.
+bool unique_items_validator<json>::array_has_unique_items(const json& items) {
+    const auto end = items.array_range().end();
+    for (auto item = items.array_range().begin(); item != end; ++item)
+        if (std::any_of(item + 1, end, [&item](const json& later) { return samsa::areEqual(*item, later); }))
+            return false;
+    return true;
 }
 
 /// The library registers these subschemas under their parent's address, where "$ref" then finds them instead of it.
@@ -349,7 +417,7 @@ std::unique_ptr<pattern_properties_validator<json>> keyword_validator_factory<js
     const compilation_context<json>& context, const json& patterns, const json& parent, anchor_uri_map_type& anchors) {
     std::vector<std::pair<samsa::Pattern, schema_validator_ptr_type>> subschemas;
     for (const auto& member : patterns.object_range()) {
-        const std::array<std::string, 2> keys{"patternProperties", member.key()};
+        const std::array<samsa::Key, 2> keys{"patternProperties", member.key()};
         subschemas.emplace_back(samsa::Pattern(member.key(), 0),
                                 factory_->make_cross_draft_schema_validator(context, member.value(), keys, anchors));
     }
@@ -415,8 +483,8 @@ Json toLibrary(const JsonValue& value) {
     return Json::null();
 }
 
-std::size_t lengthOf(const Pointer& pointer) {
-    return static_cast<std::size_t>(std::distance(pointer.begin(), pointer.end()));
+std::vector<std::string> stepsOf(const Pointer& pointer) {
+    return {pointer.begin(), pointer.end()};
 }
 
 void collect(const validation_message& error, std::vector<SchemaViolation>& to);
@@ -424,12 +492,13 @@ void collect(const validation_message& error, std::vector<SchemaViolation>& to);
 /// Collects what is wrong with the alternative that comes nearest. False: none of them has the value's type.
 bool collectNearest(const validation_message& error, std::vector<SchemaViolation>& to) {
     std::map<std::string, std::vector<SchemaViolation>> alternatives;
-    const auto indexAt = static_cast<std::ptrdiff_t>(lengthOf(error.eval_path()));
+    const auto indexAt = stepsOf(error.eval_path()).size();
     for (const auto& detail : error.details())
-        collect(detail, alternatives[*(detail.eval_path().begin() + indexAt)]);
-    std::erase_if(alternatives, [&error](const auto& alternative) {
-        return std::ranges::any_of(alternative.second, [&error](const SchemaViolation& violation) {
-            return violation.keyword == "type" && violation.location.size() == lengthOf(error.instance_location());
+        collect(detail, alternatives[stepsOf(detail.eval_path()).at(indexAt)]);
+    const auto depth = stepsOf(error.instance_location()).size();
+    std::erase_if(alternatives, [depth](const auto& alternative) {
+        return std::ranges::any_of(alternative.second, [depth](const SchemaViolation& violation) {
+            return violation.keyword == "type" && violation.location.size() == depth;
         });
     });
     if (alternatives.empty())
@@ -455,8 +524,8 @@ void collect(const validation_message& error, std::vector<SchemaViolation>& to) 
     if (noneMatches && collectNearest(error, to))
         return;
     to.push_back({.keyword = keyword,
-                  .location = {error.instance_location().begin(), error.instance_location().end()},
-                  .rulePath = {error.eval_path().begin(), error.eval_path().end()},
+                  .location = stepsOf(error.instance_location()),
+                  .rulePath = stepsOf(error.eval_path()),
                   .message = keyword == "required" ? error.message() : error.message().substr(0, kMessageBytesMax)});
 }
 
@@ -518,7 +587,7 @@ std::expected<JsonValidator::Verdict, ValidatorError> JsonValidator::validate(co
         Verdict verdict;
         m_compiled->schema.validate(instance, [&verdict](const validation_message& error) {
             collect(error, verdict.violations);
-            return jsoncons::jsonschema::walk_result::advance;
+            return walk_result::advance;
         });
         verdict.skippedPattern = run.skippedPattern;
         return verdict;
