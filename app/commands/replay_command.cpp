@@ -191,7 +191,7 @@ Result<replay::Order> importOrderOf(const Parsed& parsed) {
 
 QString progressLine(const replay::Progress& progress) {
     using Phase = replay::Progress::Phase;
-    QString line = u"%1 arrived, %2, %3, %4 of the range"_qs.arg(
+    QString line = u"%1 arrived, %2, %3, %4 of the range"_s.arg(
         format::count(progress.tally.sent), format::bytes(progress.tally.bytes), format::rate(progress.perSecond),
         format::percent(progress.offsetsTotal > 0
                             ? static_cast<double>(progress.offsetsDone) / static_cast<double>(progress.offsetsTotal)
@@ -199,7 +199,7 @@ QString progressLine(const replay::Progress& progress) {
     if (progress.phase == Phase::Starting)
         line = progress.waitingFor.isEmpty() ? u"starting"_s : progress.waitingFor;
     if (progress.phase == Phase::Waiting)
-        line += u"; waiting: "_qs + progress.waitingFor;
+        line += u"; waiting: "_s + progress.waitingFor;
     return line;
 }
 
@@ -220,16 +220,16 @@ void printReport(const replay::Report& report) {
     for (const auto& note : report.notes)
         printLines(note);
     const double seconds = static_cast<double>(std::max<qint64>(1, report.elapsedMs)) / 1000;
-    printLines(u"%1 arrived, %2; %3 in this run, in %4 (%5)"_qs.arg(
-        report.tally.sent == 1 ? u"1 message"_qs : u"%1 messages"_qs.arg(format::count(report.tally.sent)),
+    printLines(u"%1 arrived, %2; %3 in this run, in %4 (%5)"_s.arg(
+        report.tally.sent == 1 ? u"1 message"_s : u"%1 messages"_s.arg(format::count(report.tally.sent)),
         format::bytes(report.tally.bytes), format::count(report.sentNow), format::duration(report.elapsedMs),
         format::rate(static_cast<double>(report.sentNow) / seconds)));
     if (!report.finished && report.tally.repeatedMax == 0)
         return;
-    printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived exactly once"_qs
+    printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived exactly once"_s
                : report.tally.repeatedMax > 0
-                   ? u"none is missing; up to %1 may have arrived twice"_qs.arg(format::count(report.tally.repeatedMax))
-                   : u"none is missing, none was sent twice"_qs);
+                   ? u"none is missing; up to %1 may have arrived twice"_s.arg(format::count(report.tally.repeatedMax))
+                   : u"none is missing, none was sent twice"_s);
 }
 
 /// A plan allows masked messages only if it has seen some, because the window asks only then. The option also covers
@@ -260,8 +260,8 @@ public:
         if (const auto address = targetAddressOf(m_parsed); !address.isEmpty()) {
             auto target = common::openCluster(m_workbench, address);
             if (!target && target.error().what == u"-b") // The workbench knows only the options of the source.
-                return fail(ErrorCode::Invalid, u"--to"_qs,
-                            u"name the target with either --to-cluster NAME or --to HOST:PORT"_qs);
+                return fail(ErrorCode::Invalid, u"--to"_s,
+                            u"name the target with either --to-cluster NAME or --to HOST:PORT"_s);
             m_target = TRY(target);
         }
         order.source = m_source->info().config;
@@ -293,12 +293,12 @@ public:
                 sent += part.earlier->tally.sent;
                 repeatedMax += part.earlier->tally.repeatedMax;
             }
-            const QString done = u"%1 is done: %2 %3 arrived, and nothing is sent again"_qs.arg(
-                order.id, format::count(sent), sent == 1 ? u"message"_qs : u"messages"_qs);
+            const QString done = u"%1 is done: %2 %3 arrived, and nothing is sent again"_s.arg(
+                order.id, format::count(sent), sent == 1 ? u"message"_s : u"messages"_s);
             printLines(done);
             m_outcome = {{u"nothingToDo"_s, done}, {u"sent"_s, sent}, {u"repeatedMax"_s, repeatedMax}};
             if (repeatedMax > 0)
-                printLines(u"up to %1 may have arrived twice"_qs.arg(format::count(repeatedMax)));
+                printLines(u"up to %1 may have arrived twice"_s.arg(format::count(repeatedMax)));
             return kOk;
         }
         std::fprintf(stderr, "%s\n", qUtf8Printable(planText(plan, pipeline.setup().cluster)));
@@ -366,7 +366,7 @@ private:
         const auto applied = [&] {
             // A second signal ends the program at once, which loses nothing either.
             const common::InterruptScope interrupts([this] {
-                printLines(u"stopping after the current batch"_qs);
+                printLines(u"stopping after the current batch"_s);
                 m_context->control.stop();
             });
             const auto lines = printProgress(m_parsed, [this] { return progressLine(m_context->control.progress()); });

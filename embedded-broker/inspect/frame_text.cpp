@@ -7,6 +7,7 @@
 #include "embedded-broker/security/crypto.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 #include <set>
 

@@ -1,6 +1,7 @@
 #include "models/audit/audit_export.h"
 
 #include "models/base/csv.h"
+#include "models/base/utc.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -13,7 +14,7 @@ namespace {
 using namespace Qt::StringLiterals;
 
 QString utc(qint64 ms) {
-    return ms <= 0 ? QString() : QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC).toString(Qt::ISODateWithMs);
+    return ms <= 0 ? QString() : utcTime(ms).toString(Qt::ISODateWithMs);
 }
 
 /// Name and value of each field, in the order of the columns.

@@ -2,6 +2,7 @@
 
 #include "models/backup/text.h"
 #include "models/backup/work.h"
+#include "models/base/utc.h"
 
 #include <QDateTime>
 #include <QJsonDocument>
@@ -380,13 +381,13 @@ Result<Point> pointFromJson(const QByteArray& json) {
 }
 
 QString pointIdAt(qint64 ms) {
-    return QLocale::c().toString(QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC), kPointIdFormat);
+    return QLocale::c().toString(utcTime(ms), kPointIdFormat);
 }
 
 qint64 timeOfPoint(const QString& id) {
     // The two halves are read apart, because the local zone may lack that hour.
-    const QDateTime time(QDate::fromString(id.left(8), u"yyyyMMdd"), QTime::fromString(id.mid(9, 10), u"HHmmss.zzz"),
-                         Qt::UTC);
+    const QDateTime time =
+        utcTime(QDate::fromString(id.left(8), u"yyyyMMdd"), QTime::fromString(id.mid(9, 10), u"HHmmss.zzz"));
     return time.isValid() && pointIdAt(time.toMSecsSinceEpoch()) == id ? time.toMSecsSinceEpoch() : -1;
 }
 

@@ -3,6 +3,7 @@
 #include "models/base/language.h"
 #include "models/base/time_zone.h"
 #include "models/base/typed_words.h"
+#include "models/base/utc.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -31,28 +32,28 @@ std::unexpected<Error> none(const QString& text, const QString& why = {}) {
 }
 
 std::optional<qint64> unitMs(const QString& unit) {
-    static const QMap<QString, qint64> units{{u"ms"_qs, 1},
-                                             {u"s"_qs, 1000},
-                                             {u"sec"_qs, 1000},
-                                             {u"secs"_qs, 1000},
-                                             {u"second"_qs, 1000},
-                                             {u"seconds"_qs, 1000},
-                                             {u"m"_qs, 60'000},
-                                             {u"min"_qs, 60'000},
-                                             {u"mins"_qs, 60'000},
-                                             {u"minute"_qs, 60'000},
-                                             {u"minutes"_qs, 60'000},
-                                             {u"h"_qs, 3'600'000},
-                                             {u"hr"_qs, 3'600'000},
-                                             {u"hrs"_qs, 3'600'000},
-                                             {u"hour"_qs, 3'600'000},
-                                             {u"hours"_qs, 3'600'000},
-                                             {u"d"_qs, kDayMs},
-                                             {u"day"_qs, kDayMs},
-                                             {u"days"_qs, kDayMs},
-                                             {u"w"_qs, 7 * kDayMs},
-                                             {u"week"_qs, 7 * kDayMs},
-                                             {u"weeks"_qs, 7 * kDayMs}};
+    static const QMap<QString, qint64> units{{u"ms"_s, 1},
+                                             {u"s"_s, 1000},
+                                             {u"sec"_s, 1000},
+                                             {u"secs"_s, 1000},
+                                             {u"second"_s, 1000},
+                                             {u"seconds"_s, 1000},
+                                             {u"m"_s, 60'000},
+                                             {u"min"_s, 60'000},
+                                             {u"mins"_s, 60'000},
+                                             {u"minute"_s, 60'000},
+                                             {u"minutes"_s, 60'000},
+                                             {u"h"_s, 3'600'000},
+                                             {u"hr"_s, 3'600'000},
+                                             {u"hrs"_s, 3'600'000},
+                                             {u"hour"_s, 3'600'000},
+                                             {u"hours"_s, 3'600'000},
+                                             {u"d"_s, kDayMs},
+                                             {u"day"_s, kDayMs},
+                                             {u"days"_s, kDayMs},
+                                             {u"w"_s, 7 * kDayMs},
+                                             {u"week"_s, 7 * kDayMs},
+                                             {u"weeks"_s, 7 * kDayMs}};
     const auto found = units.constFind(unit);
     return found == units.cend() ? std::nullopt : std::optional(*found);
 }
@@ -82,8 +83,8 @@ QString withoutGroups(QString text, const QString& typed) {
 /// "90 min", "1h30m", "1.5 h"; every number has its unit.
 std::optional<qint64> lengthOf(const QString& english, const QString& typed) {
     const QString text = withoutGroups(english, typed);
-    static const QRegularExpression whole(u"^(?:\\d{1,9}(?:[.,]\\d{1,3})?\\s*[a-z]+[\\s,]*)+$"_qs);
-    static const QRegularExpression part(u"(\\d+(?:[.,]\\d+)?)\\s*([a-z]+)"_qs);
+    static const QRegularExpression whole(u"^(?:\\d{1,9}(?:[.,]\\d{1,3})?\\s*[a-z]+[\\s,]*)+$"_s);
+    static const QRegularExpression part(u"(\\d+(?:[.,]\\d+)?)\\s*([a-z]+)"_s);
     if (!whole.match(text).hasMatch())
         return std::nullopt;
     double total = 0;
@@ -106,7 +107,7 @@ struct Clock {
 /// Takes the clock and its zone from the end of `text`. False: there is one, and it cannot be.
 bool takeClock(QString& text, Clock& clock) {
     static const QRegularExpression form(
-        u"(?:^|[\\s,:]+)(?:at\\s+)?(\\d{1,2})(?::(\\d{2})(?::(\\d{2})(?:[.,](\\d{1,9}))?)?)?\\s*(am|pm)?(?:\\s*(z|utc|gmt)|\\s*(?:utc|gmt)?([+-])(\\d{1,2}):?(\\d{2})?)?$"_qs);
+        u"(?:^|[\\s,:]+)(?:at\\s+)?(\\d{1,2})(?::(\\d{2})(?::(\\d{2})(?:[.,](\\d{1,9}))?)?)?\\s*(am|pm)?(?:\\s*(z|utc|gmt)|\\s*(?:utc|gmt)?([+-])(\\d{1,2}):?(\\d{2})?)?$"_s);
     const auto match = form.match(text);
     if (!match.hasMatch() || (match.captured(2).isEmpty() && match.captured(5).isEmpty()))
         return true; // a number alone is no clock
@@ -129,21 +130,21 @@ bool takeClock(QString& text, Clock& clock) {
 }
 
 int monthOf(const QString& name) {
-    static const QStringList months{u"jan"_qs, u"feb"_qs, u"mar"_qs, u"apr"_qs, u"may"_qs, u"jun"_qs,
-                                    u"jul"_qs, u"aug"_qs, u"sep"_qs, u"oct"_qs, u"nov"_qs, u"dec"_qs};
+    static const QStringList months{u"jan"_s, u"feb"_s, u"mar"_s, u"apr"_s, u"may"_s, u"jun"_s,
+                                    u"jul"_s, u"aug"_s, u"sep"_s, u"oct"_s, u"nov"_s, u"dec"_s};
     return static_cast<int>(months.indexOf(name.left(3))) + 1;
 }
 
 /// Invalid: the text is no day. `why` says so when it could be two.
 QDate dayOf(QString text, QDate today, QString& why) {
     static const QRegularExpression weekday(
-        u"^(mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?\\b[\\s,]*"_qs);
-    static const QRegularExpression yearFirst(u"^(\\d{4})([-/.])(\\d{1,2})\\2(\\d{1,2})$"_qs),
-        compact(u"^(\\d{4})(\\d{2})(\\d{2})$"_qs);
-    static const QRegularExpression yearLast(u"^(\\d{1,2})([-/.])(\\d{1,2})\\2(\\d{4})$"_qs);
+        u"^(mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?\\b[\\s,]*"_s);
+    static const QRegularExpression yearFirst(u"^(\\d{4})([-/.])(\\d{1,2})\\2(\\d{1,2})$"_s),
+        compact(u"^(\\d{4})(\\d{2})(\\d{2})$"_s);
+    static const QRegularExpression yearLast(u"^(\\d{1,2})([-/.])(\\d{1,2})\\2(\\d{4})$"_s);
     static const QRegularExpression dayNamed(
-        u"^(\\d{1,2})(?:st|nd|rd|th)?[\\s./-]+([a-z]{3,9})\\.?(?:[\\s,/-]+(\\d{4}))?$"_qs),
-        monthNamed(u"^([a-z]{3,9})\\.?\\s+(\\d{1,2})(?:st|nd|rd|th)?(?:[\\s,]+(\\d{4}))?$"_qs);
+        u"^(\\d{1,2})(?:st|nd|rd|th)?[\\s./-]+([a-z]{3,9})\\.?(?:[\\s,/-]+(\\d{4}))?$"_s),
+        monthNamed(u"^([a-z]{3,9})\\.?\\s+(\\d{1,2})(?:st|nd|rd|th)?(?:[\\s,]+(\\d{4}))?$"_s);
     if (text == u"today")
         return today;
     if (text == u"yesterday")
@@ -151,7 +152,7 @@ QDate dayOf(QString text, QDate today, QString& why) {
     if (const auto match = weekday.match(text); match.hasMatch()) {
         text = text.sliced(match.capturedLength()).trimmed();
         if (text.isEmpty()) {
-            static const QStringList names{u"mon"_qs, u"tue"_qs, u"wed"_qs, u"thu"_qs, u"fri"_qs, u"sat"_qs, u"sun"_qs};
+            static const QStringList names{u"mon"_s, u"tue"_s, u"wed"_s, u"thu"_s, u"fri"_s, u"sat"_s, u"sun"_s};
             const int wanted = static_cast<int>(names.indexOf(match.captured(1).left(3))) + 1;
             return today.addDays(-((today.dayOfWeek() - wanted + 7) % 7));
         }
@@ -187,13 +188,13 @@ QDate dayOf(QString text, QDate today, QString& why) {
 
 /// Since 1970, in the unit that makes it a time of today's clusters; or the digits of a day with its clock.
 std::optional<qint64> ofDigits(const QString& text) {
-    static const QRegularExpression form(u"^(\\d{1,19})(?:\\.(\\d{1,9}))?$"_qs);
+    static const QRegularExpression form(u"^(\\d{1,19})(?:\\.(\\d{1,9}))?$"_s);
     const auto match = form.match(text);
     const QString digits = match.captured(1);
     if (!match.hasMatch() || digits.size() == 8 || (digits.size() < 9 && digits != u"0"))
         return std::nullopt;
     if (digits.size() == 12 || digits.size() == 14)
-        if (const auto time = QDateTime::fromString(digits.leftJustified(14, u'0') + u'Z', u"yyyyMMddHHmmsst"_qs);
+        if (const auto time = QDateTime::fromString(digits.leftJustified(14, u'0') + u'Z', u"yyyyMMddHHmmsst"_s);
             time.isValid() && time.date().year() >= 1990 && time.date().year() < 2100)
             return zone::at(time.date(), time.time()).toMSecsSinceEpoch();
     bool good = false;
@@ -215,32 +216,30 @@ qint64 epochMs(qint64 number) {
 }
 
 Result<qint64> parseMoment(const QString& text, qint64 nowMs) {
-    static const QRegularExpression ago(u"\\s*\\bago$"_qs), one(u"^(?:an?|one)\\s+"_qs),
-        between(u"(?<=\\d)t(?=\\d)"_qs), zoneName(u"\\[[a-z0-9_/:+-]+\\]$"_qs);
-    static const QRegularExpression longBasic(u"^(\\d{8}) (\\d{2})(\\d{2})(\\d{2})"_qs),
-        shortBasic(u"^(\\d{8}) (\\d{2})(\\d{2})(?!\\d)"_qs);
+    static const QRegularExpression ago(u"\\s*\\bago$"_s), one(u"^(?:an?|one)\\s+"_s), between(u"(?<=\\d)t(?=\\d)"_s),
+        zoneName(u"\\[[a-z0-9_/:+-]+\\]$"_s);
+    static const QRegularExpression longBasic(u"^(\\d{8}) (\\d{2})(\\d{2})(\\d{2})"_s),
+        shortBasic(u"^(\\d{8}) (\\d{2})(\\d{2})(?!\\d)"_s);
     QString clean = withEnglishTimeWords(text).simplified().toLower();
     if (clean == u"now")
         return nowMs;
     QString length = clean;
     length.remove(ago);
     if (const auto before =
-            lengthOf(length.startsWith(u'-') ? length.sliced(1).trimmed() : length.replace(one, u"1 "_qs), text))
+            lengthOf(length.startsWith(u'-') ? length.sliced(1).trimmed() : length.replace(one, u"1 "_s), text))
         return *before <= nowMs ? Result<qint64>(nowMs - *before) : none(text, Text::tr("That is before 1970."));
     if (const auto since = ofDigits(clean))
         return *since;
 
     const bool namesZone = clean.contains(zoneName); // Java appends the zone: +01:00[Europe/Berlin]
-    clean.remove(zoneName).replace(between, u" "_qs);
-    clean.replace(longBasic, u"\\1 \\2:\\3:\\4"_qs).replace(shortBasic, u"\\1 \\2:\\3"_qs); // 20261126T140500Z
+    clean.remove(zoneName).replace(between, u" "_s);
+    clean.replace(longBasic, u"\\1 \\2:\\3:\\4"_s).replace(shortBasic, u"\\1 \\2:\\3"_s); // 20261126T140500Z
     Clock clock;
     if (!takeClock(clean, clock))
         return none(text, Text::tr("That is not a valid time of day."));
     if (namesZone && !clock.offsetSeconds)
         return none(text, Text::tr("Write the time zone as an offset, such as +09:00."));
-    const QDateTime now = clock.offsetSeconds
-                              ? QDateTime::fromMSecsSinceEpoch(nowMs, Qt::OffsetFromUTC, *clock.offsetSeconds)
-                              : zone::at(nowMs);
+    const QDateTime now = clock.offsetSeconds ? utcTime(nowMs).toOffsetFromUtc(*clock.offsetSeconds) : zone::at(nowMs);
     QDate day = now.date();
     clean = clean.trimmed();
     if (clean.isEmpty() && !clock.given)
@@ -254,8 +253,8 @@ Result<qint64> parseMoment(const QString& text, qint64 nowMs) {
         if (!day.isValid())
             return none(text, why);
     }
-    const QDateTime when = clock.offsetSeconds ? QDateTime(day, clock.time, Qt::OffsetFromUTC, *clock.offsetSeconds)
-                                               : zone::at(day, clock.time);
+    const QDateTime when =
+        clock.offsetSeconds ? utcTime(day, clock.time).addSecs(-*clock.offsetSeconds) : zone::at(day, clock.time);
     if (!when.isValid())
         return none(text);
     if (when.toMSecsSinceEpoch() < 0)

@@ -1,5 +1,6 @@
 // How a reset of offsets is written down: as JSON, and as the command `group reset`.
 #include "models/base/moment.h"
+#include "models/base/utc.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/offset_plans.h"
 #include "models/groups/offsets_file.h"
@@ -202,7 +203,7 @@ QList<QStringList> ResetOffsets::commands() const {
             words << u"--topic"_s << selector;
         words << option;
         if (to == To::Time)
-            words << QDateTime::fromMSecsSinceEpoch(value, Qt::UTC).toString(Qt::ISODateWithMs);
+            words << utcTime(value).toString(Qt::ISODateWithMs);
         else if (to == To::Offset || to == To::Shift)
             words << QString::number(value);
     }

@@ -1,6 +1,7 @@
 #include "models/groups/offset_plans.h"
 
 #include "models/base/format.h"
+#include "models/base/utc.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/text.h"
 #include "models/operations/shell_text.h"
@@ -74,8 +75,7 @@ QString kafkaResetCommand(const ResetOffsets& change, const operations::Context&
         options += u" --to-latest"_s;
         break;
     case To::Time:
-        options +=
-            u" --to-datetime "_s + QDateTime::fromMSecsSinceEpoch(change.value, Qt::UTC).toString(Qt::ISODateWithMs);
+        options += u" --to-datetime "_s + utcTime(change.value).toString(Qt::ISODateWithMs);
         break;
     case To::Offset:
         options += u" --to-offset "_s + QString::number(change.value);

@@ -179,7 +179,7 @@ QString Editable::text(JsonWriter::Style style) const {
                              (c.unicode() >= 0xFDD0 && c.unicode() <= 0xFDEF);
         const bool unseen = c.category() == QChar::Other_Format && c.unicode() != 0x200C && c.unicode() != 0x200D;
         if (changes || unseen)
-            text += QStringLiteral("\\u%1").arg(c.unicode(), 4, 16, QLatin1Char('0'));
+            text += QStringLiteral("\\u%1").arg(static_cast<uint>(c.unicode()), 4, 16, QLatin1Char('0'));
         else
             text += c;
     }

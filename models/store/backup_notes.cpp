@@ -1,5 +1,6 @@
 #include "models/store/backup_notes.h"
 
+#include "models/base/utc.h"
 #include "models/store/state_paths.h"
 #include "models/store/stuck_backups.h"
 
@@ -40,7 +41,7 @@ void writeNoteFile(const QString& path, const QJsonObject& json) {
 
 /// Whether a folder has the point of this time, or a later one. The names of manifests start with their time in UTC.
 bool hasPointSince(const QString& place, qint64 ms) {
-    const QString id = QLocale::c().toString(QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC), u"yyyyMMdd'T'HHmmss.zzz'Z'");
+    const QString id = QLocale::c().toString(utcTime(ms), u"yyyyMMdd'T'HHmmss.zzz'Z'");
     return std::ranges::any_of(QDir(place + u"/points"_s).entryList({u"*Z-*.json"_s}, QDir::Files, QDir::NoSort),
                                [&id](const QString& name) { return name >= id; });
 }

@@ -1,6 +1,7 @@
 #include "models/tokens/oidc.h"
 
 #include "models/base/reason.h"
+#include "models/base/utc.h"
 #include "models/http/client.h"
 
 #include <QJsonDocument>
@@ -44,7 +45,7 @@ Claims claimsOf(const QByteArray& token) {
     const auto claims = QJsonDocument::fromJson(decoded.decoded).object();
     Claims found{claims[QLatin1String("sub")].toString(), {}, claims[QLatin1String("email")].toString()};
     if (const double end = claims[QLatin1String("exp")].toDouble(-1); end > 0 && end < 1e11)
-        found.until = QDateTime::fromSecsSinceEpoch(static_cast<qint64>(end), Qt::UTC);
+        found.until = utcTime(static_cast<qint64>(end) * 1000);
     return found;
 }
 

@@ -2,6 +2,7 @@
 
 #include "embedded-broker/platform/socket.h"
 #include "models/base/reason.h"
+#include "models/base/utc.h"
 
 #include <QHostAddress>
 #include <algorithm>
@@ -75,7 +76,8 @@ QDateTime timeOf(const ASN1_TIME* time) {
     std::tm parts{};
     if (::ASN1_TIME_to_tm(time, &parts) != 1)
         return {};
-    return {QDate(parts.tm_year + 1900, parts.tm_mon + 1, parts.tm_mday), QTime(parts.tm_hour, parts.tm_min, parts.tm_sec), Qt::UTC};
+    return utcTime(QDate(parts.tm_year + 1900, parts.tm_mon + 1, parts.tm_mday),
+                   QTime(parts.tm_hour, parts.tm_min, parts.tm_sec));
 }
 
 QStringList namesOf(X509* certificate) {

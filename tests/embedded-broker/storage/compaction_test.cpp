@@ -4,6 +4,7 @@
 #include "tests/support/test_registry.h"
 
 #include <QTest>
+#include <fmt/ranges.h>
 
 using namespace broker;
 using namespace broker::storage;
