@@ -71,7 +71,7 @@ find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
 # The presets say it too, but a build that configures again by itself has no preset's environment.
 if(NOT CMAKE_CROSSCOMPILING)
-  set(ENV{PKG_CONFIG_PATH} "${PROJECT_SOURCE_DIR}/build/prefix/lib/pkgconfig:$ENV{PKG_CONFIG_PATH}")
+  set(ENV{PKG_CONFIG_PATH} "$ENV{PKG_CONFIG_PATH}:${PROJECT_SOURCE_DIR}/build/prefix/lib/pkgconfig")
 endif()
 find_package(fmt REQUIRED)
 # Everywhere, so that a precompiled header with fmt in it fits who does not link it as well.

@@ -1,8 +1,10 @@
 # Only this folder knows QCustomPlot. Debian's package has neither a CMake nor a pkg-config file.
 find_package(Qt6 6.4 REQUIRED COMPONENTS PrintSupport)
-if(APPLE OR WIN32) # app/install/homebrew or app/cross has fetched its source.
-  find_path(QCUSTOMPLOT_INCLUDE_DIR qcustomplot.cpp NO_CMAKE_FIND_ROOT_PATH REQUIRED
-    PATHS "${CMAKE_BINARY_DIR}/root/src/qcustomplot" "${PROJECT_SOURCE_DIR}/build/prefix/src/qcustomplot")
+# Where no package fits the Qt in use, app/install/homebrew, app/cross or the check `newest` has fetched its source.
+find_path(QCUSTOMPLOT_SOURCE_DIR qcustomplot.cpp NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH
+  PATHS "${CMAKE_BINARY_DIR}/root/src/qcustomplot" "${PROJECT_SOURCE_DIR}/build/prefix/src/qcustomplot")
+if(QCUSTOMPLOT_SOURCE_DIR)
+  set(QCUSTOMPLOT_INCLUDE_DIR "${QCUSTOMPLOT_SOURCE_DIR}")
   set(QCUSTOMPLOT_LIBRARY qcustomplot_source)
   add_library(qcustomplot_source STATIC "${QCUSTOMPLOT_INCLUDE_DIR}/qcustomplot.cpp" "${QCUSTOMPLOT_INCLUDE_DIR}/qcustomplot.h")
   set_target_properties(qcustomplot_source PROPERTIES AUTOMOC ON CXX_STANDARD 17)

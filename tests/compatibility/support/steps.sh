@@ -57,8 +57,10 @@ start_cluster() {
 equip() {
   local need settings=()
   [[ " $* " != *" bare "* ]] || return 0
-  # shellcheck disable=SC2086 # Without a release, it takes no argument.
-  KAFKA_HOME=$(tests/compatibility/support/kafka/home $release) || exit "$repeatable"
+  if [[ " $* " != *" unbuilt "* ]]; then
+    # shellcheck disable=SC2086 # Without a release, it takes no argument.
+    KAFKA_HOME=$(tests/compatibility/support/kafka/home $release) || exit "$repeatable"
+  fi
   # KAFKA_TIERED: these brokers live for minutes under little load, so the JVM's optimizer would cost more than it saves.
   export KAFKA_HOME KAFKA_TIERED=1 SAMSA=$bin/samsa SAMSA_HOME=$scratch/home
   mkdir "$SAMSA_HOME"
