@@ -85,7 +85,7 @@ QString appliedText(const Plan& plan, const models::changes::Applied& applied, c
     QString text = u'\n' + models::serdes::safeText(outcomeText(plan, applied)) + u'\n';
     if (plan.undo) {
         const QStringList undo = QStringList{u"samsa"_s, u"undo"_s, QString::number(applied.auditRow)} + clusterOptions;
-        text += Text::tr("To take it back: %1").arg(models::operations::shellLine(undo)) + u'\n';
+        text += Text::tr("To undo this, run: %1").arg(models::operations::shellLine(undo)) + u'\n';
     }
     return text;
 }

@@ -14,6 +14,7 @@
 #include "embedded-broker/platform/terminal.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/shell_text.h"
+#include "models/wire/admin_client.h"
 
 #include <QRegularExpression>
 
@@ -58,6 +59,34 @@ models::Result<void> checkEmptyValues(const Syntax& syntax, const Parsed& parsed
                                   .arg(option.displayName()));
     }
     return {};
+}
+
+/// It asks for nothing, because it only serves to explain an error.
+models::workbench::Workbench quietWorkbench() {
+    return models::workbench::Workbench(
+        {.via = u"command line"_s, .vaultPassword = common::vaultPasswordFromFile, .interactive = false});
+}
+
+/// Adds the name of a similar group to an error that says that the only named group does not exist.
+models::Error suggestGroup(models::Error error, const Parsed& parsed) {
+    const QStringList named = parsed.texts("group");
+    if (error.code != models::ErrorCode::NotFound || named.size() != 1 || !error.why.endsWith(u"no such group"))
+        return error;
+    auto workbench = quietWorkbench();
+    const auto groups = [&]() -> models::Result<QList<models::client::GroupListing>> {
+        const auto cluster = TRY(common::openCluster(workbench, parsed.address()));
+        auto context = cluster->context();
+        auto* admin = TRY(context.backend<models::wire::AdminClient>());
+        return admin->groups();
+    }();
+    if (!groups)
+        return error;
+    QStringList names;
+    for (const auto& group : *groups)
+        names << group.id;
+    if (const QString similar = closest(named.first(), names); !similar.isEmpty() && !names.contains(named.first()))
+        error.why += Text::tr("; did you mean %1?").arg(similar);
+    return error;
 }
 
 } // namespace
@@ -109,8 +138,9 @@ int runWords(const Syntax& syntax, const QByteArrayList& words,
     static const QRegularExpression mayNameOtherTopics(u"^(acl|backup|mirror|mask remove)"_s);
     const bool namesClusterTopics = syntax.needsCluster && !syntax.command.contains(mayNameOtherTopics);
     const bool sends = syntax.command == u"produce" || syntax.command.endsWith(u"send");
-    const int code = print(namesClusterTopics ? explainMissingTopic(ended.error(), parsed, sends) : ended.error(),
-                           plan != nullptr && !plan->isHidden ? unappliedJson() : QJsonObject());
+    const auto error =
+        namesClusterTopics ? suggestGroup(explainMissingTopic(ended.error(), parsed, sends), parsed) : ended.error();
+    const int code = print(error, plan != nullptr && !plan->isHidden ? unappliedJson() : QJsonObject());
     if (!syntax.printsLines)
         return code;
     // Where results stream, code 3 means that they were printed and are incomplete.
@@ -124,8 +154,7 @@ models::Error explainMissingTopic(models::Error error, const Parsed& parsed, boo
     if (error.code != models::ErrorCode::NotFound || named.isEmpty() ||
         !error.why.contains(u"topic", Qt::CaseInsensitive))
         return error;
-    models::workbench::Workbench workbench(
-        {.via = u"command line"_s, .vaultPassword = common::vaultPasswordFromFile, .interactive = false});
+    auto workbench = quietWorkbench();
     QStringList clusterOptions;
     const auto metadata = [&]() -> models::Result<models::client::ClusterMetadata> {
         const auto cluster = TRY(common::openCluster(workbench, parsed.address()));
@@ -142,7 +171,7 @@ models::Error explainMissingTopic(models::Error error, const Parsed& parsed, boo
         if (!topics.contains(name) && !name.contains(u'*') && !name.contains(u'?')) {
             const QString similar = closest(name, topics);
             error.what.clear();
-            error.why = Text::tr("there is no topic %1, or this login may not see it").arg(name) +
+            error.why = Text::tr("there is no topic %1, or this login is not allowed to see it").arg(name) +
                         (similar.isEmpty() ? QString() : Text::tr("; did you mean %1?").arg(similar));
             if (isTarget)
                 error.why +=

@@ -26,6 +26,30 @@ QString paragraphOf(const QStringList& sentences) {
     return sentences.isEmpty() ? text : QString(text + u'\n');
 }
 
+/// Indented rows under a heading, below an empty line.
+QString blockOf(const QString& heading, const QList<QStringList>& rows) {
+    return rows.isEmpty() ? QString() : QString(u'\n' + heading + u'\n' + alignedRows(rows, {}, u"  "_s));
+}
+
+/// It leaves out the rows that would only repeat a warning.
+QString affectedText(const models::operations::Plan& plan) {
+    QList<QStringList> rows;
+    for (const auto& each : plan.affected) {
+        const bool isProducers = each.kind == models::operations::Affected::Kind::Producers;
+        if (!plan.warnings.contains(each.effect) && !(isProducers && plan.warnings.contains(each.replaces)))
+            rows.append({safeText(each.name), safeText(each.effect)});
+    }
+    return blockOf(Text::tr("Who is affected:"), rows);
+}
+
+QString assumptionsText(const models::operations::Plan& plan) {
+    QList<QStringList> rows;
+    for (const auto& assumption : plan.assumptions)
+        if (!assumption.statement.isEmpty())
+            rows.append(QStringList{safeText(assumption.statement)});
+    return blockOf(Text::tr("This plan assumes:"), rows);
+}
+
 } // namespace
 
 QString planText(const models::operations::Plan& plan, const models::operations::ClusterInfo& cluster) {
@@ -46,21 +70,16 @@ QString planText(const models::operations::Plan& plan, const models::operations:
         sentences.removeIf([&plan](const QString& sentence) { return plan.headline.contains(sentence); });
         sentences.prepend(plan.headline);
     }
-    for (const auto& each : plan.affected)
-        if (!plan.warnings.contains(each.effect))
-            sentences.append(Text::tr("Affects %1: %2").arg(each.name, each.effect));
-    for (const auto& assumption : plan.assumptions)
-        if (!assumption.statement.isEmpty())
-            sentences.append(Text::tr("Assumes: %1").arg(assumption.statement));
     QStringList warnings;
     for (const auto& warning : plan.warnings)
         warnings.append(Text::tr("Warning: %1").arg(warning));
     for (const auto& loss : plan.losses)
         warnings.append(Text::tr("DATA LOSS: %1").arg(loss));
-    if (warnings.isEmpty())
+    const QString blocks = affectedText(plan) + assumptionsText(plan) + paragraphOf(warnings);
+    if (blocks.isEmpty())
         text += paragraphOf(sentences << plan.undoText);
     else
-        text += paragraphOf(sentences) + paragraphOf(warnings) + paragraphOf({plan.undoText});
+        text += paragraphOf(sentences) + blocks + paragraphOf({plan.undoText});
     if (models::changes::isKubectlCommand(plan.command)) // It is not indented, so that it can be pasted.
         text += u'\n' + Text::tr("To make the change last, run this instead:") + u"\n\n"_s +
                 safeText(plan.command, true) + u"\n\n"_s;

@@ -159,8 +159,9 @@ Result<replay::Order> replayOrderOf(const Parsed& parsed) {
                     u"several topics go to the topics of the same names on another cluster: give --to-cluster or --to, "
                     "and omit --to-topic and --offsets"_s);
     if (!parsed.has("to-original") && !namesTopic && !namesCluster)
-        return fail(ErrorCode::Invalid, u"--to-topic"_s,
-                    u"specify the topic to write to, or send dead letters back with --to-original"_s);
+        return fail(
+            ErrorCode::Invalid, u"--to-topic"_s,
+            u"specify the topic to write to, or send dead letters to their original topics with --to-original"_s);
     if (order.chosen)
         order.ranges = TRY(chosenRanges(parsed));
     order.from = TRY(replay::parseBound(parsed.text("from")));

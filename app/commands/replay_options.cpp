@@ -59,7 +59,7 @@ Syntax replaySyntax() {
                "A client.properties file for the target. Without --to, the default is the source's.");
     syntax.add("--to-original", "Send dead letters back to the topic and partition they failed in, without their error "
                                 "headers. Each original is sent once.");
-    syntax.add("--open", "With --to-original, only dead letters that were not sent back from this computer before.");
+    syntax.add("--open", "With --to-original, only dead letters that have not yet been sent again from this computer.");
     syntax.add("--cause TEXT", "With --to-original, only dead letters with this cause, as samsa topic dead-letters "
                                "lists it. A part of its name is enough.");
 

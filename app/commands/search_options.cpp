@@ -1,6 +1,7 @@
 #include "app/commands/commands.h"
 #include "app/commands/option_groups.h"
 #include "app/search/search_command.h"
+#include "embedded-broker/platform/terminal.h"
 
 namespace app::commands {
 
@@ -15,7 +16,7 @@ void addSearching(Syntax& syntax) {
                "Only messages that meet a condition: value.amount > 990 && headers.source == \"web\"");
     syntax.add("-p,--partition NUMBER,...", "Only these partitions.").alias("--partitions").many();
     addTimes(syntax);
-    syntax.add("--tail NUMBER", "Read only the newest so many messages of the topic, and print them in time order.")
+    syntax.add("--tail NUMBER", "Read only this many of the topic's newest messages, and print them in time order.")
         .excludes("latest");
     syntax.add("--follow", "Keep printing new messages, also of new partitions, until Ctrl+C.")
         .excludes("until,latest,count");
@@ -59,8 +60,8 @@ search::Request searchRequestOf(const Parsed& parsed) {
 Syntax searchSyntax() {
     Syntax syntax{
         .command = u"search"_s,
-        .summary = u"Find messages in a topic and print them as JSON, one object per line. Progress goes to "
-                   "standard error."_s,
+        .summary = u"Find messages in a topic. A terminal shows them as 'samsa consume' does, and a pipe gets one "
+                   "JSON object per line. Progress goes to standard error."_s,
         .examples = {{u"orders"_s, u"--text"_s, u"A-1042"_s},
                      {u"orders"_s, u"--where"_s, u"value.total > 500"_s, u"--from"_s, u"yesterday"_s, u"--count"_s}},
         .printsLines = true};
@@ -74,7 +75,12 @@ models::Result<int> runSearch(const Parsed& parsed) {
                              [&parsed](const char* name) { return parsed.has(name); }))
         return models::fail(models::ErrorCode::Invalid, {},
                             u"say what to find with --text, --regex or --where; 'samsa consume' prints all messages"_s);
-    return search::run(searchRequestOf(parsed));
+    auto request = searchRequestOf(parsed);
+    if (platform::isTerminal(platform::kStandardOutput) && !parsed.json() && !request.decode) {
+        request.format = models::messages::MessageFormat::forPeople();
+        request.decodesBinary = request.acceptsUndecoded = true;
+    }
+    return search::run(request);
 }
 
 } // namespace app::commands

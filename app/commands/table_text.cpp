@@ -36,7 +36,24 @@ QString recordText(const models::PlainTable& table) {
     return alignedRows(rows, {});
 }
 
-QString listText(const models::PlainTable& table) {
+bool fitsOn(const Screen& screen, const QString& text) {
+    return std::ranges::all_of(text.split(u'\n'),
+                               [&screen](const QString& line) { return displayWidth(line) <= screen.columns; });
+}
+
+/// Puts the last word of each heading on a line of its own.
+QList<QStringList> withBrokenHeadings(QList<QStringList> rows) {
+    QStringList firstWords;
+    for (auto& heading : rows.first()) {
+        const qsizetype space = heading.lastIndexOf(u' ');
+        firstWords.append(heading.first(std::max<qsizetype>(0, space)));
+        heading = heading.sliced(space + 1);
+    }
+    rows.prepend(firstWords);
+    return rows;
+}
+
+QString listText(const models::PlainTable& table, const std::optional<Screen>& screen) {
     QList<qsizetype> shown;
     QList<bool> alignRight;
     QList<QStringList> rows(1);
@@ -53,7 +70,11 @@ QString listText(const models::PlainTable& table) {
         for (const qsizetype i : std::as_const(shown))
             cells.append(safeText(row.cells.value(i).text));
     }
-    return alignedRows(rows, alignRight);
+    QString text = alignedRows(rows, alignRight);
+    if (screen && !fitsOn(*screen, text))
+        if (QString narrower = alignedRows(withBrokenHeadings(rows), alignRight); fitsOn(*screen, narrower))
+            return narrower;
+    return text;
 }
 
 QString certaintyText(const Section& section) {
@@ -68,7 +89,7 @@ QString sectionText(const Section& section, const std::optional<Screen>& screen)
     if (screen && !section.plots.isEmpty() && !section.table.rows.isEmpty())
         text = chartText(section, *screen);
     else if (!section.table.rows.isEmpty())
-        text = section.isRecord ? recordText(section.table) : listText(section.table);
+        text = section.isRecord ? recordText(section.table) : listText(section.table, screen);
     else if (!section.certainty.isExact()) // The section's own text would claim that there is nothing.
         text = Text::tr("Nothing was seen.") + u'\n';
     else
@@ -111,7 +132,13 @@ bool isBareText(const models::operations::Section& section) {
 QString answerText(const models::operations::Answer& answer, const std::optional<Screen>& screen) {
     QStringList blocks;
     for (const auto& section : answer.sections) {
-        const bool hasTitle = answer.sections.size() > 1 && !section.title.isEmpty();
+        const bool saysNothing = section.title.isEmpty() && section.table.rows.isEmpty() &&
+                                 section.emptyText.isEmpty() && section.certainty.isExact();
+        if (saysNothing && !blocks.isEmpty())
+            continue;
+        const bool namesItself =
+            section.isRecord && section.table.columns.value(0).title == section.title && !isBareText(section);
+        const bool hasTitle = answer.sections.size() > 1 && !section.title.isEmpty() && !namesItself;
         QString text = hasTitle ? safeText(section.title) + u'\n' : QString();
         if (isBareText(section)) {
             const QString content = safeText(section.table.rows.first().cells.first().text, true);

@@ -47,8 +47,9 @@ models::Result<QMap<QString, Choice>> choicesByTopic(models::operations::Context
     for (const auto& [topic, ofTopic] : options.asKeyValueRange()) {
         if (!topic.isEmpty() &&
             std::ranges::none_of(metadata.topics, [name = topic](const auto& each) { return each.name == name; }))
-            return models::fail(models::ErrorCode::Invalid, {},
-                                QStringLiteral("there is no topic %1, or this login may not see it").arg(topic));
+            return models::fail(
+                models::ErrorCode::Invalid, {},
+                QStringLiteral("there is no topic %1, or this login is not allowed to see it").arg(topic));
         const Choice choice = TRY(choicesOf(ofTopic)).second;
         for (const auto& each : metadata.topics)
             if (topic.isEmpty() || each.name == topic)

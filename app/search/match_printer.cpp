@@ -39,12 +39,17 @@ MatchPrinter::MatchPrinter(const Request& request, const QString& topic, const m
 }
 
 void MatchPrinter::append(std::string& lines, const messages::MessageView& message) {
-    if (!m_request.format)
+    if (!m_request.format) {
+        const std::size_t start = lines.size();
         messages::appendJsonLine(lines, message);
+        if (!hasPrintedBase64 && lines.find(R"(Encoding":"base64")", start) != std::string::npos)
+            hasPrintedBase64 = true;
+    }
     const QString why = m_request.format ? m_request.format->append(lines, message, m_decoding, m_isTerminal)
                                          : messages::appendDecoded(lines, message, m_decoding);
     if (!why.isEmpty()) // A line of JSON has all of the bytes, so nothing is missing unless --decode asks for more.
-        countUndecoded(why, !m_request.format && !m_request.decode && why == messages::kUnknownFormat);
+        countUndecoded(why, m_request.acceptsUndecoded ||
+                                (!m_request.format && !m_request.decode && why == messages::kUnknownFormat));
 }
 
 void MatchPrinter::match(int worker, const wire::ScanBatch& batch, const wire::RawRecord& record) {

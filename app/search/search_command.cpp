@@ -16,6 +16,7 @@
 #include "models/search/trace.h"
 #include "models/sql/topic_source.h"
 
+#include <QDateTime>
 #include <QDeadlineTimer>
 #include <cerrno>
 #include <cstring>
@@ -49,6 +50,19 @@ QString progressLine(const SearchProgress& progress) {
 /// "1 match", "2 matches"
 QString many(qint64 count, const char* one, const char* more) {
     return QStringLiteral("%1 %2").arg(count).arg(QLatin1String(count == 1 ? one : more));
+}
+
+/// "1 match in 1,204 messages, from 14:02:11 to 14:31:40"
+QString summaryForPeople(const SearchProgress& progress) {
+    QString line =
+        u"%1 %2 in %3 %4"_s.arg(format::count(progress.matched), progress.matched == 1 ? u"match"_s : u"matches"_s,
+                                format::count(progress.scanned), progress.scanned == 1 ? u"message"_s : u"messages"_s);
+    if (const qint64 nowMs = QDateTime::currentMSecsSinceEpoch(); progress.oldestMs >= 0)
+        line += u", from %1 to %2"_s.arg(format::clockOrDay(progress.oldestMs, nowMs),
+                                         format::clockOrDay(progress.newestMs, nowMs));
+    if (progress.left > 0)
+        line += u"; up to %1 were not searched"_s.arg(format::count(progress.left));
+    return line;
 }
 
 /// Where a condition is wrong, shown under it.
@@ -150,9 +164,11 @@ public:
         const auto coverage = m_run->coverage();
         const Caveats all = caveats(coverage, progress.matched);
         printOnce(all.lines());
+        if (isTalkative() && platform::isTerminal(platform::kStandardError))
+            printOnce(decodingHints(coverage, progress.matched));
         if (isTalkative())
             printToStderr(u"%1%2: %3"_s.arg(namesTopic ? m_topic + u": "_s : QString(), ending(all.isComplete()),
-                                            progressLine(progress)));
+                                            m_request.format ? summaryForPeople(progress) : progressLine(progress)));
         ++m_totals.searched;
         m_totals.skipped.add(coverage.skipped);
         return all.isComplete() ? kOk : kIncomplete;
@@ -297,6 +313,18 @@ private:
         return all;
     }
 
+    [[nodiscard]] QStringList decodingHints(const models::search::Coverage& coverage, qint64 found) const {
+        QStringList hints;
+        if (m_printer->hasPrintedBase64 && !m_request.decode)
+            hints.append(u"Binary keys and values are printed as base64. To decode them, add --decode."_s);
+        const bool mayHaveMissed = coverage.unchecked.count > 0 || (found == 0 && coverage.skipped.searchedAsBytes > 0);
+        if (mayHaveMissed || coverage.opaque > 0 || coverage.undecoded.count > 0)
+            hints.append(u"To decode such messages, use --schema FILE, --registry URL or --decoder COMMAND."_s);
+        if (coverage.opaque > 0)
+            hints.append(u"To see why decoding failed, add --decode."_s);
+        return hints;
+    }
+
     void printOnce(const QStringList& lines) {
         for (const auto& line : lines)
             if (!m_printed.contains(line)) {
@@ -399,9 +427,9 @@ Result<int> searchTopics(const Request& request, const Pattern& pattern, workben
     }
     const bool advises = !request.quiet && platform::isTerminal(platform::kStandardError) && !totals.over;
     if (advises && request.follow && !searches.empty())
-        printToStderr(u"waiting for new messages; Ctrl+C ends it"_s);
+        printToStderr(u"waiting for new messages; press Ctrl+C to stop"_s);
     else if (advises && !request.reportsProgress && !request.count && totals.matched == 0 && code == kOk)
-        printToStderr(u"there is no such message; --follow waits for new ones"_s);
+        printToStderr(u"no messages were found; --follow waits for new ones"_s);
     if (!searches.empty())
         TRY(followTopics(searches, totals));
     reportAll();

@@ -180,9 +180,9 @@ void warnOfGrant(const GrantRequest& request, const Evaluator& before, bool isSu
     const auto metadata = changes::metadataOf(context);
     if (metadata && changes::topicIn(*metadata, request.topic) == nullptr &&
         topicNameDoubt({.name = request.topic, .principal = {}}).isEmpty())
-        review.warnings.append(
-            Text::tr("There is no topic %1, or this login may not describe it. The ACLs will not let %2 create it.")
-                .arg(shown(request.topic), user));
+        review.warnings.append(Text::tr("There is no topic %1, or this login is not allowed to describe it. The ACLs "
+                                        "will not let %2 create it.")
+                                   .arg(shown(request.topic), user));
 }
 
 } // namespace

@@ -145,15 +145,16 @@ void declareAlterRules(operations::Registry& registry) {
              "A count, a percentage of a disk, the days left of a certificate, the hours of a backup, or a lag in "
              "messages or as a time such as 5min.")});
     settings.append({.name = u"for"_s, .help = Text::tr("How long the problem must last, such as 2min.")});
-    registry.add({.id = u"alert set"_s,
-                  .title = Text::tr("Add or change an alert rule"),
-                  .description = Text::tr("What you leave out stays as it is, or gets its default in a new rule."),
-                  .parameters = settings,
-                  .needs = kAlertNeeds,
-                  .examples = {{u"lag"_s, u"--group"_s, u"billing"_s, u"--limit"_s, u"5min"_s},
-                               {u"disk"_s, u"--limit"_s, u"90"_s, u"--for"_s, u"10min"_s}},
-                  .change = ruleToSet,
-                  .forAssistants = false});
+    registry.add(
+        {.id = u"alert set"_s,
+         .title = Text::tr("Add or change an alert rule"),
+         .description = Text::tr("Options that you leave out keep their values, or get their defaults in a new rule."),
+         .parameters = settings,
+         .needs = kAlertNeeds,
+         .examples = {{u"lag"_s, u"--group"_s, u"billing"_s, u"--limit"_s, u"5min"_s},
+                      {u"disk"_s, u"--limit"_s, u"90"_s, u"--for"_s, u"10min"_s}},
+         .change = ruleToSet,
+         .forAssistants = false});
     registry.add({.id = u"alert add-recommended"_s,
                   .title = Text::tr("Add the recommended alert rules that a cluster lacks"),
                   .needs = kAlertNeeds,

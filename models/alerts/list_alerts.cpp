@@ -82,7 +82,7 @@ Result<operations::Answer> listEvents(const operations::Arguments&, const operat
     return operations::Answer{{{.id = u"events"_s,
                                 .title = Text::tr("Events"),
                                 .table = events,
-                                .emptyText = Text::tr("No event was recorded.")}},
+                                .emptyText = Text::tr("No events were recorded.")}},
                               {Text::tr("Events are recorded only while the window is open.")}};
 }
 

@@ -88,8 +88,8 @@ Result<operations::Plan> SilenceRules::plan(operations::Context& context) const 
                         static_cast<int>(plan.lines.size()));
     plan.target = plan.lines.size() == 1 ? plan.lines.first().what
                                          : Text::tr("%n rule(s)", nullptr, static_cast<int>(plan.lines.size()));
-    plan.consequences = {Text::tr("During a silence, events only go into the history. When it ends, you are notified "
-                                  "of each alert whose status has changed.")};
+    plan.consequences = {Text::tr("During a silence, events are only recorded. When it ends, you are notified of each "
+                                  "alert whose status has changed.")};
     plan.expectation = operations::fingerprint(facts);
     plan.undo = undo;
     plan.undoText = Text::tr("Undo restores the previous silences.");

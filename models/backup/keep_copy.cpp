@@ -379,6 +379,8 @@ void provideCopyOffer(operations::Backends& backends) {
             return;
         const qint64 bytes = bytesOf(context, doomedBy(plan.change)), free = openPlace(copiesFolder())->freeBytes();
         plan.copyNote = copyNote(bytes, free);
+        if (bytes == 0) // There are no messages to bring back.
+            return;
         plan.details.append(
             Text::tr("If you keep a copy of the messages first (--keep-copy), undo can bring them back.") + u' ' +
             spaceSentence(bytes, free));

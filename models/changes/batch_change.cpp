@@ -219,7 +219,7 @@ void addUndo(Plan& batch, const QList<Plan>& plans, const std::shared_ptr<const 
         batch.undo = undo;
     batch.undoIsPartial = permanent.isEmpty() && std::ranges::any_of(plans, &Plan::undoIsPartial);
     if (batch.undoIsPartial && plans.size() > 1)
-        batch.undoText = Text::tr("Undo takes back all steps, but not all of each.") + u' ' +
+        batch.undoText = Text::tr("Undo reverses every step, but some of them only in part.") + u' ' +
                          sentencesOf(plans, [](const Plan& plan) {
                              return plan.undoIsPartial ? QStringList{plan.undoText} : QStringList();
                          }).join(u' ');

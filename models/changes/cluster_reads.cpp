@@ -46,7 +46,7 @@ Result<Certainty> checkTopicVisibility(Context& context) {
     for (const auto& directories : admin->maintenance().logDirectories(metadata.brokers, std::nullopt)) {
         if (!directories && directories.error().code == ErrorCode::NotAuthorized)
             return Certainty::atLeast(
-                Text::tr("this login may not describe the cluster, so topics may be hidden from it"));
+                Text::tr("this login is not allowed to describe the cluster, so topics may be hidden from it"));
         if (!directories) {
             if (directories.error().code != ErrorCode::Unsupported)
                 failure = directories.error();
@@ -80,7 +80,7 @@ Result<Certainty> checkGroupVisibility(Context& context) {
     }
     if (const auto* offsets = topicIn(metadata, u"__consumer_offsets"_s))
         if (std::ranges::any_of(offsets->partitions, [](const auto& partition) { return partition.leader < 0; }))
-            return Certainty::atLeast(Text::tr("some groups have no coordinator that answers"));
+            return Certainty::atLeast(Text::tr("the coordinator of some groups is unavailable"));
     return Certainty();
 }
 
@@ -194,7 +194,7 @@ operations::Assumption assumeMessageCount(const QString& topic, qint64 messages)
     // A topic that is being written to must leave the user time to read the plan.
     const qint64 limit = messages + std::max<qint64>(100, messages / 4);
     return {key, QString::number(messages),
-            Text::tr("%1 does not grow beyond %2 messages meanwhile.").arg(topic, format::count(limit)),
+            Text::tr("%1 does not grow beyond %2 messages in the meantime.").arg(topic, format::count(limit)),
             Text::tr("%1 has grown from %2 to more than %3 messages")
                 .arg(topic, format::count(messages), format::count(limit)),
             limit};

@@ -36,8 +36,8 @@ QString whyNotSendable(const client::Record& record) {
         return {};
     return QCoreApplication::translate(
                "DeadLetters",
-               "The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there "
-               "is nothing to send back. Send the original again instead: %1, partition %2, offset %3.")
+               "The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is "
+               "nothing here to send again. Send the original instead: %1, partition %2, offset %3.")
         .arg(topic->left(250), textOf("__dlq.errors.partition").value_or(QString()).left(20),
              textOf("__dlq.errors.offset").value_or(QString()).left(20));
 }

@@ -61,7 +61,7 @@ Result<NextMessage> readNamedMessage(const SkipMessage& skip, qint64 position, m
     auto stored = TRY(messages::PartitionSample::open(config, skip.partition.topic, skip.partition.partition, false));
     const auto first = TRY(stored.from(position, 1));
     if (first.isEmpty())
-        return fail(ErrorCode::NotFound, what, SkipText::tr("no message waits for the group in %1").arg(name));
+        return fail(ErrorCode::NotFound, what, SkipText::tr("the group has no unread message in %1").arg(name));
     const qint64 firstStored = first.first().offset;
     const auto next = TRY(committed.from(position, 1));
     if (!next.isEmpty() && next.first().offset == skip.offset)
@@ -127,12 +127,13 @@ void explainPassedOffsets(const NextMessage& next, operations::Plan& plan) {
                                           "with read_uncommitted can be stuck on it."));
     if (next.firstStored < next.record.offset)
         plan.warnings.append(
-            SkipText::tr("The aborted messages from offset %1 on are skipped too. A consumer with read_uncommitted, "
-                         "which is Java's default, receives them, and may be stuck on offset %1 instead.")
+            SkipText::tr(
+                "The aborted messages from offset %1 onward are skipped too. A consumer with read_uncommitted, which "
+                "is Java's default, receives them, and may be stuck on offset %1 instead.")
                 .arg(format::count(next.firstStored)));
     else if (next.position < next.record.offset)
         plan.consequences.append(
-            SkipText::tr("The offsets from %1 up to the message hold no committed message, and are passed too.")
+            SkipText::tr("The offsets from %1 up to the message hold no committed message, and are skipped too.")
                 .arg(format::count(next.position)));
     if (!next.hasGroupOffset)
         plan.warnings.append(SkipText::tr("The group has no offset in this partition yet. It will read every later "
@@ -242,25 +243,25 @@ void declareSkipMessage(operations::Registry& registry) {
          .title = SkipText::tr("Skip the message that a group is stuck on"),
          .description = SkipText::tr("Moves the group past the next message of one partition. Its consumers must be "
                                      "stopped. The message stays in its topic."),
-         .parameters = {{.name = u"group"_s,
-                         .help = SkipText::tr("The group."),
-                         .positional = true,
-                         .required = true,
-                         .completion = Parameter::Names::Groups},
-                        topics::topicParameter(SkipText::tr("The topic of the message.")),
-                        {.name = u"partition"_s,
-                         .type = Parameter::Type::Integer,
-                         .help = SkipText::tr("The partition of the message."),
-                         .required = true},
-                        {.name = u"offset"_s,
-                         .help =
-                             SkipText::tr("The offset of the message. Nothing happens unless it is the group's next "
-                                          "one, so a repeated command skips no second message."),
-                         .required = true},
-                        {.name = u"dead-letter-topic"_s,
-                         .help = SkipText::tr("Copy the message to this topic first, so that it can be sent back. A "
-                                              "missing topic is created."),
-                         .completion = Parameter::Names::Topics}},
+         .parameters =
+             {{.name = u"group"_s,
+               .help = SkipText::tr("The group."),
+               .positional = true,
+               .required = true,
+               .completion = Parameter::Names::Groups},
+              topics::topicParameter(SkipText::tr("The topic of the message.")),
+              {.name = u"partition"_s,
+               .type = Parameter::Type::Integer,
+               .help = SkipText::tr("The partition of the message."),
+               .required = true},
+              {.name = u"offset"_s,
+               .help = SkipText::tr("The offset of the message. Nothing happens unless it is the group's next "
+                                    "one, so a repeated command skips no second message."),
+               .required = true},
+              {.name = u"dead-letter-topic"_s,
+               .help = SkipText::tr(
+                   "Copy the message to this topic first, so that it can be sent again. A missing topic is created."),
+               .completion = Parameter::Names::Topics}},
          .examples = {{u"billing"_s, u"orders"_s, u"--partition"_s, u"0"_s, u"--offset"_s, u"12"_s},
                       {u"billing"_s, u"orders"_s, u"--partition"_s, u"0"_s, u"--offset"_s, u"12"_s,
                        u"--dead-letter-topic"_s, u"orders.DLT"_s}},

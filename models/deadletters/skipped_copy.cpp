@@ -194,7 +194,7 @@ Result<void> planSkippedCopy(const SkipMessage& skip, const client::Record& mess
         TRY(admitLetter(skip, message, metadata, context, plan));
         plan.lines.append({CopyText::tr("copy in"), {}, name});
         plan.consequences.prepend(
-            CopyText::tr("The message is copied to %1 first, from where it can be sent back.").arg(name));
+            CopyText::tr("The message is copied to %1 first, so that it can be sent again later.").arg(name));
         if (!isNamedForDeadLetters(name))
             plan.warnings.append(
                 CopyText::tr("%1 is not named like a dead-letter topic, and its consumers will get the copy.")

@@ -113,12 +113,12 @@ bool findFleetingConsumer(Examination& examination, Partitions still) {
     // A short job may be seen in a run that has nothing to do with the partitions which wait.
     if (still.isEmpty() || usualPauseMs(examination) > 0)
         return false;
-    if (Finding* finding = addStuck(examination, still, Text::tr("A consumer joins but gets no further in %1."),
+    if (Finding* finding = addStuck(examination, still, Text::tr("A consumer joins but makes no progress in %1."),
                                     Text::tr("The committed offset has not moved for %1."))) {
         finding->evidence += u' ' + Text::tr("At %1, a consumer joined and left at once without committing. Samsa sees "
                                              "only some of these brief attempts.")
                                         .arg(momentText(glimpseMs, history.nowMs));
-        finding->next.text = Text::tr("Look in the consumer's log for why it exits.");
+        finding->next.text = Text::tr("Check the consumer's log to see why it exits.");
     }
     return true;
 }
@@ -180,9 +180,9 @@ bool findCrashLoop(Examination& examination) {
         finding->evidence += u' ' + Text::tr("None is running at the moment.");
     finding->figures.insert(u"departures"_s, failures.departures);
     const bool crashes = failures.attempts > 0 && failures.longestLifeMs <= kCrashLifeMaxMs;
-    finding->next.text = crashes ? Text::tr("Look in the consumer's log for why it exits.")
-                                 : Text::tr("Look in the consumer's log for work that takes longer than "
-                                            "max.poll.interval.ms.");
+    finding->next.text =
+        crashes ? Text::tr("Check the consumer's log to see why it exits.")
+                : Text::tr("Check the consumer's log for work that takes longer than max.poll.interval.ms.");
     finding->crashesAtMessage =
         crashes && failures.attempts > 1 && stuck.size() == 1 && isOnlySuspect(history, first, failures);
     if (finding->crashesAtMessage) {

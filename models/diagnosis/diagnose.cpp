@@ -109,26 +109,25 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
         std::ranges::find_if(readers, [&](const Reader& each) { return each.partitions.contains(&first); });
     const Reader reader = owner == readers.end() ? Reader() : *owner;
     const QString names = Examination::namesOf(partitions);
-    const NextStep wait =
-        history.nowMs - std::max(watchedFromMs(history), first.ownerSinceMs) < 170'000
-            ? NextStep{.text = Text::tr("Keep watching."),
-                       .command = {u"group"_s, u"diagnose"_s, history.group, u"--watch"_s, u"3m"_s}}
-            : NextStep{.text = Text::tr("Watching has not settled it. The members' logs show what they are doing.")};
-    const NextStep relax{.text = Text::tr("This is no emergency.")};
+    const NextStep wait = history.nowMs - std::max(watchedFromMs(history), first.ownerSinceMs) < 170'000
+                              ? NextStep{.text = Text::tr("Keep watching."),
+                                         .command = {u"group"_s, u"diagnose"_s, history.group, u"--watch"_s, u"3m"_s}}
+                              : NextStep{.text = Text::tr("The cause is still unclear. Check the members' logs.")};
+    const NextStep relax{.text = Text::tr("This is not urgent.")};
     const QString watching = Text::tr("Samsa is still watching this group.");
     switch (remainder) {
     case Remainder::Unseen:
         return {Cause::Unknown, Text::tr("The lag of %1 is not known.").arg(names), history.problem};
     case Remainder::Uncommitted:
         return {Cause::Unknown, Text::tr("Nothing is committed in %1.").arg(names),
-                Text::tr("Samsa sees reading only by commits. The consumers may have started at the end, or keep their "
-                         "positions elsewhere.")};
+                Text::tr("Samsa sees progress only through commits. The consumers may have started at the end, or may "
+                         "store their offsets elsewhere.")};
     case Remainder::Silent: {
         QString evidence = Text::tr("Nothing has been committed in %1 for %2.")
                                .arg(client::partitionName(first.partition), spanText(stillMs(history, first)));
         if (reader.member == nullptr && !history.isShare)
-            evidence +=
-                u' ' + Text::tr("No member has it, but a consumer may be restarting, or may commit without joining.");
+            evidence += u' ' + Text::tr("It is not assigned to any member, but a consumer may be restarting, or may "
+                                        "commit without joining.");
         else if (!history.isShare)
             evidence +=
                 u' ' + Text::tr("Its member may be stuck, may be busy with other partitions, or may commit rarely.");
@@ -152,15 +151,15 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
     }
     case Remainder::Rising:
         return {Cause::Unknown,
-                Text::tr("More messages arrive than the group reads at the moment."),
-                Text::tr("%1 reads %2, while %3 are written. It kept up before, so this may be a wave that passes.")
+                Text::tr("At the moment, messages arrive faster than the group reads them."),
+                Text::tr("%1 reads %2, while producers write %3. It kept up before, so this may be a passing wave.")
                     .arg(reader.name, format::rate(reader.read), format::rate(reader.written)),
                 {{u"readPerSecond"_s, reader.read}, {u"writtenPerSecond"_s, reader.written}},
                 {.text = Text::tr("Keep watching.")},
                 reader.fellBehindMs};
     case Remainder::InWaves:
         return {Cause::Harmless,
-                Text::tr("The lag comes in waves, and the group works them off."),
+                Text::tr("The lag comes in waves, and the group catches up between them."),
                 Text::tr("%1 has caught up after waves of about this size before.").arg(reader.name),
                 {{u"reason"_s, u"waves"_s}},
                 relax};
@@ -174,7 +173,7 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
     case Remainder::FillsBatch:
         return {
             Cause::Harmless,
-            Text::tr("The group only looks behind, because it commits whole batches."),
+            Text::tr("The group only appears to be behind, because it commits in large batches."),
             Text::tr("It commits a partition after every %1 messages, as a sink connector does when a file is full.")
                 .arg(format::count(reader.batch)),
             {{u"reason"_s, u"commits-batches"_s}, {u"batch"_s, reader.batch}},
@@ -182,7 +181,7 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
     case Remainder::Steady:
         return {
             Cause::Unknown,
-            Text::tr("The lag of %1 neither grows nor falls.").arg(names),
+            Text::tr("The lag of %1 is neither growing nor shrinking.").arg(names),
             Text::tr("%1 reads %2, as fast as messages arrive. It may be at its limit, or delay messages on purpose.")
                 .arg(reader.name, format::rate(reader.read)),
             {{u"readPerSecond"_s, reader.read}},
@@ -198,7 +197,7 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
         break;
     case Remainder::Reset:
         return {Cause::Harmless,
-                Text::tr("The group's offsets were reset, so it reads messages again."),
+                Text::tr("The group's offsets were reset, so it is reading messages again."),
                 Text::tr("At %1, the offset of %2 went back by %3.")
                     .arg(momentText(first.resetMs, history.nowMs), client::partitionName(first.partition),
                          format::count(first.resetBy)),
@@ -211,11 +210,11 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
         const QString pending =
             untouched.isEmpty()
                 ? QString()
-                : u' ' + Text::tr("It has not got to %1 yet, and Samsa cannot tell whether it will get through there.")
+                : u' ' + Text::tr("It has not reached %1 yet, so Samsa cannot tell whether it will get stuck there.")
                              .arg(Examination::namesOf(untouched));
         return {Cause::Harmless,
                 Text::tr("The group is catching up."),
-                Text::tr("%1 holds %2 of the lag. It reads %3, while %4 are written.")
+                Text::tr("%1 holds %2 of the lag. It reads %3, while producers write %4.")
                         .arg(reader.name, format::percent(examination.shareOf(examination.reported(reader.partitions))),
                              format::rate(reader.read), format::rate(reader.written)) +
                     pending,
@@ -226,7 +225,7 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
     }
     case Remainder::CommitsRarely:
         return {Cause::Harmless,
-                Text::tr("The group only looks behind, because it commits rarely."),
+                Text::tr("The group only appears to be behind, because it commits rarely."),
                 Text::tr("Its commits are about %1 apart, and at the last one it had read everything.")
                     .arg(roundSpanText(reader.usualWaitMs)),
                 {{u"reason"_s, u"commits-rarely"_s}, {u"intervalMs"_s, reader.usualWaitMs}},
@@ -234,8 +233,8 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
     }
     return {Cause::Unknown,
             watching,
-            Text::tr("After %1, it is not yet clear whether the lag of %2 grows or falls. That takes at least 30 s and "
-                     "three commits.")
+            Text::tr("After %1, it is not yet clear whether the lag of %2 is growing or shrinking. That takes at least "
+                     "30 s and three commits.")
                 .arg(spanText(history.nowMs - reader.behindSinceMs), names),
             {},
             wait};
@@ -265,7 +264,7 @@ void conclude(Examination& examination, const QList<Reader>& readers) {
     // Good news needs the whole picture.
     if (!history.problem.isEmpty() || history.fromMs == 0)
         examination.findings = {
-            {Cause::Unknown, Text::tr("Samsa cannot tell whether this group keeps up."),
+            {Cause::Unknown, Text::tr("Samsa cannot tell whether this group is keeping up."),
              history.problem.isEmpty() ? Text::tr("It has not seen the group yet.") : history.problem}};
     if (!examination.findings.isEmpty())
         return;
@@ -275,8 +274,8 @@ void conclude(Examination& examination, const QList<Reader>& readers) {
     else if (lagOf(reported) == 0)
         examination.findings = {{Cause::None, Text::tr("The group has read everything.")}};
     else
-        examination.findings = {
-            {Cause::None, Text::tr("The group keeps up."), Text::tr("The unread messages have only just arrived.")}};
+        examination.findings = {{Cause::None, Text::tr("The group is keeping up."),
+                                 Text::tr("The unread messages have only just arrived.")}};
 }
 
 QList<MemberLag> lagByMember(const Examination& examination) {

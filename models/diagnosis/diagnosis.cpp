@@ -22,7 +22,7 @@ struct CauseWords {
 constexpr std::array<CauseWords, 14> kCauseWords{{
     {"none", QT_TRANSLATE_NOOP("Diagnosis", "keeping up")},
     {"unknown", QT_TRANSLATE_NOOP("Diagnosis", "not known yet")},
-    {"harmless", QT_TRANSLATE_NOOP("Diagnosis", "no emergency")},
+    {"harmless", QT_TRANSLATE_NOOP("Diagnosis", "not urgent")},
     {"no-members", QT_TRANSLATE_NOOP("Diagnosis", "not being read")},
     {"stuck", QT_TRANSLATE_NOOP("Diagnosis", "stalled")},
     {"slow-member", QT_TRANSLATE_NOOP("Diagnosis", "slow member")},

@@ -160,7 +160,7 @@ Estimate forecastCatchUp(const Examination& examination, const QList<Reader>& re
         estimate.text = estimate.latestMs < 0
                             ? Text::tr("in %1 or more").arg(roundSpanText(estimate.earliestMs))
                             : Text::tr("in about %1").arg(roundSpanText((estimate.earliestMs + estimate.latestMs) / 2));
-        estimate.detail = Text::tr("at the present rates");
+        estimate.detail = Text::tr("at the current rates");
     }
     return estimate;
 }
@@ -191,9 +191,9 @@ Estimate forecastExpiry(const Examination& examination, const QList<Reader>& rea
         }
     }
     if (first != nullptr && earliestMs == 0)
-        return {
-            Estimate::Kind::Within, 0, -1, Text::tr("At any moment"),
-            Text::tr("Unread messages of %1 are beyond its retention.").arg(client::partitionName(first->partition))};
+        return {Estimate::Kind::Within, 0, -1, Text::tr("At any moment"),
+                Text::tr("Unread messages in %1 are past the retention limit.")
+                    .arg(client::partitionName(first->partition))};
     if (isUnknown)
         return unknownEstimate({});
     if (const auto forgetting = forecastForgetting(examination);
@@ -209,7 +209,7 @@ Estimate forecastExpiry(const Examination& examination, const QList<Reader>& rea
                 .text = isKeptForever(reported) ? Text::tr("Never") : Text::tr("Not at this rate")};
     // Kafka deletes whole segments, some time after their last message has expired.
     return {Estimate::Kind::Within, earliestMs, -1, Text::tr("in about %1").arg(roundSpanText(earliestMs)),
-            Text::tr("at the earliest, in %1, if the rates stay").arg(client::partitionName(first->partition))};
+            Text::tr("at the earliest, in %1, at the current rates").arg(client::partitionName(first->partition))};
 }
 
 } // namespace models::diagnosis

@@ -92,11 +92,10 @@ void findExpired(Examination& examination) {
     examination.add(
         {.cause = Cause::Expired,
          .sentence = sentence,
-         .evidence =
-             jumps.isEmpty()
-                 ? Text::tr("In %1, the committed offset lies before the oldest message that is left.").arg(names)
-                 : Text::tr("The group has jumped over deleted messages in %1, most recently at %2.")
-                       .arg(names, momentText(jumps.first().timeMs, history.nowMs)),
+         .evidence = jumps.isEmpty()
+                         ? Text::tr("In %1, the committed offset is before the oldest remaining message.").arg(names)
+                         : Text::tr("The group has jumped over deleted messages in %1, most recently at %2.")
+                               .arg(names, momentText(jumps.first().timeMs, history.nowMs)),
          .figures = {{u"lost"_s, lost}},
          .next = retentionStep(affected.first()->partition.topic),
          .sinceMs = jumps.isEmpty() ? 0 : jumps.last().timeMs},

@@ -25,7 +25,7 @@ Finding unavailableFinding(const QString& sentence, const QString& evidence, int
             .evidence = evidence,
             .figures = {{u"broker"_s, broker}},
             .next = {NextStep::Kind::Broker,
-                     Text::tr("Check the brokers. The group continues by itself afterwards."),
+                     Text::tr("Check the brokers. The group resumes by itself once they are back."),
                      {u"broker"_s, u"health"_s}},
             .sinceMs = sinceMs,
             .broker = broker};
@@ -98,11 +98,12 @@ qint64 recurrenceMs(QList<qint64> timesMs, qsizetype countMin, qint64 nowMs) {
 
 std::optional<Finding> churnOf(const Examination& examination) {
     const History& history = examination.history;
-    Finding finding{.cause = Cause::Rebalancing,
-                    .next = {NextStep::Kind::Member,
-                             Text::tr("Look in the members' logs for crashes, and for work that takes longer than "
-                                      "max.poll.interval.ms."),
-                             {u"group"_s, u"describe"_s, history.group}}};
+    Finding finding{
+        .cause = Cause::Rebalancing,
+        .next = {
+            NextStep::Kind::Member,
+            Text::tr("Check the members' logs for crashes, and for work that takes longer than max.poll.interval.ms."),
+            {u"group"_s, u"describe"_s, history.group}}};
     QList<qint64> timesMs;
     QStringList names;
     for (const auto* member : shortLivedReplacements(history)) {
@@ -141,7 +142,7 @@ std::optional<Finding> churnOf(const Examination& examination) {
     const qint64 lastedMs = history.nowMs - history.rebalancingSinceMs;
     if (history.rebalancingSinceMs == 0 || lastedMs < kLongRebalanceMs)
         return std::nullopt;
-    finding.sentence = Text::tr("The group does not finish rebalancing.");
+    finding.sentence = Text::tr("The group is stuck in a rebalance.");
     finding.evidence =
         Text::tr("It has been rebalancing for at least %1. A rebalance waits until every member has polled again.")
             .arg(spanText(lastedMs));
@@ -212,11 +213,11 @@ void findUnavailable(Examination& examination) {
     const QString sentence = brokers.size() == 1
                                  ? Text::tr("The group cannot read %1, because broker %2 is unavailable.")
                                  : Text::tr("The group cannot read %1, because brokers %2 are unavailable.");
+    const QString evidence = brokers.size() == 1 ? Text::tr("The leader has not responded for at least %1.")
+                                                 : Text::tr("The leaders have not responded for at least %1.");
     examination.add(unavailableFinding(sentence.arg(Examination::namesOf(down), someNames(brokers)),
-                                       Text::tr("For at least %1, no leader has answered for %Ln partition(s).",
-                                                nullptr, plural(down.size()))
-                                           .arg(spanText(history.nowMs - sinceMs)),
-                                       down.first()->log.leader.broker, sinceMs),
+                                       evidence.arg(spanText(history.nowMs - sinceMs)), down.first()->log.leader.broker,
+                                       sinceMs),
                     down);
 }
 
@@ -238,7 +239,7 @@ void findOpenTransactions(Examination& examination) {
     const auto open = first.log.transaction.offset == first.transactionAt ? first.log.transaction : OpenTransaction();
     Finding finding{
         .cause = Cause::OpenTransaction,
-        .sentence = Text::tr("An open transaction holds the group back in %1.").arg(Examination::namesOf(held)),
+        .sentence = Text::tr("An open transaction is blocking the group in %1.").arg(Examination::namesOf(held)),
         .evidence = Text::tr("It begins at offset %1 of %2, and read_committed consumers cannot get past it.")
                         .arg(format::count(first.transactionAt), name),
         .figures = {{u"startOffset"_s, first.transactionAt}},
@@ -248,7 +249,7 @@ void findOpenTransactions(Examination& examination) {
         .sinceMs = sinceMs,
         .transactionalId = open.id};
     if (open.hanging) {
-        finding.evidence += u' ' + Text::tr("Its coordinator does not know it, so it will never end by itself.");
+        finding.evidence += u' ' + Text::tr("Its coordinator has no record of it, so it will never end by itself.");
         finding.next.text = Text::tr("Abort the hanging transaction.");
         finding.next.command = {
             u"transaction"_s, u"abort"_s, u"--partition"_s, name, u"--start-offset"_s, QString::number(open.offset)};
@@ -281,7 +282,7 @@ void findRebalancing(Examination& examination) {
              Text::tr("The group runs from time to time, and catches up when it does."),
              Text::tr("A member joins about every %1, reads what is waiting, and leaves.").arg(spanText(intervalMs)),
              {{u"reason"_s, u"periodic"_s}, {u"intervalMs"_s, intervalMs}},
-             {.text = Text::tr("If it is meant to keep running, look in its log for why it exits.")}},
+             {.text = Text::tr("If it is meant to keep running, check its log to see why it exits.")}},
             examination.explain(examination.unexplained(), Cause::Harmless, Text::tr("read periodically")));
         return;
     }
@@ -365,20 +366,19 @@ void findMissingMembers(Examination& examination) {
     Finding finding{.cause = Cause::NoMembers,
                     .sentence = Text::tr("No consumer of this group is running."),
                     .evidence = departureText(examination) + u' ' +
-                                Text::tr("A consumer that fails as soon as it joins can look the same."),
+                                Text::tr("A consumer that crashes as soon as it joins would look the same."),
                     .figures = {{u"lag"_s, lag}},
-                    .next = {.text = Text::tr("Start its consumers, or look in their logs if they have been started. "
-                                              "If nobody needs the group any more, delete it."),
+                    .next = {.text = Text::tr("Start its consumers, or check their logs if they should be running."),
                              .command = {u"group"_s, u"describe"_s, history.group}},
                     .sinceMs = sinceMs};
     if (!isEmpty) {
         finding.sentence = Text::tr("No member reads %1.").arg(Examination::namesOf(unowned));
         finding.evidence = Text::tr("The group has %Ln member(s), but none has that assignment.", nullptr,
                                     plural(history.members.size()));
-        finding.next.text = Text::tr("Check what the members subscribe to. If they no longer need the topic, these "
-                                     "offsets are only left over.");
+        finding.next.text = Text::tr(
+            "Check what the members subscribe to. If they no longer need the topic, these offsets are just leftovers.");
     } else if (commitsWithoutMember || !history.hasProtocol) {
-        finding.sentence = Text::tr("Nothing commits for this group.");
+        finding.sentence = Text::tr("No consumer is committing offsets for this group.");
         finding.evidence = Text::tr("It has no members, and no offset has moved for %1. Consumers that pick their own "
                                     "partitions and commit less often than that would look the same.")
                                .arg(spanText(uncommittedMs(history, *unowned.first())));
@@ -390,7 +390,7 @@ void findMissingMembers(Examination& examination) {
         finding.evidence += u' ' + Text::tr("It usually pauses for about %1.").arg(roundSpanText(pauseMs));
         finding.next.text = Text::tr("Check the job's schedule and its log.");
     } else if (isEmpty && !history.departed.isEmpty()) {
-        finding.next.text = Text::tr("Start its consumers, or look in their logs if they have been started.");
+        finding.next.text = Text::tr("Start its consumers, or check their logs if they should be running.");
     }
     examination.add(finding, unowned);
 }

@@ -113,11 +113,11 @@ bool findRhythm(Examination& examination) {
     if (!shown.isEmpty() && examination.findings.isEmpty())
         examination.add({Cause::Harmless,
                          isJob ? Text::tr("The group runs from time to time, and catches up when it does.")
-                               : Text::tr("The group only looks behind, because it commits rarely."),
+                               : Text::tr("The group only appears to be behind, because it commits rarely."),
                          Text::tr("Its offsets advance about every %1, most recently at %2.")
                              .arg(roundSpanText(intervalMs), momentText(last.toMs, history.nowMs)),
                          {{u"reason"_s, isJob ? u"periodic"_s : u"commits-rarely"_s}, {u"intervalMs"_s, intervalMs}},
-                         {.text = Text::tr("This is no emergency.")}},
+                         {.text = Text::tr("This is not urgent.")}},
                         shown);
     return true;
 }

@@ -150,8 +150,10 @@ Finding* addStuck(Examination& examination, const Partitions& partitions, const 
 void addWaiting(Examination& examination, const Partitions& partitions, const QString& sentence,
                 const QString& evidence) {
     if (Finding* finding = addStuck(examination, partitions, sentence, evidence))
-        finding->evidence += u' ' + Text::tr("The consumer may be waiting for something else, such as a database, or "
-                                             "may block on a message.");
+        finding->evidence +=
+            u' ' +
+            Text::tr(
+                "The consumer may be waiting for something else, such as a database, or may be blocked on a message.");
 }
 
 void findStuckPartitions(Examination& examination, const QList<Reader>& readers) {
@@ -186,7 +188,7 @@ void findStuckPartitions(Examination& examination, const QList<Reader>& readers)
     else if (!starved.isEmpty())
         addWaiting(examination, starved, Text::tr("The group may be stuck in %1."),
                    Text::tr("The offset has not moved for %1. The same member is still working through other "
-                            "partitions, which may also be the reason."));
+                            "partitions, which could explain it."));
     if (const Partitions shown = examination.reported(passedOver);
         !shown.isEmpty() && std::ranges::all_of(shown, [&](const auto* each) { return quiet.contains(each); }))
         examination.add({.cause = Cause::Harmless,
@@ -200,18 +202,17 @@ void findStuckPartitions(Examination& examination, const QList<Reader>& readers)
     if (circling.isEmpty())
         return;
     const PartitionHistory& first = *circling.first();
-    examination.add({.cause = Cause::Stuck,
-                     .sentence = Text::tr("The group keeps going back to messages that it has read in %1.")
-                                     .arg(Examination::namesOf(circling)),
-                     .evidence = Text::tr("Its committed offset has gone back %Ln time(s), most recently by %1.",
-                                          nullptr, first.resets)
-                                     .arg(format::count(first.resetBy)),
-                     .figures = {{u"resets"_s, first.resets}, {u"resetBy"_s, first.resetBy}},
-                     .next = {NextStep::Kind::Member,
-                              Text::tr("Look in the member's log for the failure that makes it seek back.")},
-                     .offset = first.position,
-                     .memberId = first.memberId},
-                    circling);
+    examination.add(
+        {.cause = Cause::Stuck,
+         .sentence = Text::tr("The group keeps rereading the same messages in %1.").arg(Examination::namesOf(circling)),
+         .evidence =
+             Text::tr("Its committed offset has gone back %Ln time(s), most recently by %1.", nullptr, first.resets)
+                 .arg(format::count(first.resetBy)),
+         .figures = {{u"resets"_s, first.resets}, {u"resetBy"_s, first.resetBy}},
+         .next = {NextStep::Kind::Member, Text::tr("Check the member's log for the failure that makes it seek back.")},
+         .offset = first.position,
+         .memberId = first.memberId},
+        circling);
 }
 
 qint64 stuckAfterMs(const Reader& reader, const QList<Reader>& readers) {
@@ -273,7 +274,7 @@ void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
     const bool isWholeGroup = silent.size() > 1 && silent.size() == readers.size();
     const bool isStatic = !silent.isEmpty() && !silent.first()->member->instanceId.isEmpty();
     if (isWholeGroup)
-        addWaiting(examination, stuck, Text::tr("All members are stuck, in %1."),
+        addWaiting(examination, stuck, Text::tr("All members are stuck in %1."),
                    Text::tr("None has committed for %1."));
     else if (!stuck.isEmpty())
         addWaiting(examination, stuck,
@@ -309,7 +310,7 @@ void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
         other.sentence = Text::tr("The group may also commit less often than every %1.").arg(spanText(lastedMs));
         other.evidence = Text::tr("Samsa has not yet seen how often this group commits.");
     }
-    other.next.text = Text::tr("Keep watching. A commit would settle it.");
+    other.next.text = Text::tr("Keep watching to see whether it commits.");
     examination.add(other, examination.reported(stuck));
 }
 

@@ -105,10 +105,10 @@ Finding byteQuotaFinding(const FetchQuota& quota, int broker, const Fetching& fe
                               .arg(quota.entity, format::byteRate(quota.bytesPerSecond));
     const QString load =
         fetching.isMeasured
-            ? Text::tr("The consumers read about %1 from broker %2, where %3 are written.")
+            ? Text::tr("The consumers read about %1 from broker %2, while producers write %3 to it.")
                   .arg(format::byteRate(measured), QString::number(broker), format::byteRate(fetching.neededPerSecond))
-            : Text::tr("On broker %1, %2 are waiting and %3 are written. The consumers have committed too rarely to "
-                       "measure their rate, as happens in the long pauses of throttling.")
+            : Text::tr("Broker %1 holds %2 of unread messages, and producers write %3 to it. The consumers commit too "
+                       "rarely for Samsa to measure their rate, which is typical of throttling.")
                   .arg(QString::number(broker), format::bytes(static_cast<qint64>(fetching.backlog)),
                        format::byteRate(fetching.neededPerSecond));
     Finding finding = quotaFinding(quota, limit + u' ' + load);

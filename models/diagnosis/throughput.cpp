@@ -172,7 +172,7 @@ void addSlowMembers(Examination& examination, Readers slow, const QList<Reader>&
                                      : Text::tr("%1 are slower than the other members."))
                        .arg(someNames(names)) +
                    u' ' + shareText(examination, slow);
-    QString evidence = Text::tr("%1 on %2 reads %3, while %4 are written to its partitions.")
+    QString evidence = Text::tr("%1 on %2 reads %3, while producers write %4 to its partitions.")
                            .arg(worst.name, worst.member->host, format::rate(worst.read), format::rate(worst.written));
     evidence += u' ' + (peersRead > 0 ? Text::tr("Other members read %1 each.").arg(format::rate(peersRead))
                                       : Text::tr("The others have less to read, so their speed is not known."));
@@ -217,13 +217,14 @@ void addHotPartitions(Examination& examination, const Readers& owners, const QLi
         .sentence = (hotCount == 1 ? Text::tr("%1 gets far more messages than the topic's other partitions.")
                                    : Text::tr("%1 get far more messages than the other partitions."))
                         .arg(names),
-        .evidence = Text::tr("The hot partition gets %1 and a usual one %2. Its member %3 reads %4 in all.")
+        .evidence = Text::tr("The hot partition gets %1, and a typical one gets %2. Its member, %3, reads %4 in total.")
                         .arg(format::rate(first.rate), format::rate(first.usual), owner.name, format::rate(owner.read)),
         .figures = {{u"writtenPerSecond"_s, first.rate},
                     {u"othersWrittenPerSecond"_s, first.usual},
                     {u"readPerSecond"_s, owner.read}},
         .next = {NextStep::Kind::Keys,
-                 Text::tr("See which keys fill the partition, and spread them. Members cannot share one partition."),
+                 Text::tr("Find the keys that fill the partition, and spread them out. More members would not help, "
+                          "because only one can read a partition."),
                  {u"topic"_s, u"describe"_s, first.partition->partition.topic}},
         .sinceMs = sinceMs,
         .memberId = first.partition->memberId};
@@ -311,7 +312,7 @@ void addSurge(Examination& examination, const Readers& behind, const QList<Reade
     Finding finding{.cause = Cause::Surge,
                     .sentence = Text::tr("Producers write %1 times as much as before.")
                                     .arg(QLocale().toString(surge.now / surge.before, 'f', 1)),
-                    .evidence = Text::tr("Since about %1 they write %2, after %3 in the %4 before.")
+                    .evidence = Text::tr("Since about %1, they have been writing %2, up from %3 in the previous %4.")
                                     .arg(momentText(surge.sinceMs, examination.history.nowMs), format::rate(surge.now),
                                          format::rate(surge.before), spanText(surge.baselineMs)),
                     .figures = {{u"writtenPerSecond"_s, surge.now},
@@ -338,18 +339,19 @@ void addTooSlow(Examination& examination, const Readers& behind, bool othersKeep
     for (const auto* each : behind)
         names.append(each->name);
     const double read = sumOf(behind, &Reader::read), written = sumOf(behind, &Reader::written);
-    Finding finding{.cause = Cause::TooSlow,
-                    .sentence = othersKeepUp ? Text::tr("%1 can't keep up.").arg(someNames(names)) + u' ' +
-                                                   shareText(examination, behind)
-                                             : Text::tr("The group reads more slowly than messages arrive."),
-                    .evidence = (othersKeepUp ? Text::tr("In those partitions, %1 are written and %2 are read.")
-                                              : Text::tr("Producers write %1, and all members together read %2."))
-                                    .arg(format::rate(written), format::rate(read)),
-                    .figures = {{u"writtenPerSecond"_s, written}, {u"readPerSecond"_s, read}},
-                    .sinceMs = sinceMs};
+    Finding finding{
+        .cause = Cause::TooSlow,
+        .sentence = othersKeepUp
+                        ? Text::tr("%1 can't keep up.").arg(someNames(names)) + u' ' + shareText(examination, behind)
+                        : Text::tr("The group reads more slowly than messages arrive."),
+        .evidence = (othersKeepUp ? Text::tr("In those partitions, producers write %1 and consumers read %2.")
+                                  : Text::tr("Producers write %1, and all members together read %2."))
+                        .arg(format::rate(written), format::rate(read)),
+        .figures = {{u"writtenPerSecond"_s, written}, {u"readPerSecond"_s, read}},
+        .sinceMs = sinceMs};
     if (const double earlier = earlierReadRate(partitionsOf(behind), sinceMs); earlier > 1.3 * read) {
         finding.evidence +=
-            u' ' + Text::tr("They read %1 before, so something has slowed them down.").arg(format::rate(earlier));
+            u' ' + Text::tr("They used to read %1, so something has slowed them down.").arg(format::rate(earlier));
         finding.figures.insert(u"earlierReadPerSecond"_s, earlier);
     }
     if (!examination.history.quotasAreKnown)

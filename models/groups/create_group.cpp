@@ -121,7 +121,7 @@ Result<operations::Plan> CreateGroup::plan(operations::Context& context) const {
             Text::tr("On this %1 plan, every group's name begins with “%2”. Clients use the whole name.")
                 .arg(rules.provider, rules.prefix));
     plan.consequences.append(decided.offsets.isEmpty() ? Text::tr("Consumers can join it.")
-                                                       : Text::tr("Its consumers begin at these offsets."));
+                                                       : Text::tr("Its consumers will start at these offsets."));
     assumeSameTopics(TRY(changes::metadataOf(context)), decided.offsets, plan);
     plan.expectation = operations::fingerprint({u"no-group"_s, decided.group});
     plan.undo = DeleteGroup{decided.group};
@@ -163,7 +163,7 @@ void declareCreateGroup(operations::Registry& registry) {
                         .required = true,
                         .label = Text::tr("Name")},
                        {.name = u"topic"_s,
-                        .help = Text::tr("The group starts at the present end of this topic."),
+                        .help = Text::tr("The group starts at the current end of this topic."),
                         .repeated = true,
                         .completion = operations::Parameter::Names::Topics,
                         .label = Text::tr("Topics")}},

@@ -58,7 +58,7 @@ Result<operations::Plan> DeleteGroup::plan(operations::Context& context) const {
     plan.title = Text::tr("Delete group %1").arg(group);
     plan.action = Text::tr("Delete group");
     plan.doneText = Text::tr("Deleted group %1").arg(group);
-    plan.headline = Text::tr("The group %1 will be deleted, and lose its position in every topic.").arg(group);
+    plan.headline = Text::tr("The group %1 will be deleted, along with its offsets in every topic.").arg(group);
     plan.headlineOfMany = [](int count) {
         return Text::tr("%n group(s) will be deleted, and lose their positions.", nullptr, count);
     };
@@ -79,9 +79,9 @@ Result<operations::Plan> DeleteGroup::plan(operations::Context& context) const {
             back.targets.append(offset);
     }
     plan.expectation = operations::fingerprint(facts);
-    plan.losses.append(share ? Text::tr("Deletes its start offsets, acknowledgements and delivery counts.")
-                             : Text::tr("Deletes its committed offsets."));
-    plan.consequences.append(Text::tr("Consumers that restart in this group begin as set by %1.")
+    plan.losses.append(share ? Text::tr("Its start offsets, acknowledgements and delivery counts will be deleted.")
+                             : Text::tr("Its committed offsets will be deleted."));
+    plan.consequences.append(Text::tr("If consumers join this group again, %1 decides where they start.")
                                  .arg(share ? u"share.auto.offset.reset"_s : u"auto.offset.reset"_s));
     if (!share)
         warnIfStillCommitting(context, group, plan);

@@ -98,8 +98,7 @@ QString lagNote(const session::Group& group) {
 }
 
 QString trendNote() {
-    return Text::tr("One look cannot tell whether a lag is growing or a consumer is stalled. `samsa group diagnose` "
-                    "watches a group over time.");
+    return Text::tr("To find out whether the lag is growing or a consumer is stalled, run `samsa group diagnose`.");
 }
 
 /// Adds the groups that were created at the provider, but that Kafka does not know yet.
@@ -128,7 +127,7 @@ Result<operations::Answer> listGroups(const operations::Arguments& arguments, op
     auto* observer = TRY(context.backend<session::Observer>());
     const auto seen = TRY(observer->observeGroups());
     operations::Section section{u"groups"_s, Text::tr("Groups"), {groupColumns()}, seen.groups->completeness};
-    section.emptyText = Text::tr("No group was found.");
+    section.emptyText = Text::tr("No groups were found.");
     QStringList notes;
     bool anyLag = false;
     for (const auto& group : seen.groups->groups) {

@@ -29,7 +29,7 @@ Certainty assumeVisibility(operations::Context& context, operations::Plan& plan)
     Certainty visible = changes::topicVisibility(context);
     plan.assumptions.append({u"group-offsets-visible"_s, visible.isExact() ? u"all"_s : u"some"_s,
                              visible.isExact() ? Text::tr("This login sees all of the group's offsets.")
-                                               : Text::tr("This login may not see all of the group's offsets."),
+                                               : Text::tr("Some of the group's offsets may be hidden from this login."),
                              Text::tr("this login no longer sees the same topics")});
     return visible;
 }
@@ -128,7 +128,7 @@ Result<QList<client::CommittedOffset>> currentOffsets(operations::Context& conte
     }
     if (offsets.isEmpty())
         return fail(ErrorCode::NotFound, group,
-                    Text::tr("there is no such group, or it has no offsets that this login may see"));
+                    Text::tr("there is no such group, or it has no offsets that this login is allowed to see"));
     return offsets.values();
 }
 

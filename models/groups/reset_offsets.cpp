@@ -302,13 +302,15 @@ void weigh(const Moves& moves, Plan& plan) {
             "%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.",
             nullptr, forgotten));
     if (!cut.isEmpty())
-        plan.warnings.append(Text::tr("Out of range, so set to the nearest offset: %1.").arg(someOf(cut)));
+        plan.warnings.append(
+            Text::tr("These offsets are out of range, so the nearest valid ones are used: %1.").arg(someOf(cut)));
     if (!outside.isEmpty())
         plan.warnings.append(
             Text::tr("These offsets no longer exist, so auto.offset.reset decides where consumers start: %1.")
                 .arg(someOf(outside)));
     if (!unshifted.isEmpty())
-        plan.warnings.append(Text::tr("No committed offset to shift, so left unchanged: %1.").arg(someOf(unshifted)));
+        plan.warnings.append(Text::tr("These partitions have no committed offset to shift, and stay unchanged: %1.")
+                                 .arg(someOf(unshifted)));
 }
 
 /// Whether the plan has to set this partition's offset.
@@ -438,7 +440,7 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
     if (done.targets.isEmpty())
         return nothingToSet(moves, what);
     if (!known)
-        plan.consequences.append(Text::tr("Creates the group, which does not exist yet."));
+        plan.consequences.append(Text::tr("The group does not exist yet, and will be created."));
     if (alive && !done.share && !staysRunning)
         warnIfStillCommitting(context, group, plan);
     weigh(moves, plan);

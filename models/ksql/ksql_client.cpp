@@ -33,7 +33,7 @@ Error errorOf(const http::Response& response) {
     case 401:
         return error(ErrorCode::AuthenticationFailed, Text::tr("the server refused the login"));
     case 403:
-        return error(ErrorCode::NotAuthorized, Text::tr("the login may not do this"));
+        return error(ErrorCode::NotAuthorized, Text::tr("the login is not allowed to do this"));
     case 429:
     case 503:
         return error(ErrorCode::Busy, Text::tr("the server is starting or overloaded; try again shortly"));

@@ -69,8 +69,8 @@ Result<KubeContext> resolveContext(const QString& name, const KubectlLimits& lim
 /// Says what a listing lacks. `subject` is the name of its resource.
 void noteGaps(Discovery& discovery, const ResourceListing& listing, const QString& subject) {
     if (!listing.searched.isEmpty())
-        discovery.notes.append(Text::tr("The list is partial: your role may not list all namespaces, so only these "
-                                        "were searched: %1. Name another namespace to search it.")
+        discovery.notes.append(Text::tr("The list is partial: your role is not allowed to list all namespaces, so only "
+                                        "these were searched: %1. Name another namespace to search it.")
                                    .arg(listing.searched.join(u", "_s)));
     if (listing.refusal)
         discovery.notes.append(Text::tr("Could not list %1. %2").arg(subject, listing.refusal->why));

@@ -134,7 +134,7 @@ Result<operations::Answer> checkBrokerHealth(const operations::Arguments&, opera
     auto health = session::assessCluster(seen.brokers.get(), seen.topics.get());
     // The window shows a limited login a notice beside the figures. A script has only the figures and the exit code.
     if (health.mayHideTopics) {
-        const auto partial = Certainty::atLeast(Text::tr("this login may not see every topic"));
+        const auto partial = Certainty::atLeast(Text::tr("some topics may be hidden from this login"));
         for (Figure* count : {&health.offline, &health.underMinIsr, &health.underReplicated})
             if (count->certainty.isExact())
                 *count = session::problemCount(static_cast<int>(count->value), partial);
@@ -182,7 +182,7 @@ void declareBrokerHealth(operations::Registry& registry) {
         .description =
             Text::tr("Checks that every broker answers and serves its groups and transactions, that the quorum has a "
                      "leader and that all replicas are in sync. The check also fails if that cannot be found out, for "
-                     "example because the login may not see every topic."),
+                     "example because the login is not allowed to see every topic."),
         .examples = {{}},
         .query = checkBrokerHealth,
     });

@@ -65,7 +65,7 @@ Section throttleSection(const BrokerReport& report, const Result<Leftover>& own)
         if (!broker.up || broker.silent)
             section.certainty = Certainty::atLeast(Text::tr("broker %1 does not answer").arg(id));
         else if (broker.settingsDenied)
-            section.certainty = Certainty::atLeast(Text::tr("this login may not read the brokers' settings"));
+            section.certainty = Certainty::atLeast(Text::tr("this login is not allowed to read the brokers' settings"));
         for (const auto& name : broker.rates.keys()) {
             const QString rate = broker.rates.value(name);
             const bool isOurs = std::ranges::any_of(

@@ -177,7 +177,7 @@ void declareListPartitions(Registry& registry) {
                          .completion = Parameter::Names::Brokers},
                         filter(u"under-replicated"_s, Text::tr("Only partitions with a replica that is out of sync.")),
                         filter(u"under-min-isr"_s, Text::tr("Only partitions that refuse writes with acks=all.")),
-                        filter(u"offline"_s, Text::tr("Only partitions without a leader that answers.")),
+                        filter(u"offline"_s, Text::tr("Only partitions whose leader is missing or not responding.")),
                         filter(u"not-preferred"_s,
                                Text::tr("Only partitions whose first replica could lead but does not."))},
          .examples = {{u"orders"_s}, {u"--under-replicated"_s}},

@@ -32,21 +32,22 @@ Result<Answer> listTransactions(const Arguments& arguments, Context& context) {
 }
 
 void declareListTransactions(Registry& registry) {
-    registry.add({.id = u"transaction list"_s,
-                  .title = Text::tr("List open and hanging transactions"),
-                  .description = Text::tr("Kafka leaves out the transactional IDs that the login may not describe."),
-                  .parameters = {{.name = u"producers"_s,
-                                  .type = Parameter::Type::Flag,
-                                  .help = Text::tr("Also list the producers that the partitions remember.")}},
-                  .examples = {QStringList(), {u"--producers"_s}},
-                  .query = [](const Arguments& arguments, Context& context) -> Result<Answer> {
-                      // The page knows from its session what is hidden, so only the command asks.
-                      auto answer = TRY(listTransactions(arguments, context));
-                      const Certainty visibility = changes::topicVisibility(context);
-                      for (auto& section : answer.sections)
-                          section.certainty = weakest(section.certainty, visibility);
-                      return answer;
-                  }});
+    registry.add(
+        {.id = u"transaction list"_s,
+         .title = Text::tr("List open and hanging transactions"),
+         .description = Text::tr("Kafka leaves out the transactional IDs that the login is not allowed to describe."),
+         .parameters = {{.name = u"producers"_s,
+                         .type = Parameter::Type::Flag,
+                         .help = Text::tr("Also list the producers that the partitions remember.")}},
+         .examples = {QStringList(), {u"--producers"_s}},
+         .query = [](const Arguments& arguments, Context& context) -> Result<Answer> {
+             // The page knows from its session what is hidden, so only the command asks.
+             auto answer = TRY(listTransactions(arguments, context));
+             const Certainty visibility = changes::topicVisibility(context);
+             for (auto& section : answer.sections)
+                 section.certainty = weakest(section.certainty, visibility);
+             return answer;
+         }});
 }
 
 } // namespace models::maintenance

@@ -62,8 +62,8 @@ StoredWording makeEventWording() {
                            {"%1, %n member(s)", "n"}});
     wording.add("VisibilityTracker", {{"topic deleted"},
                                       {"group removed"},
-                                      {"%1: this login may no longer describe it", "n"},
-                                      {"%1: it was deleted, or this login may no longer describe it", "n"},
+                                      {"%1: this login is no longer allowed to describe it", "n"},
+                                      {"%1: it was deleted, or this login is no longer allowed to describe it", "n"},
                                       {"topic no longer visible"},
                                       {"group no longer visible"},
                                       {"topic visible again"},

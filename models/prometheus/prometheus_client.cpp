@@ -37,7 +37,7 @@ Result<QJsonValue> bodyOf(const http::Response& response) {
     if (response.status == 401)
         return serverFailure(ErrorCode::AuthenticationFailed, Text::tr("the server refused the login"));
     if (response.status == 403)
-        return serverFailure(ErrorCode::NotAuthorized, Text::tr("the login may not read metrics"));
+        return serverFailure(ErrorCode::NotAuthorized, Text::tr("the login is not allowed to read metrics"));
     if (!response.redirect.isEmpty())
         return serverFailure(ErrorCode::Refused,
                              Text::tr("the server redirects elsewhere; check the address and the login"));

@@ -72,8 +72,8 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                 .arg(target.transactionReplicas));
     else if (transactional)
         add(Level::Note,
-            Text::tr("In transactions: each message arrives once for consumers with isolation.level=read_committed, "
-                     "even if Samsa is killed. After an interruption other consumers may get some twice."));
+            Text::tr("Samsa sends in transactions, so consumers with isolation.level=read_committed get each message "
+                     "once, even if Samsa is killed. After an interruption, other consumers may get some twice."));
     else if (order.withoutTransactions)
         add(Level::Warning,
             Text::tr(
@@ -81,8 +81,9 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                 .arg(format::count(kPlainChunkMessages)));
     else if (target.deniesTransactions)
         add(Level::Warning,
-            Text::tr("This login may not use transactions: after a crash up to %1 messages may arrive twice. None are "
-                     "lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.")
+            Text::tr(
+                "This login is not allowed to use transactions: after a crash up to %1 messages may arrive twice. None "
+                "are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.")
                 .arg(format::count(kPlainChunkMessages), groupOf({})));
     else if (target.transactions.value_or(true))
         add(Level::Warning, Text::tr("Sending began without transactions and continues that way: after a crash up "

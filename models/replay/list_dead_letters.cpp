@@ -140,12 +140,12 @@ public:
                                    PlainTable{{{u"cause"_s, Text::tr("Cause")},
                                                {u"count"_s, Text::tr("Count"), true},
                                                {u"open"_s, Text::tr("Open"), true},
-                                               {u"sentBack"_s, Text::tr("Sent back"), true},
+                                               {u"sentBack"_s, Text::tr("Sent again"), true},
                                                {u"first"_s, Text::tr("First")},
                                                {u"last"_s, Text::tr("Last")},
                                                {u"origin"_s, Text::tr("Origin")},
                                                {u"group"_s, Text::tr("Group")}}}};
-        causes.emptyText = Text::tr("No dead letter was found.");
+        causes.emptyText = Text::tr("No dead letters were found.");
         if (!m_gaps.isEmpty())
             causes.certainty = Certainty::atLeast(m_gaps.join(u"; "));
         operations::Section examples{u"examples"_s, Text::tr("An example of each cause"),
@@ -154,7 +154,6 @@ public:
                                                  {u"partition"_s, Text::tr("Partition"), true},
                                                  {u"offset"_s, Text::tr("Offset"), true},
                                                  {u"error"_s, Text::tr("Error")}}}};
-        examples.emptyText = Text::tr("There is no example.");
         auto sorted = m_causes;
         std::ranges::stable_sort(sorted, std::greater(), &Cause::count);
         for (const auto& cause : std::as_const(sorted)) {
@@ -163,6 +162,8 @@ public:
             if (!cause.example.isEmpty())
                 examples.table.rows.append({key, cause.example});
         }
+        if (examples.table.rows.isEmpty())
+            examples.title.clear(); // Only programs get the empty table.
         return {{causes, examples}, m_notes + m_commands, m_gaps.isEmpty()};
     }
 
@@ -194,7 +195,7 @@ private:
             m_causes.append(cause);
         }
         if (hasOpen)
-            m_commands.append(Text::tr("To send the open ones back (--cause TEXT chooses one cause): %1")
+            m_commands.append(Text::tr("To send the open ones again (--cause TEXT chooses one cause): %1")
                                   .arg(commandOn(m_context, {u"replay"_s, topic, u"--to-original"_s, u"--open"_s})));
     }
 
@@ -207,18 +208,18 @@ private:
                 Text::tr("masking withholds %Ln dead letter(s) of %1", nullptr, static_cast<int>(letters.withheld))
                     .arg(topic));
         if (letters.count > letters.letters.size())
-            m_gaps.append(Text::tr("only the first %1 dead letters of %2 were compared with those that were sent back")
+            m_gaps.append(Text::tr("only the first %1 dead letters of %2 were compared with those that were sent again")
                               .arg(format::count(letters.letters.size()), topic));
         if (letters.sampled)
             m_gaps.append(
                 Text::tr("%1 is not named as a dead-letter topic, so only its newest messages were read").arg(topic));
         else if (letters.others > 0)
-            m_notes.append(Text::tr("Messages of %1 without headers that name a failure: %2.")
-                               .arg(topic, format::count(letters.others)));
+            m_notes.append(
+                Text::tr("Messages in %1 that have no failure headers: %2.").arg(topic, format::count(letters.others)));
         if (std::ranges::any_of(letters.letters, [](const auto& each) { return !each.maskedFields.isEmpty(); }))
             m_notes.append(Text::tr("The dead letters of %1 are masked, including their error texts.").arg(topic));
         if (letters.count > 0)
-            m_notes.append(Text::tr("A dead letter counts as sent back only if Samsa sent it from this computer."));
+            m_notes.append(Text::tr("A dead letter counts as sent again only if Samsa sent it from this computer."));
         m_notes.removeDuplicates();
     }
 
@@ -250,8 +251,8 @@ Result<Answer> listDeadLetters(const operations::Arguments& arguments, operation
         answer.notes.prepend(
             Text::tr("The dead letters of %1 were read from %2.").arg(topic, letterTopics.join(u", ")));
     else if (!isNamedForDeadLetters(topic) && answer.sections.first().table.rows.isEmpty())
-        answer.notes.prepend(Text::tr("No topic is named as the dead-letter topic of %1. If its dead letters go to a "
-                                      "topic with another name, give that topic.")
+        answer.notes.prepend(Text::tr("No topic has a name like %1.DLT or %1-dlq. If the dead letters go to another "
+                                      "topic, name that one instead.")
                                  .arg(topic));
     return answer;
 }
@@ -264,7 +265,7 @@ void declareListDeadLetters(operations::Registry& registry) {
         {.id = u"topic dead-letters"_s,
          .title = Text::tr("List dead letters by cause"),
          .description = Text::tr("It shows how many dead letters each cause has, and how many of them are open, which "
-                                 "means not yet sent back. Without a topic, it lists the dead-letter topics."),
+                                 "means not yet sent again. Without a topic, it lists the dead-letter topics."),
          .parameters = {{.name = u"topic"_s,
                          .help = Text::tr("A dead-letter topic, or the topic whose dead letters you want."),
                          .positional = true,

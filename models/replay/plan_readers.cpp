@@ -64,10 +64,10 @@ QList<operations::Affected> readersOf(const QList<Prepared>& parts, const wire::
                                         "again, if it reads their topics."),
                          !isOne && readers.failed.size() > 1});
     for (const auto& [group, topics] : readers.others.asKeyValueRange()) {
-        const QString effect = !readers.isAgain ? (isOne ? Text::tr("Reads %1, and gets this message.")
-                                                         : Text::tr("Reads %1, and gets these messages."))
-                               : isOne          ? Text::tr("Reads %1, and gets it a second time.")
-                                                : Text::tr("Reads %1, and gets them a second time.");
+        const QString effect = !readers.isAgain ? (isOne ? Text::tr("It reads %1, so it will get this message.")
+                                                         : Text::tr("It reads %1, so it will get these messages."))
+                               : isOne          ? Text::tr("It reads %1, so it will get the message a second time.")
+                                                : Text::tr("It reads %1, so it will get the messages a second time.");
         affected.append({Kind::Group, group, effect.arg(changes::someOf(topics)), readers.isAgain});
     }
     const auto& completeness = readers.completeness;

@@ -264,7 +264,7 @@ QString toText(const QString& topic, const wire::ScanProblem& problem) {
     if (problem.from < 0)
         return CoverageText::tr("partition %1 of %2 could not be read (%3)").arg(partition, topic, why);
     if (problem.to < 0)
-        return CoverageText::tr("partition %1 of %2 could not be read from offset %3 on (%4)")
+        return CoverageText::tr("partition %1 of %2 could not be read from offset %3 onward (%4)")
             .arg(partition, topic, QString::number(problem.from), why);
     return CoverageText::tr("partition %1 of %2 could not be read from offset %3 to %4 (%5)")
         .arg(partition, topic, QString::number(problem.from), QString::number(problem.to - 1), why);

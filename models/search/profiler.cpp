@@ -372,7 +372,7 @@ void declareProfiler(operations::Registry& registry) {
                        {u"all"_s, Type::Flag, ProfileText::tr("Read all messages that are not in remote storage.")},
                        {.name = u"seconds"_s,
                         .type = Type::Integer,
-                        .help = ProfileText::tr("Stop after so many seconds."),
+                        .help = ProfileText::tr("Stop after this many seconds."),
                         .defaultValue = u"300"_s}},
         .examples = {{u"orders"_s}, {u"orders"_s, u"--field"_s, u"value.country"_s, u"--all"_s}},
         .query = query,

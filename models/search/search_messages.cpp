@@ -83,7 +83,7 @@ private:
         qsizetype headerCharacters = 0;
         for (const auto& header : record.headers) {
             if (headerCharacters > kSampleCharactersMax) {
-                problems.append(SampleText::tr("A long text is cut; `samsa search` prints all of it."));
+                problems.append(SampleText::tr("Long texts are shortened; `samsa search` prints them in full."));
                 break;
             }
             const QString name = textOf(header.name.toStdString(), problems);
@@ -114,7 +114,7 @@ private:
             problems.append(SampleText::tr("Bytes that could not be decoded are shown as base64."));
         QString text = QString::fromUtf8(isText ? raw : raw.toBase64());
         if (text.size() > kSampleCharactersMax) {
-            problems.append(SampleText::tr("A long text is cut; `samsa search` prints all of it."));
+            problems.append(SampleText::tr("Long texts are shortened; `samsa search` prints them in full."));
             text.truncate(kSampleCharactersMax - (text[kSampleCharactersMax].isLowSurrogate() ? 1 : 0));
             text.squeeze(); // Otherwise each row would keep the memory of its whole message.
         }
@@ -237,7 +237,7 @@ Result<operations::Answer> sampleMessages(const Arguments& arguments, operations
     const bool isMasked = masks.appliesTo(topic) || !coverage.inheritedMasks.isEmpty();
     operations::Section section{u"messages"_s, SampleText::tr("Messages"),
                                 sampleTable(rows, isMasked, coverage.aborted + coverage.open > 0)};
-    section.emptyText = SampleText::tr("No message that was searched matches.");
+    section.emptyText = SampleText::tr("None of the searched messages matches.");
     if (!caveats.isComplete())
         section.certainty = Certainty::atLeast(caveats.gaps.join(u", and "));
     caveats.notes.prepend(SampleText::tr("Messages searched: %1.").arg(format::count(search.progress().scanned)));
@@ -270,16 +270,16 @@ void declareSearchMessages(operations::Registry& registry) {
               .type = Type::Integer,
               .help = SampleText::tr("Read only this partition."),
               .repeated = true},
-             {u"tail"_s, Type::Integer, SampleText::tr("Read only the newest so many messages of the topic.")},
+             {u"tail"_s, Type::Integer, SampleText::tr("Read only this many of the topic's newest messages.")},
              {u"committed"_s, Type::Flag, SampleText::tr("Leave out aborted and open transactions.")},
              {u"remote"_s, Type::Flag,
               SampleText::tr("With tiered storage, also read what is only in remote storage.")},
              {u"limit"_s, Type::Integer,
               SampleText::tr(
-                  "Stop after so many matches. The default is 10, or all messages of the tail if there is one.")},
+                  "Stop after this many matches. The default is 10, or all messages of the tail if there is one.")},
              {.name = u"seconds"_s,
               .type = Type::Integer,
-              .help = SampleText::tr("Stop after so many seconds."),
+              .help = SampleText::tr("Stop after this many seconds."),
               .defaultValue = u"20"_s},
              {masking::kShowOriginals, Type::Flag,
               SampleText::tr("Show masked fields as they are. The audit log records this.")}},

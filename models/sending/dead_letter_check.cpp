@@ -14,9 +14,10 @@ QString deadLetterWarning(const QList<client::Header>& headers, const QString& t
     };
     if (std::ranges::none_of(headers, namesTopic))
         return {};
-    return Text::tr("These messages include dead letters of %1. Sent this way, they keep their failure headers and "
-                    "stay open, so they may be sent a second time. To send them back, use samsa replay --to-original.")
-        .arg(topic);
+    return Text::
+        tr("These messages include dead letters of %1. Sent this way, they keep their failure headers and stay open, "
+           "so they may be sent a second time. To send them to their original topic, use samsa replay --to-original.")
+            .arg(topic);
 }
 
 } // namespace models::sending

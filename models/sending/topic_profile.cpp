@@ -168,7 +168,7 @@ Result<TopicProfile> profileTopic(const client::ClientConfig& config, const QStr
     const bool exists = state != nullptr && !state->partitions.isEmpty();
     if (!exists && !mayBeNew)
         return fail(ErrorCode::NotFound, Text::tr("send to %1").arg(topic),
-                    Text::tr("there is no such topic, or this login may not describe it"));
+                    Text::tr("there is no such topic, or this login is not allowed to describe it"));
     TopicProfile profile{.topic = topic, .partitionCount = exists ? static_cast<int>(state->partitions.size()) : 0};
     profile.settings = settingsOf(admin->configs({client::ResourceKind::Topic, topic}));
 

@@ -118,10 +118,11 @@ Figure Backlog::messages(const client::TopicPartition& partition, qint64 end) co
                                                      "compaction")
                                              .arg(partitionName(partition)))};
     if (m_error && m_error->code == ErrorCode::NotAuthorized)
-        return {value,
-                Certainty::atMost(LagText::tr("this login may not read %1, so its offsets are counted instead of "
-                                              "its messages")
-                                      .arg(partition.topic))};
+        return {
+            value,
+            Certainty::atMost(
+                LagText::tr("this login is not allowed to read %1, so its offsets are counted instead of its messages")
+                    .arg(partition.topic))};
     return {value,
             Certainty::atMost(
                 LagText::tr("the offsets of %1 were counted, but not its messages").arg(partitionName(partition)))};

@@ -170,8 +170,8 @@ bool GroupTracker::measure(GroupPartition& partition, Progress& progress, const 
     if (partition.committed > partition.end) {
         const bool moving = progress.hasMoved && isRecentCommit(progress.committedSinceMs, readMs);
         if (!moving)
-            return unknown(
-                LagText::tr("the committed offset of %1 lies beyond its end").arg(partitionName(partition.partition)));
+            return unknown(LagText::tr("the committed offset of %1 is past the end of the partition")
+                               .arg(partitionName(partition.partition)));
     }
     if (partition.lag >= 0) { // Only share groups report their own lag.
         partition.lag = progress.share.take(partition, reading->takenNs);
@@ -218,7 +218,7 @@ Certainty GroupTracker::hiddenLag(const Note& note, const Readings& readings) co
     if (note.description.id.isEmpty() && note.error)
         return Certainty::atLeast(LagText::tr("the members of the group could not be read"));
     if (note.error && note.error->code == ErrorCode::NotAuthorized)
-        return Certainty::atLeast(LagText::tr("this login may not see everything that the group reads"));
+        return Certainty::atLeast(LagText::tr("this login is not allowed to see everything that the group reads"));
     // Kafka silently leaves hidden topics out of a group's offsets. Only an assignment shows what the group reads.
     const bool assigned =
         std::ranges::any_of(note.description.members, [](const auto& member) { return !member.assignment.isEmpty(); });
@@ -326,7 +326,7 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
         heardMs > 0 && nowMs - dueMs(note) > kSilentMs) {
         const bool denied = note.error && note.error->code == ErrorCode::NotAuthorized;
         group.lagCertainty =
-            Certainty::stale(heardMs, denied ? LagText::tr("this login may no longer see the group")
+            Certainty::stale(heardMs, denied ? LagText::tr("this login is no longer allowed to see the group")
                                              : LagText::tr("the group's coordinator has not answered"));
         for (auto& partition : group.partitions) {
             partition.lagCertainty = weakest(partition.lagCertainty, group.lagCertainty);

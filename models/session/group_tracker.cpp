@@ -163,7 +163,7 @@ void GroupTracker::setCommitted(const QString& group, const Result<QList<client:
 
 Certainty GroupTracker::completeness(qint64 nowMs) const {
     if (!m_listComplete.value_or(m_coordinatorsComplete))
-        return Certainty::atLeast(LagText::tr("some groups have no coordinator that answers"));
+        return Certainty::atLeast(LagText::tr("the coordinator of some groups is unavailable"));
     if (!m_listComplete)
         for (const int broker : m_coordinators)
             if (!m_answeredMs.contains(broker) || nowMs - m_answeredMs[broker] > kSilentMs)

@@ -116,7 +116,7 @@ void HealthEvidence::noteQuorum(int broker, const Result<wire::Quorum>& answer, 
         if (error.kafkaCode > 0 || hasAnsweredSince(broker, (askedSteadyMs + steadyMs) / 2))
             m_quorumFailures.add(askedSteadyMs, steadyMs, error);
     } else if (error.code == ErrorCode::NotAuthorized) {
-        noteQuorumNotVisible(EvidenceText::tr("this login may not describe the cluster"));
+        noteQuorumNotVisible(EvidenceText::tr("this login is not allowed to describe the cluster"));
     } else if (error.code == ErrorCode::Unsupported) {
         noteQuorumNotVisible(EvidenceText::tr("this cluster does not report a KRaft quorum"));
     } else if (error.kafkaCode != 0) {

@@ -26,10 +26,11 @@ Event vanishedEvent(bool isTopic, const QString& name, Fate fate, qint64 nowMs) 
         return event;
     case Fate::Hidden:
         event.severity = 1;
-        event.detail = VisibilityText::tr("%1: this login may no longer describe it").arg(name);
+        event.detail = VisibilityText::tr("%1: this login is no longer allowed to describe it").arg(name);
         break;
     case Fate::Unexplained:
-        event.detail = VisibilityText::tr("%1: it was deleted, or this login may no longer describe it").arg(name);
+        event.detail =
+            VisibilityText::tr("%1: it was deleted, or this login is no longer allowed to describe it").arg(name);
         break;
     }
     event.kind = isTopic ? EventKind::TopicHidden : EventKind::GroupHidden;

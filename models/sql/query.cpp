@@ -134,10 +134,12 @@ struct Query::Private {
     }
 
     static Error noSuchTopic(const QString& name) {
-        return {ErrorCode::NotFound,
-                {},
-                Text::tr("there is no topic %1, or this login may not see it. Besides topics, there are the tables %2")
-                    .arg(name, clusterTableNames().join(u", "))};
+        return {
+            ErrorCode::NotFound,
+            {},
+            Text::tr(
+                "there is no topic %1, or this login is not allowed to see it. Besides topics, there are the tables %2")
+                .arg(name, clusterTableNames().join(u", "))};
     }
 
     Result<void> addTable(const QString& sql, const QString& name) {

@@ -63,7 +63,7 @@ void declareQueryTopics(operations::Registry& registry) {
               .defaultValue = u"50"_s},
              {.name = u"seconds"_s,
               .type = Type::Integer,
-              .help = Text::tr("Stop after so many seconds."),
+              .help = Text::tr("Stop after this many seconds."),
               .defaultValue = u"60"_s}},
         .examples = {{u"SELECT * FROM orders ORDER BY timestamp DESC LIMIT 5"_s},
                      {u"SELECT reason, count(*) FROM payments WHERE status = :status GROUP BY 1"_s, u"--param"_s,

@@ -69,7 +69,7 @@ public:
             if (hidden.contains(name))
                 m_comparison.add({.action = Difference::Action::Unknown,
                                   .name = name,
-                                  .note = Text::tr("This login may not describe the topic."),
+                                  .note = Text::tr("This login is not allowed to describe the topic."),
                                   .line = topic.line});
             else if (present == m_actual.cend())
                 create(name, topic);

@@ -44,8 +44,8 @@ Result<operations::Plan> AddPartitions::plan(operations::Context& context) const
     plan.title = Text::tr("Add partitions to %1").arg(topic);
     plan.action = Text::tr("Add partitions");
     plan.doneText = Text::tr("Added %1 to %2").arg(changes::partitionCount(totalCount - now), topic);
-    plan.headline =
-        Text::tr("%1 will have %2, and cannot go back to fewer.").arg(topic, changes::partitionCount(totalCount));
+    plan.headline = Text::tr("%1 will have %2. The number cannot be reduced later.")
+                        .arg(topic, changes::partitionCount(totalCount));
     plan.result = {.page = u"partitions"_s, .name = topic, .text = Text::tr("Open partitions")};
     plan.target = plan.subject = topic;
     plan.lines.append({Text::tr("partitions"), format::count(now), format::count(totalCount)});

@@ -72,8 +72,10 @@ struct SettingTransition {
         const auto shown = [this](const std::optional<QString>& value, bool isDefault) {
             if (!isDefault)
                 return isSecret ? maskedValue() : value.value_or(QString());
-            return value && !isSecret ? Text::tr("%1 (default)").arg(*value)
-                                      : Text::tr("the default, which the broker does not reveal");
+            if (!value || isSecret)
+                return Text::tr("the default, which the broker does not reveal");
+            const bool isUnlimited = value->toLongLong() == std::numeric_limits<qint64>::max();
+            return Text::tr("%1 (default)").arg(isUnlimited ? settingShown(name, *value) : *value);
         };
         operations::PlanLine made{name, shown(before, !wasSet), shown(after, isReset)};
         if (after && !isSecret && settingShown(name, *after) != *after)
@@ -323,7 +325,7 @@ Result<AlterConfig> AlterConfig::fromJson(const QJsonObject& json) {
     const int kind = json[u"resource"].toInt(-1);
     if (kind < 0 || kind > static_cast<int>(ResourceKind::Group))
         return fail(ErrorCode::Corrupt, Text::tr("change settings"),
-                    Text::tr("the record does not say whose settings"));
+                    Text::tr("the entry does not say which topic, broker or group it is for"));
     AlterConfig change{{static_cast<ResourceKind>(kind), json[u"name"].toString()}, {}};
     for (const QJsonValue setting : json[u"settings"].toArray()) {
         const bool isSecret = setting[u"secret"].toBool();

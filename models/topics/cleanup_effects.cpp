@@ -176,9 +176,12 @@ void describeRetention(operations::Context& context, const QList<StricterRetenti
         sentences.consequences.append(Text::tr("Kafka deletes whole segments, so a message stays until the rest of its "
                                                "segment is beyond the limit, too."));
     } else if (excess.firstDueMs != kUnlimited) {
+        constexpr qint64 kMinuteMs = 60'000;
+        const qint64 leftMs = std::max<qint64>(0, excess.firstDueMs - nowMs);
+        const qint64 roundedMs = leftMs < 5 * kMinuteMs ? leftMs : leftMs - leftMs % kMinuteMs;
         sentences.consequences.append(Text::tr("No message is beyond the new limit now. The first ones reach it in %1, "
                                                "and are permanently deleted after that.")
-                                          .arg(format::duration(std::max<qint64>(0, excess.firstDueMs - nowMs))));
+                                          .arg(format::duration(roundedMs)));
     } else {
         sentences.consequences.append(
             Text::tr("No message is beyond the new limit now. Messages that exceed it later are permanently deleted."));
@@ -221,7 +224,7 @@ QMap<QString, QString> removalSettings() {
 }
 
 QString unknownDefaultSentence(const QString& name) {
-    return Text::tr("The default of %1 could not be read. If it keeps less, messages will be permanently deleted.")
+    return Text::tr("The default of %1 could not be read. If it retains less, messages will be permanently deleted.")
         .arg(name);
 }
 
@@ -268,7 +271,7 @@ void describeAffectedClients(operations::Context& context, const QString& topic,
     if (sentences.losses.isEmpty())
         return;
     for (auto reader : changes::readersOf(context, topic)) {
-        reader.effect += u' ' + Text::tr("It misses the removed messages that it has not read yet.");
+        reader.effect += u' ' + Text::tr("It will miss any removed messages that it has not read yet.");
         plan.affected.append(reader);
     }
 }

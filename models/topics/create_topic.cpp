@@ -140,7 +140,7 @@ Result<operations::Plan> CreateTopic::plan(operations::Context& context) const {
     const auto decided = TRY(providers::attempting(what, providers::decideTopic(rules, wanted, plan.warnings)));
     if (decided.replicationFactor > metadata.brokers.size())
         return fail(ErrorCode::Invalid, what,
-                    Text::tr("%1 replicas need as many brokers, but the cluster has %2 up")
+                    Text::tr("%1 replicas need %1 brokers, but the cluster has only %2 running")
                         .arg(decided.replicationFactor)
                         .arg(metadata.brokers.size()));
     const qint64 replicas = qint64{std::max(1, decided.partitions)} * std::max(1, decided.replicationFactor);

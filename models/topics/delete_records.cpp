@@ -144,8 +144,8 @@ Result<operations::Plan> DeleteRecords::plan(operations::Context& context) const
     if (auto& provider = providers::providerOf(context);
         settings.mustChange() && TRY(provider.manages(providers::Area::Topics)))
         return fail(ErrorCode::Refused, what,
-                    Text::tr("Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot change "
-                             "that safely for a moment on %1")
+                    Text::tr("Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot safely "
+                             "change that temporarily on %1")
                         .arg(provider.name()));
     const auto contents = contentsOf(context, state);
     auto decided = TRY(requestedCuts(*this, contents, what, context));
@@ -184,7 +184,7 @@ Result<operations::Plan> DeleteRecords::plan(operations::Context& context) const
     };
     if (beforeMs)
         plan.consequences.append(
-            Text::tr("Keeps everything from the first message at or after %1.").arg(format::dateTime(*beforeMs)));
+            Text::tr("Everything from the first message at or after %1 is kept.").arg(format::dateTime(*beforeMs)));
     if (deleted > 0 && topicSetting(context, topic, u"cleanup.policy"_s).value_or(QString()).contains(u"compact"))
         plan.consequences.append(
             Text::tr("%1 is compacted, so each key without a newer message loses its current value.").arg(topic));
@@ -234,6 +234,8 @@ Result<operations::Verified> DeleteRecords::verify(const operations::Plan&, oper
         offsets.append(Text::tr("offset %1 in partition %2").arg(answer.offset).arg(answer.partition.partition));
         seen = seen && answer.offset >= wanted.value(answer.partition.partition);
     }
+    if (seen && answers.size() > 1)
+        return operations::Verified{Text::tr("%1 partitions as planned").arg(answers.size()), true};
     return operations::Verified{Text::tr("it now begins at %1").arg(changes::someOf(offsets)), seen};
 }
 

@@ -64,12 +64,12 @@ void warnOfWriters(operations::Context& context, const QString& topic, const Top
     if (std::ranges::any_of(found, [](const auto& each) { return !each.error && each.offset >= 0; })) {
         producers.effect = Text::tr("They may still be writing: messages arrived in the last ten minutes.");
         producers.replaces =
-            Text::tr("It has received messages in the last ten minutes, so a producer may still write to it.");
+            Text::tr("It has received messages in the last ten minutes, so a producer may still be writing to it.");
         producers.isHarmed = true;
         plan.warnings.append(producers.replaces);
     } else if (found.size() < queries.size() || !contents.messages().certainty.isExact() ||
                std::ranges::any_of(found, [](const auto& each) { return each.error.has_value(); })) {
-        producers.effect = Text::tr("Samsa could not find out whether they still write to it.");
+        producers.effect = Text::tr("Samsa could not find out whether they are still writing to it.");
         producers.isHarmed = true;
     }
     plan.affected.append(producers);
@@ -123,7 +123,7 @@ Result<operations::Plan> DeleteTopic::plan(operations::Context& context) const {
     warnOfWriters(context, topic, contents, plan);
     warnOfRegistryTopic(topic, plan);
     if (state.internal)
-        plan.warnings.append(Text::tr("Kafka itself keeps its state in this topic."));
+        plan.warnings.append(Text::tr("Kafka keeps its own state in this topic."));
     plan.safety = operations::Safety::Destructive;
     plan.undoText = Text::tr("Cannot be undone.");
     plan.expectation =

@@ -75,8 +75,8 @@ void PurgeSettings::describe(const operations::Context& context, operations::Pla
                            settingShown(name, m_during[i].value)});
     }
     plan.consequences.append(
-        Text::tr("Kafka does not purge a topic that is only compacted, so Samsa changes its policy "
-                 "for a moment and then restores it. Retention deletes nothing meanwhile."));
+        Text::tr("Kafka does not purge a topic that is only compacted, so Samsa changes its policy temporarily and "
+                 "then restores it. Retention deletes nothing in the meantime."));
     plan.details.append(
         Text::tr("The login needs the AlterConfigs operation on the topic. If Samsa is closed or "
                  "killed meanwhile, the topic may keep the settings of the purge; they delete nothing."));
@@ -157,7 +157,7 @@ Result<void> PurgeSettings::purgeAndRestore(const client::ApprovedPlan& approved
     Error error = purged ? restored.error() : purged.error();
     error.changedNothing = false;
     error.why = purged     ? Text::tr("the messages were deleted, but %1").arg(error.why)
-                : restored ? Text::tr("%1; the topic has its settings back").arg(error.why)
+                : restored ? Text::tr("%1; the topic's settings were restored").arg(error.why)
                            : Text::tr("%1, and %2").arg(error.why, restored.error().why);
     return std::unexpected(error);
 }

@@ -6,6 +6,7 @@
 #include "models/topics/text.h"
 
 #include <algorithm>
+#include <limits>
 
 using namespace Qt::StringLiterals;
 
@@ -32,6 +33,20 @@ QString sourceName(client::ConfigSource source) {
         break;
     }
     return u"UNKNOWN"_s;
+}
+
+/// It is empty if the value speaks for itself.
+QString meaningOf(const QString& name, const QString& value) {
+    const QString shown = settingShown(name, value);
+    return shown == value ? QString() : shown;
+}
+
+/// People read "86400000 (1 day)", or only the meaning of a number that is a mere code. Programs get the value.
+PlainCell valueCell(const QString& value, const QString& meaning) {
+    if (meaning.isEmpty())
+        return {value};
+    const bool isCode = value == u"-2" || value.toLongLong() == std::numeric_limits<qint64>::max();
+    return {.text = isCode ? meaning : u"%1 (%2)"_s.arg(value, meaning), .json = value};
 }
 
 } // namespace
@@ -85,9 +100,9 @@ operations::Section settingsSection(const client::ConfigResource& resource, cons
                                     bool all) {
     PlainTable table{{{u"name"_s, Text::tr("Setting")},
                       {u"value"_s, Text::tr("Value")},
-                      {u"meaning"_s, Text::tr("Meaning")},
+                      {u"meaning"_s, Text::tr("Meaning"), false, {}, false},
                       {u"source"_s, Text::tr("Source")},
-                      {u"set"_s, Text::tr("Set here")},
+                      {u"set"_s, Text::tr("Set here"), false, {}, false},
                       {u"readOnly"_s, Text::tr("Read-only"), false, {}, resource.kind == client::ResourceKind::Broker},
                       {u"secret"_s, Text::tr("Secret"), false, {}, false}}};
     auto setFirst = entries;
@@ -97,14 +112,15 @@ operations::Section settingsSection(const client::ConfigResource& resource, cons
         if (!all && entry.source == client::ConfigSource::Default)
             continue;
         const bool secret = entry.sensitive || isSecretSetting(entry.name);
-        PlainCell value = entry.value && !secret ? PlainCell{*entry.value} : operations::nullCell();
+        const bool isShown = entry.value && !secret;
+        const QString meaning = isShown ? meaningOf(entry.name, *entry.value) : QString();
+        PlainCell value = isShown ? valueCell(*entry.value, meaning) : operations::nullCell();
         if (secret && entry.source != client::ConfigSource::Default)
             value.text = maskedValue();
-        const QString meaning = entry.value && !secret ? settingShown(entry.name, *entry.value) : QString();
         table.rows.append({entry.name,
                            {{entry.name},
                             value,
-                            {meaning == value.text ? QString() : meaning},
+                            {meaning},
                             {.text = sourceText(entry.source), .json = sourceName(entry.source)},
                             operations::flagCell(client::isSetOn(resource, entry)),
                             operations::flagCell(entry.readOnly),

@@ -88,7 +88,7 @@ Result<client::TopicState> findTopic(operations::Context& context, const QString
     return fail(ErrorCode::NotFound, what,
                 changes::topicVisibility(context).isExact()
                     ? Text::tr("there is no such topic")
-                    : Text::tr("there is no such topic, or this login may not describe it"));
+                    : Text::tr("there is no such topic, or this login is not allowed to describe it"));
 }
 
 std::optional<QString> topicSetting(operations::Context& context, const QString& topic, const QString& name) {
@@ -120,10 +120,10 @@ void warnOfReaders(operations::Context& context, const QString& topic, operation
     const auto visibility = lookup->visibility();
     // The assumption breaks when groups become hidden, but not when they become visible.
     const qint64 hidden = visibility.isExact() ? 0 : 1;
-    plan.assumptions.append(
-        {u"groups-hidden"_s, QString::number(hidden),
-         hidden == 0 ? Text::tr("This login sees every group.") : Text::tr("This login may not see every group."),
-         Text::tr("some groups can no longer be seen"), hidden});
+    plan.assumptions.append({u"groups-hidden"_s, QString::number(hidden),
+                             hidden == 0 ? Text::tr("This login sees every group.")
+                                         : Text::tr("Some groups may be hidden from this login."),
+                             Text::tr("some groups can no longer be seen"), hidden});
     if (hidden > 0)
         plan.warnings.append(
             Text::tr("Groups that are not listed here may read it, because %1.").arg(visibility.reason));

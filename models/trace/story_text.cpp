@@ -72,7 +72,7 @@ QString failureClause(const QList<const Step*>& steps) {
     return StoryText::tr("Arrived in %1").arg(steps.last()->hit.topic);
 }
 
-/// "12 messages failed in billing, 1 was sent back", for an ID that many messages share, such as a customer's. It is
+/// "12 messages failed in billing, 1 was sent again", for an ID that many messages share, such as a customer's. It is
 /// empty if no message failed, or if the story is that of a single one.
 QString countsClause(const Story& story) {
     std::map<std::tuple<QString, int, qint64>, bool> isSentBack; // By the place of each message that failed.
@@ -109,8 +109,8 @@ QString countsClause(const Story& story) {
         : failed == 1 ? StoryText::tr("1 message failed in %1").arg(whoFailed(failures))
                       : StoryText::tr("%1 messages failed in %2").arg(format::count(failed), whoFailed(failures));
     if (const qint64 sent = std::ranges::count_if(isSentBack, [](const auto& each) { return each.second; }); sent > 0)
-        clause = sent == 1 ? StoryText::tr("%1, 1 was sent back").arg(clause)
-                           : StoryText::tr("%1, %2 were sent back").arg(clause, format::count(sent));
+        clause = sent == 1 ? StoryText::tr("%1, 1 was sent again").arg(clause)
+                           : StoryText::tr("%1, %2 were sent again").arg(clause, format::count(sent));
     return again > 0 ? StoryText::tr("%1, %2 failed again").arg(clause, format::count(again)) : clause;
 }
 
@@ -126,7 +126,7 @@ QString eventsClause(const Story& story, qint64 nowMs) {
         sentBackMs = std::max(sentBackMs, step.sentBackMs);
     }
     if (!repaired.isEmpty()) {
-        QString clause = StoryText::tr("%1, sent back %2").arg(failureClause(repaired), minuteText(sentBackMs, nowMs));
+        QString clause = StoryText::tr("%1, sent again %2").arg(failureClause(repaired), minuteText(sentBackMs, nowMs));
         if (open.isEmpty())
             return clause;
         return (std::ranges::all_of(open, &Step::failedAgain) ? StoryText::tr("%1, failed again in %2")
@@ -139,9 +139,7 @@ QString eventsClause(const Story& story, qint64 nowMs) {
                    : failureClause(open);
     const Step& last = story.steps[decisiveStep(story)];
     if (last.isSent()) {
-        const QString clause = (last.kind == Step::Kind::SentBack ? StoryText::tr("Sent back to %1 %2")
-                                                                  : StoryText::tr("Sent again to %1 %2"))
-                                   .arg(last.hit.topic, minuteText(last.timeMs, nowMs));
+        const QString clause = StoryText::tr("Sent again to %1 %2").arg(last.hit.topic, minuteText(last.timeMs, nowMs));
         return last.isInferred ? StoryText::tr("%1 (probably)").arg(clause) : clause;
     }
     const QString when = last.isTimed && last.timeMs >= 0 ? QString(u' ' + minuteText(last.timeMs, nowMs)) : QString();
@@ -195,7 +193,7 @@ std::pair<QString, QString> wordsFor(const Step& step) {
     case Step::Kind::DeadLetter:
         return {whoFailed(step).isEmpty() ? StoryText::tr("Dead letter") : failureClause({&step}), error};
     case Step::Kind::SentBack:
-        return {step.isInferred ? StoryText::tr("Probably sent back") : StoryText::tr("Sent back"),
+        return {step.isInferred ? StoryText::tr("Probably sent again") : StoryText::tr("Sent again"),
                 StoryText::tr("Samsa sent it from %1. Every group on %2 gets it again.")
                     .arg(step.sentFrom, step.hit.topic)};
     case Step::Kind::SentAgain:
@@ -273,7 +271,7 @@ QString summary(const Story& story, qint64 nowMs) {
         sentences.append(StoryText::tr("The first was written %1.").arg(format::age(nowMs - first.timeMs)));
     if (std::ranges::any_of(story.steps, [](const Step& step) { return step.sentBackMs >= 0; }) &&
         std::ranges::count(story.steps, Step::Kind::SentBack, &Step::kind) == 0)
-        sentences.append(StoryText::tr("What was sent back is not among them. It may be outside the chosen topics or "
+        sentences.append(StoryText::tr("What was sent again is not among them. It may be outside the chosen topics or "
                                        "times, lack this ID, or have been deleted."));
     if (!story.knowsAllGroups)
         sentences.append(StoryText::tr("Not all consumer groups are known, so others may not have read it yet."));

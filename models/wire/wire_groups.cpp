@@ -349,7 +349,7 @@ AllGroups allGroups(const client::ClientConfig& config) {
     AllGroups all;
     for (const auto& topic : metadata.topics)
         if (std::ranges::any_of(topic.partitions, [](const auto& partition) { return partition.leader < 0; }))
-            all.completeness = Certainty::atLeast(Reason::tr("some groups have no coordinator that answers"));
+            all.completeness = Certainty::atLeast(Reason::tr("the coordinator of some groups is unavailable"));
     // Kafka lists all groups only to a login that may describe the cluster, which this request needs too.
     for (const auto& each : MaintenanceClient(router).logDirectories(metadata.brokers, QList<client::TopicPartition>()))
         if (!each && each.error().code == ErrorCode::NotAuthorized)

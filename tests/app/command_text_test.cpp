@@ -30,6 +30,31 @@ private slots:
                  u"NAME     LAG\na          5\n注文      10\nbilling   35\n\nA note.\n"_s);
     }
 
+    void headingsBreakOnlyIfThatMakesTheTableFit() {
+        auto section = groups({u"a"_s});
+        section.table.columns.last().title = u"First offset"_s;
+        const auto on = [&section](int columns) {
+            return app::commands::answerText({{section}}, app::commands::Screen{columns});
+        };
+        QCOMPARE(on(18), u"NAME  FIRST OFFSET\na                5\n"_s);
+        QCOMPARE(on(17), u"       FIRST\nNAME  OFFSET\na          5\n"_s);
+        QCOMPARE(on(11), on(18));
+    }
+
+    void aPlanListsWhoIsAffectedAndWhatItAssumes() {
+        using Kind = models::operations::Affected::Kind;
+        models::operations::Plan plan;
+        plan.title = u"Delete"_s;
+        plan.warnings = {u"It is written to."_s};
+        plan.affected = {{Kind::Group, u"billing"_s, u"It is running."_s},
+                         {Kind::Producers, u"Producers"_s, u"They write."_s, true, plan.warnings.first()}};
+        plan.assumptions = {{u"key"_s, u"value"_s, u"It is empty."_s, {}}};
+        plan.undoText = u"Cannot be undone."_s;
+        QCOMPARE(app::commands::planText(plan, {}),
+                 u"Delete\n\nWho is affected:\n  billing  It is running.\n\nThis plan assumes:\n  It is empty.\n\n"
+                 "Warning: It is written to.\n\nCannot be undone.\n"_s);
+    }
+
     void oneHugeCellDoesNotPadTheOthers() {
         const QString text = app::commands::answerText({{groups({QString(10'000, u'x'), u"a"_s, u"b"_s})}});
         QVERIFY(text.contains(QString(10'000, u'x')) && text.size() < 10'100);

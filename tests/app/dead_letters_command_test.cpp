@@ -140,6 +140,18 @@ private slots:
                  screen);
     }
 
+    void aSearchOnATerminalIsForPeople() {
+        import(u"blobs"_s, R"({"value":"CJYBEgNhYmP//g==","valueEncoding":"base64"})"
+                           "\n");
+        const QByteArray screen = onTerminal(u"search blobs --text abc -c dev"_s);
+        for (const char* text : {"blobs  partition 0  offset 0", "--schema FILE", "done: 1 match in 1 message"})
+            QVERIFY2(!screen.startsWith("failed") && screen.contains(text), screen);
+        const QByteArray json = onTerminal(u"search blobs --text abc --json -c dev"_s);
+        QVERIFY2(json.contains(R"("valueEncoding":"base64")") && json.contains("add --decode"), json);
+        const auto piped = run(u"search blobs --text abc -c dev"_s);
+        QVERIFY2(piped.out.startsWith('{') && !piped.err.contains("--decode"), piped.out + piped.err);
+    }
+
     void aTerminalShowsTimesAndScales() {
         import(u"money"_s, "{\"key\":\"a\",\"value\":\"{\\\"total\\\":171.7}\"}\n");
         const QString query = u"sql \"SELECT max(timestamp), sum(total::decimal(9,2) * 2) FROM money\" -c dev"_s;

@@ -321,7 +321,15 @@ class OnAClusterTest(unittest.TestCase):
             with self.subTest(line=line):
                 outcome = samsa(line + " -c dev")
                 self.assertEqual((outcome.returncode, outcome.stderr), (
-                    1, "samsa: there is no topic ordrs, or this login may not see it; did you mean orders?\n"))
+                    1, "samsa: there is no topic ordrs, or this login is not allowed to see it; "
+                       "did you mean orders?\n"))
+
+    def test_a_mistyped_group_gets_a_suggestion(self):
+        self.out("group create couriers -t orders -y")
+        outcome = samsa("group describe curiers -c dev")
+        self.out("group delete couriers -y")
+        self.assertEqual(outcome.returncode, 1)
+        self.assertIn("there is no such group; did you mean couriers?", outcome.stderr)
 
 
 if __name__ == "__main__":

@@ -241,14 +241,14 @@ private slots:
             const QString since = QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs);
             REQUIRE(tests::samsa(u"replay -c shop -t orders.DLT --to-original"_s.split(u' ')).code == 0);
             rig.main().go({key, u"trace"_s, {}, {{u"text"_s, u"c"_s}, {u"do"_s, u"run"_s}}});
-            UNTIL(rig.text().contains(u"Failed in billing, sent back "));
+            UNTIL(rig.text().contains(u"Failed in billing, sent again "));
             const auto rows = tests::CountingUser(rig.desk()).rows("Timeline");
-            REQUIRE(rows.size() == 3 && rows.last().contains(u"|Sent back|orders|0|3|"));
+            REQUIRE(rows.size() == 3 && rows.last().contains(u"|Sent again|orders|0|3|"));
             UNTIL(rig.text().contains(u"artition 0, offset 3"));
 
             // The copy has kept the timestamp of its dead letter, but it was written after this time.
             rig.main().go({key, u"trace"_s, {}, {{u"text"_s, u"c"_s}, {u"since"_s, since}, {u"do"_s, u"run"_s}}});
-            UNTIL(rig.text().contains(u"Sent back to orders "));
+            UNTIL(rig.text().contains(u"Sent again to orders "));
         });
     }
 

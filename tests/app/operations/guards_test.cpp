@@ -416,7 +416,8 @@ private slots:
         VERIFY_SAYS(u"group reset audit --topic shop.old --to-earliest --yes -c staging"_s, 0, "audit");
         write(u"shop.yaml"_s, "topics:\n  shop.new: {partitions: 2}\n");
         const QString plan = u"state plan shop.yaml --prefix shop. --prune -c staging --out plan.json"_s;
-        for (const char* loss : {"1 message will be permanently deleted", "1 group reads it: audit", "may still write"})
+        for (const char* loss :
+             {"1 message will be permanently deleted", "1 group reads it: audit", "may still be writing"})
             VERIFY_SAYS(plan + u" --json"_s, 3, loss);
 
         const QString apply = u"state apply --saved plan.json --yes -c "_s;

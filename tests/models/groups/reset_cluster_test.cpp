@@ -240,7 +240,7 @@ private slots:
         QCOMPARE(rows[1][u"status"].toString(), u"past-end"_s);
         QVERIFY(rows[1][u"lag"][u"value"].isNull());
         QCOMPARE(rows[2][u"status"].toString(), u"caught-up"_s);
-        QVERIFY(listed[u"notes"].toArray().last().toString().startsWith(u"One look cannot tell"));
+        QVERIFY(listed[u"notes"].toArray().last().toString().startsWith(u"To find out whether the lag"));
 
         const auto described = answer("group describe", {{"group", "slow"}});
         QCOMPARE(described[u"partitions"].toArray().size(), 3);

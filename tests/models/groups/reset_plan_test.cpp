@@ -335,7 +335,7 @@ private slots:
             planned(ResetOffsets{QStringLiteral("nobody"), To::Earliest, 0, QStringLiteral("orders"), {}, {}});
         QVERIFY2(plan.has_value(), plan ? "" : qPrintable(plan.error().toString()));
         QCOMPARE(targetsOf(*plan), QStringLiteral("0->10 1->0 2->0"));
-        QVERIFY2(plan->consequences.join(u' ').contains(QStringLiteral("Creates the group")),
+        QVERIFY2(plan->consequences.join(u' ').contains(QStringLiteral("will be created")),
                  qPrintable(plan->consequences.join(u' ')));
         QVERIFY(planned(ResetOffsets{QStringLiteral("nobody"), To::Shift, -5, QStringLiteral("orders"), {}, {}})
                     .error()

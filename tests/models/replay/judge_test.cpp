@@ -53,7 +53,7 @@ private slots:
         const auto findings = judge(order(), source(), target(), true);
         QCOMPARE(count(findings, Level::Blocker), 0);
         QCOMPARE(count(findings, Level::Warning), 0);
-        QVERIFY(says(findings, Level::Note, "arrives once"));
+        QVERIFY(says(findings, Level::Note, "each message once"));
     }
 
     /// The position of many partitions has to fit into the offsets of few.
@@ -82,7 +82,7 @@ private slots:
     void withoutTransactionsItSaysWhatMayRepeat() {
         const auto findings = judge(order(), source(), target(), false);
         QVERIFY(says(findings, Level::Warning, "may arrive twice"));
-        QVERIFY(!says(findings, Level::Note, "arrives once"));
+        QVERIFY(!says(findings, Level::Note, "each message once"));
     }
 
     void onlyATargetWithoutTransactionsIsSaidToLackThem() {

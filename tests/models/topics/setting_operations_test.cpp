@@ -285,7 +285,7 @@ private slots:
         QTest::addColumn<int>("messages");
         const QString restored = u"cleanup.policy=compact retention.ms=3600000"_s;
         QTest::newRow("the switch") << 1 << u"no message was deleted"_s << restored << 10;
-        QTest::newRow("the deletion") << 0 << u"the topic has its settings back"_s << restored << 10;
+        QTest::newRow("the deletion") << 0 << u"the topic's settings were restored"_s << restored << 10;
         QTest::newRow("the policy") << 2 << u"in this order: cleanup.policy=compact, retention.ms=3600000"_s
                                     << u"cleanup.policy=compact,delete retention.ms=-1"_s << 0;
         QTest::newRow("the limits") << 3 << u"may still have retention.ms=-1"_s
@@ -323,7 +323,7 @@ private slots:
         const auto outcome = m_rig->run(u"topic purge", {{"topic", m_topic}});
         m_rig->provide(std::make_shared<wire::AdminClient>(m_rig->cluster.config)); // The cleanup needs a live one.
         QVERIFY(!outcome && isStopped);
-        VERIFY_SAYS(outcome.error().why, u"the topic has its settings back");
+        VERIFY_SAYS(outcome.error().why, u"the topic's settings were restored");
         QVERIFY(admin->duringDeletion.isEmpty());
         QTRY_COMPARE_WITH_TIMEOUT(ownSettings(), u"cleanup.policy=compact retention.ms=3600000"_s, 30'000);
     }

@@ -70,8 +70,8 @@ private slots:
         auto story = storyOf(m_repaired, sentBackTo({9, 9, 1}));
         const session::GroupsSnapshot groups{{groupAt(u"invoices"_s, 7), groupAt(u"warehouse"_s, 10)}};
         addReaders(story, &groups);
-        QCOMPARE(headline(story, kNowMs), u"Failed in billing, sent back at 14:31, not yet read by invoices."_s);
-        QCOMPARE(titles(story), u"14:28:05.000 orders | after 14:28:05 Failed in billing | 14:31:05.000 Sent back | "
+        QCOMPARE(headline(story, kNowMs), u"Failed in billing, sent again at 14:31, not yet read by invoices."_s);
+        QCOMPARE(titles(story), u"14:28:05.000 orders | after 14:28:05 Failed in billing | 14:31:05.000 Sent again | "
                                 "now Not yet read by invoices"_s);
         QCOMPARE(story.steps.last().readBy, QStringList{u"warehouse"_s});
         QCOMPARE(story.waiting.first().offsetsBefore, 2);
@@ -82,32 +82,32 @@ private slots:
         auto found = m_repaired;
         found.hits.append(letterAt(1, 9));
         const auto story = storyOf(found, sentBackTo({9, 9, 1}));
-        QCOMPARE(headline(story, kNowMs), u"Failed in billing, sent back at 14:31, failed again in billing."_s);
-        QVERIFY(titles(story).endsWith(u"Sent back | after 14:31:05 Failed in billing"));
+        QCOMPARE(headline(story, kNowMs), u"Failed in billing, sent again at 14:31, failed again in billing."_s);
+        QVERIFY(titles(story).endsWith(u"Sent again | after 14:31:05 Failed in billing"));
     }
 
     void aRepairDoesNotCoverAnotherFailure() {
         auto found = m_repaired;
         found.hits.append(letterAt(1, 5, "shipping"));
         QCOMPARE(headline(storyOf(found, sentBackTo({9, 9, 1})), kNowMs),
-                 u"Failed in billing, sent back at 14:31, also failed in shipping."_s);
+                 u"Failed in billing, sent again at 14:31, also failed in shipping."_s);
     }
 
     void theFailuresOfASharedIdAreCounted() {
         auto found = m_repaired;
         found.hits.append(hitAt(u"orders"_s, 6, kPlacedMs, "another order"));
         QCOMPARE(headline(storyOf(found, sentBackTo({9, 9, 1})), kNowMs),
-                 u"1 message failed in billing, 1 was sent back."_s);
+                 u"1 message failed in billing, 1 was sent again."_s);
         found.hits << letterAt(1, 6) << letterAt(2, 7) << letterAt(3, 9);
         QCOMPARE(headline(storyOf(found, sentBackTo({9, 9, 1})), kNowMs),
-                 u"3 messages failed in billing, 1 was sent back, 1 failed again."_s);
+                 u"3 messages failed in billing, 1 was sent again, 1 failed again."_s);
     }
 
     void aMissingCopyAndAnIdleGroupAreNamed() {
         auto story = storyOf({{hitAt(u"orders"_s, 5), letterAt(0, 5)}}, sentBackTo({9, 9, 1}));
         const session::GroupsSnapshot groups{{groupAt(u"invoices"_s, 3)}};
         addReaders(story, &groups);
-        QVERIFY(summary(story, kNowMs).contains(u"What was sent back is not among them."));
+        QVERIFY(summary(story, kNowMs).contains(u"What was sent again is not among them."));
         QCOMPARE(linesOf(story, u"O-1"_s, kNowMs).last().detail,
                  u"No consumer is running. The group is 2 offsets before it."_s);
     }
@@ -121,10 +121,10 @@ private slots:
     void weakEvidenceIsCalledProbable() {
         auto unlogged = sentBackTo({});
         unlogged.arrivals.clear();
-        QVERIFY(titles(storyOf(m_repaired, unlogged)).endsWith(u"Probably sent back"));
+        QVERIFY(titles(storyOf(m_repaired, unlogged)).endsWith(u"Probably sent again"));
         auto mixed = m_repaired;
         mixed.hits.append(hitAt(u"orders"_s, 10, kSentMs + 5, "of another producer"));
-        QVERIFY(titles(storyOf(mixed, sentBackTo({8, 11, 3}))).endsWith(u"Probably sent back | 14:31:05.005 orders"));
+        QVERIFY(titles(storyOf(mixed, sentBackTo({8, 11, 3}))).endsWith(u"Probably sent again | 14:31:05.005 orders"));
     }
 
     void anOffsetThatWasUsedAgainIsNotOurs() {

@@ -675,7 +675,7 @@ private slots:
         VERIFY_ON(at, at->said().contains(u"1 message will be sent to orders again, and invoices and warehouse will "
                                           u"get it a second time."));
         QCOMPARE(at->about(u"billing"_s), u"It failed on this message and will get it again."_s);
-        QCOMPARE(at->about(u"warehouse"_s), u"Reads orders, and gets it a second time."_s);
+        QCOMPARE(at->about(u"warehouse"_s), u"It reads orders, so it will get the message a second time."_s);
         QCOMPARE(at->about(u"elsewhere"_s), QString());
         keepPicture(*at, u"plan"_s);
         const QString id = at->page->shownPlan()->change.as<replay::ReplayMessages>()->order.id;

@@ -80,7 +80,7 @@ os.environ.setdefault("SAMSA_HOME", tempfile.mkdtemp())
 command = [samsa, "replay", "-b", servers, "-t", source, "--to-topic", target, "--partition", "keep"]
 plan = subprocess.run(command + ["--plan"], capture_output=True, text=True, timeout=60)
 check("the plan is shown", plan.returncode == 0 and f"at most {count:,}" in plan.stderr, plan.stderr)
-check("it is to be in transactions", "each message arrives once" in plan.stderr, plan.stderr)
+check("it is to be in transactions", "get each message once" in plan.stderr, plan.stderr)
 begin = time.monotonic()
 killed, done, last = 0, False, ""
 while not done:
