@@ -91,6 +91,8 @@ QString toStored(const CopyOptions& options, const CopyDecisions& decided) {
         json.insert(u"sourceTopicId"_s, decided.sourceTopicId);
     if (!decided.repeatedLetters.isEmpty())
         json.insert(u"repeatedLetters"_s, decided.repeatedLetters);
+    if (decided.newestLetterMs > 0)
+        json.insert(u"newestLetterMs"_s, decided.newestLetterMs);
     if (json.isEmpty())
         return {};
     if (!options.registry.isEmpty() && !options.registry.contains(u'@')) // An address may contain a password.
@@ -136,6 +138,7 @@ Result<StoredOptions> fromStored(const QString& text) {
     decided.group = json[u"group"].toString();
     decided.sourceTopicId = json[u"sourceTopicId"].toString();
     decided.repeatedLetters = json[u"repeatedLetters"].toString();
+    decided.newestLetterMs = json[u"newestLetterMs"].toInteger();
     return stored;
 }
 

@@ -54,6 +54,7 @@ struct CopyDecisions {
     QString sourceTopicId = {};   ///< The topic that the offsets belong to. Empty if the brokers do not report it.
     /// Dead letters that are left out, because another one brings their original back. See offsetsText().
     QString repeatedLetters = {};
+    qint64 newestLetterMs = 0; ///< The newest timestamp of the dead letters that it sends or leaves out as repeats.
     bool operator==(const CopyDecisions&) const = default;
 };
 

@@ -37,6 +37,7 @@ struct ReadLetter {
 
     [[nodiscard]] auto place() const { return std::tie(partition, offset); }
     [[nodiscard]] bool knowsOrigin() const { return original.has_value(); }
+    [[nodiscard]] bool repeatsChosen() const { return sentThrough != nullptr && sentThrough->isChosen; }
     [[nodiscard]] auto origin() const { return std::tie(fromOffset, fromPartition, fromTopic); }
 };
 
@@ -78,6 +79,15 @@ public:
 
     [[nodiscard]] qint64 countChosen(const std::function<bool(const ReadLetter&)>& counts) const {
         return std::ranges::count_if(m_letters, [&](const ReadLetter& each) { return each.isChosen && counts(each); });
+    }
+
+    /// The newest timestamp of the chosen dead letters, and of those that repeat their originals.
+    [[nodiscard]] qint64 newestTimestampMs() const {
+        qint64 newestMs = 0;
+        for (const auto& letter : m_letters)
+            if (letter.isChosen || letter.repeatsChosen())
+                newestMs = std::max(newestMs, letter.timestampMs);
+        return newestMs;
     }
 
     [[nodiscard]] QStringList chosenExceptions() const {
@@ -184,10 +194,10 @@ Result<void> keepCause(LetterChoice& letters, Prepared& prepared) {
 Result<void> keepOpen(LetterChoice& letters, Prepared& prepared, ReplayStore& store) {
     auto& findings = prepared.findings;
     if (const qint64 sent = letters.leaveOut(&ReadLetter::hasSentOriginal); sent > 0)
-        findings.append(visibleNote(
-            Text::tr("Dead letters whose original was sent back before are left out (%1).").arg(format::count(sent))));
-    findings.append(visibleNote(Text::tr("Samsa knows only what it has sent back from this computer. What a colleague "
-                                         "or another tool has sent back still counts as open.")));
+        findings.append(visibleNote(Text::tr("Dead letters whose original was already sent again are left out (%1).")
+                                        .arg(format::count(sent))));
+    findings.append(visibleNote(Text::tr("Samsa knows only what it has sent again from this computer. Dead letters "
+                                         "that a colleague or another tool has sent still count as open.")));
     const auto replays = TRY(store.sentBack(prepared.order.sourceCluster, prepared.order.sourceTopic));
     for (const auto& replay : replays)
         if (replay.state != ReplayState::Done)
@@ -204,7 +214,7 @@ void reportDoubts(const LetterChoice& letters, qint64 chosen, QList<Finding>& fi
             findings.append({Finding::Level::Warning, text.arg(format::count(count))});
     };
     warn(letters.countChosen([](const ReadLetter& each) { return each.hasSentOriginal && !each.wasSent; }),
-         Text::tr("The originals of some dead letters (%1) were already sent back through other dead letters: they "
+         Text::tr("The originals of some dead letters (%1) were already sent again through other dead letters: they "
                   "will be duplicated."));
     warn(letters.countSharedOrigins(),
          Text::tr("%1 dead letters name the same partition and offset as another, but differ in content or time, as "
@@ -312,9 +322,6 @@ Result<std::optional<MessageSelection>> chooseLetters(Prepared& prepared, wire::
     Order reading = order;
     if (!order.ranges.isEmpty())
         reading.ranges = joined(order.ranges + TRY(sentRangesToRead(order, sent, reader, topic)));
-    const bool hasNothingToCompare = order.chosen && reading.offsetCount() == 1 && order.alreadySent.isEmpty();
-    if (hasNothingToCompare && !order.options.onlyOpen && order.options.cause.isEmpty())
-        return std::nullopt;
 
     LetterChoice letters;
     TRY(readRanges(reading, control, Text::tr("Comparing dead letters: %1 of at most %2"),
@@ -322,12 +329,17 @@ Result<std::optional<MessageSelection>> chooseLetters(Prepared& prepared, wire::
                        letters.note(record, covers(order.ranges, record.partition, record.offset));
                        return true;
                    }));
+    const bool hasNothingToCompare = order.chosen && reading.offsetCount() == 1 && order.alreadySent.isEmpty();
+    if (hasNothingToCompare && !order.options.onlyOpen && order.options.cause.isEmpty()) {
+        order.decided.newestLetterMs = letters.newestTimestampMs();
+        return std::nullopt;
+    }
     letters.markSent(sent);
     TRY(keepOnePerOriginal(letters, prepared, store));
     TRY(applyLimit(order, selection, control));
     letters.leaveOut([&order](const ReadLetter& each) { return !covers(order.ranges, each.partition, each.offset); });
-    order.decided.repeatedLetters = offsetsText(letters.rangesOf(
-        [](const ReadLetter& each) { return each.sentThrough != nullptr && each.sentThrough->isChosen; }));
+    order.decided.repeatedLetters = offsetsText(letters.rangesOf(&ReadLetter::repeatsChosen));
+    order.decided.newestLetterMs = letters.newestTimestampMs();
 
     selection.ranges = order.ranges;
     selection.messages = letters.countChosen([](const ReadLetter&) { return true; });

@@ -16,7 +16,7 @@ public:
     template <class Letters>
     OpenLetters(const Letters& letters, const QList<SentBack>& sent) {
         for (const auto& each : sent)
-            m_sentByReplay[{each.whenMs, each.id}].append(each.range);
+            m_sentByReplay[{each.latestTimestampMs(), each.id}].append(each.range);
         for (auto& ranges : m_sentByReplay)
             ranges = joined(ranges);
         for (const auto& letter : letters)
@@ -24,7 +24,7 @@ public:
                 m_sentOriginals.insert(*letter.original);
     }
 
-    /// Whether this very letter was sent back. One that is newer than the replay has only reused an offset.
+    /// Whether this very letter was sent back, and not an earlier one at its offset.
     template <class Letter>
     [[nodiscard]] bool wasSent(const Letter& letter) const {
         for (auto it = m_sentByReplay.lowerBound({letter.timestampMs, {}}); it != m_sentByReplay.cend(); ++it)
@@ -39,7 +39,7 @@ public:
     }
 
 private:
-    QMap<std::pair<qint64, QString>, QList<Range>> m_sentByReplay; ///< By the replay's time and ID.
+    QMap<std::pair<qint64, QString>, QList<Range>> m_sentByReplay; ///< By the replay's latest timestamp and ID.
     QSet<std::size_t> m_sentOriginals;
 };
 

@@ -3,6 +3,8 @@
 #include "embedded-broker/platform/process.h"
 #include "models/replay/edits.h"
 #include "models/replay/facts.h"
+#include "models/replay/message_selection.h"
+#include "models/replay/replay_control.h"
 #include "models/replay/request_text.h"
 #include "models/wire/admin_client.h"
 
@@ -113,10 +115,20 @@ QString topicIdIn(const client::ClusterMetadata& metadata, const QString& topic)
     return found == metadata.topics.end() ? QString() : found->topicId;
 }
 
-bool isFromEarlierTopic(const StoredReplay& replay, const QString& topicId) {
-    const auto stored = fromStored(replay.options);
-    return stored && !topicId.isEmpty() && !stored->decided.sourceTopicId.isEmpty() &&
-           stored->decided.sourceTopicId != topicId;
+bool isFromEarlierTopic(const CopyDecisions& decided, const QString& topicId) {
+    return !topicId.isEmpty() && !decided.sourceTopicId.isEmpty() && decided.sourceTopicId != topicId;
+}
+
+/// The timestamp of the order's only message, or 0 if it cannot be read.
+qint64 timestampOfOnlyLetter(const Order& order) {
+    qint64 timestampMs = 0;
+    ReplayControl control;
+    (void)readRanges(order, control, QStringLiteral("%1/%2"), false, [&](const client::Record& record) -> Result<bool> {
+        if (covers(order.ranges, record.partition, record.offset))
+            timestampMs = record.timestampMs;
+        return true;
+    });
+    return timestampMs;
 }
 
 } // namespace
@@ -130,10 +142,12 @@ Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const QString& clusterI
                                      const QString& topicId) {
     const auto replays = TRY(store.sentBack(clusterId, topic));
     QList<SentBack> all;
-    for (const auto& replay : replays)
-        if (!isFromEarlierTopic(replay, topicId))
+    for (const auto& replay : replays) {
+        const CopyDecisions decided = fromStored(replay.options).value_or(StoredOptions()).decided;
+        if (!isFromEarlierTopic(decided, topicId))
             for (const auto& range : sentRangesOf(replay))
-                all.append({range, replay.updatedMs, replay.id});
+                all.append({range, replay.updatedMs, replay.id, decided.newestLetterMs});
+    }
     return all;
 }
 
@@ -147,6 +161,7 @@ Result<void> noteSentBack(ReplayStore& store, const client::ClientConfig& config
     order.sourceCluster = metadata.clusterId;
     order.decided.sourceTopicId = topicIdIn(metadata, topic);
     order.ranges = {{partition, offset, offset + 1}};
+    order.decided.newestLetterMs = timestampOfOnlyLetter(order);
     auto edits = std::make_shared<Edits>();
     edits->toOriginal = true;
     order.edits = edits;

@@ -34,6 +34,10 @@ struct SentBack {
     Range range;
     qint64 whenMs = 0;
     QString id; ///< of the replay
+    qint64 newestLetterMs = 0; ///< The replay's newest dead letter may be ahead of this computer's clock.
+
+    /// A dead letter with a later timestamp has only reused an offset, as it does after a rewind.
+    [[nodiscard]] qint64 latestTimestampMs() const { return std::max(whenMs, newestLetterMs); }
 };
 /// All of a topic, the newest first. Asks the cluster who it is: an address may be another one's by now.
 Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const client::ClientConfig& config, const QString& topic);

@@ -88,7 +88,7 @@ private slots:
         QCOMPARE(sendBack(u"--offsets 0:0"_s).code, 0);
         QVERIFY(add(letter("a", 0, "Late")));
         const auto late = sendBack(u"--offsets 0:5 --plan"_s);
-        QVERIFY2(late.err.contains("already sent back through other dead letters"), late.err);
+        QVERIFY2(late.err.contains("already sent again through other dead letters"), late.err);
 
         const auto first = sendBack(u"--open --limit 2"_s);
         QVERIFY2(first.code == 0 && first.err.contains("from this computer"), first.err);
@@ -98,6 +98,20 @@ private slots:
         const auto none = sendBack(u"--open"_s);
         QVERIFY2(none.code == 0 && none.err.contains("no open dead letter"), none.err);
         QCOMPARE(arrived(), "a b c d a");
+    }
+
+    void aLetterAheadOfTheClockIsSentOnce() {
+        const auto ahead = [](const QByteArray& line, int minutes) {
+            QJsonObject message = QJsonDocument::fromJson(line).object();
+            message.insert(u"timestamp"_s, QDateTime::currentMSecsSinceEpoch() + minutes * 60'000);
+            return QByteArray(QJsonDocument(message).toJson(QJsonDocument::Compact) + '\n');
+        };
+        // The second repeats the original of the first, and the origin of the third is unknown.
+        QVERIFY(add(ahead(letter("a", 0), 20) + ahead(letter("a", 0, "Other"), 40) + ahead(letter("b", -1), 30)));
+        QCOMPARE(sendBack(u"--open"_s).code, 0);
+        const auto none = sendBack(u"--open"_s);
+        QVERIFY2(none.code == 0 && none.err.contains("no open dead letter"), none.err);
+        QCOMPARE(arrived(), "a b");
     }
 
     void aCauseIsChosenByItsNameOrAPart() {
