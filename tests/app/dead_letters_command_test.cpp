@@ -52,7 +52,8 @@ private slots:
     void initTestCase() {
         m_home.emplace();
         qunsetenv("SAMSA_BROKER");
-        for (const auto& cluster : {u"dev --topic orders:1,visits:1,visits.DLT:1,rejects:1,money:1"_s, u"other"_s}) {
+        for (const auto& cluster :
+             {u"dev --topic orders:1,visits:1,visits.DLT:1,rejects:1,money:1,blobs:1"_s, u"other"_s}) {
             m_otherPort = tests::ClusterHome::freePorts();
             const auto up = run(u"cluster up %1 --brokers 1 --port %2"_s.arg(cluster).arg(m_otherPort));
             QVERIFY2(up.code == 0, up.err);
