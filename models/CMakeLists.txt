@@ -6,6 +6,7 @@ samsa_pch(models_pch HEADER pch.h LINKS Qt6::Core DEFINITIONS ${SAMSA_QT_STRICT}
 
 add_subdirectory(base)
 add_subdirectory(yaml)
+add_subdirectory(manual)
 add_subdirectory(network)
 add_subdirectory(http)
 add_subdirectory(tokens)

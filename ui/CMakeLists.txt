@@ -42,6 +42,7 @@ add_subdirectory(provider)
 add_subdirectory(state)
 add_subdirectory(backups)
 add_subdirectory(lab)
+add_subdirectory(manual)
 
 # The PageSpecs are a library of their own, so that a feature and its tests do not link all of models/workbench.
 set(features access alerts applications audit backups compose connect deadletters flow groups ksql lab maintenance messages

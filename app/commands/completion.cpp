@@ -1,6 +1,7 @@
 #include "app/commands/completion.h"
 
 #include "app/commands/command_table.h"
+#include "app/commands/manual_command.h"
 #include "app/common/exit_code.h"
 #include "app/common/open_cluster.h"
 #include "embedded-broker/platform/program_end.h"
@@ -90,11 +91,25 @@ QStringList connectClusterNames(models::workbench::Workbench& workbench, models:
     return names;
 }
 
+/// `words` follow "samsa help".
+QByteArrayList helpCandidates(const QByteArrayList& words) {
+    QStringList before;
+    for (const auto& word : words.first(words.size() - 1))
+        before.append(QString::fromUtf8(word));
+    QByteArrayList candidates;
+    for (const auto& subject : helpSubjects(before))
+        if (subject.toUtf8().startsWith(words.last()))
+            candidates.append(subject.toUtf8());
+    return candidates;
+}
+
 /// Returns whole words that begin with the last of `words`.
 QByteArrayList candidatesFor(models::workbench::Workbench& workbench, const QByteArrayList& words) {
     if (words.size() < 3)
         return {};
     const QString command = QString::fromUtf8(words[1]);
+    if (command == u"help")
+        return helpCandidates(words.sliced(2));
     const auto* single = findCommand(command);
     const QString id = command + u' ' + QString::fromUtf8(words[2]);
     const auto* operation =

@@ -4,6 +4,7 @@
 #include "app/commands/completion.h"
 #include "app/commands/habits.h"
 #include "app/commands/help.h"
+#include "app/commands/manual_command.h"
 #include "app/commands/operation_command.h"
 #include "app/commands/printing.h"
 #include "app/common/exit_code.h"
@@ -49,13 +50,15 @@ int runNoun(const models::operations::Registry& registry, const QByteArrayList& 
     if (verbs.isEmpty()) {
         if (noun.startsWith(u'-') || noun == u"kcat")
             return usageError(words, Text::tr("a command is missing, as in 'samsa topic list -c dev'"));
+        if (isHelpOption(words.last()))
+            return printError(unknownHelpSubject(noun), words.contains("--json"));
         const QString similar = closest(noun, commandNames(registry));
         return usageError(words, withSuggestion(Text::tr("unknown command '%1'").arg(noun),
                                                 similar.isEmpty() ? similar : u"samsa "_s + similar,
                                                 Text::tr("'samsa --help' lists the commands")));
     }
     if (words.size() > 1 && isHelpOption(words[1]))
-        return printOutput(nounHelp(registry, noun));
+        return printOutput(nounHelp(registry, noun) + manualPointer(noun));
     const QString verb = QString::fromUtf8(words.value(1));
     if (const auto* operation = registry.find(noun + u' ' + verb))
         return runOperation(*operation, words.mid(2));
@@ -108,6 +111,13 @@ int dispatch(int argc, char** argv) {
         return runLockCheck(typed.mid(1));
     if (first == "__complete")
         return runCompletion(typed.mid(1));
+    if (typed.size() > 1 && isHelpOption(typed.last())) {
+        QStringList subject;
+        for (const auto& word : typed.first(typed.size() - 1))
+            subject.append(QString::fromUtf8(word));
+        if (const auto code = printManual(subject))
+            return *code;
+    }
 
     const auto& registry = models::workbench::allOperations();
     const Translation translation = translate(registry, typed);

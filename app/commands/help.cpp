@@ -1,6 +1,7 @@
 #include "app/commands/help.h"
 
 #include "app/commands/command_table.h"
+#include "app/commands/manual_command.h"
 #include "app/common/text.h"
 #include "models/operations/shell_text.h"
 
@@ -123,6 +124,7 @@ QString overviewHelp(const models::operations::Registry& registry) {
   samsa                                 open the window (--demo: with a sample)
 
 Name another cluster with -c NAME, -b HOST:PORT or -F client.properties.
+'samsa help manual' lists the manual's pages, and 'samsa help PAGE' prints one.
 'samsa help commands' lists all commands, and each of these has --help:
 
 )") + u"  "_s +
@@ -142,7 +144,8 @@ QString commandsHelp(const models::operations::Registry& registry) {
            wrapped(Text::tr("Name the cluster with -c NAME (a saved connection or a local cluster), -b HOST:PORT or -F "
                             "client.properties, or choose one with samsa use. A change shows its plan and asks first. "
                             "Every command has --help."),
-                   0);
+                   0) +
+           manualPointer(u"commands"_s);
 }
 
 QString nounHelp(const models::operations::Registry& registry, const QString& noun) {
@@ -175,7 +178,7 @@ QString commandHelp(const Syntax& syntax) {
     for (const auto& example : syntax.examples)
         text += u"  samsa %1\n"_s.arg(
             models::operations::shellLine(syntax.command.split(u' ') + syntax.withCluster(example, u"dev"_s)));
-    return text;
+    return text + manualPointer(syntax.command);
 }
 
 } // namespace app::commands

@@ -1,6 +1,8 @@
 #include "app/desktop/find_anything.h"
 
 #include "app/desktop/time_places.h"
+#include "ui/manual/places.h"
+#include "ui/shell/manual_link.h"
 #include "ui/shell/other_page_commands.h"
 #include "ui/shell/topic_links.h"
 
@@ -85,6 +87,13 @@ void addPaletteSources(ui::shell::MainWindow& window, const ui::shell::PageRegis
                                      [&] { return topicNames(services.session(here.cluster)); });
     });
     palette.addSource([&](const QString& words, int) { return messagesAt(window.place(), words); });
+    palette.addSource([&window, source = ui::manual::paletteSource(&window)](const QString& words, int max) {
+        auto items = source(words, max);
+        for (auto& item : items)
+            item.run = [&window, place = item.location] { ui::shell::showManual(window, place); };
+        return items;
+    });
+    palette.setKeywords(u"help.show"_s, u"manual documentation docs guide"_s);
     palette.addCommands([&](const QString& words, int) { return traceOf(window.place().cluster, words); });
     palette.addCommands([&](const QString& words, int) {
         return words.isEmpty() ? QList<PaletteItem>() : ui::shell::commandsOfOtherPages(window, pages);

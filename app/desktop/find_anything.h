@@ -1,6 +1,6 @@
 #pragma once
-// What Find anything offers besides the window's own places and actions: topics, groups, times, IDs and the commands of
-// other pages.
+// What Find anything offers besides the window's own places and actions: topics, groups, times, IDs, the commands of
+// other pages, and the manual.
 
 #include "models/workbench/services.h"
 #include "ui/shell/main_window.h"

@@ -17,6 +17,7 @@
 #include "ui/ksql/page_specs.h"
 #include "ui/lab/page_specs.h"
 #include "ui/maintenance/page_specs.h"
+#include "ui/manual/page_specs.h"
 #include "ui/messages/hex_view.h"
 #include "ui/messages/page_specs.h"
 #include "ui/metrics/page_specs.h"
@@ -101,6 +102,7 @@ void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& 
     pages.addAll(ui::alerts::pageSpecs(services, std::bind_front(openVaultDialog, services.secrets.get())));
     pages.addAll(ui::audit::pageSpecs(services));
     pages.addAll(ui::lab::pageSpecs(services, makeBytesView));
+    pages.addAll(ui::manual::pageSpecs());
     pages.addAll(pagesWithoutCluster(services, choices));
 }
 

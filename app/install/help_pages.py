@@ -318,8 +318,9 @@ def main() -> None:
         sys.exit(__doc__)
     samsa, out = sys.argv[1:]
     overview, commands = read_all(samsa)
-    files = {"man/samsa.1": man_overview(overview, commands), "completion/samsa.bash": bash(commands),
-             "completion/samsa.fish": fish(commands), "completion/_samsa": zsh(commands)}
+    completed = [*commands, Command(["help"], "Print a page of the manual, or a command's help", positionals=[("PAGE", "")])]
+    files = {"man/samsa.1": man_overview(overview, commands), "completion/samsa.bash": bash(completed),
+             "completion/samsa.fish": fish(completed), "completion/_samsa": zsh(completed)}
     for command in commands:
         files[f"man/samsa-{command.path[0]}.1"] = man_page(command)
     for name, text in files.items():

@@ -34,6 +34,8 @@ Run bin/samsa, or link it into a folder of your PATH:
 
     ln -s "$PWD/bin/samsa" ~/.local/bin/samsa
 
+F1 opens the manual in the window, and `samsa help manual` lists its pages. Its files are in share/samsa/manual.
+
 This folder can be moved. Stop local clusters first, with: samsa cluster down --all
 
 The machine needs glibc {glibc} or later, a libstdc++ with GLIBCXX_{glibcxx}, and these libraries:

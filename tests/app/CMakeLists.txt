@@ -10,7 +10,7 @@ endif()
 
 if(TARGET app_desktop)
   samsa_test(app_desktop_test LABEL widgets SOURCES turn_probe_test.cpp LIBS app_desktop OWN_MAIN WIDGETS)
-  samsa_test(app_places_test LABEL widgets SOURCES navigation_test.cpp time_places_test.cpp LIBS app_desktop WIDGETS)
+  samsa_test(app_places_test LABEL widgets SOURCES manual_test.cpp navigation_test.cpp time_places_test.cpp LIBS app_desktop WIDGETS)
   samsa_test(app_local_desk_test LABEL cluster TIMEOUT 180 SOURCES local_desk_test.cpp live_window_test.cpp LIBS app_desktop test_cluster_home WIDGETS)
   target_compile_definitions(app_local_desk_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
   target_compile_definitions(app_local_desk_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
@@ -105,7 +105,7 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
   add_dependencies(app_watch_test samsa samsa-broker)
   samsa_test(app_commands_test LABEL cluster TIMEOUT 400 SOURCES commands_test.cpp completion_test.cpp command_text_test.cpp
     chart_text_test.cpp
-    habits_test.cpp
+    habits_test.cpp manual_command_test.cpp
     LIBS app_commands test_cluster_home PkgConfig::RDKAFKA)
   target_compile_definitions(app_commands_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\""
     "SAMSA_TEST_PYTHON=\"${SAMSA_PYTHON}\"" "SAMSA_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\"")

@@ -52,7 +52,7 @@ private slots:
         for (const auto& spec : pages.entries())
             if (spec.make && pages.sidebarEntryOf(spec.kind) == nullptr)
                 outside.append(spec.kind);
-        QCOMPARE(outside.join(u' '), u"trace welcome gallery"_s);
+        QCOMPARE(outside.join(u' '), u"trace manual welcome gallery"_s);
     }
 
     void subTabsDependOnThePlace() {
@@ -135,6 +135,29 @@ private slots:
             [&](const QString&, int) { return ui::shell::commandsOfOtherPages(window, m_rig->pages); });
         const auto items = window.palette().itemsFor(QString::fromLatin1(QTest::currentDataTag()), u"flow"_s);
         QCOMPARE(items.value(0).location.toText(), u"samsa:dev/"_s + expected);
+    }
+
+    void aTopicsPageIsOfferedForATopicThatSuitsIt() {
+        auto specs = m_rig->pages.entries();
+        std::ranges::find(specs, u"deadletters"_s, &ui::shell::PageSpec::kind)->subTab.count =
+            [](const QString&, const QString& topic) { return topic == u"shop.orders" ? u"12"_s : QString(); };
+        m_rig->quit();
+        m_rig->pages = {};
+        m_rig->pages.addAll(specs);
+        m_rig->start();
+        auto& window = *m_rig->window;
+        window.palette().addSource([&](const QString& words, int) {
+            return ui::shell::topicLinks(m_rig->pages, window.place(), words, {u"tax"_s},
+                                         [] { return u"shop.orders tax"_s.split(u' '); });
+        });
+        for (const auto& from : {Rig::at("dev", "overview"), Rig::at("dev", "messages", "tax")}) {
+            window.go(from);
+            QCOMPARE(window.palette().itemsFor(u"dead letters"_s, from.kind).first().location,
+                     Rig::at("dev", "deadletters", "shop.orders"));
+            for (const auto* spec : m_rig->pages.subTabsOf(ui::shell::kTopicHome))
+                for (const auto& item : window.palette().itemsFor(spec->name(), from.kind))
+                    QVERIFY2(item.location.kind != spec->kind || !item.location.name.isEmpty(), qPrintable(spec->kind));
+        }
     }
 
     void aCommandIsFoundByItsKeyword() {

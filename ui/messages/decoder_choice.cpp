@@ -3,6 +3,7 @@
 #include "models/registry/registry_config.h"
 #include "models/serdes/decoder_program.h"
 #include "models/serdes/text_encoding.h"
+#include "ui/shell/manual_link.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
@@ -162,8 +163,8 @@ void DecoderChoice::askProgram(bool ofKey) {
     auto* dialog = new widgets::Dialog(
         ofKey ? tr("Program for the keys of %1").arg(m_decoding->topic())
               : tr("Program for the values of %1").arg(m_decoding->topic()),
-        tr("Samsa runs this command on your computer, and gives it the topic's messages to decrypt or convert. The "
-           "manual has the protocol and an example. Clear the command to stop using it."),
+        tr("Samsa runs this command on your computer, and gives it the topic's messages to decrypt or convert. "
+           "Help has the protocol and an example. Clear the command to stop using it."),
         m_parent);
     auto* command = new QLineEdit(serdes::commandText(m_decoding->choice(ofKey).program), dialog);
     command->setAccessibleName(tr("Command"));
@@ -174,6 +175,7 @@ void DecoderChoice::askProgram(bool ofKey) {
     problem->hide();
     dialog->body()->addWidget(command);
     dialog->body()->addWidget(problem);
+    shell::linkToManual(dialog, shell::kDecoderProgramSubject);
     dialog->addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [dialog] { dialog->dismiss(); });
     dialog->addChoice(tr("Save"), theme::ButtonKind::Primary,
                       [this, dialog, command, problem, ofKey, topic = m_decoding->topic()] {

@@ -1,6 +1,7 @@
 // The window's own actions, its menus, and the places that it gives to the palette.
-#include "ui/shell/help_dialogs.h"
+#include "ui/shell/about_dialog.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/manual_link.h"
 #include "ui/shell/page_keys.h"
 #include "ui/shell/task_list.h"
 
@@ -35,6 +36,11 @@ bool repeatsSubTab(const PageRegistry& pages, const PageSpec& spec) {
     const auto first =
         std::ranges::find(family, spec.subTab.title, [](const auto* each) { return each->subTab.title; });
     return first != family.end() && *first != &spec;
+}
+
+/// Whether a topic's page has something to show. One that counts things, such as dead letters, must have some.
+bool hasContent(const PageSpec& spec, const QString& cluster, const QString& topic) {
+    return !topic.isEmpty() && (!spec.subTab.count || !spec.subTab.count(cluster, topic).isEmpty());
 }
 
 } // namespace
@@ -190,8 +196,10 @@ void MainWindow::makeProgramActions() {
     add({.id = u"help.show"_s,
          .text = tr("Help"),
          .key = QKeySequence(Qt::Key_F1),
+         .icon = u"manual"_s,
          .menu = u"main"_s,
-         .run = [this] { showHelp(m_actions, this); },
+         .explanation = tr("Open the manual at what this page shows"),
+         .run = [this] { showManual(*this, manualAbout(place().kind)); },
          .group = 8});
     add({.id = u"help.about"_s,
          .text = tr("About Samsa"),
@@ -319,10 +327,10 @@ QList<PaletteItem> MainWindow::placesForPalette() {
                     continue;
                 const bool ofTopic = spec.subTab.family == kTopicFamily;
                 const QString name = ofTopic && onTopic && cluster.key == here.cluster ? here.name : QString();
+                if (ofTopic && spec.requiresName && !hasContent(spec, cluster.key, name))
+                    continue; // topicLinks() offers the page for the topics that suit it.
                 const PageSpec* entry = m_pages.sidebarEntryOf(spec.kind);
-                const QString parent = ofTopic            ? (name.isEmpty() ? tr("Topic") : name)
-                                       : entry != nullptr ? entry->title
-                                                          : QString();
+                const QString parent = ofTopic || entry == nullptr ? name : entry->title;
                 // The keywords of a topic's pages are offered together with a topic.
                 const bool hasKeywords = spec.title.isEmpty() && !ofTopic;
                 items.append({.kind = tr("Go"),

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
+#include "ui/shell/manual_link.h"
 #include "ui/shell/window_language.h"
 #include "ui/theme/appearance.h"
 #include "ui/widgets/fields.h"
@@ -104,10 +105,9 @@ PreferencesDialog::PreferencesDialog(const Preferences& preferences, QWidget* ne
     remark->setWordWrap(true);
     const auto explain = [this, remark] {
         const bool hasFont = canShowLanguage(m_preferences.language);
-        remark->setText(hasFont
-                            ? tr("The language changes when Samsa starts again. German and Chinese were translated "
-                                 "by a language model; translations/README.md in the source says how to correct them.")
-                            : missingFontText());
+        remark->setText(hasFont ? tr("The language changes when Samsa starts again. German and Chinese were translated "
+                                     "by a language model, and no native speaker has reviewed them.")
+                                : missingFontText());
         remark->setInk(hasFont ? theme::Ink::Secondary : theme::Ink::Warn);
     };
     explain();
@@ -118,6 +118,7 @@ PreferencesDialog::PreferencesDialog(const Preferences& preferences, QWidget* ne
     });
     addRow(tr("Language"), language);
     body()->addWidget(remark);
+    linkToManual(this, kLanguagesSubject);
     addChoice(tr("Close"), theme::ButtonKind::Primary, [this] { dismiss(); });
 }
 

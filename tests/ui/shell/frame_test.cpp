@@ -89,8 +89,6 @@ private slots:
         for (const auto* id : {u"help.show", u"help.about"})
             QVERIFY(menu->actions().contains(rig.actions->find(QString::fromUtf16(id))));
         menu->close();
-        rig.press(Qt::Key_F1, Qt::NoModifier);
-        QCOMPARE(rig.window->findChild<ui::widgets::Dialog*>()->accessibleName(), u"Help"_s);
     }
 
     void altAndADigitCountOnlyListedPages() {

@@ -239,7 +239,6 @@ const QList<Over>& overs() {
              (new ui::shell::JobsDialog(nullptr, {task}, &stage.main()))->open();
          }},
         {"every key", "topics", false, press("help.keys")},
-        {"help", "topics", false, press("help.show")},
         {"about", "topics", false, press("help.about")},
         {"what runs", "topics", false, press("view.jobs")},
         {"log of a broker", "overview", false, press("overview.log"), true},
