@@ -64,7 +64,8 @@ public:
             route.method =
                 Text::tr("This is the first of %1 messages.").arg(format::count(m_draft.count)) + u' ' + route.method;
         if (!route.partitions.isEmpty()) {
-            route.otherPartitions = m_followsKey ? partitionsWithValue() : m_past.history.valueCounts.keys();
+            const bool ignoresDeleted = m_followsKey || m_topic.isCompacted();
+            route.otherPartitions = ignoresDeleted ? partitionsWithValue() : m_past.history.valueCounts.keys();
             route.otherPartitions.removeIf([&route](int each) { return route.partitions.contains(each); });
         }
         route.earlierValues = route.otherPartitions.isEmpty() ? calmText(route) : warningText(route);
@@ -141,6 +142,10 @@ private:
             return Text::tr("The key has no earlier values.");
         if (m_followsKey) // The tombstone's effect says what it reaches.
             return {};
+        if (m_topic.isCompacted() && m_past.history.places.isEmpty())
+            return Text::tr("The key has been deleted. This message gives it a value again.");
+        if (m_past.history.valueCounts.keys() != route.partitions) // The others have been deleted.
+            return Text::tr("The key\u2019s current value is there too.");
         return m_past.valueCount == 1
                    ? Text::tr("The key\u2019s earlier value is there too.")
                    : Text::tr("The key\u2019s %1 earlier values are there too.").arg(format::count(m_past.valueCount));

@@ -205,7 +205,7 @@ Fold::Fold(const QString& title, QWidget* parent)
                                    theme::ButtonKind::Quiet, this))
     , m_note(fieldNote({}, this)) {
     auto* row = fieldRow(this);
-    row->setSpacing(0);
+    row->setSpacing(2);
     row->addWidget(m_button);
     row->addWidget(m_note, 1);
     showState();

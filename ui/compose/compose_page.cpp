@@ -388,7 +388,7 @@ void ComposePage::refreshNote() {
     if (original && draft.origin && original->sentBackMs >= 0)
         warn(tr("It was sent again at %1. Sending it once more creates a duplicate.")
                  .arg(models::format::dateTime(original->sentBackMs)));
-    if (original && draft.origin && !original->whyOnlyBytes.isEmpty())
+    if (original && draft.origin && !original->whyOnlyBytes.isEmpty() && draft.value.format != PartFormat::Edited)
         warn(tr("The value cannot be edited field by field. %1").arg(original->whyOnlyBytes));
 
     const auto left = m_composer->draftFor(m_leftTopic);

@@ -308,7 +308,7 @@ void Composer::reload() {
     m_loadError.reset();
     m_destination.reset();
     m_needsStart = m_current.isBlank || m_current.lacksValue();
-    if (m_original && !m_original->stored)
+    if (m_original && (!m_original->stored || !m_original->whyOnlyBytes.isEmpty()))
         m_original.reset();
     update(0);
 }

@@ -43,7 +43,6 @@ ContentForm::ContentForm(Composer* composer, KeyWatch* keyWatch, QAction* fill, 
     m_fill = (new widgets::Button(fill, theme::ButtonKind::Quiet, this))->small();
     auto* formatButton = (new widgets::Button(format, theme::ButtonKind::Quiet, this))->small();
     m_editor = new PartEditor(composer, false, this);
-    m_editor->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_editor->setMinimumHeight(kValueHeightMin);
     m_changes = new widgets::PlainLabel({}, this, theme::Face::Mono);
     m_changes->setAccessibleName(tr("Changes to the message"));

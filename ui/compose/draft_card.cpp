@@ -10,6 +10,7 @@
 #include "ui/compose/options_form.h"
 #include "ui/compose/part_editor.h"
 
+#include <QApplication>
 #include <QKeyEvent>
 #include <QScrollArea>
 #include <QTimer>
@@ -52,6 +53,11 @@ DraftCard::DraftCard(Composer* composer, KeyWatch* keyWatch, const Actions& acti
     body()->addWidget(m_scroll, 1);
     body()->addWidget(widgets::hairline(this));
     addSendBar(actions);
+    // The window puts the focus into the key, and a form scrolls by itself only for Tab.
+    connect(qApp, &QApplication::focusChanged, this, [this, key = m_key->editor()](const QWidget*, const QWidget* now) {
+        if (now == key)
+            m_scroll->ensureWidgetVisible(m_key);
+    });
     connect(composer, &Composer::changed, this, [this] { refresh(); });
     refresh();
 }
@@ -239,9 +245,6 @@ void DraftCard::refreshFolds() {
     };
     describe(m_generatorFold, m_generator->summary(), tr("count, rate and placeholders"));
     describe(m_optionsFold, m_options->summary(), tr("timestamp and partitioner"));
-    const bool isOtherDraft = std::exchange(m_draftNumber, m_composer->draftNumber()) != m_composer->draftNumber();
-    if (isOtherDraft && m_composer->draft().count > 1)
-        m_generatorFold->setOpen(true);
 }
 
 } // namespace ui::compose

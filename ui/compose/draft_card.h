@@ -88,7 +88,6 @@ private:
     widgets::PlainLabel* m_target = nullptr;
     widgets::PlainLabel* m_verdict = nullptr;
     widgets::Button* m_sendOne = nullptr;
-    quint64 m_draftNumber = 0;
 };
 
 } // namespace ui::compose

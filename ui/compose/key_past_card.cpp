@@ -93,7 +93,8 @@ models::PlainTable KeyPastCard::table() const {
     const auto& past = m_keyWatch->past();
     const auto& next = m_composer->next();
     const auto& route = m_keyWatch->route();
-    const bool showsPartitions = past.history.valueCounts.size() > 1 || !route.otherPartitions.isEmpty();
+    const QList<int> partitions = past.history.valueCounts.keys();
+    const bool showsPartitions = !partitions.isEmpty() && partitions != route.partitions;
     const QStringList fields = models::compose::tellingFields(past, next, showsPartitions ? 1 : 2);
     models::PlainTable table{{{u"offset"_s, tr("Offset"), true}, {u"time"_s, tr("Time")}}};
     if (showsPartitions)
@@ -142,7 +143,7 @@ QString KeyPastCard::footText() const {
     if (past.state != KeyPast::State::Read)
         return {};
     if (!past.isComplete())
-        return tr("Samsa could not read all of the topic: %1").arg(past.history.gap);
+        return tr("Newer values may be missing. Samsa could not read all of the topic: %1").arg(past.history.gap);
     QStringList sentences;
     if (!past.messages.isEmpty() && past.history.messageCount > past.messages.size())
         sentences << tr("These are the newest %1.").arg(past.messages.size());

@@ -122,7 +122,7 @@ models::PlainRow LastSentCard::rowOf(const HistoryEntry& sent) const {
 }
 
 void LastSentCard::refresh() {
-    const QString valueColumn = kDataColumn + u"value"_s;
+    const QString valueColumn = u"value"_s; // The mono face would be cut in its middle.
     models::PlainTable table{{{u"time"_s, tr("Time")},
                               {u"topic"_s, tr("Topic")},
                               {kDataColumn + u"key"_s, tr("Key")},

@@ -11,6 +11,8 @@ class PartEditor : public widgets::CodeEditor {
     Q_OBJECT
 public:
     PartEditor(Composer* composer, bool ofKey, QWidget* parent);
+    /// It asks only for its minimum height, so that its form scrolls as late as possible.
+    [[nodiscard]] QSize sizeHint() const override { return {CodeEditor::sizeHint().width(), minimumHeight()}; }
 
 protected:
     [[nodiscard]] QList<widgets::Completion> completions(const QString& text, int position) const;

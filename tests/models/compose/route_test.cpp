@@ -66,6 +66,10 @@ private slots:
         const auto apart = route(keyed("v"), pastIn(m_other));
         QVERIFY(apart.partitions == QList{m_home} && apart.otherPartitions == QList{m_other});
         QVERIFY(apart.earlierValues.contains(u"will not replace them"));
+        auto deleted = pastIn(m_other);
+        deleted.history.places.clear();
+        QVERIFY(route(keyed("v"), deleted).earlierValues.startsWith(u"The key has been deleted."));
+        QCOMPARE(route(keyed("v"), deleted, u"delete"_s).otherPartitions, QList{m_other});
         QCOMPARE(route(draftWith("v", PartFormat::Text), {}).headline, u"Any partition"_s);
     }
 
