@@ -17,6 +17,7 @@ using models::format::count;
 namespace {
 
 constexpr qint64 kRateMax = 10'000'000;
+constexpr qsizetype kPlaceholdersInMenu = 17;
 
 models::PlainCell partitionCell(const models::compose::PreviewRow& row) {
     if (row.partition >= 0)
@@ -70,9 +71,12 @@ GeneratorForm::GeneratorForm(Composer* composer, QAction* shuffle, QAction* star
     m_seed->setGroupsDigits(false);
     m_seed->setToolTip(tr("The same seed gives the same messages."));
     const auto listPlaceholders = [this](QMenu* menu) {
-        for (const auto& placeholder : models::compose::placeholders())
+        for (const auto& placeholder : models::compose::placeholders()) {
+            if (menu->actions().size() == kPlaceholdersInMenu) // All of them would not fit a small screen.
+                menu = menu->addMenu(tr("More"));
             menu->addAction(placeholder.example + u'\t' + placeholder.description, this,
                             [this, example = placeholder.example] { emit placeholderChosen(example); });
+        }
     };
     auto* fields = new widgets::FlowLayout(theme::kGap);
     fields->setContentsMargins({});
