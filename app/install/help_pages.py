@@ -318,7 +318,8 @@ def main() -> None:
         sys.exit(__doc__)
     samsa, out = sys.argv[1:]
     overview, commands = read_all(samsa)
-    completed = [*commands, Command(["help"], "Print a page of the manual, or a command's help", positionals=[("PAGE", "")])]
+    help_command = Command(["help"], "Print a page of the manual, or a command's help", positionals=[("PAGE", "")])
+    completed = [*commands, help_command]
     files = {"man/samsa.1": man_overview(overview, commands), "completion/samsa.bash": bash(completed),
              "completion/samsa.fish": fish(completed), "completion/_samsa": zsh(completed)}
     for command in commands:
