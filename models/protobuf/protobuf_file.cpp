@@ -362,6 +362,10 @@ std::expected<std::shared_ptr<const ProtobufFile>, std::string> ProtobufFile::pa
     return std::shared_ptr<const ProtobufFile>(new ProtobufFile(std::move(made)));
 }
 
+const pb::FileDescriptor& ProtobufFile::descriptor() const {
+    return *m_private->file;
+}
+
 std::string ProtobufFile::text() const {
     return m_private->text;
 }

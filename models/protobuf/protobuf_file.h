@@ -8,6 +8,10 @@
 #include <string>
 #include <vector>
 
+namespace google::protobuf {
+class FileDescriptor;
+}
+
 namespace models::protobuf {
 
 /// The texts of files, by the name under which they are imported.
@@ -22,6 +26,7 @@ public:
     ProtobufFile(const ProtobufFile&) = delete;
     ProtobufFile& operator=(const ProtobufFile&) = delete;
 
+    [[nodiscard]] const google::protobuf::FileDescriptor& descriptor() const;
     [[nodiscard]] std::string text() const;       ///< a .proto file: as it came, where it came as one
     [[nodiscard]] std::string serialized() const; ///< a FileDescriptorProto in base64
     [[nodiscard]] std::string identity() const;   ///< the same for files that differ in comments and layout alone

@@ -3,6 +3,8 @@
 #include "models/base/format.h"
 #include "models/operations/operation.h"
 #include "models/registry/delete_schemas.h"
+#include "models/registry/parsed_schema.h"
+#include "models/registry/schema_changes.h"
 #include "models/registry/schema_plans.h"
 #include "models/registry/text.h"
 
@@ -32,6 +34,31 @@ QJsonObject draftJson(const SchemaDraft& schema) {
     if (!references.isEmpty())
         json.insert(u"references"_s, references);
     return json;
+}
+
+/// Says what the new version does to readers, which a registry checks only as far as its compatibility level asks.
+void describeChanges(Plan& plan, SubjectClient& client, int latest, const SchemaVersion& next) {
+    constexpr qsizetype kDetailsMax = 20;
+    const auto before = fetchParsedVersion(client, next.subject, latest);
+    const auto after = resolveVersion(client, next);
+    if (!before || !(*before)->tree || !after->tree) {
+        plan.warnings.append(
+            Text::tr("Samsa could not compare it with version %1, so it cannot tell which readers it breaks.")
+                .arg(latest));
+        return;
+    }
+    const SchemaChanges changes = compareVersions(*(*before)->tree, *after->tree);
+    plan.lines.append({Text::tr("fields"), {}, changesSummary(changes)});
+    for (const Readers readers : {Readers::New, Readers::Old}) {
+        const ReaderVerdict verdict = verdictFor(readers, changes, latest, next.version);
+        if (verdict.outcome == Outcome::Reads)
+            plan.consequences.append(verdict.headline);
+        else
+            plan.warnings.append(verdict.headline + u' ' + verdict.detail);
+    }
+    for (const auto& change : changes.changes.mid(0, kDetailsMax))
+        plan.details.append(
+            Text::tr("%1 is %2: %3.").arg(changedFieldText(change), changeKindText(change.kind), change.what));
 }
 
 Result<operations::Change> makeAddSchema(const operations::Arguments& arguments, operations::Context&) {
@@ -140,9 +167,11 @@ Result<Plan> AddSchema::plan(operations::Context& context) const {
     plan.lines.append({Text::tr("latest version"), alive.isEmpty() ? QString() : QString::number(alive.last()),
                        QString::number(next)});
     plan.lines.append({Text::tr("schema"), {}, Text::tr("%1, %2").arg(schema.type, format::bytes(schema.text.size()))});
-    if (!alive.isEmpty())
+    if (!alive.isEmpty()) {
         plan.consequences.append(
-            Text::tr("The schema is compatible. Producers that use the latest version will switch to it."));
+            Text::tr("The registry accepts the schema. Producers that use the latest version will switch to it."));
+        describeChanges(plan, *client, alive.last(), {subject, next, 0, schema});
+    }
     plan.safety = alive.isEmpty() ? operations::Safety::Safe : operations::Safety::Disruptive;
     plan.undo = DeleteSchemas{subject, {next}, false};
     plan.undoText = Text::tr("To undo it, delete the version.");

@@ -1,9 +1,9 @@
 // `schema list` and `schema describe`.
 #include "models/base/names.h"
+#include "models/registry/parsed_schema.h"
 #include "models/registry/schema_diff.h"
 #include "models/registry/schema_plans.h"
 #include "models/registry/subject_reads.h"
-#include "models/registry/subject_table_model.h"
 #include "models/registry/text.h"
 
 #include <QRegularExpression>

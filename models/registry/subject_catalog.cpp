@@ -14,24 +14,47 @@ namespace models::registry {
 namespace {
 
 constexpr int kPage = 500; ///< schemas in one answer
-constexpr int kTextsKept = 200;
 constexpr int kWantedMax = 60;
+constexpr qsizetype kVersionsAtFirst = 20; ///< Older ones are loaded when they are chosen.
 
-QString textKey(const QString& subject, int version) {
-    return QStringLiteral("%1 %2").arg(version).arg(subject);
+SubjectFacts summaryOf(const SchemaVersion& latest) {
+    SubjectFacts summary{.name = latest.subject,
+                         .type = latest.schema.type,
+                         .version = latest.version,
+                         .id = latest.id,
+                         .references = static_cast<int>(latest.schema.references.size()),
+                         .fields = fieldNamesIn(latest.schema)};
+    for (const auto& reference : latest.schema.references)
+        summary.referenced.append(reference.subject);
+    return summary;
+}
+
+Result<QList<SubjectFacts>> readSummaries(SubjectClient& client, int offset) {
+    const auto page = TRY(client.latest(offset, kPage));
+    QList<SubjectFacts> summaries;
+    for (const auto& version : page)
+        summaries.append(summaryOf(version));
+    return summaries;
 }
 
 } // namespace
 
-/// One connection to one registry. A book that moves on leaves it behind; its thread ends with its last question.
+/// The connections to one registry. A catalog that moves on leaves them behind; their threads end with their last
+/// questions.
 struct SubjectCatalog::Worker {
+    struct Asker {
+        explicit Asker(const client::ClientConfig& connection)
+            : client(connection) {
+            pool.setMaxThreadCount(1);
+            pool.setObjectName(QStringLiteral("subjects"));
+        }
+        SubjectClient client;
+        QThreadPool pool; ///< joined first: its work uses the client
+    };
     explicit Worker(const client::ClientConfig& connection)
-        : client(connection) {
-        pool.setMaxThreadCount(1);
-        pool.setObjectName(QStringLiteral("subjects"));
-    }
-    SubjectClient client;
-    QThreadPool pool; ///< joined first: its work uses the client
+        : subject(connection)
+        , list(connection) {}
+    Asker subject, list;
 };
 
 QList<int> SubjectDetail::alive() const {
@@ -40,6 +63,12 @@ QList<int> SubjectDetail::alive() const {
         if (!deleted.contains(version))
             all.append(version);
     return all;
+}
+
+QString SubjectDetail::effectiveLevel(const QString& defaultLevel) const {
+    if (versions.isEmpty() || !isLevelKnown)
+        return {};
+    return level.isEmpty() ? defaultLevel : level;
 }
 
 SubjectCatalog::SubjectCatalog(QObject* parent)
@@ -53,17 +82,19 @@ SubjectCatalog::~SubjectCatalog() {
 void SubjectCatalog::leave() {
     if (!m_worker)
         return;
-    m_worker->client.cancel();
+    m_worker->subject.client.cancel();
+    m_worker->list.client.cancel();
     task::start([old = std::exchange(m_worker, nullptr)]() mutable { old.reset(); });
 }
 
 template <class T>
-void SubjectCatalog::ask(std::function<T(SubjectClient&)> question, std::function<void(T)> take) {
+void SubjectCatalog::ask(std::function<T(SubjectClient&)> question, std::function<void(T)> take, Lane lane) {
     if (!m_worker)
         return;
+    auto& asker = lane == Lane::List ? m_worker->list : m_worker->subject;
     // A bare pointer: the pool ends before the client does, and waits for its work.
-    m_worker->pool.start([self = QPointer<SubjectCatalog>(this), worker = std::weak_ptr<Worker>(m_worker),
-                          client = &m_worker->client, question = std::move(question), take = std::move(take)] {
+    asker.pool.start([self = QPointer<SubjectCatalog>(this), worker = std::weak_ptr<Worker>(m_worker),
+                      client = &asker.client, question = std::move(question), take = std::move(take)] {
         auto answer = question(*client);
         QMetaObject::invokeMethod(
             QCoreApplication::instance(),
@@ -85,13 +116,13 @@ void SubjectCatalog::open(const client::ClientConfig& connection) {
     m_list = {};
     m_places.clear();
     m_detail = {};
-    m_texts.clear();
-    m_textProblems.clear();
+    m_versions.clear();
+    m_isLoadingVersion = false;
     m_fetchIndividually = false;
     auto worker = std::make_shared<Worker>(connection);
-    m_url = worker->client.url();
+    m_url = worker->list.client.url();
     m_state = State::None;
-    if (worker->client.isNamed()) {
+    if (worker->list.client.isNamed()) {
         m_worker = std::move(worker);
         refresh();
     }
@@ -105,7 +136,6 @@ void SubjectCatalog::refresh(bool quietly) {
     if (m_state != State::Known && !quietly)
         m_state = State::Asking;
     m_asked.clear();
-    m_textProblems.clear();
     ask<Result<SubjectList>>(readSubjects, [this](const Result<SubjectList>& list) {
         m_listRequested = false;
         if (!list && m_state == State::Failed && m_error.code == list.error().code)
@@ -132,7 +162,7 @@ void SubjectCatalog::refresh(bool quietly) {
         for (int i = 0; i < m_list.subjects.size(); ++i)
             m_places.insert(m_list.subjects.at(i).name, i);
         m_state = State::Known;
-        m_texts.clear(); // a subject that was deleted permanently begins with version 1 again
+        m_versions.clear(); // a subject that was deleted permanently begins with version 1 again
         emit changed();
         fetchLatest(0);
         if (!m_looked.isEmpty())
@@ -143,16 +173,17 @@ void SubjectCatalog::refresh(bool quietly) {
 }
 
 void SubjectCatalog::fetchLatest(int offset) {
-    ask<Result<QList<SchemaVersion>>>([offset](SubjectClient& client) { return client.latest(offset, kPage); },
-                                      [this, offset](const Result<QList<SchemaVersion>>& answer) {
-                                          m_fetchIndividually = !answer;
-                                          if (!answer) // one that cannot: what is in sight is asked for by itself
-                                              return;
-                                          takeFacts(*answer);
-                                          // A registry that knows no pages answers with all.
-                                          if (answer->size() == kPage && offset < m_list.subjects.size())
-                                              fetchLatest(offset + kPage);
-                                      });
+    ask<Result<QList<SubjectFacts>>>([offset](SubjectClient& client) { return readSummaries(client, offset); },
+                                     [this, offset](const Result<QList<SubjectFacts>>& answer) {
+                                         m_fetchIndividually = !answer;
+                                         if (!answer) // one that cannot: what is in sight is asked for by itself
+                                             return;
+                                         takeFacts(*answer);
+                                         // A registry that knows no pages answers with all.
+                                         if (answer->size() == kPage && offset < m_list.subjects.size())
+                                             fetchLatest(offset + kPage);
+                                     },
+                                     Lane::List);
 }
 
 QHash<QString, QSet<QString>> topicsOfSubjects(const QList<SubjectFacts>& subjects, const QSet<QString>& topics,
@@ -178,19 +209,16 @@ QHash<QString, QSet<QString>> topicsOfSubjects(const QList<SubjectFacts>& subjec
     return used;
 }
 
-void SubjectCatalog::takeFacts(const QList<SchemaVersion>& versions) {
+void SubjectCatalog::takeFacts(const QList<SubjectFacts>& subjects) {
     bool news = false;
-    for (const auto& each : versions) {
-        const auto place = m_places.constFind(each.subject);
+    for (SubjectFacts now : subjects) {
+        const auto place = m_places.constFind(now.name);
         if (place == m_places.cend())
             continue;
-        auto& facts = m_list.subjects[*place];
-        SubjectFacts now{facts.name,   facts.deleted, each.schema.type,
-                         each.version, each.id,       static_cast<int>(each.schema.references.size())};
-        for (const auto& reference : each.schema.references)
-            now.referenced.append(reference.subject);
-        news |= !(facts == now);
-        facts = now;
+        auto& known = m_list.subjects[*place];
+        now.deleted = known.deleted;
+        news |= known != now;
+        known = now;
     }
     if (news)
         emit changed();
@@ -206,83 +234,106 @@ void SubjectCatalog::want(const QStringList& subjects) {
     if (wanted.isEmpty())
         return;
     m_asked += wanted;
-    ask<QList<SchemaVersion>>(
+    ask<QList<SubjectFacts>>(
         [wanted](SubjectClient& client) {
-            QList<SchemaVersion> found;
+            QList<SubjectFacts> found;
             for (const auto& name : wanted) {
                 const auto version = readNewestVersion(client, name);
                 if (version)
-                    found.append(*version);
+                    found.append(summaryOf(*version));
                 else if (version.error().code != ErrorCode::NotFound &&
                          version.error().code != ErrorCode::NotAuthorized)
                     break; // it does not answer now
             }
             return found;
         },
-        [this](const QList<SchemaVersion>& found) { takeFacts(found); });
+        [this](const QList<SubjectFacts>& found) { takeFacts(found); }, Lane::List);
 }
 
 void SubjectCatalog::look(const QString& subject) {
     m_looked = subject;
     if (m_usesSampleData)
         return;
-    if (subject.isEmpty()) {
+    const int turn = ++*m_looks;
+    m_isLoadingVersion = false;
+    if (subject != m_detail.name) {
         m_detail = {};
+        m_versions.clear();
+        m_wantedVersions.clear();
         emit detailChanged();
-        return;
     }
-    ask<SubjectDetail>([subject](SubjectClient& client) { return readSubjectDetail(client, subject); },
-                       [this](const SubjectDetail& detail) {
-                           if (detail.name != m_looked)
-                               return;
-                           if (detail == m_detail) {
-                               emit textReceived(); // schemas may have gone with refresh()
-                               return;
-                           }
-                           m_detail = detail;
-                           emit detailChanged();
-                       });
-}
-
-const SchemaVersion* SubjectCatalog::text(const QString& subject, int version) {
-    const QString key = textKey(subject, version);
-    if (const auto known = m_texts.constFind(key); known != m_texts.cend())
-        return &*known;
-    if (m_textProblems.contains(key))
-        return nullptr;
-    m_textProblems.insert(key, {}); // asked
-    ask<Result<SchemaVersion>>(
-        [subject, version](SubjectClient& client) { return client.version(subject, version, true); },
-        [this, key](const Result<SchemaVersion>& answer) {
-            if (m_texts.size() >= kTextsKept)
-                m_texts.clear();
-            if (answer) {
-                m_texts.insert(key, *answer);
-                m_textProblems.remove(key);
-            } else {
-                m_textProblems.insert(key, answer.error().why);
-            }
-            emit textReceived();
+    if (subject.isEmpty())
+        return;
+    ask<SubjectDetail>(
+        [subject, turn, looks = m_looks](SubjectClient& client) {
+            return turn == *looks ? readSubjectDetail(client, subject) : SubjectDetail();
+        },
+        [this, turn](const SubjectDetail& detail) {
+            if (turn != *m_looks)
+                return;
+            m_detail = detail;
+            emit detailChanged();
+            loadNextVersion();
         });
-    return nullptr;
 }
 
-QString SubjectCatalog::textProblem(const QString& subject, int version) const {
-    return m_textProblems.value(textKey(subject, version));
+void SubjectCatalog::wantVersions(const QList<int>& versions) {
+    m_wantedVersions = versions;
+    loadNextVersion();
 }
 
-void SubjectCatalog::check(const QString& subject, const SchemaDraft& schema, QObject* context,
-                           std::function<void(const Result<QStringList>&)> deliver) {
+/// One at a time, so that other questions get their turn and a slow registry has no queue to work off.
+void SubjectCatalog::loadNextVersion() {
+    if (m_isLoadingVersion || !m_worker)
+        return;
+    QList<int> candidates = m_wantedVersions;
+    const bool isFailing = std::ranges::any_of(std::as_const(m_versions), [](const auto& each) { return !each; });
+    if (!isFailing)
+        candidates += QList<int>(m_detail.versions.crbegin(), m_detail.versions.crend()).mid(0, kVersionsAtFirst);
+    candidates.removeIf([this](int each) { return m_versions.contains(each) || !m_detail.versions.contains(each); });
+    if (candidates.isEmpty())
+        return;
+    m_isLoadingVersion = true;
+    const int version = candidates.first(), turn = *m_looks;
+    ask<Result<ParsedSchemaPointer>>(
+        [subject = m_detail.name, version, turn, looks = m_looks](SubjectClient& client) {
+            return turn == *looks ? fetchParsedVersion(client, subject, version) : ParsedSchemaPointer();
+        },
+        [this, version, turn](const Result<ParsedSchemaPointer>& answer) {
+            if (turn != *m_looks)
+                return;
+            m_versions.insert(version, answer);
+            m_isLoadingVersion = false;
+            loadNextVersion();
+            emit versionsChanged();
+        });
+}
+
+void SubjectCatalog::review(const SchemaVersion& draft, QObject* context,
+                            std::function<void(const DraftReview&)> deliver) {
     if (!m_worker) { // switched off meanwhile
-        deliver(fail(ErrorCode::Unsupported, subject, Text::tr("the connection has no schema registry")));
+        deliver({parseVersion(draft, {}),
+                 fail(ErrorCode::Unsupported, draft.subject, Text::tr("the connection has no schema registry"))});
         return;
     }
-    ask<Result<QStringList>>(
-        [subject, schema](SubjectClient& client) { return client.problems(subject, schema); },
-        [receiver = QPointer<QObject>(context), deliver = std::move(deliver)](const Result<QStringList>& answer) {
+    ask<DraftReview>(
+        [draft](SubjectClient& client) {
+            return DraftReview{resolveVersion(client, draft), client.problems(draft.subject, draft.schema)};
+        },
+        [receiver = QPointer<QObject>(context), deliver = std::move(deliver)](const DraftReview& answer) {
             if (receiver)
                 deliver(answer);
         });
+}
+
+void SubjectCatalog::findId(int id, QObject* context,
+                            std::function<void(const Result<QList<SchemaVersion>>&)> deliver) {
+    ask<Result<QList<SchemaVersion>>>([id](SubjectClient& client) { return client.versionsWithId(id, {}); },
+                                      [receiver = QPointer<QObject>(context),
+                                       deliver = std::move(deliver)](const Result<QList<SchemaVersion>>& found) {
+                                          if (receiver)
+                                              deliver(found);
+                                      });
 }
 
 } // namespace models::registry

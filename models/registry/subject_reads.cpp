@@ -32,7 +32,9 @@ SubjectDetail readSubjectDetail(SubjectClient& client, const QString& subject) {
     for (const int version : *all)
         if (!alive.contains(version))
             detail.deleted.append(version);
-    detail.level = client.level(subject).value_or(QString());
+    const auto level = client.level(subject);
+    detail.level = level.value_or(QString());
+    detail.isLevelKnown = level.has_value();
     return detail;
 }
 

@@ -16,10 +16,12 @@ samsa_qt_library(models_serdes
           encoder.cpp json_outline.cpp outline.cpp protobuf_scalar_writer.cpp
     decoder_windows.cpp id_evidence.cpp internal_layouts.cpp mirror_records.cpp window_key.cpp wrapping.cpp
     decoder_program.cpp decoder_reading.cpp wrapped_fields.cpp field_lookup.cpp field_name.cpp value_order.cpp
+    avro_tree.cpp json_tree.cpp protobuf_tree.cpp
   LINKS models_base Qt6::Core
   PRIVATE_LINKS broker_protocol models_protobuf models_store EXPAT::EXPAT $<TARGET_NAME_IF_EXISTS:Iconv::Iconv> PkgConfig::PROTOBUF PkgConfig::ZSTD ZLIB::ZLIB $<LINK_ONLY:PkgConfig::RE2>) # its -pthread does not fit the precompiled header
-# The validator is all templates, and only checks edited messages.
-set_source_files_properties(json_validator.cpp PROPERTIES COMPILE_OPTIONS "${SAMSA_COLD}" SKIP_UNITY_BUILD_INCLUSION ON)
+# The validator is all templates, and only checks edited messages. The trees only describe schemas.
+set_source_files_properties(json_validator.cpp avro_tree.cpp json_tree.cpp protobuf_tree.cpp
+  PROPERTIES COMPILE_OPTIONS "${SAMSA_COLD}" SKIP_UNITY_BUILD_INCLUSION ON)
 if(NOT JSONCONS_INCLUDE IN_LIST CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES)
   set_property(SOURCE json_validator.cpp APPEND PROPERTY COMPILE_OPTIONS "-isystem${JSONCONS_INCLUDE}")
 endif()

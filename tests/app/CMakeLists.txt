@@ -22,7 +22,7 @@ if(TARGET app_desktop)
     target_compile_definitions(app_sample_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\""
       "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
     add_dependencies(app_sample_test samsa samsa-broker samsa-registry)
-    samsa_test(app_five_jobs_test LABEL cluster TIMEOUT 400 SOURCES first_message_test.cpp five_jobs_test.cpp
+    samsa_test(app_five_jobs_test LABEL cluster TIMEOUT 400 SOURCES first_message_test.cpp five_jobs_test.cpp schemas_window_test.cpp
       LIBS app_desktop samsa_translations test_cluster_home WIDGETS)
     target_compile_definitions(app_five_jobs_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\""
       "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
@@ -131,7 +131,12 @@ if(TARGET samsa-window AND TARGET samsa-broker)
 endif()
 
 if(TARGET app_registry)
-  samsa_test(app_registry_test LABEL unit SOURCES registry/api_test.cpp registry/languages_test.cpp LIBS app_registry)
+  set(registry_tests registry/api_test.cpp registry/languages_test.cpp)
+  if(TARGET models_registry)
+    list(APPEND registry_tests registry/verdicts_test.cpp)
+  endif()
+  samsa_test(app_registry_test LABEL unit SOURCES ${registry_tests} APART registry/verdicts_test.cpp
+    LIBS app_registry $<TARGET_NAME_IF_EXISTS:models_registry>)
   samsa_test(app_schemas_topic_test LABEL cluster TIMEOUT 120 SOURCES registry/schemas_topic_test.cpp ../support/process_cluster.cpp LIBS app_registry)
   target_compile_definitions(app_schemas_topic_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
   add_dependencies(app_schemas_topic_test samsa-broker)

@@ -17,8 +17,11 @@ struct SubjectFiller {
         emit book.changed();
     }
     static void detail(SubjectCatalog& book, const SubjectDetail& detail, const QList<SchemaVersion>& texts) {
+        const serdes::SchemaText address{
+            QStringLiteral("org.example.shop.Address"),
+            R"({"type":"record","name":"org.example.shop.Address","fields":[{"name":"street","type":"string"}]})"};
         for (const auto& each : texts)
-            book.m_texts.insert(QStringLiteral("%1 %2").arg(each.version).arg(each.subject), each);
+            book.m_versions.insert(each.version, parseVersion(each, {address}));
         book.m_detail = detail;
         emit book.detailChanged();
     }

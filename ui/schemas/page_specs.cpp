@@ -14,13 +14,13 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     return {{.kind = u"schemas"_s,
              .title = SchemasPage::tr("Schemas"),
              .make = shell::clusterPage<SchemasPage>(services),
-             .commands = {{u"schemas.new"_s, SchemasPage::tr("Register schema…")},
+             .commands = {{u"schemas.new"_s, SchemasPage::tr("New subject…")},
                           {u"schemas.levelOfAll"_s, SchemasPage::tr("Default compatibility…")},
                           {u"schemas.add"_s, SchemasPage::tr("New version…"), true}},
              .section = shell::Section::Services,
              .icon = u"schemas"_s,
              .isListed = hasRegistry,
-             .keywords = u"registry subject avro protobuf compatibility"_s}};
+             .keywords = u"registry register subject avro protobuf compatibility"_s}};
 }
 
 } // namespace ui::schemas

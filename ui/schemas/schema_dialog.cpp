@@ -1,11 +1,13 @@
 #include "ui/schemas/schema_dialog.h"
 
-#include "models/registry/add_schema.h"
+#include "models/base/task.h"
 #include "models/registry/schema_diff.h"
-#include "models/registry/subject_catalog.h"
-#include "models/registry/subject_table_model.h"
+#include "models/registry/schema_edits.h"
+#include "models/serdes/decode.h"
+#include "ui/schemas/changes_view.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/card.h"
 #include "ui/widgets/code_editor.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
@@ -19,6 +21,7 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QRegularExpression>
+#include <QScrollArea>
 #include <QStringDecoder>
 #include <QTimer>
 
@@ -60,6 +63,25 @@ QList<widgets::TextProblem> jsonSyntaxProblems(const QByteArray& text) {
     return {{position, 1, SchemaDialog::tr("This is not valid JSON:"), error.errorString() + u'.'}};
 }
 
+/// Marks the new Avro fields that older messages cannot fill, and offers to make each optional.
+QList<widgets::TextProblem> missingDefaults(const models::registry::SchemaChanges& changes, const QByteArray& text) {
+    QList<widgets::TextProblem> problems;
+    for (const auto& change : changes.changes) {
+        const auto edit =
+            change.lacksDefault ? models::registry::makeOptional(text, *change.lacksDefault) : std::nullopt;
+        if (!edit)
+            continue;
+        problems.append({.from = edit->begin,
+                         .length = edit->end - edit->begin,
+                         .headline = SchemaDialog::tr("%1 has no default.").arg(change.lacksDefault->name),
+                         .advice = SchemaDialog::tr("Older messages lack it."),
+                         .tone = theme::Tone::Warn,
+                         .fixTitle = SchemaDialog::tr("Make it optional"),
+                         .fix = {edit->begin, edit->end - edit->begin, edit->replacement}});
+    }
+    return problems;
+}
+
 } // namespace
 
 QString recognizeSchemaType(const QString& schema) {
@@ -74,11 +96,13 @@ QString recognizeSchemaType(const QString& schema) {
     return root.contains(u"fields") || root.contains(u"symbols") ? u"AVRO"_s : QString();
 }
 
-SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* book, const QString& subject, const SchemaDraft& start,
-                           QWidget* near)
-    : Dialog(subject.isEmpty() ? tr("Register a schema") : tr("New version of %1").arg(subject),
+SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* catalog, const Start& start, QWidget* near)
+    : Dialog(start.subject.isEmpty() ? tr("New subject")
+                                     : tr("New version of %1").arg(models::serdes::safeText(start.subject)),
              tr("The registry checks the schema as you type. Nothing is registered yet."), near)
-    , m_catalog(book) {
+    , m_catalog(catalog)
+    , m_origin(start) {
+    const QString& subject = start.subject;
     auto* form = widgets::formLayout();
     m_subject = new QLineEdit(subject, this);
     m_subject->setAccessibleName(tr("Subject"));
@@ -87,14 +111,16 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* book, const QString
         tr("For the values of the topic orders, serializers look for orders-value; for its keys, orders-key."));
     widgets::setMono(m_subject);
     form->addRow(tr("Subject"), m_subject);
+    m_adder = makeFieldAdder();
+    form->addRow(tr("New field"), m_adder);
     m_type = new QComboBox(this);
-    m_type->setAccessibleName(tr("Type"));
+    m_type->setAccessibleName(tr("Format"));
     for (const auto& type : {u"AVRO"_s, u"PROTOBUF"_s, u"JSON"_s})
         m_type->addItem(models::registry::typeText(type), type);
-    m_type->setCurrentIndex(std::max(0, m_type->findData(start.type)));
-    form->addRow(tr("Type"), m_type);
+    m_type->setCurrentIndex(std::max(0, m_type->findData(start.schema.type)));
+    form->addRow(tr("Format"), m_type);
     m_text = new widgets::CodeEditor(widgets::Syntax::Json, this);
-    m_text->setText(start.text.isEmpty() ? QString() : models::registry::readable(start));
+    m_text->setText(models::registry::readable(start.schema));
     m_text->setAccessibleName(tr("Schema"));
     m_text->setPlaceholderText(u"{\n  \"type\": \"record\",\n  \"name\": \"Order\",\n  \"fields\": [ … ]\n}"_s);
     m_text->setMinimumHeight(220);
@@ -106,17 +132,35 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* book, const QString
     m_references->setTabChangesFocus(true);
     m_references->setFixedHeight(theme::scaled(this, 48));
     widgets::setMono(m_references);
-    m_references->setPlainText(referencesText(start.references));
+    m_references->setPlainText(referencesText(start.schema.references));
     form->addRow(tr("References"), m_references);
-    body()->addLayout(form, 1);
+    auto* editing = new QVBoxLayout;
+    editing->addLayout(form, 1);
+    auto* columns = new QHBoxLayout;
+    columns->setSpacing(theme::kPad);
+    columns->addLayout(editing, 5);
+    body()->addLayout(columns, 1);
     m_verdict = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary);
     m_verdict->setWordWrap(true);
     m_verdict->lines(3);
-    body()->addWidget(m_verdict);
-    body()->addWidget(new widgets::Button(widgets::localAction(this, tr("Open a file…"), [this] { openFile(); }),
-                                          theme::ButtonKind::Quiet, this),
-                      0, Qt::AlignLeft);
-    setPanelSize({760, 640});
+    auto* below = new QHBoxLayout;
+    below->addWidget(m_verdict, 1);
+    below->addWidget(new widgets::Button(widgets::localAction(this, tr("Open a file…"), [this] { openFile(); }),
+                                         theme::ButtonKind::Quiet, this),
+                     0, Qt::AlignTop);
+    editing->addLayout(below);
+    if (start.latest) {
+        auto* card = new widgets::Card(
+            tr("From version %1 to %2").arg(start.latest->version.version).arg(start.nextVersion), {}, this);
+        auto* scroll = widgets::pageScroll(card);
+        m_changes = new ChangesView(scroll);
+        scroll->setWidget(m_changes);
+        scroll->viewport()->setAutoFillBackground(false);
+        m_changes->setAutoFillBackground(false);
+        card->fill(scroll);
+        columns->addWidget(card, 6);
+    }
+    setPanelSize(start.latest ? QSize(1240, 720) : QSize(760, 640));
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { cancel(); });
     m_do = addChoice(tr("Show the plan"), theme::ButtonKind::Primary, [this] {
         m_do->setEnabled(false);
@@ -137,11 +181,45 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* book, const QString
     connect(m_text, &widgets::CodeEditor::pasted, this, [this] { recognizeType(); });
     connect(m_text, &QPlainTextEdit::textChanged, this, [this] { edited(); });
     connect(m_references, &QPlainTextEdit::textChanged, this, [this] { edited(); });
-    if (!subject.isEmpty())
-        form->setRowVisible(m_subject, false);
+    form->setRowVisible(m_subject, subject.isEmpty());
+    form->setRowVisible(m_adder, !subject.isEmpty());
     m_start = wanted();
     edited();
-    (subject.isEmpty() ? static_cast<QWidget*>(m_subject) : m_text)->setFocus();
+}
+
+QWidget* SchemaDialog::makeFieldAdder() {
+    auto* adder = new QWidget(this);
+    m_fieldName = new QLineEdit(adder);
+    m_fieldName->setAccessibleName(tr("Name of the new field"));
+    m_fieldName->setPlaceholderText(tr("Name"));
+    widgets::setMono(m_fieldName);
+    m_fieldType = new QComboBox(adder);
+    m_fieldType->setAccessibleName(tr("Type of the new field"));
+    m_fieldType->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    auto* add = widgets::localAction(this, tr("Add"), [this] { addField(); });
+    add->setToolTip(tr("Adds an optional field to the schema below"));
+    auto* row = new QHBoxLayout(adder);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_fieldName, 1);
+    row->addWidget(m_fieldType);
+    row->addWidget(new widgets::Button(add, theme::ButtonKind::Normal, adder));
+    return adder;
+}
+
+void SchemaDialog::addField() {
+    const auto edit = addOptionalField(SchemaDraft{wanted().schema.type, m_text->text().toUtf8(), {}},
+                                       m_fieldName->text().trimmed(), m_fieldType->currentText());
+    m_fieldName->setFocus();
+    setProblem(edit ? QString() : edit.error().why);
+    if (!edit)
+        return;
+    m_text->apply({edit->begin, edit->end - edit->begin, edit->replacement});
+    m_fieldName->clear();
+}
+
+void SchemaDialog::setReaders(const SubjectReaders& readers) {
+    if (m_changes != nullptr)
+        m_changes->setReaders(readers);
 }
 
 AddSchema SchemaDialog::wanted() const {
@@ -160,6 +238,7 @@ void SchemaDialog::resume(const AddSchema& typed) {
 void SchemaDialog::setEditable(bool on) {
     m_subject->setReadOnly(!on);
     m_type->setEnabled(on);
+    m_adder->setEnabled(on);
     m_text->setReadOnly(!on);
     m_references->setReadOnly(!on);
 }
@@ -172,7 +251,13 @@ void SchemaDialog::setRefused(const models::Error& error) {
 }
 
 void SchemaDialog::keyPressEvent(QKeyEvent* event) {
-    event->key() == Qt::Key_Escape ? cancel() : Dialog::keyPressEvent(event);
+    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    if (event->key() == Qt::Key_Escape)
+        cancel();
+    else if (isEnter && m_adder->isAncestorOf(focusWidget()) && !m_fieldName->text().isEmpty())
+        addField();
+    else
+        Dialog::keyPressEvent(event);
 }
 
 void SchemaDialog::cancel() {
@@ -197,6 +282,12 @@ void SchemaDialog::recognizeType() {
 
 void SchemaDialog::edited() {
     m_text->setSyntax(m_type->currentData() == u"PROTOBUF"_s ? widgets::Syntax::Protobuf : widgets::Syntax::Json);
+    if (const auto types = models::registry::simpleTypesOf(m_type->currentData().toString());
+        m_fieldType->itemText(1) != types.at(1)) {
+        m_fieldType->clear();
+        m_fieldType->addItems(types);
+    }
+    setProblem({});
     ++m_asked;
     m_do->setEnabled(false);
     const auto change = wanted();
@@ -205,6 +296,8 @@ void SchemaDialog::edited() {
         m_verdict->setText(change.subject.isEmpty() ? tr("Enter a subject.") : tr("Enter or open a schema."));
         m_text->setProblems({});
         m_timer->stop();
+        if (m_changes != nullptr)
+            m_changes->showRemark({});
         return;
     }
     m_verdict->setText(tr("Checking…"));
@@ -218,17 +311,53 @@ void SchemaDialog::ask() {
     const auto change = wanted();
     m_text->setProblems(m_text->syntax() == widgets::Syntax::Json ? jsonSyntaxProblems(m_text->text().toUtf8())
                                                                   : QList<widgets::TextProblem>());
-    m_catalog->check(change.subject, change.schema, this,
-                     [this, asked = m_asked](const models::Result<QStringList>& answer) {
-                         if (asked != m_asked)
-                             return;
-                         const bool good = answer && answer->isEmpty();
-                         m_do->setEnabled(good);
-                         m_verdict->setInk(good ? theme::Ink::Good : theme::Ink::Bad);
-                         m_verdict->setText(!answer ? shell::failureSentence(answer.error())
-                                            : good  ? tr("The registry would accept it.")
-                                                    : answer->join(u'\n'));
-                     });
+    // The fixes need positions in the editor's text, so it is not trimmed.
+    const SchemaDraft draft{change.schema.type, m_text->text().toUtf8(), change.schema.references};
+    m_catalog->review({change.subject, m_origin.nextVersion, 0, draft}, this,
+                      [this, asked = m_asked](const models::registry::DraftReview& review) {
+                          if (asked == m_asked)
+                              showReview(review);
+                      });
+}
+
+void SchemaDialog::showReview(const models::registry::DraftReview& review) {
+    const bool isAccepted = review.refusals && review.refusals->isEmpty();
+    const bool isUnchanged =
+        m_origin.latest && wanted().schema == m_start.schema && m_origin.schema == m_origin.latest->version.schema;
+    m_do->setEnabled(isAccepted && !isUnchanged);
+    m_verdict->setInk(isAccepted ? theme::Ink::Good : theme::Ink::Bad);
+    if (isUnchanged) {
+        m_verdict->setText({});
+        m_changes->showRemark(tr("Add a field or edit the schema. This card then shows what the change does to "
+                                 "readers, and which consumer groups it may break."));
+        return;
+    }
+    if (!review.refusals)
+        m_verdict->setText(shell::failureSentence(review.refusals.error()));
+    else if (isAccepted)
+        m_verdict->setText(tr("The registry would accept it."));
+    else
+        m_verdict->setText(tr("The registry would refuse it: %1").arg(review.refusals->join(u'\n')));
+    if (m_changes != nullptr)
+        compare(review.parsed);
+}
+
+void SchemaDialog::compare(const models::registry::ParsedSchemaPointer& parsed) {
+    const auto latest = m_origin.latest;
+    if (!latest->tree || !parsed->tree) {
+        const auto& broken = parsed->tree ? latest : parsed;
+        m_changes->showRemark(tr("Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2")
+                                  .arg(QString::number(broken->version.version), broken->problem));
+        return;
+    }
+    models::task::run(
+        this, [latest, parsed] { return models::registry::compareVersions(*latest->tree, *parsed->tree); },
+        [this, latest, parsed, asked = m_asked](const models::registry::SchemaChanges& changes) {
+            if (asked != m_asked)
+                return;
+            m_changes->showChanges(changes, latest->version.version, m_origin.nextVersion, m_origin.level, true);
+            m_text->setProblems(missingDefaults(changes, parsed->version.schema.text));
+        });
 }
 
 void SchemaDialog::openFile() {

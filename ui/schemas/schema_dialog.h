@@ -1,8 +1,11 @@
 #pragma once
-// The form for a new schema: the registry says what it thinks of it while it is typed.
+// The form for a new schema: while it is typed, the registry checks it, and the form shows which readers it
+// would break.
 
 #include "models/operations/change.h"
 #include "models/registry/add_schema.h"
+#include "models/registry/subject_catalog.h"
+#include "ui/schemas/subject_use.h"
 #include "ui/widgets/dialog.h"
 
 class QComboBox;
@@ -10,15 +13,13 @@ class QLineEdit;
 class QPlainTextEdit;
 class QTimer;
 
-namespace models::registry {
-class SubjectCatalog;
-}
-
 namespace ui::widgets {
 class CodeEditor;
 }
 
 namespace ui::schemas {
+
+class ChangesView;
 
 /// Returns "AVRO", "PROTOBUF" or "JSON", or an empty text if `schema` could be more than one of them.
 QString recognizeSchemaType(const QString& schema);
@@ -26,9 +27,15 @@ QString recognizeSchemaType(const QString& schema);
 class SchemaDialog : public widgets::Dialog {
     Q_OBJECT
 public:
-    /// `subject`: of a new version, with what it begins from; empty: a new subject.
-    SchemaDialog(models::registry::SubjectCatalog* book, const QString& subject,
-                 const models::registry::SchemaDraft& start, QWidget* near);
+    struct Start {
+        QString subject = {}; ///< Empty for a new subject.
+        models::registry::SchemaDraft schema = {};
+        models::registry::ParsedSchemaPointer latest = {}; ///< What the schema is compared with, if anything.
+        int nextVersion = 1;
+        QString level = {};
+    };
+    SchemaDialog(models::registry::SubjectCatalog* catalog, const Start& start, QWidget* near);
+    void setReaders(const SubjectReaders& readers);
     /// Shows what was typed in an earlier dialog, whose plan was cancelled.
     void resume(const models::registry::AddSchema& typed);
     /// Says why no plan could be made.
@@ -43,6 +50,10 @@ protected:
 
 private:
     [[nodiscard]] models::registry::AddSchema wanted() const;
+    QWidget* makeFieldAdder();
+    void addField();
+    void showReview(const models::registry::DraftReview& review);
+    void compare(const models::registry::ParsedSchemaPointer& parsed);
     void edited();
     void ask();
     void openFile();
@@ -51,11 +62,16 @@ private:
     void setEditable(bool on);
 
     models::registry::SubjectCatalog* m_catalog;
+    const Start m_origin;
     QLineEdit* m_subject;
     QComboBox* m_type;
     widgets::CodeEditor* m_text;
     QPlainTextEdit* m_references;
     widgets::PlainLabel* m_verdict;
+    QWidget* m_adder = nullptr;
+    QLineEdit* m_fieldName = nullptr;
+    QComboBox* m_fieldType = nullptr;
+    ChangesView* m_changes = nullptr; ///< Null if there is no version to compare with.
     QTimer* m_timer;
     QAction* m_do;
     models::registry::AddSchema m_start;

@@ -4,17 +4,17 @@
 #include "models/registry/delete_schemas.h"
 #include "models/registry/restore_schemas.h"
 #include "models/registry/set_compatibility.h"
-#include "models/registry/subject_table_model.h"
 #include "models/serdes/decode.h"
 #include "ui/changes/change_flow.h"
 #include "ui/schemas/schema_dialog.h"
 #include "ui/schemas/schemas_page.h"
+#include "ui/schemas/subject_picker.h"
+#include "ui/schemas/subject_view.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/dialog.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
-#include "ui/widgets/table_view.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -23,28 +23,6 @@ namespace ui::schemas {
 
 using models::registry::SubjectCatalog;
 using namespace Qt::StringLiterals;
-
-QString SchemasPage::levelMeaning(const QString& level) {
-    static const QHash<QString, const char*> meanings{
-        {u"NONE"_s, QT_TRANSLATE_NOOP("Schemas", "Any schema is accepted.")},
-        {u"BACKWARD"_s,
-         QT_TRANSLATE_NOOP("Schemas",
-                           "A new version can read messages written with the previous one. Update consumers first.")},
-        {u"BACKWARD_TRANSITIVE"_s,
-         QT_TRANSLATE_NOOP("Schemas",
-                           "A new version can read messages written with any earlier one. Update consumers first.")},
-        {u"FORWARD"_s,
-         QT_TRANSLATE_NOOP("Schemas",
-                           "The previous version can read messages written with the new one. Update producers first.")},
-        {u"FORWARD_TRANSITIVE"_s,
-         QT_TRANSLATE_NOOP("Schemas",
-                           "All earlier versions can read messages written with the new one. Update producers first.")},
-        {u"FULL"_s, QT_TRANSLATE_NOOP("Schemas", "The new and previous versions can read each other's messages.")},
-        {u"FULL_TRANSITIVE"_s,
-         QT_TRANSLATE_NOOP("Schemas", "The new version and all earlier ones can read each other's messages.")}};
-    const auto found = meanings.constFind(level);
-    return found == meanings.cend() ? QString() : QCoreApplication::translate("Schemas", *found);
-}
 
 void SchemasPage::makeActions() {
     auto& actions = context().actions();
@@ -58,30 +36,30 @@ void SchemasPage::makeActions() {
                                [this] {
                                    follow();
                                    m_catalog->refresh();
+                                   m_view->readTopicsAgain();
                                }},
                           this);
     actions.add({.id = u"schemas.filter"_s,
                  .text = tr("Filter the list"),
                  .context = u"schemas"_s,
-                 .run = [this] { m_search->setFocus(Qt::ShortcutFocusReason); }},
+                 .run = [this] { m_picker->search()->setFocus(Qt::ShortcutFocusReason); }},
                 this);
     m_new = actions.add({.id = u"schemas.new"_s,
-                         .text = tr("Register schema…"),
+                         .text = tr("New subject…"),
                          .key = QKeySequence(tr("Ctrl+N")),
                          .context = u"schemas"_s,
                          .safety = Safety::Changes,
-                         .explanation = tr("For a subject that has none yet"),
+                         .explanation = tr("Register the first schema of a subject"),
                          .run = [this] { addSchema(true); }},
                         this);
-    m_add =
-        actions.add({.id = u"schemas.add"_s,
-                     .text = tr("New version…"),
-                     .key = QKeySequence(tr("Ctrl+E")),
-                     .context = u"schemas"_s,
-                     .safety = Safety::Changes,
-                     .explanation = tr("Starts from the version shown; the registry checks it before anything changes"),
-                     .run = [this] { addSchema(false); }},
-                    this);
+    m_add = actions.add({.id = u"schemas.add"_s,
+                         .text = tr("New version…"),
+                         .key = QKeySequence(tr("Ctrl+E")),
+                         .context = u"schemas"_s,
+                         .safety = Safety::Changes,
+                         .explanation = tr("Add or change a field, and see which consumers that would break"),
+                         .run = [this] { addSchema(false); }},
+                        this);
     m_level = actions.add({.id = u"schemas.level"_s,
                            .text = tr("Compatibility…"),
                            .key = QKeySequence(tr("Ctrl+L")),
@@ -126,12 +104,7 @@ void SchemasPage::makeActions() {
                            .key = QKeySequence(tr("Ctrl+O")),
                            .context = u"schemas"_s,
                            .explanation = tr("Show messages written with this schema"),
-                           .run =
-                               [this] {
-                                   if (const int row = m_model->rowOfKey(subject()); row >= 0)
-                                       context().go(
-                                           {m_place.cluster, u"messages"_s, m_model->rowAt(row).topics.value(0), {}});
-                               }},
+                           .run = [this] { context().go({m_place.cluster, u"messages"_s, topics().value(0), {}}); }},
                           this);
     m_send = actions.add({.id = u"schemas.send"_s,
                           .text = tr("Send a message"),
@@ -148,8 +121,8 @@ void SchemasPage::makeActions() {
                           .explanation = tr("The version shown, as stored in the registry"),
                           .run =
                               [this] {
-                                  if (const auto* version = m_catalog->text(subject(), chosenVersion()))
-                                      context().copy(QString::fromUtf8(version->schema.text), tr("the schema"));
+                                  if (const auto shown = m_view->parsed(chosenVersion()))
+                                      context().copy(QString::fromUtf8(shown->version.schema.text), tr("the schema"));
                               }},
                          this);
     m_deleted = actions.add({.id = u"schemas.deleted"_s,
@@ -159,7 +132,7 @@ void SchemasPage::makeActions() {
                              .explanation = tr("List subjects that were deleted and can be restored"),
                              .run =
                                  [this] {
-                                     takeSubjects();
+                                     listSubjects(false);
                                      emit locationChanged();
                                  }},
                             this);
@@ -178,7 +151,7 @@ void SchemasPage::refresh() {
     const bool known = chosen && detail.name == chosen->name;
     m_new->setRefusal(blocked);
     m_levelOfAll->setRefusal(blocked);
-    for (auto* action : {m_add, m_level, m_deletePermanently})
+    for (auto* action : {m_level, m_deletePermanently})
         action->setRefusal(!blocked.isEmpty() ? blocked : chosen ? QString() : none);
     m_delete->setRefusal(!blocked.isEmpty() ? blocked
                          : !chosen          ? none
@@ -189,28 +162,35 @@ void SchemasPage::refresh() {
                           : !known || detail.deleted.isEmpty() ? tr("None of its versions is deleted")
                                                                : QString());
     m_send->setRefusal(!chosen ? none : chosen->deleted ? tr("The subject is deleted") : QString());
-    m_copy->setRefusal(chosen ? QString() : none);
-    const int row = m_model->rowOfKey(subject());
-    m_topic->setRefusal(row >= 0 && !m_model->rowAt(row).topics.isEmpty() ? QString()
-                                                                          : tr("No topic matches this subject"));
+    const QString unloaded = chosen ? tr("The schema has not been loaded") : none;
+    const bool isLoaded = m_view->parsed(chosenVersion()) != nullptr;
+    m_copy->setRefusal(isLoaded ? QString() : unloaded);
+    m_add->setRefusal(blocked.isEmpty() && !isLoaded ? unloaded : blocked);
+    m_topic->setRefusal(topics().isEmpty() ? tr("No topic matches this subject") : QString());
     emit headerChanged();
 }
 
 void SchemasPage::composeMessage() {
-    const int row = m_model->rowOfKey(subject());
-    if (row < 0)
-        return;
-    shell::Location place{m_place.cluster, u"send"_s, m_model->rowAt(row).topics.value(0), {{u"subject"_s, subject()}}};
-    const auto alive = m_catalog->detail().name == subject() ? m_catalog->detail().alive() : QList<int>();
+    shell::Location place{m_place.cluster, u"send"_s, topics().value(0), {{u"subject"_s, m_subject}}};
+    const auto alive = m_catalog->detail().name == m_subject ? m_catalog->detail().alive() : QList<int>();
     if (alive.contains(chosenVersion()) && chosenVersion() != alive.last())
         place.view.insert(u"version"_s, QString::number(chosenVersion()));
     context().goInNewTab(place);
 }
 
 void SchemasPage::addSchema(bool newSubject) {
-    const QString name = newSubject ? QString() : subject();
-    const auto* version = name.isEmpty() ? nullptr : m_catalog->text(name, chosenVersion());
-    auto* dialog = new SchemaDialog(m_catalog, name, version ? version->schema : models::registry::SchemaDraft(), this);
+    const QString name = newSubject ? QString() : m_subject;
+    const auto& detail = m_catalog->detail();
+    SchemaDialog::Start start{name};
+    if (const auto shown = m_view->parsed(chosenVersion()); shown && !newSubject) {
+        start.schema = shown->version.schema;
+        start.latest = detail.alive().isEmpty() ? nullptr : m_view->parsed(m_view->latestVersion());
+        start.nextVersion = detail.versions.last() + 1;
+        start.level = detail.effectiveLevel(m_catalog->level());
+    }
+    auto* dialog = new SchemaDialog(m_catalog, start, this);
+    dialog->setReaders(m_view->readers());
+    connect(m_view, &SubjectView::readersChanged, dialog, [this, dialog] { dialog->setReaders(m_view->readers()); });
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater); // it belongs to the window
     connect(dialog, &SchemaDialog::requested, this, [this, dialog, name](const models::registry::AddSchema& change) {
         m_unregistered.insert(name, change);
@@ -218,7 +198,9 @@ void SchemasPage::addSchema(bool newSubject) {
             dialog, change, [dialog](const models::Error& error) { dialog->setRefused(error); },
             [this, name, registered = change.subject] {
                 m_unregistered.remove(name);
-                m_table->selectKey(registered);
+                m_place.name = registered; // It is not listed yet.
+                showSubject(registered);
+                emit locationChanged();
             });
     });
     connect(dialog, &SchemaDialog::discarded, this, [this, name] { m_unregistered.remove(name); });
@@ -228,7 +210,7 @@ void SchemasPage::addSchema(bool newSubject) {
 }
 
 void SchemasPage::setLevel(bool ofAll) {
-    const QString name = ofAll ? QString() : subject();
+    const QString name = ofAll ? QString() : m_subject;
     const auto& detail = m_catalog->detail();
     const QString now = ofAll ? m_catalog->level() : detail.name == name ? detail.level : QString();
     auto* dialog = new widgets::Dialog(tr("Compatibility"),
@@ -239,9 +221,9 @@ void SchemasPage::setLevel(bool ofAll) {
     auto* box = new QComboBox(dialog);
     box->setAccessibleName(tr("Level"));
     if (!ofAll)
-        box->addItem(tr("Default (%1)").arg(m_catalog->level()), QString());
+        box->addItem(tr("Default (%1)").arg(levelName(m_catalog->level())), QString());
     for (const auto& level : models::registry::kLevels)
-        box->addItem(level, level);
+        box->addItem(levelName(level), level);
     box->setCurrentIndex(std::max(0, box->findData(now)));
     auto* form = widgets::formLayout();
     form->addRow(tr("Level"), box);
@@ -269,8 +251,8 @@ void SchemasPage::remove(bool permanent) {
     // With an earlier version chosen it is that one; with the newest all of the subject.
     const auto& detail = m_catalog->detail();
     const auto versions = permanent ? detail.versions : detail.alive();
-    models::registry::DeleteSchemas change{subject(), {}, permanent};
-    if (detail.name == subject() && versions.size() > 1 && chosenVersion() != versions.last() &&
+    models::registry::DeleteSchemas change{m_subject, {}, permanent};
+    if (detail.name == m_subject && versions.size() > 1 && chosenVersion() != versions.last() &&
         versions.contains(chosenVersion()))
         change.versions = {chosenVersion()};
     m_flow->start(change);
@@ -280,7 +262,7 @@ void SchemasPage::restore() {
     const auto& detail = m_catalog->detail();
     const int chosen = chosenVersion();
     m_flow->start(models::registry::RestoreSchemas{
-        subject(),
+        m_subject,
         detail.deleted.contains(chosen) && !detail.alive().isEmpty() ? QList<int>{chosen} : detail.deleted,
         {}});
 }

@@ -1,30 +1,22 @@
 #include "ui/schemas/schemas_page.h"
 
+#include "models/base/format.h"
 #include "models/changes/change_service.h"
 #include "models/registry/registry.h"
-#include "models/registry/schema_diff.h"
-#include "models/registry/subject_table_model.h"
-#include "models/serdes/decode.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
-#include "ui/schemas/version_view.h"
-#include "ui/widgets/card.h"
+#include "ui/schemas/subject_picker.h"
+#include "ui/schemas/subject_view.h"
 #include "ui/widgets/fields.h"
-#include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
-#include "ui/widgets/table_view.h"
 
-#include <QComboBox>
-#include <QJsonDocument>
-#include <QMenu>
-#include <QSet>
-#include <QSplitter>
+#include <QScrollArea>
 
 namespace ui::schemas {
 
+using models::registry::ListedSubject;
 using models::registry::SubjectCatalog;
-using models::registry::SubjectRow;
-using models::registry::SubjectTableModel;
+using models::registry::SubjectFacts;
 using models::session::ClusterSession;
 using namespace Qt::StringLiterals;
 
@@ -34,61 +26,18 @@ SchemasPage::SchemasPage(shell::PageContext& context, ClusterSession* session, m
     , m_session(session)
     , m_service(service)
     , m_flow(new changes::ChangeFlow(service, context, this))
-    , m_catalog(new SubjectCatalog(this))
-    , m_model(new SubjectTableModel(this)) {
-    auto* page = widgets::pageLayout(this);
-    m_search = new widgets::SearchField(tr("Filter subjects"), this);
-    m_search->hide(); // the header line shows it
-    m_incomplete = (new widgets::PlainLabel(tr("The registry may have more subjects than it lists. For Apicurio, raise "
-                                               "apicurio.ccompat.max-subjects."),
-                                            this, theme::Face::Small, theme::Ink::Warn))
-                       ->shrinkable();
-    m_incomplete->hide();
-    page->addWidget(m_incomplete);
-    auto* split = new QSplitter(Qt::Vertical, this);
-    split->setChildrenCollapsible(false);
-    split->setHandleWidth(theme::kCardGap);
-    makeList(split);
-    m_card = new widgets::Card(tr("Schema"), {}, split);
-    auto* versions = new QHBoxLayout;
-    versions->setSpacing(theme::kGap);
-    const auto choice = [&](const QString& name) {
-        auto* box = new QComboBox(m_card);
-        box->setAccessibleName(name);
-        box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-        connect(box, &QComboBox::activated, this, [this] { showVersions(), refresh(), emit locationChanged(); });
-        versions->addWidget(box);
-        return box;
-    };
-    m_left = choice(tr("Compare with"));
-    m_right = choice(tr("Version"));
-    m_note = (new widgets::PlainLabel({}, m_card, theme::Face::Small, theme::Ink::Secondary))->shrinkable();
-    versions->addWidget(m_note, 1);
-    m_card->body()->addLayout(versions);
-    m_versions = new VersionView(m_card);
-    m_card->body()->addWidget(m_versions, 1);
-    m_card->setMinimumHeight(190);
-    split->setStretchFactor(0, 2);
-    split->setStretchFactor(1, 3);
-    split->setSizes({300, 400});
-    page->addWidget(split, 1);
-
+    , m_catalog(new SubjectCatalog(this)) {
     makeActions();
-    connect(m_search, &widgets::SearchField::searched, this, [this](const QString& text) {
-        m_table->setFilterText(text);
-        refreshState();
-        emit locationChanged();
-    });
-    connect(m_search, &widgets::SearchField::leftDown, m_table, [this] { m_table->setFocus(); });
-    connect(m_catalog, &SubjectCatalog::changed, this, [this] { takeSubjects(); });
-    connect(m_catalog, &SubjectCatalog::detailChanged, this, [this] { takeDetail(); });
-    connect(m_catalog, &SubjectCatalog::textReceived, this, [this] { showVersions(); });
-    connect(session, &ClusterSession::stateChanged, this, [this] { follow(); });
-    connect(session, &ClusterSession::topicsChanged, this, [this] { takeSubjects(); });
-    connect(session, &ClusterSession::readOnlyChanged, this, [this] { refresh(); });
+    makeContent();
+    connect(m_catalog, &SubjectCatalog::changed, this, &SchemasPage::takeSubjects);
+    connect(m_catalog, &SubjectCatalog::detailChanged, this, &SchemasPage::refresh);
+    connect(m_catalog, &SubjectCatalog::versionsChanged, this, &SchemasPage::refresh);
+    connect(session, &ClusterSession::stateChanged, this, &SchemasPage::follow);
+    connect(session, &ClusterSession::topicsChanged, this, &SchemasPage::takeTopics);
+    connect(session, &ClusterSession::readOnlyChanged, this, &SchemasPage::refresh);
     connect(service, &models::changes::ChangeService::applied, this, [this](const models::operations::Plan& plan) {
         if (plan.change && plan.change->type().needs.registry) {
-            m_wantedLeft = m_wantedRight = 0;
+            m_view->showSubject(m_subject, 0, 0);
             m_catalog->refresh();
         }
     });
@@ -97,202 +46,183 @@ SchemasPage::SchemasPage(shell::PageContext& context, ClusterSession* session, m
         if (m_session->config().local && m_session->state() == models::session::SessionState::Connected &&
             m_catalog->state() == SubjectCatalog::State::Failed)
             m_catalog->refresh(true); // it starts with its cluster, and a moment later
-        m_catalog->want(m_table->keysNearViewport());
+        m_catalog->want(m_picker->subjectsInSight());
     });
 }
 
-/// The rows go before the table, which would still tell of it.
-SchemasPage::~SchemasPage() {
-    m_table->disconnect(this);
-}
+void SchemasPage::makeContent() {
+    auto* content = new QWidget(this);
+    m_picker = new SubjectPicker(content);
+    m_picker->setRowActions({m_send, m_add, m_level, m_topic, m_copy, m_restore, m_delete, m_deletePermanently});
+    auto* scroll = widgets::pageScroll(content);
+    m_view = new SubjectView(m_catalog, m_session, m_level, scroll);
+    scroll->setWidget(m_view);
+    m_subjectStack = new widgets::StateStack(scroll, content);
+    m_subjectStack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_columns = new QHBoxLayout(content);
+    m_columns->setContentsMargins(theme::kPageGap, theme::kPageGap, theme::kPageGap, theme::kPageGap);
+    m_columns->setSpacing(theme::kCardGap);
+    m_columns->addWidget(m_picker);
+    m_columns->addWidget(m_subjectStack, 1);
+    m_stack = new widgets::StateStack(content, this);
+    m_stack->state()->asCard();
+    auto* page = new QVBoxLayout(this);
+    page->setContentsMargins(0, 0, 0, 0);
+    page->addWidget(m_stack);
 
-void SchemasPage::makeList(QWidget* parent) {
-    auto* list = new widgets::Card(parent);
-    m_table = new widgets::TableView(list);
-    m_table->setSource(m_model);
-    m_table->setAccessibleName(tr("Subjects"));
-    m_table->setInitialWidths({{u"subject"_s, 320},
-                               {u"type"_s, 100},
-                               {u"version"_s, 80},
-                               {u"id"_s, 70},
-                               {u"references"_s, 90},
-                               {u"topic"_s, 200},
-                               {u"state"_s, 90}},
-                              u"subject"_s);
-    m_table->setNarrow(
-        {{u"subject"_s, 220}, {u"type"_s, 104}, {u"version"_s, 70}, {u"id"_s, 60}, {u"topic"_s, 130}, {u"state"_s, 80}},
-        {u"references"_s, u"id"_s, u"state"_s});
-    m_table->sortByColumn(SubjectTableModel::NameColumn, Qt::AscendingOrder);
-    m_table->setCellStyle([](const QModelIndex& index) {
-        widgets::CellStyle look;
-        if (index.column() == SubjectTableModel::NameColumn)
-            look.face = theme::Face::Medium;
-        else
-            look.ink = theme::Ink::Secondary;
-        if (index.data(models::StateRole) == u"off"_s)
-            look.ink = theme::Ink::Tertiary;
-        return look;
-    });
-    m_table->setRowMenu([this](QMenu* menu, const QString&) {
-        for (auto* action : {m_send, m_add, m_level, m_topic, m_copy, m_restore, m_delete, m_deletePermanently})
-            menu->addAction(action);
-    });
-    connect(m_table, &widgets::TableView::currentKeyChanged, this, [this](const QString& name) {
-        m_wantedLeft = m_wantedRight = 0;
-        m_catalog->look(name);
-        takeDetail();
+    connect(m_picker->search(), &widgets::SearchField::searched, this, [this](const QString& text) {
+        if (text.trimmed() == m_search.text) // open() has set it.
+            return;
+        search(text);
+        listSubjects(false);
         emit locationChanged();
     });
-    connect(m_table, &widgets::TableView::shownCountChanged, this, [this] { refreshState(); });
-    connect(m_table, &widgets::TableView::stateChanged, this, [this] {
-        context().setState({{}, u"schemas"_s, {}, {}}, u"columns"_s,
-                           QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact));
+    connect(m_picker, &SubjectPicker::chosen, this, [this](const QString& subject) {
+        showSubject(subject, 0, m_search.versionsWithId.value(subject));
+        emit locationChanged();
     });
-    m_stack = new widgets::StateStack(m_table, list);
-    list->fill(m_stack);
+    connect(m_view, &SubjectView::versionsChosen, this, [this] {
+        refresh();
+        emit locationChanged();
+    });
+    connect(m_view, &SubjectView::placeRequested, this, [this](shell::Location place) {
+        place.cluster = m_place.cluster;
+        context().go(place);
+    });
+}
+
+void SchemasPage::resizeEvent(QResizeEvent* event) {
+    Page::resizeEvent(event);
+    const bool isNarrow = width() < theme::scaled(this, 1000);
+    m_columns->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_picker->setNarrow(isNarrow);
+    m_view->setNarrow(width() < theme::scaled(this, 1180));
 }
 
 void SchemasPage::open(const shell::Location& place) {
-    if (m_place.isEmpty())
-        if (const auto state = context().state({{}, u"schemas"_s, {}, {}}, u"columns"_s).toByteArray();
-            !state.isEmpty())
-            m_table->restoreState(QJsonDocument::fromJson(state).object());
     m_place = place;
     m_deleted->setChecked(place.view.value(u"deleted"_s) == u"1");
-    m_search->setText(place.view.value(u"filter"_s));
-    m_table->setFilterText(m_search->text());
     follow();
+    m_picker->search()->setText(place.view.value(u"filter"_s));
+    search(m_picker->search()->text());
+    showSubject(place.name.isEmpty() ? m_subject : place.name, place.view.value(u"left"_s).toInt(),
+                place.view.value(u"right"_s).toInt());
+    takeTopics();
     takeSubjects();
-    if (!place.name.isEmpty())
-        m_table->selectKey(place.name);
-    m_wantedLeft = place.view.value(u"left"_s).toInt();
-    m_wantedRight = place.view.value(u"right"_s).toInt();
-    takeDetail();
 }
 
 void SchemasPage::follow() {
     m_catalog->open(m_session->config().client);
 }
 
-QString SchemasPage::subject() const {
-    return m_table->currentKey();
-}
-
-const models::registry::SubjectFacts* SchemasPage::facts() const {
-    const int row = m_model->rowOfKey(subject());
-    return row < 0 ? nullptr : &m_model->rowAt(row).facts;
+const SubjectFacts* SchemasPage::facts() const {
+    const auto& subjects = m_catalog->subjects();
+    const auto found = std::ranges::find(subjects, m_subject, &SubjectFacts::name);
+    return found == subjects.end() ? nullptr : &*found;
 }
 
 int SchemasPage::chosenVersion() const {
-    return m_right->currentData().toInt();
+    return m_view->comparedVersions().second;
+}
+
+QStringList SchemasPage::topics() const {
+    QStringList names = m_topicsBySubject ? m_topicsBySubject->value(m_subject).values() : QStringList();
+    names.sort();
+    const QString own =
+        models::registry::topicOfSubject(m_subject, [&](const QString& name) { return names.contains(name); });
+    if (names.removeOne(own))
+        names.prepend(own);
+    return names;
+}
+
+void SchemasPage::takeTopics() {
+    const auto known = m_session->topics();
+    const auto names = known ? std::optional(known->names(true)) : std::nullopt;
+    if (std::exchange(m_clusterTopics, names) != names)
+        takeSubjects();
 }
 
 void SchemasPage::takeSubjects() {
-    if (!m_deleted) // being made
+    m_topicsBySubject.reset();
+    if (m_clusterTopics) {
+        const auto registry = models::registry::Registry::of(m_session->config().client);
+        m_topicsBySubject =
+            topicsOfSubjects(m_catalog->subjects(), {m_clusterTopics->cbegin(), m_clusterTopics->cend()},
+                             registry ? registry->topicsByRecord() : QHash<QString, QSet<QString>>());
+    }
+    // A subject that a link names stays, so that the page can say what became of it.
+    listSubjects(!m_subject.isEmpty() && (facts() != nullptr || m_subject == m_place.name));
+    showUsers();
+}
+
+/// The list knows only the IDs of the latest versions, so the registry is asked about a number.
+void SchemasPage::search(const QString& text) {
+    m_search = {.text = text.trimmed()};
+    const int id = m_search.text.toInt();
+    m_hasSearchedAllIds = id <= 0;
+    if (id <= 0)
         return;
-    QSet<QString> topics;
-    if (const auto known = m_session->topics())
-        for (const auto& topic : known->topics)
-            topics.insert(topic.name);
-    const auto registry = models::registry::Registry::of(m_session->config().client);
-    const auto used = topicsOfSubjects(m_catalog->subjects(), topics,
-                                       registry ? registry->topicsByRecord() : QHash<QString, QSet<QString>>());
-    QList<SubjectRow> rows;
-    for (const auto& facts : m_catalog->subjects())
-        if (!facts.deleted || m_deleted->isChecked())
-            rows.emplace_back(SubjectRow{facts, used.value(facts.name).values()}).topics.sort();
-    m_model->setRows(rows);
-    if (subject().isEmpty() && !rows.isEmpty())
-        m_table->selectRow(0);
-    m_catalog->want(m_table->keysNearViewport());
+    m_catalog->findId(id, this, [this, asked = m_search.text](const auto& found) {
+        if (asked != m_search.text)
+            return;
+        m_hasSearchedAllIds = found || found.error().code == models::ErrorCode::NotFound;
+        for (const auto& each : found.value_or(QList<models::registry::SchemaVersion>()))
+            m_search.versionsWithId.insert(each.subject, each.version);
+        if (m_search.versionsWithId.contains(m_subject))
+            showSubject(m_subject, 0, m_search.versionsWithId.value(m_subject));
+        listSubjects(false);
+    });
+}
+
+QString SchemasPage::searchNote() const {
+    if (m_search.text.isEmpty())
+        return {};
+    QStringList sentences;
+    const auto& all = m_catalog->subjects();
+    const auto isListed = [this](const SubjectFacts& each) { return !each.deleted || m_search.includesDeleted; };
+    const auto isLoaded = [&](const SubjectFacts& each) { return isListed(each) && !each.type.isEmpty(); };
+    if (const auto listed = std::ranges::count_if(all, isListed), loaded = std::ranges::count_if(all, isLoaded);
+        loaded < listed)
+        sentences.append(tr("All names were searched, but fields only in the %1 of %2 subjects that are loaded.")
+                             .arg(models::format::count(loaded), models::format::count(listed)));
+    if (!m_hasSearchedAllIds)
+        sentences.append(tr("The registry has not said whether an earlier version has this ID."));
+    return sentences.join(u' ');
+}
+
+void SchemasPage::listSubjects(bool keepsSubject) {
+    m_search.includesDeleted = m_deleted->isChecked();
+    const auto listed = listSubjectsByUse(m_catalog->subjects(), m_topicsBySubject, m_search);
+    m_listed = static_cast<int>(listed.size());
+    m_picker->setSubjects(listed, searchNote());
+    const bool isListed = std::ranges::count(listed, m_subject, &ListedSubject::name) > 0;
+    if (m_catalog->state() == SubjectCatalog::State::Known && !isListed && !keepsSubject) {
+        const QString first = listed.value(0).name;
+        showSubject(first, 0, m_search.versionsWithId.value(first));
+    }
     refreshState();
     refresh();
 }
 
-void SchemasPage::takeDetail() {
-    if (!m_deleted)
-        return;
-    const auto& detail = m_catalog->detail();
-    const bool known = !subject().isEmpty() && detail.name == subject();
-    m_card->setVisible(!subject().isEmpty() && m_catalog->state() == SubjectCatalog::State::Known);
-    if (!known) {
-        refresh();
-        return;
-    }
-    const auto alive = detail.alive();
-    const QList<int>& order = detail.versions;
-    m_left->clear();
-    m_right->clear();
-    m_left->addItem(tr("Compare with…"), 0);
-    for (auto it = order.crbegin(); it != order.crend(); ++it) {
-        const QString text =
-            detail.deleted.contains(*it) ? tr("Version %1 (deleted)").arg(*it) : tr("Version %1").arg(*it);
-        m_left->addItem(text, *it);
-        m_right->addItem(text, *it);
-    }
-    const int newest = !alive.isEmpty() ? alive.last() : order.isEmpty() ? 0 : order.last();
-    const int right = order.contains(m_wantedRight) ? m_wantedRight : newest;
-    const auto place = order.indexOf(right);
-    const int left = order.contains(m_wantedLeft) ? m_wantedLeft : place > 0 ? order.at(place - 1) : 0;
-    m_right->setCurrentIndex(std::max(0, m_right->findData(right)));
-    m_left->setCurrentIndex(std::max(0, m_left->findData(left)));
-    m_left->setVisible(order.size() > 1);
-    showVersions();
+void SchemasPage::showSubject(const QString& subject, int earlier, int later) {
+    m_subject = subject;
+    m_picker->setCurrent(subject);
+    m_view->showSubject(subject, earlier, later);
+    showUsers();
+    refreshState();
     refresh();
 }
 
-void SchemasPage::showVersions() {
-    const QString name = subject();
-    const int left = m_left->currentData().toInt(), right = chosenVersion();
-    m_card->setTitle(models::serdes::safeText(name));
-    if (name.isEmpty())
-        return;
-    if (right == 0) { // not what was shown of another subject
-        const auto& error = m_catalog->detail().error;
-        m_versions->show(error ? error->why : QString(), {});
-        m_note->setText({});
-        return;
-    }
-    const auto* later = m_catalog->text(name, right);
-    const auto* earlier = left > 0 && left != right ? m_catalog->text(name, left) : nullptr;
-    const auto titled = [](const models::registry::SchemaVersion& version) {
-        return tr("Version %1 · ID %2").arg(version.version).arg(version.id);
-    };
-    if (!later) {
-        const QString problem = m_catalog->textProblem(name, right);
-        m_versions->show(problem.isEmpty() ? tr("Loading…") : problem, {});
-        return;
-    }
-    if (left > 0 && left != right && !earlier && m_catalog->textProblem(name, left).isEmpty())
-        return; // both at once
-    // text() may have moved what it gave before.
-    const auto second = *m_catalog->text(name, right);
-    m_versions->setType(second.schema.type);
-    if (earlier)
-        m_versions->compare(titled(*earlier), models::registry::readable(earlier->schema), titled(second),
-                            models::registry::readable(second.schema));
-    else
-        m_versions->show(titled(second), models::registry::readable(second.schema));
-    const auto& detail = m_catalog->detail();
-    QStringList parts{models::registry::typeText(second.schema.type)};
-    parts.append(detail.level.isEmpty() ? tr("%1 (default)").arg(m_catalog->level()) : detail.level);
-    if (earlier)
-        parts.append(m_versions->differences() == 0 ? tr("no differences")
-                                                    : tr("%n difference(s)", nullptr, m_versions->differences()));
-    QStringList used;
-    for (const auto& each : second.schema.references)
-        used.append(tr("%1 (version %2 of %3)").arg(each.name).arg(each.version).arg(each.subject));
-    if (!used.isEmpty())
-        parts.append(tr("uses %1").arg(used.join(u", "_s)));
-    m_note->setText(parts.join(u" · "_s));
+void SchemasPage::showUsers() {
+    QStringList referrers;
+    for (const auto& each : m_catalog->subjects())
+        if (!each.deleted && each.referenced.contains(m_subject))
+            referrers.append(each.name);
+    m_view->setUsers(topics(), referrers);
 }
 
 void SchemasPage::refreshState() {
-    if (!m_deleted)
-        return;
     auto* state = m_stack->state();
-    m_card->setVisible(m_catalog->state() == SubjectCatalog::State::Known && !subject().isEmpty());
-    m_incomplete->setVisible(m_catalog->state() == SubjectCatalog::State::Known && m_catalog->mayBeIncomplete());
     switch (m_catalog->state()) {
     case SubjectCatalog::State::None: {
         auto* edit =
@@ -323,36 +253,40 @@ void SchemasPage::refreshState() {
         break;
     }
     case SubjectCatalog::State::Known:
-        // A long list is arranged a moment later than it is there.
-        if (m_table->shownCount() > 0 || (m_model->rowCount() > 0 && m_search->text().trimmed().isEmpty())) {
-            m_stack->showContent();
-            return;
-        }
-        if (!m_search->text().trimmed().isEmpty())
-            state->showEmpty(tr("No results"), tr("No subject matches the filter."), nullptr, u"search"_s);
-        else
+        if (m_listed == 0 && m_search.text.isEmpty() && facts() == nullptr) {
             state->showEmpty(
                 tr("No schemas yet"),
                 tr("Producers register a schema with their first message. You can also register one here."), m_new,
-                u"message"_s);
-        break;
+                u"schemas"_s);
+            break;
+        }
+        m_stack->showContent();
+        if (!m_subject.isEmpty())
+            return m_subjectStack->showContent();
+        m_subjectStack->state()->showEmpty(
+            tr("No results"),
+            tr("Samsa searches the names of subjects, schema IDs, and the fields of each latest version."), nullptr,
+            u"search"_s);
+        return m_subjectStack->showState();
     }
     m_stack->showState();
 }
 
 shell::Location SchemasPage::location() const {
-    shell::Location place{m_place.cluster, u"schemas"_s, subject(), {}};
-    if (place.name.isEmpty())
-        place.name = m_place.name;
+    shell::Location place{m_place.cluster, u"schemas"_s, m_subject, {}};
     const auto keep = [&place](const QString& name, const QString& value) {
         if (!value.isEmpty())
             place.view.insert(name, value);
     };
-    keep(u"filter"_s, m_search->text().trimmed());
+    keep(u"filter"_s, m_search.text);
     keep(u"deleted"_s, m_deleted->isChecked() ? u"1"_s : QString());
-    if (m_left->currentData().toInt() > 0 && !m_left->isHidden()) {
-        keep(u"left"_s, m_left->currentData().toString());
-        keep(u"right"_s, m_right->currentData().toString());
+    const auto [earlier, later] = m_view->comparedVersions();
+    if (later == 0 && m_subject == m_place.name) { // Its versions are still on their way.
+        for (const auto& side : {u"left"_s, u"right"_s})
+            keep(side, m_place.view.value(side));
+    } else if (m_catalog->detail().versions.size() > 1) {
+        keep(u"left"_s, earlier > 0 ? QString::number(earlier) : QString());
+        keep(u"right"_s, QString::number(later));
     }
     return place;
 }
@@ -360,24 +294,28 @@ shell::Location SchemasPage::location() const {
 shell::PageHeader SchemasPage::header() const {
     shell::PageHeader header;
     header.title = tr("Schemas");
-    header.tools = m_search;
-    if (m_catalog->state() == SubjectCatalog::State::Known && !m_catalog->level().isEmpty())
-        header.pills.append(
-            {m_catalog->level(), theme::Tone::Neutral,
-             tr("Compatibility of subjects without a level of their own: %1").arg(levelMeaning(m_catalog->level()))});
-    header.actions = {m_level, m_delete, m_send, m_add, m_new};
-    header.quiet = {m_level, m_delete, m_send};
+    header.quiet = {m_send,    m_topic, m_copy,    m_level,  m_levelOfAll,
+                    m_deleted, m_again, m_restore, m_delete, m_deletePermanently};
+    header.actions = header.quiet + QList{m_new, m_add};
+    header.primary = m_stack->showsContent() ? m_add : nullptr;
     return header;
+}
+
+models::Certainty SchemasPage::certainty() const {
+    if (m_catalog->state() != SubjectCatalog::State::Known || !m_catalog->mayBeIncomplete())
+        return {};
+    return models::Certainty::atLeast(
+        tr("the registry limits its list of subjects (for Apicurio, raise apicurio.ccompat.max-subjects)"));
 }
 
 QStringList SchemasPage::status() const {
     if (m_catalog->state() != SubjectCatalog::State::Known)
         return {};
-    return {tr("%n subject(s)", nullptr, m_table->shownCount()), m_catalog->url()};
+    return {tr("%n subject(s)", nullptr, m_listed), m_catalog->url()};
 }
 
 QWidget* SchemasPage::firstFocus() {
-    return m_stack->showsContent() ? static_cast<QWidget*>(m_table) : m_search;
+    return m_stack->showsContent() ? m_picker->chooser() : nullptr;
 }
 
 } // namespace ui::schemas

@@ -1,20 +1,17 @@
 #pragma once
-// The subjects of the connection's schema registry: type, versions, the topic that uses each; two versions side by
-// side. New versions, compatibility and deletion go through plan, audit and undo.
+// The subjects of the connection's schema registry, and one of them in detail. New versions, compatibility and deletion
+// go through plan, audit and undo.
 //
 // A Location's name is a subject; its view may have `filter`, `left` and `right` (versions), and `deleted`.
 
 #include "models/registry/add_schema.h"
-#include "models/registry/subject_catalog.h"
+#include "models/registry/subject_list.h"
 #include "ui/shell/page.h"
 
-class QComboBox;
+class QBoxLayout;
 
 namespace models::changes {
 class ChangeService;
-}
-namespace models::registry {
-class SubjectTableModel;
 }
 namespace models::session {
 class ClusterSession;
@@ -23,16 +20,13 @@ namespace ui::changes {
 class ChangeFlow;
 }
 namespace ui::widgets {
-class Card;
-class PlainLabel;
-class SearchField;
 class StateStack;
-class TableView;
-} // namespace ui::widgets
+}
 
 namespace ui::schemas {
 
-class VersionView;
+class SubjectPicker;
+class SubjectView;
 
 class SchemasPage : public shell::Page {
     Q_OBJECT
@@ -40,48 +34,51 @@ public:
     SchemasPage(shell::PageContext& context, models::session::ClusterSession* session,
                 models::changes::ChangeService* service, QWidget* parent = nullptr);
 
-    ~SchemasPage() override;
-
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
+    [[nodiscard]] models::Certainty certainty() const override;
     [[nodiscard]] QStringList status() const override;
     [[nodiscard]] shell::Location location() const override;
     [[nodiscard]] QWidget* firstFocus() override;
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
-    /// Says what a compatibility level asks of a new version.
-    static QString levelMeaning(const QString& level);
-    void makeList(QWidget* parent);
-    void makeActions();
+    void makeContent();
     void follow(); ///< the connection may name another registry now
+    void takeTopics();
     void takeSubjects();
-    void takeDetail();
-    void showVersions();
-    void refresh();
+    void search(const QString& text);
+    /// `keepsSubject`: the subject that is shown stays, even if it is not listed.
+    void listSubjects(bool keepsSubject);
+    [[nodiscard]] QString searchNote() const;
+    void showSubject(const QString& subject, int earlier = 0, int later = 0);
+    void showUsers();
     void refreshState();
+    /// The subject's topics, beginning with the one that it is named after.
+    [[nodiscard]] QStringList topics() const;
+    [[nodiscard]] const models::registry::SubjectFacts* facts() const;
+    [[nodiscard]] int chosenVersion() const; ///< 0 = none
+
+    // schemas_actions.cpp
+    void makeActions();
+    void refresh();
     void addSchema(bool newSubject);
     void setLevel(bool ofAll);
     void remove(bool permanent);
     void restore();
     void composeMessage();
-    [[nodiscard]] QString subject() const;
-    [[nodiscard]] const models::registry::SubjectFacts* facts() const;
-    [[nodiscard]] int chosenVersion() const; ///< the right one; 0 = none
 
     models::session::ClusterSession* m_session;
     models::changes::ChangeService* m_service;
     changes::ChangeFlow* m_flow;
     models::registry::SubjectCatalog* m_catalog;
-    models::registry::SubjectTableModel* m_model;
-    widgets::SearchField* m_search;
-    widgets::TableView* m_table;
-    widgets::StateStack* m_stack;
-    widgets::Card* m_card;
-    QComboBox* m_left;
-    QComboBox* m_right;
-    widgets::PlainLabel* m_note;
-    widgets::PlainLabel* m_incomplete; ///< warns that the registry may have cut the list off
-    VersionView* m_versions;
+    widgets::StateStack* m_stack = nullptr;
+    widgets::StateStack* m_subjectStack = nullptr;
+    QBoxLayout* m_columns = nullptr;
+    SubjectPicker* m_picker = nullptr;
+    SubjectView* m_view = nullptr;
     shell::Action* m_again = nullptr;
     shell::Action* m_add = nullptr;
     shell::Action* m_new = nullptr;
@@ -94,10 +91,16 @@ private:
     shell::Action* m_send = nullptr;
     shell::Action* m_copy = nullptr;
     shell::Action* m_deleted = nullptr; ///< are deleted ones listed?
+
+    shell::Location m_place;
+    QString m_subject;
+    models::registry::SubjectSearch m_search;
+    bool m_hasSearchedAllIds = false;
+    int m_listed = 0;
+    std::optional<QStringList> m_clusterTopics;
+    std::optional<QHash<QString, QSet<QString>>> m_topicsBySubject;
     /// Schemas whose plan was shown but not applied, by the subject that their dialog was opened for.
     QHash<QString, models::registry::AddSchema> m_unregistered;
-    shell::Location m_place;
-    int m_wantedLeft = 0, m_wantedRight = 0;
 };
 
 } // namespace ui::schemas

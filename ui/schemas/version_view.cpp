@@ -19,7 +19,7 @@ VersionView::VersionView(QWidget* parent)
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(theme::kGap);
-    const auto side = [&](widgets::PlainLabel** name, const QString& accessible, QWidget** whole) {
+    const auto side = [&](widgets::PlainLabel** name, const QString& accessible) {
         auto* box = new QWidget(this);
         auto* column = new QVBoxLayout(box);
         column->setContentsMargins(0, 0, 0, 0);
@@ -32,12 +32,10 @@ VersionView::VersionView(QWidget* parent)
         text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
         column->addWidget(text, 1);
         row->addWidget(box, 1);
-        if (whole)
-            *whole = box;
         return text;
     };
-    m_left = side(&m_leftName, tr("Earlier version"), &m_leftSide);
-    m_right = side(&m_rightName, tr("Schema"), nullptr);
+    m_left = side(&m_leftName, tr("Earlier version"));
+    m_right = side(&m_rightName, tr("Later version"));
     // The same lines stand beside each other: both go together.
     for (const auto& [from, to] : {std::pair(m_left, m_right), std::pair(m_right, m_left)}) {
         connect(from->verticalScrollBar(), &QScrollBar::valueChanged, to->verticalScrollBar(), &QScrollBar::setValue);
@@ -55,7 +53,6 @@ void VersionView::compare(const QString& leftName, const QString& left, const QS
                           const QString& right) {
     m_lines = models::registry::sideBySide(left, right);
     QStringList before, after;
-    m_differences = 0;
     QList<int> leftNumbers, rightNumbers;
     int first = -1, leftLine = 0, rightLine = 0;
     for (qsizetype i = 0; i < m_lines.size(); ++i) {
@@ -65,11 +62,9 @@ void VersionView::compare(const QString& leftName, const QString& left, const QS
         rightNumbers.append(m_lines.at(i).state == State::Removed ? 0 : ++rightLine);
         if (m_lines.at(i).state == State::Same)
             continue;
-        ++m_differences;
         if (first < 0)
             first = static_cast<int>(i);
     }
-    m_leftSide->show();
     m_leftName->setText(leftName);
     m_rightName->setText(rightName);
     m_left->setText(before.join(u'\n'));
@@ -79,16 +74,6 @@ void VersionView::compare(const QString& leftName, const QString& left, const QS
     mark();
     if (first > 0)
         m_right->verticalScrollBar()->setValue(std::max(0, first - 2)); // in lines
-}
-
-void VersionView::show(const QString& name, const QString& text) {
-    m_lines.clear();
-    m_differences = 0;
-    m_leftSide->hide();
-    m_rightName->setText(name);
-    m_right->setText(text);
-    m_right->setLineNumbers({});
-    mark();
 }
 
 void VersionView::mark() {

@@ -1,5 +1,5 @@
 #pragma once
-// Two versions of a schema side by side, what differs marked; or one alone.
+// Two versions of a schema side by side, with the lines that differ marked.
 
 #include "models/registry/schema_diff.h"
 
@@ -21,9 +21,6 @@ public:
     void setType(const QString& type);
     /// The earlier one to the left. Texts are as readable() makes them.
     void compare(const QString& leftName, const QString& left, const QString& rightName, const QString& right);
-    void show(const QString& name, const QString& text);
-    /// How many lines differ; 0 with one text.
-    [[nodiscard]] int differences() const { return m_differences; }
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -34,9 +31,7 @@ private:
     widgets::PlainLabel* m_rightName = nullptr;
     widgets::CodeEditor* m_left;
     widgets::CodeEditor* m_right;
-    QWidget* m_leftSide = nullptr;
-    QList<models::registry::DiffLine> m_lines; ///< empty: one text
-    int m_differences = 0;
+    QList<models::registry::DiffLine> m_lines;
 };
 
 } // namespace ui::schemas

@@ -28,7 +28,7 @@ private slots:
         window.resize(1000, 800);
         window.show();
         models::registry::SubjectCatalog catalog;
-        const QPointer dialog = new ui::schemas::SchemaDialog(&catalog, {}, {}, &window);
+        const QPointer dialog = new ui::schemas::SchemaDialog(&catalog, {}, &window);
         dialog->open();
         auto* editor = dialog->findChild<ui::widgets::CodeEditor*>();
         QGuiApplication::clipboard()->setText(u"syntax = \"proto3\";\nmessage Order {}"_s);

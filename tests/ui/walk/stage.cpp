@@ -454,8 +454,7 @@ void Stage::serveSchemas() {
                               i % 5 == 4 ? QString() : u"JSON"_s, 1 + i % 7, i, i % 3});
     const QString name = list.subjects.first().name;
     registry::SubjectFiller::show(*book, SubjectCatalog::State::Known, list, refused);
-    if (auto* table = main().page()->findChild<ui::widgets::TableView*>())
-        table->selectKey(name);
+    main().page()->open({main().place().cluster, u"schemas"_s, name, {}});
     const QByteArray head =
         R"({"type":"record","name":"Order","namespace":"org.example.shop.with.a.long.namespace","doc":"What somebody bought, and everything that was ever known of it","fields":[{"name":"id","type":"long"})";
     const QList<registry::SchemaReference> references{{u"org.example.shop.Address"_s, u"address-value"_s, 2},
