@@ -8,6 +8,7 @@
 #include "ui/overview/problem_watch.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/tab.h"
+#include "ui/topics/topic_sub_tabs.h"
 #include "ui/widgets/dialog.h"
 
 #include <QJsonArray>
@@ -67,7 +68,10 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
                            [this](const auto& proposal) { m_clusters->promptForNewCluster(proposal); }};
     if (services.connections)
         choices.connect = [this](const QString& text, bool production) { m_connections->addPasted(text, production); };
-    registerPages(m_pages, services, choices);
+    ui::shell::PageRegistry pages;
+    registerPages(pages, services, choices);
+    for (const auto& spec : pages.entries())
+        m_pages.add(ui::topics::withTopicCommands(spec, services));
     ui::shell::WindowCommands commands;
     commands.startCluster = [this] {
         localcluster::StartOptions proposal;

@@ -402,14 +402,14 @@ shell::PageHeader AccessPage::header() const {
     }
     if (m_access->rulesState() == PartState::Off)
         header.pills.append({tr("no authorizer"), theme::Tone::Warn});
-    header.actions = {m_export, m_delete, m_edit, m_add, m_grant};
-    header.quiet = {m_export, m_delete, m_edit};
+    header.quiet = {m_edit, m_export, m_delete};
     if (m_providerAcls != nullptr && m_access->rulesState() == PartState::Known &&
         !m_access->providerName().isEmpty()) {
-        header.actions.insert(3, m_providerAcls);
+        header.quiet.append(m_providerAcls);
         header.pills.append({tr("from %1").arg(m_access->providerName()), theme::Tone::Accent,
                              tr("The list includes what the provider's own ACLs grant")});
     }
+    header.actions = header.quiet + QList{m_add, m_grant};
     if (m_ruleStack->showsContent()) // An empty list has the button in its middle.
         header.primary = m_grant;
     return header;

@@ -219,7 +219,7 @@ shell::PageHeader UsersPage::header() const {
     if (const QString note = staleNote(*m_access, Part::Users, *m_session); !note.isEmpty())
         header.pills.append({tr("out of date"), theme::Tone::Warn, note});
     header.tools = m_search;
-    header.quiet = {m_export, m_delete, m_password};
+    header.quiet = {m_password, m_export, m_delete};
     header.actions = header.quiet + QList{m_clientSettings, m_add};
     header.primary = m_stack->showsContent() ? m_add : nullptr; // An empty list has the button in its middle.
     return header;

@@ -9,6 +9,7 @@
 #include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/row_links.h"
 #include "ui/widgets/state_view.h"
 
 #include <QMenu>
@@ -121,6 +122,7 @@ QWidget* AlertsPage::makeHistoryCard() {
     view->setNarrow({{u"status"_s, 110}, {u"alert"_s, 170}, {u"time"_s, 135}, {u"detail"_s, 200}, {u"delivery"_s, 120}},
                     {u"detail"_s});
     view->setCellStyle([this](const QModelIndex& index) { return m_history->styleOf(index); });
+    widgets::openRowsByClick(view);
     connect(view, &widgets::TableView::rowActivated, this, [this](const QString& id) {
         if (const int row = m_history->rowOfKey(id); row >= 0)
             goToSubject(m_history->rowAt(row).rule);
@@ -212,13 +214,18 @@ void AlertsPage::open(const shell::Location& place) {
 }
 
 shell::PageHeader AlertsPage::header() const {
-    shell::PageHeader header{
-        .title = tr("Alerts"), .actions = {m_edit, m_silence, m_add}, .primary = m_add, .quiet = {m_edit}};
+    shell::PageHeader header{.title = tr("Alerts"),
+                             .actions = {m_edit, m_remove, m_silence, m_add},
+                             .primary = m_add,
+                             .quiet = {m_edit, m_remove}};
     for (const auto& [status, text] :
          {std::pair(Status::Firing, tr("%1 firing")), std::pair(Status::Pending, tr("%1 pending")),
           std::pair(Status::Unknown, tr("%1 unknown"))})
-        if (const int count = m_tools.monitor->count(status); count > 0)
-            header.pills.append({text.arg(count), toneOf(status)});
+        if (const int count = m_tools.monitor->count(status); count > 0) {
+            const auto first = std::ranges::find(m_rules->rows(), status, &RuleRow::status);
+            const QString rule = first == m_rules->rows().end() ? QString() : first->rule.id();
+            header.pills.append({text.arg(count), toneOf(status), {}, {m_place.cluster, m_place.kind, rule, {}}});
+        }
     if (header.pills.isEmpty() && m_rules->rowCount() > 0)
         header.pills.append({tr("all OK"), theme::Tone::Good});
     return header;

@@ -10,6 +10,7 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
+#include "ui/widgets/row_links.h"
 
 #include <QCheckBox>
 
@@ -68,6 +69,7 @@ ApplicationsPage::ApplicationsPage(shell::PageContext& context, models::session:
     watch(m_list, {m_openGroup, m_openTransactions, m_reset});
     connect(m_list, &widgets::TableView::currentKeyChanged, this, &ApplicationsPage::showSelected);
     connect(m_list, &widgets::TableView::rowActivated, m_openGroup, &QAction::trigger);
+    widgets::openRowsByClick(m_topics);
     connect(m_topics, &widgets::TableView::rowActivated, this, [this](const QString& key) {
         this->context().go({location().cluster, u"messages"_s, key.section(u' ', 1), {}});
     });
@@ -193,8 +195,8 @@ models::Certainty ApplicationsPage::completeness() const {
 shell::PageHeader ApplicationsPage::header() const {
     shell::PageHeader header{tr("Applications")};
     header.tools = m_search;
-    header.quiet = {m_openTransactions, m_openGroup};
-    header.actions = header.quiet + QList{m_reset};
+    header.quiet = {m_openTransactions};
+    header.actions = header.quiet + QList{m_openGroup, m_reset};
     if (!hasContent())
         return header;
     header.pills.append({tr("%Ln application(s)", nullptr, static_cast<int>(m_applications.size()))});

@@ -382,7 +382,7 @@ QWidget* BackupsPage::firstFocus() {
 shell::PageHeader BackupsPage::header() const {
     shell::PageHeader header{tr("Backups")};
     header.actions = {m_browse, m_verify, m_create};
-    header.quiet = {m_browse, m_verify};
+    header.quiet = {m_browse};
     return header;
 }
 

@@ -4,6 +4,7 @@
 #include "ui/charts/chart_legend.h"
 #include "ui/charts/chart_scene.h"
 #include "ui/charts/chart_table.h"
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/accessible.h"
 #include "ui/widgets/button.h"
@@ -355,7 +356,7 @@ void TimeChart::paintOver(QPainter* painter) {
         return;
     paintCursor(painter, *m_plot, *m_scene, m_axis->cursorMs(), m_axis->nowMs(), !m_hasLegend,
                 underMouse() || hasFocus());
-    if (hasFocus()) {
+    if (theme::showsFocus(this)) {
         painter->setPen(QPen(theme::of(this).accent, theme::kFocusRing));
         painter->setBrush(Qt::NoBrush);
         painter->drawRoundedRect(QRectF(m_plot->rect()).adjusted(1, 1, -1, -1), theme::kControlRadius, theme::kControlRadius);

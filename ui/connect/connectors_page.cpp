@@ -316,11 +316,13 @@ void ConnectorsPage::showConnectors() {
                 worst = &connector;
             if (source.error)
                 continue;
-            if (!ConnectorActions::hasFailure(connector))
-                m_troubled += isTrouble(connector.state) ? 1 : 0;
-            else if (++m_failed == 1)
-                m_firstFailure = {
-                    m_place.cluster, kConnectorsKind, connector.name, {{u"connect"_s, connector.cluster}}};
+            const shell::Location place{
+                m_place.cluster, kConnectorsKind, connector.name, {{u"connect"_s, connector.cluster}}};
+            const bool hasFailed = ConnectorActions::hasFailure(connector);
+            if (hasFailed && ++m_failed == 1)
+                m_firstFailure = place;
+            else if (!hasFailed && isTrouble(connector.state) && ++m_troubled == 1)
+                m_firstTrouble = place;
         }
     }
     m_count = static_cast<int>(table.rows.size());
@@ -425,9 +427,9 @@ shell::PageHeader ConnectorsPage::header() const {
                                  .crumb = tr("Connectors"),
                                  // A place without a view would lead back to the draft.
                                  .crumbLocation = {m_place.cluster, kConnectorsKind, {}, {{u"filter"_s, {}}}},
-                                 .actions = {m_cancel, m_check, m_review},
+                                 .actions = {m_check, m_cancel, m_review},
                                  .primary = m_review,
-                                 .quiet = {m_cancel}};
+                                 .quiet = {m_check}};
         if (const auto verdict = m_editor->verdict(); !verdict.text.isEmpty())
             header.pills.append(verdict);
         return header;
@@ -438,7 +440,8 @@ shell::PageHeader ConnectorsPage::header() const {
     if (m_failed > 0)
         header.pills.append({tr("%1 failed").arg(m_failed), Tone::Bad, tr("Show the first one"), m_firstFailure});
     if (m_troubled > 0)
-        header.pills.append({tr("%1 not working").arg(m_troubled), Tone::Warn, tr("Unassigned, or without tasks")});
+        header.pills.append(
+            {tr("%1 not working").arg(m_troubled), Tone::Warn, tr("Unassigned, or without tasks"), m_firstTrouble});
     header.quiet = {m_loggers, m_plugins};
     header.actions = {m_loggers, m_plugins, m_new};
     header.tools = m_stack->showsContent() ? m_search : nullptr;

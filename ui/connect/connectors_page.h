@@ -76,6 +76,7 @@ private:
     int m_failed = 0;
     int m_troubled = 0;
     shell::Location m_firstFailure; ///< The table keeps its order while it has the focus, so a pill leads there.
+    shell::Location m_firstTrouble;
     shell::Pill m_shownBanner;
 
     QStackedWidget* m_views = nullptr;

@@ -14,6 +14,7 @@
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
 #include "ui/theme/text_line.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/many.h"
@@ -190,7 +191,9 @@ void DeadLettersPage::makeLetterList(QWidget* parent) {
     });
     auto* top = new QHBoxLayout;
     top->setContentsMargins(theme::kGap, theme::kGap, theme::kGap, 0);
-    top->addWidget(filter);
+    top->addWidget(filter, 1);
+    top->addWidget(new widgets::Button(m_send, theme::ButtonKind::Primary, content));
+    setTabOrder(filter, m_letterView);
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins({});
     column->setSpacing(0);
@@ -326,7 +329,7 @@ void DeadLettersPage::catchUp() {
     else if (m_read != m_topic || m_error)
         read();
     else
-        readMarks(); // Another tab may have sent some back.
+        readMarks(); // Another tab may have sent some again.
 }
 
 void DeadLettersPage::forget() {
@@ -574,7 +577,7 @@ void DeadLettersPage::showNoLetters(const QStringList& related) {
 shell::PageHeader DeadLettersPage::header() const {
     shell::PageHeader header;
     header.title = m_place.name;
-    header.actions = header.quiet = {m_again};
+    header.actions = header.quiet = m_topic != m_place.name ? QList{m_again, m_readAll} : QList{m_again};
     if (m_letters.withheld > 0)
         header.pills.append({tr("%1 withheld").arg(format::count(m_letters.withheld)), theme::Tone::Warn,
                              tr("These dead letters could not be masked, so they are not listed.")});
@@ -588,12 +591,6 @@ shell::PageHeader DeadLettersPage::header() const {
         sent += m_groups->rowAt(i).sent;
     if (sent > 0)
         header.pills.append({tr("%1 sent again").arg(format::count(sent)), theme::Tone::Good});
-    header.actions = {m_again, m_send};
-    if (m_topic != m_place.name) {
-        header.actions.prepend(m_readAll);
-        header.quiet.prepend(m_readAll);
-    }
-    header.primary = m_send;
     return header;
 }
 

@@ -403,7 +403,7 @@ void FlowPage::showSelection() {
 shell::PageHeader FlowPage::header() const {
     shell::PageHeader header{.title = tr("Flow")};
     if (m_export != nullptr)
-        header.quiet = header.actions = {m_export};
+        header.actions = {m_export};
     if (!m_content)
         return header;
     if (m_content->hasConnect)

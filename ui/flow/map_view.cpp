@@ -2,6 +2,7 @@
 
 #include "ui/flow/map_painter.h"
 #include "ui/flow/wording.h"
+#include "ui/theme/keyboard_use.h"
 #include "ui/widgets/accessible.h"
 
 #include <QApplication>
@@ -199,7 +200,7 @@ void MapView::paintEvent(QPaintEvent* event) {
     painter.fillRect(band, theme.panel);
     if (verticalScrollBar()->value() > 0)
         painter.fillRect(QRectF(0, band.bottom(), band.width(), 1), theme.line);
-    if (m_showsFocus && m_selected < 0) {
+    if (theme::showsFocus(this) && m_selected < 0) {
         painter.setPen(QPen(theme.accent, theme::kFocusRing));
         painter.setBrush(Qt::NoBrush);
         painter.drawRoundedRect(QRectF(viewport()->rect()).adjusted(1, 1, -1, -1), theme::kRadius - 1,
@@ -298,14 +299,11 @@ void MapView::contextMenuEvent(QContextMenuEvent* event) {
 
 void MapView::focusInEvent(QFocusEvent* event) {
     QAbstractScrollArea::focusInEvent(event);
-    m_showsFocus = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason ||
-                   event->reason() == Qt::ShortcutFocusReason;
     viewport()->update();
 }
 
 void MapView::focusOutEvent(QFocusEvent* event) {
     QAbstractScrollArea::focusOutEvent(event);
-    m_showsFocus = false;
     viewport()->update();
 }
 

@@ -77,7 +77,6 @@ private:
     std::optional<QPointF> m_dragFrom;
     bool m_dragged = false;
     bool m_pressedOnNode = false;
-    bool m_showsFocus = false;
 };
 
 } // namespace ui::flow

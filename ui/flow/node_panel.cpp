@@ -6,6 +6,7 @@
 #include "ui/widgets/label.h"
 #include "ui/widgets/pill.h"
 #include "ui/widgets/plain_table_view.h"
+#include "ui/widgets/row_links.h"
 
 #include <QPainter>
 
@@ -60,6 +61,7 @@ NodePanel::NodePanel(const QList<QAction*>& actions, QWidget* parent)
                                           {{u"name"_s, 200}, {u"role"_s, 80}, {u"rate"_s, 84}, {u"lag"_s, 96}},
                                           u"evidence"_s, content);
     m_edges->setEmptyText(tr("No reader or writer is known."));
+    widgets::openRowsByClick(m_edges);
     connect(m_edges, &widgets::TableView::rowActivated, this,
             [this](const QString& key) { emit neighborChosen(neighborOfRow(key)); });
 

@@ -2,6 +2,7 @@
 
 #include "ui/flow/wording.h"
 #include "ui/theme/icons.h"
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/text_line.h"
 
 #include <QKeyEvent>
@@ -51,7 +52,7 @@ void ScopeChip::paintEvent(QPaintEvent*) {
     const theme::Theme& theme = theme::of(this);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(hasFocus() ? QPen(theme.accent, theme::kFocusRing) : QPen(Qt::NoPen));
+    painter.setPen(theme::showsFocus(this) ? QPen(theme.accent, theme::kFocusRing) : QPen(Qt::NoPen));
     painter.setBrush(theme.chipBg);
     painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), theme::kControlRadius, theme::kControlRadius);
 

@@ -8,13 +8,13 @@
 #include "ui/charts/chart_commands.h"
 #include "ui/charts/period_choice.h"
 #include "ui/groups/group_view.h"
-#include "ui/shell/pieces.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/chosen_row.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/many.h"
 #include "ui/widgets/name_column.h"
+#include "ui/widgets/row_links.h"
 #include "ui/widgets/state_view.h"
 
 #include <QJsonDocument>
@@ -46,7 +46,7 @@ GroupsPage::GroupsPage(shell::PageContext& context, models::session::ClusterSess
     makeActions();
     m_group = new GroupView(context, session, masks, m_flow, {m_reset, m_again}, m_views);
     m_views->addWidget(m_group);
-    makeGroupTools();
+    m_group->periodChoice()->hide(); // The header shows it.
     charts::addChartCommands(context, this, QStringLiteral("groups"));
     const auto follow = [this] {
         if (isVisible())
@@ -64,45 +64,10 @@ GroupsPage::GroupsPage(shell::PageContext& context, models::session::ClusterSess
     connect(m_model, &GroupTableModel::rowsUpdated, this, &GroupsPage::headerChanged);
 }
 
-void GroupsPage::makeGroupTools() {
-    m_groupTools = new QWidget(this);
-    m_groupTools->hide(); // The header shows it.
-    m_groupTools->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    auto* open = widgets::localAction(this, tr("More"), [this] {
-        auto* menu = new QMenu(this);
-        menu->setAttribute(Qt::WA_DeleteOnClose);
-        for (auto* action : lesserGroupActions())
-            menu->addAction(action);
-        menu->popup(m_more->mapToGlobal(QPoint(0, m_more->height() + 2)));
-    });
-    const auto content = [](const theme::Theme& t, bool hovered) {
-        const QColor ink = hovered ? t.ink : t.ink2;
-        return shell::PieceLine{{shell::Piece::text(tr("More"), theme::Face::Medium, ink),
-                                 shell::Piece::icon(QStringLiteral("chevron-down"), ink, 12)}};
-    };
-    m_more = new shell::FlatButton(open, content, m_groupTools);
-    auto* layout = new QHBoxLayout(m_groupTools);
-    layout->setContentsMargins({});
-    layout->addWidget(m_group->periodChoice());
-    layout->addWidget(m_more);
-}
-
-QList<shell::Action*> GroupsPage::lesserGroupActions() const {
-    QList<shell::Action*> actions{m_group->openTopicAction(), m_access, m_delete};
-    if (m_group->group() != nullptr && m_details->refusal().isEmpty())
-        actions.insert(1, m_details);
-    return actions;
-}
-
-bool GroupsPage::isCompact() const {
-    constexpr int kRoomyGroupPageWidth = 1100;
-    return width() < theme::scaled(this, kRoomyGroupPageWidth);
-}
-
 void GroupsPage::resizeEvent(QResizeEvent* event) {
+    constexpr int kRoomyGroupPageWidth = 1100;
     Page::resizeEvent(event);
-    m_group->periodChoice()->setCompact(isCompact());
-    m_groupTools->layout()->activate();
+    m_group->periodChoice()->setCompact(width() < theme::scaled(this, kRoomyGroupPageWidth));
     emit headerChanged();
 }
 
@@ -171,6 +136,7 @@ QWidget* GroupsPage::makeList() {
         menu->addSeparator();
         menu->addAction(m_delete);
     });
+    widgets::openRowsByClick(m_table);
     connect(m_table, &widgets::TableView::rowActivated, this, [this](const QString& id) {
         context().go({m_place.cluster, QStringLiteral("groups"), id, {}});
     });
@@ -258,15 +224,15 @@ void GroupsPage::refresh() {
 
 shell::PageHeader GroupsPage::header() const {
     shell::PageHeader header;
-    header.actions = {m_delete, m_alert, m_reset};
-    header.quiet = {m_delete};
     if (!m_place.name.isEmpty()) {
         header.title = m_place.name;
         header.crumb = tr("Consumers");
         header.crumbLocation = {m_place.cluster, QStringLiteral("groups"), {}, {}};
-        header.tools = m_groupTools;
-        header.actions = {m_alert, m_reset};
-        header.quiet = {m_alert};
+        header.tools = m_group->periodChoice();
+        header.quiet = {m_group->openTopicAction(), m_access, m_delete};
+        if (m_group->group() != nullptr && m_details->refusal().isEmpty())
+            header.quiet.insert(1, m_details);
+        header.actions = header.quiet + QList{m_alert, m_reset};
         if (const auto* group = m_group->group()) {
             const auto& diagnosis = m_group->diagnosis();
             const auto* problem = models::groups::problemOf(*m_session, group->id, diagnosis.topic);
@@ -277,12 +243,6 @@ shell::PageHeader GroupsPage::header() const {
             header.pills.append({models::groups::stateText(*group)});
             if (const QString protocol = group->type.toLower(); !protocol.isEmpty() && protocol != u"classic")
                 header.pills.append({tr("%1 group").arg(protocol)});
-            // The header would put pills that do not fit into a second More.
-            while (isCompact() && header.pills.size() > 1) {
-                const QString text = header.pills.takeAt(1).text;
-                QString& toolTip = header.pills.first().toolTip;
-                toolTip = toolTip.isEmpty() ? text : tr("%1, %2").arg(toolTip, text);
-            }
         }
         if (const auto pill = alertPill(); !pill.text.isEmpty())
             header.pills.append(pill);
@@ -290,6 +250,7 @@ shell::PageHeader GroupsPage::header() const {
     }
     header.title = tr("Consumers");
     header.tools = m_search;
+    header.actions = header.quiet = {m_reset, m_alert, m_access, m_again, m_delete};
     if (const auto groups = m_session->groups()) {
         // The sub-tab has the exact count, and "at least 0 groups" says nothing.
         if (!groups->groups.isEmpty() && !groups->completeness.isExact())

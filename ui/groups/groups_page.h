@@ -53,9 +53,6 @@ protected:
 private:
     void takeGroups();
     QWidget* makeList();
-    void makeGroupTools();
-    [[nodiscard]] QList<shell::Action*> lesserGroupActions() const; ///< Those that More holds.
-    [[nodiscard]] bool isCompact() const;
     void makeActions();
     void refresh();
     [[nodiscard]] bool onlyBehind() const; ///< only groups that do not keep up are listed
@@ -72,8 +69,6 @@ private:
     changes::ChangeFlow* m_flow;
     models::groups::GroupTableModel* m_model;
     GroupView* m_group = nullptr;
-    QWidget* m_groupTools = nullptr; ///< The period and More, for the header of one group.
-    QWidget* m_more = nullptr;
     QStackedWidget* m_views;
     widgets::StateStack* m_list = nullptr;
     widgets::SearchField* m_search;

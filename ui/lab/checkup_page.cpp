@@ -3,6 +3,7 @@
 #include "ui/lab/engine_table_model.h"
 #include "ui/lab/wording.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/row_links.h"
 #include "ui/widgets/table_view.h"
 
 #include <QMenu>
@@ -87,6 +88,7 @@ CheckupPage::CheckupPage(const QString& kind, shell::PageContext& context, LabTo
         table->setRowMenu([this](QMenu* menu, const QString&) { menu->addActions({m_messages, m_traffic}); });
         connect(table, &widgets::TableView::rowActivated, this, showMessages);
     }
+    widgets::openRowsByClick(m_evidence);
     m_listState.attach(this, m_table);
     connect(m_table, &widgets::TableView::currentKeyChanged, this, &CheckupPage::showFinding);
     connect(m_evidence, &widgets::TableView::currentKeyChanged, this, &CheckupPage::allowLinks);
@@ -179,7 +181,7 @@ shell::PageHeader CheckupPage::header() const {
     if (m_allClients == nullptr)
         return {tr("Lab")};
     auto header = clientHeader();
-    header.actions = header.quiet = {m_allClients};
+    header.actions = {m_allClients};
     return header;
 }
 

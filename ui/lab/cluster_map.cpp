@@ -4,6 +4,7 @@
 #include "ui/lab/rows.h"
 #include "ui/shell/pieces.h"
 #include "ui/theme/icons.h"
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
 #include "ui/widgets/accessible.h"
@@ -196,7 +197,7 @@ void ClusterMap::contextMenuEvent(QContextMenuEvent* event) {
 
 void ClusterMap::paintLink(QPainter& painter, const MapItem& link) const {
     const auto& t = theme::of(this);
-    if (hasFocus() && m_showsFocus && &link == current())
+    if (theme::showsFocus(this) && &link == current())
         painter.strokePath(link.path, QPen(theme::mix(t.accent, t.panel, 0.45), 7, Qt::SolidLine, Qt::FlatCap));
     QPen pen(theme::mix(t.line2, t.panel, 0.6), link.betweenBrokers ? 1.5 : 1);
     if (link.tone != theme::Tone::Neutral)

@@ -580,8 +580,8 @@ models::Certainty TrafficPage::certainty() const {
 
 shell::PageHeader TrafficPage::header() const {
     auto header = clientHeader();
-    header.quiet = {m_clear, m_export, m_add};
-    header.actions = header.quiet + QList{m_pause};
+    header.quiet = {m_export, m_clear};
+    header.actions = header.quiet + QList{m_add, m_pause};
     return header;
 }
 

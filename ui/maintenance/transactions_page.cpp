@@ -6,6 +6,7 @@
 #include "ui/shell/error_text.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/fields.h"
+#include "ui/widgets/row_links.h"
 
 #include <QMenu>
 
@@ -49,6 +50,7 @@ TransactionsPage::TransactionsPage(shell::PageContext& context, models::session:
             m_unfolded.insert(application);
         filterProducers();
     };
+    widgets::openRowsByClick(m_producers);
     connect(m_producers, &widgets::TableView::rowActivated, this, toggle);
     m_producers->setRowMenu([this, toggle](QMenu* menu, const QString& key) {
         const QString application = m_folds.applicationOfFold.value(key);
@@ -120,14 +122,18 @@ void TransactionsPage::updateActions() {
 shell::PageHeader TransactionsPage::header() const {
     shell::PageHeader header{tr("Transactions")};
     header.tools = m_search;
-    header.actions = {m_abort};
+    header.actions = {context().actions().find(u"transactions.again"_s), m_abort};
     if (!hasContent())
         return header;
     const auto& report = m_content.report;
     header.pills.append({tr("%L1 open").arg(m_content.transactions.rows.size())});
-    if (const auto hanging = std::ranges::count(report.strays, true, &StrayTransaction::hanging); hanging > 0)
-        header.pills.append({tr("%L1 hanging").arg(hanging), theme::Tone::Bad,
-                             tr("No coordinator will end them. Abort them to unblock consumers.")});
+    if (const auto first = std::ranges::find(report.strays, true, &StrayTransaction::hanging);
+        first != report.strays.end())
+        header.pills.append(
+            {tr("%L1 hanging").arg(std::ranges::count(report.strays, true, &StrayTransaction::hanging)),
+             theme::Tone::Bad,
+             tr("No coordinator will end them. Abort them to unblock consumers."),
+             {location().cluster, location().kind, {}, {{u"selected"_s, transactionKey(first->producer)}}}});
     if (report.missing)
         header.pills.append({tr("incomplete"), theme::Tone::Warn, shell::whatFailed(*report.missing)});
     return header;

@@ -1,5 +1,6 @@
 #include "ui/messages/hex_view.h"
 
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/text_line.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/accessible.h"
@@ -103,7 +104,7 @@ void HexView::paintEvent(QPaintEvent*) {
         put(litFrom, litTo, true);
         put(litTo, bytes.size(), false);
     }
-    if (hasFocus()) {
+    if (theme::showsFocus(this)) {
         painter.setPen(QPen(theme.accent, theme::kFocusRing));
         painter.drawRect(viewport()->rect().adjusted(1, 1, -1, -1));
     }

@@ -3,6 +3,7 @@
 #include "models/base/time_zone.h"
 #include "ui/messages/message_view.h"
 #include "ui/theme/icons.h"
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/text_line.h"
 #include "ui/widgets/pill.h"
 
@@ -388,7 +389,7 @@ void MessageView::paintEvent(QPaintEvent* event) {
         paintRow(painter, row, topOf(row), places);
     if (event->rect().top() < headHeight())
         paintHead(painter, places);
-    if (hasFocus())
+    if (theme::showsFocus(this))
         paintListRing(painter, all, event->region(), theme.accent);
 }
 

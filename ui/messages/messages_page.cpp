@@ -96,6 +96,9 @@ void MessagesPage::makeWidgets() {
     auto* run = new widgets::Button(m_actions.value("search"_L1), theme::ButtonKind::Primary, this);
     run->setMinimumHeight(m_bar->sizeHint().height());
     top->addWidget(run, 0, Qt::AlignTop);
+    auto* live = new widgets::Button(m_actions.value("live"_L1), theme::ButtonKind::Normal, this);
+    live->setMinimumHeight(m_bar->sizeHint().height());
+    top->addWidget(live, 0, Qt::AlignTop);
     page->addLayout(top);
 
     m_split = new QSplitter(Qt::Horizontal, this);
@@ -141,6 +144,7 @@ void MessagesPage::makeWidgets() {
     run->setFocusPolicy(Qt::NoFocus);
     setTabOrder(saved, m_view);
     setTabOrder(m_view, m_found);
+    setTabOrder(m_found, live);
     connect(m_bar->field(), &query::SearchField::leftDown, this, [this] {
         if (shownView()->isVisible())
             shownView()->setFocus(Qt::TabFocusReason);
@@ -392,9 +396,9 @@ void MessagesPage::resizeEvent(QResizeEvent* event) {
 
 shell::PageHeader MessagesPage::header() const {
     shell::PageHeader header{m_place.name.isEmpty() ? tr("Messages") : m_place.name};
-    header.quiet = {m_actions.value("masks"_L1), m_actions.value("export"_L1), m_actions.value("copyToCluster"_L1),
-                    m_actions.value("replay"_L1)};
-    header.actions = header.quiet + QList{m_actions.value("live"_L1)};
+    for (const auto id : {"export"_L1, "replay"_L1, "copyToCluster"_L1, "masks"_L1})
+        header.actions.append(m_actions.value(id));
+    header.quiet = header.actions;
     if (m_showsOriginals)
         header.pills.append({tr("Originals shown"), theme::Tone::Warn});
     return header;

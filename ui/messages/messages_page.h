@@ -212,7 +212,6 @@ private:
     QWidget* m_stopButton = nullptr;
     QWidget* m_continueButton = nullptr;
     QList<QWidget*> m_remoteButtons; ///< They answer the question about remote storage above a list of matches.
-    QList<shell::Action*> m_copySource;
     QWidget* m_closeButton = nullptr;
     QWidget* m_originalsButton = nullptr;
     QAction* m_newer = nullptr;

@@ -1,7 +1,6 @@
 // The commands of the Messages page, and when each of them is refused.
 #include "models/base/format.h"
 #include "models/session/cluster_session.h"
-#include "ui/changes/copy_source.h"
 #include "ui/messages/inspector.h"
 #include "ui/messages/message_view.h"
 #include "ui/messages/messages_page.h"
@@ -107,9 +106,6 @@ void MessagesPage::showSavedSearches() {
 }
 
 void MessagesPage::makeListActions() {
-    if (m_tools.changes != nullptr)
-        m_copySource = changes::addCopySourceActions(
-            context(), m_tools.changes, u"messages"_s, [this] { return m_place.name; }, this);
     addCommand("live"_L1, tr("Live"), tr("Ctrl+L"), tr("Show new messages, or new matches, as they arrive"), [this] {
         const bool live = m_actions.value("live"_L1)->isChecked();
         if (live && m_mode == Mode::Sorted)
@@ -221,8 +217,6 @@ void MessagesPage::refreshActions() {
                   m_search.isRunning() ? tr("The search is running") : tr("There is no search to continue")));
     for (const auto name : {"searchLocal"_L1, "searchRemote"_L1})
         refuse(name, unless(m_search.remoteOffsets() > 0, tr("Only when a search has reached remote storage")));
-    for (auto* action : std::as_const(m_copySource))
-        action->setRefusal(noTopic);
     refuse("searchClose"_L1, unless(m_mode != Mode::Browsing, tr("No search is shown")));
     refuse("searchAnyCase"_L1, unless(dependsOnCase(m_search), tr("Only after a case-sensitive text search")));
     refuse("searchAsCondition"_L1,

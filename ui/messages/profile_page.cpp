@@ -13,6 +13,7 @@
 #include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/plain_table_view.h"
+#include "ui/widgets/row_links.h"
 #include "ui/widgets/state_view.h"
 
 #include <QDateTime>
@@ -64,6 +65,9 @@ ProfilePage::~ProfilePage() {
 QWidget* ProfilePage::makeContent() {
     auto* content = new QWidget(this);
     m_timeCard = new widgets::Card(tr("Messages over time"), {}, content);
+    auto* readAll = (new widgets::Button(m_readAll, theme::ButtonKind::Normal, m_timeCard))->small();
+    m_timeCard->head()->addWidget(readAll);
+    connect(this, &ProfilePage::headerChanged, readAll, [this, readAll] { readAll->setVisible(m_profile.isSample); });
     m_timeCard->head()->addWidget((new widgets::Button(m_refresh, theme::ButtonKind::Quiet, m_timeCard))->small());
     m_times = new SearchHistogram(m_timeCard);
     m_timeCard->body()->addWidget(m_times);
@@ -98,6 +102,7 @@ QWidget* ProfilePage::makeContent() {
     m_shape = addTable(shapeCard, tr("Formats, sizes and partitions"), m_profile.shapeTable(),
                        {{u"kind"_s, 74}, {u"name"_s, 100}, {u"count"_s, 70}, {u"share"_s, 70}}, u"name"_s);
     connect(m_fields, &widgets::TableView::currentKeyChanged, this, &ProfilePage::showValues);
+    widgets::openRowsByClick(m_values);
     connect(m_values, &widgets::TableView::rowActivated, this, &ProfilePage::findValue);
 
     auto* right = new QVBoxLayout;
@@ -219,10 +224,8 @@ void ProfilePage::findValue(const QString& json) {
 
 shell::PageHeader ProfilePage::header() const {
     shell::PageHeader header{.title = m_place.name};
-    if (m_stack->showsContent() && m_profile.isSample) {
+    if (m_stack->showsContent() && m_profile.isSample)
         header.pills.append({tr("sample"), theme::Tone::Info, m_profile.scopeText()});
-        header.actions.append(m_readAll);
-    }
     return header;
 }
 

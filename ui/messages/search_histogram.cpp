@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/accessible.h"
 
@@ -155,7 +156,7 @@ void SearchHistogram::paintEvent(QPaintEvent*) {
             painter.drawText(left(at), area.bottom() + 2 + metrics.ascent(), label(all[at].fromMs, span));
         }
     }
-    if (hasFocus()) {
+    if (theme::showsFocus(this)) {
         painter.setPen(QPen(theme.accent, theme::kFocusRing));
         painter.drawRoundedRect(rect().adjusted(1, 1, -2, -2), theme::kControlRadius, theme::kControlRadius);
     }

@@ -157,7 +157,7 @@ shell::Location MetricsPage::location() const {
 shell::PageHeader MetricsPage::header() const {
     if (!prometheus::isConfigured(m_config))
         return {.title = tr("Metrics")};
-    return {.title = tr("Metrics"), .actions = {m_setUp, m_refresh}, .quiet = {m_setUp}};
+    return {.title = tr("Metrics"), .actions = {m_setUp, m_refresh}};
 }
 
 QStringList MetricsPage::status() const {

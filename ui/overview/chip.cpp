@@ -1,6 +1,7 @@
 #include "ui/overview/chip.h"
 
 #include "ui/theme/icons.h"
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/accessible.h"
 
@@ -53,7 +54,7 @@ void Chip::paintEvent(QPaintEvent*) {
         words.adjust(mirrored ? 0 : kMark, 0, mirrored ? -kMark : 0, 0);
     }
     painter.drawText(words, Qt::AlignCenter | Qt::TextSingleLine, text());
-    if (hasFocus()) {
+    if (theme::showsFocus(this)) {
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(QPen(t.accent, theme::kFocusRing));
         painter.setBrush(Qt::NoBrush);

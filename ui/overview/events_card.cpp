@@ -8,6 +8,7 @@
 #include "ui/overview/leadership_strip.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/flow_layout.h"
+#include "ui/widgets/row_links.h"
 #include "ui/widgets/table_view.h"
 
 #include <QHeaderView>
@@ -96,6 +97,7 @@ EventsCard::EventsCard(models::session::ClusterSession* session, const Leadershi
         }
         return look;
     });
+    widgets::openRowsByClick(m_table);
     connect(m_table, &widgets::TableView::rowActivated, this, [this](const QString& key) {
         const int row = m_model->rowOfKey(key);
         const QString topic = row < 0 ? QString() : m_model->index(row, 0).data(EventTableModel::TopicRole).toString();

@@ -542,20 +542,13 @@ shell::PageHeader OverviewPage::header() const {
     if (m_stack->showsContent())
         header.tools = m_period;
     header.actions = {m_copyAddress};
-    header.quiet = {m_copyAddress};
-    if (!m_local)
-        if (auto* edit = context().actions().find(QStringLiteral("connection.edit"))) {
-            header.actions.append(edit);
-            if (m_session->state() == SessionState::Connected) // Otherwise it may be what mends the connection.
-                header.quiet.append(edit);
-        }
-    if (m_local) {
+    auto* edit = m_local ? nullptr : context().actions().find(QStringLiteral("connection.edit"));
+    if (edit != nullptr)
+        header.actions.append(edit);
+    if (m_local)
         header.actions.append(stopped ? m_start : m_stop);
-        if (!stopped)
-            header.quiet.append(m_stop);
-        if (stopped && m_stack->showsContent())
-            header.primary = m_start;
-    }
+    if (stopped && m_stack->showsContent())
+        header.primary = m_start;
     return header;
 }
 

@@ -42,7 +42,7 @@ void leadToSubject(shell::Problem& row, const Record& record, const QString& clu
     case RecordKind::Expired:
         return lead(Text::tr("See why"), u"groups"_s, record.subject);
     case RecordKind::Silent:
-        return lead(Text::tr("See activity"), u"partitions"_s, record.subject);
+        return lead(Text::tr("See activity"), u"activity"_s, record.subject);
     case RecordKind::Unreachable:
     case RecordKind::BrokerDown:
     case RecordKind::NoQuorum:

@@ -448,7 +448,8 @@ void QueryBar::paintEvent(QPaintEvent*) {
     const bool invalid = !d->problem->isHidden();
     const QRect box = d->box->geometry();
     QPainter painter(this);
-    theme::drawBox(&painter, box, look.raised, invalid ? look.bad : look.line2, theme::kControlRadius + 1);
+    const QColor usualBorder = d->field->hasFocus() ? look.accent : look.line2;
+    theme::drawBox(&painter, box, look.raised, invalid ? look.bad : usualBorder, theme::kControlRadius + 1);
     const QRect icon(
         9, d->chips.isEmpty() ? d->field->geometry().center().y() - 6 : d->chips[0]->geometry().center().y() - 6, 15,
         15);

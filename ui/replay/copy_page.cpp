@@ -432,8 +432,8 @@ void CopyPage::showPlanned(const QList<models::replay::Prepared>& parts) {
 
 shell::PageHeader CopyPage::header() const {
     auto header = ReplayPage::header();
+    header.quiet = header.actions;
     header.actions << m_templates << m_save;
-    header.quiet << m_templates;
     return header;
 }
 

@@ -548,7 +548,7 @@ void ReplayPage::showCommand() {
 }
 
 shell::PageHeader ReplayPage::header() const {
-    return {.title = tr("Send"), .actions = {m_command}, .quiet = {m_command}};
+    return {.title = tr("Send"), .actions = {m_command}};
 }
 
 QStringList ReplayPage::status() const {

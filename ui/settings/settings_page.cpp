@@ -213,7 +213,7 @@ shell::PageHeader SettingsPage::header() const {
     if (m_editor->pendingEditCount() > 0)
         header.pills.append({tr("%n unapplied change(s)", nullptr, m_editor->pendingEditCount()), theme::Tone::Warn});
     header.actions = {m_changeable, m_again, m_discard, m_apply};
-    header.quiet = {m_changeable, m_again, m_discard};
+    header.quiet = {m_changeable, m_again};
     header.primary = m_apply;
     return header;
 }

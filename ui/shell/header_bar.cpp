@@ -14,8 +14,33 @@
 namespace ui::shell {
 
 namespace {
+
 constexpr int kHeaderSpacing = 8;
 constexpr int kShortestTitle = 110;
+constexpr qsizetype kCommandsMax = 2;
+/// Beside this many sub-tabs, a header below the roomy width has one command, whichever sub-tab is open.
+constexpr qsizetype kManySubTabs = 5;
+constexpr int kRoomyHeaderWidth = 1000;
+
+bool isDeletion(const Action* action) {
+    return action != nullptr && action->safety() == Safety::Destructive;
+}
+
+bool isUrgent(const Pill& pill) {
+    return pill.tone == theme::Tone::Bad || pill.tone == theme::Tone::Warn || pill.tone == theme::Tone::Accent;
+}
+
+/// The actions that get a button: the last two that are not quiet.
+QList<Action*> commandsOf(const PageHeader& header) {
+    QList<Action*> commands = header.actions;
+    commands.removeIf([&header](Action* action) {
+        return action == nullptr || !action->isVisible() || header.quiet.contains(action);
+    });
+    while (!commands.isEmpty() && (commands.size() > kCommandsMax || isDeletion(commands.first())))
+        commands.removeFirst();
+    return commands;
+}
+
 } // namespace
 
 class HeaderBar::SubTabButton : public widgets::Button {
@@ -89,13 +114,13 @@ HeaderBar::HeaderBar(QWidget* parent) : QWidget(parent) {
     layout->addStretch(1);
     layout->addLayout(m_toolLayout);
     layout->addLayout(m_actionLayout);
-    m_more = widgets::localAction(this, tr("More"), [this] { showMore(); });
+    auto* openMore = widgets::localAction(this, tr("More"), [this] { showMore(); });
     const auto more = [](const theme::Theme& t, bool hovered) {
         const QColor ink = hovered ? t.ink : t.ink2;
         return PieceLine{
             {Piece::text(tr("More"), theme::Face::Medium, ink), Piece::icon(QStringLiteral("chevron-down"), ink, 12)}};
     };
-    m_moreButton = new FlatButton(m_more, more, this);
+    m_moreButton = new FlatButton(openMore, more, this);
     m_moreButton->hide();
     m_actionLayout->addWidget(m_moreButton);
 }
@@ -106,6 +131,24 @@ QSize HeaderBar::sizeHint() const {
 
 bool HeaderBar::hasSubTabFocus() const {
     return std::ranges::any_of(m_subTabButtons, &QWidget::hasFocus);
+}
+
+QList<Action*> HeaderBar::buttonCommands() const {
+    QList<Action*> commands;
+    for (const auto* button : m_buttons)
+        if (!button->isHidden())
+            commands.append(qobject_cast<Action*>(button->action()));
+    return commands;
+}
+
+QList<Action*> HeaderBar::moreCommands() const {
+    const QList<Action*> buttons = buttonCommands();
+    QList<Action*> commands;
+    QList<Action*> deletions;
+    for (Action* action : m_shown)
+        if (action == nullptr || (action->isVisible() && !buttons.contains(action)))
+            (isDeletion(action) ? deletions : commands).append(action);
+    return commands << nullptr << deletions;
 }
 
 void HeaderBar::showMore() {
@@ -125,10 +168,15 @@ void HeaderBar::showMore() {
         if (button->isHidden())
             menu->addAction(button->action());
     menu->addSeparator();
-    for (const auto* button : m_buttons)
-        if (button->isHidden() && button->action())
-            menu->addAction(button->action());
-    menu->popup(m_moreButton->mapToGlobal(QPoint(0, m_moreButton->height() + 2)));
+    for (Action* action : moreCommands()) {
+        if (action != nullptr)
+            menu->addAction(action);
+        else
+            menu->addSeparator();
+    }
+    // It ends where the button does, so that it stays within the window.
+    const int left = isRightToLeft() ? menu->sizeHint().width() : m_moreButton->width() - menu->sizeHint().width();
+    menu->popup(m_moreButton->mapToGlobal(QPoint(left, m_moreButton->height() + 2)));
 }
 
 void HeaderBar::showSubTabs(const QList<HeaderSubTab>& subTabs) {
@@ -221,9 +269,8 @@ void HeaderBar::show(const PageHeader& header, const QList<HeaderSubTab>& subTab
     }
     // The last pills are the first to go in a narrow window, so warnings and actions come first.
     QList<Pill> pills = header.pills;
-    std::ranges::stable_partition(pills, [](const Pill& pill) {
-        return pill.tone == theme::Tone::Bad || pill.tone == theme::Tone::Warn || pill.tone == theme::Tone::Accent;
-    });
+    std::ranges::stable_partition(pills, isUrgent);
+    m_hasUrgentPill = std::ranges::any_of(pills, isUrgent);
     m_pillLocations.clear();
     for (qsizetype i = 0; i < m_pills.size(); ++i) {
         if (i < pills.size()) {
@@ -237,51 +284,35 @@ void HeaderBar::show(const PageHeader& header, const QList<HeaderSubTab>& subTab
     }
     m_pillCount = header.pills.size();
     showTools(header.tools);
-    // The buttons are replaced only when the actions change, so they keep the focus while pills change.
-    QList<QPointer<Action>> wanted;
-    for (auto* action : header.actions)
-        wanted.append(action);
-    if (wanted == m_shown && m_primary == header.primary && m_quiet.size() == header.quiet.size()) {
-        fit();
-        return;
-    }
-    m_shown = wanted;
+    m_shown = {header.actions.begin(), header.actions.end()};
+    m_quiet = {header.quiet.begin(), header.quiet.end()};
     m_primary = header.primary;
-    m_quiet.clear();
-    for (auto* action : header.quiet)
-        m_quiet.append(action);
-    for (auto* button : m_buttons) { // A click on one of them may have led here.
-        m_actionLayout->removeWidget(button);
-        button->hide();
-        button->setText({});
-        button->deleteLater();
-    }
-    m_buttons.clear();
-    for (auto* action : header.actions) {
-        if (!action)
-            continue;
-        auto kind = theme::ButtonKind::Normal;
-        if (action == header.primary)
-            kind = theme::ButtonKind::Primary;
-        else if (header.quiet.contains(action))
-            kind = theme::ButtonKind::Quiet;
-        else if (action->safety() == Safety::Destructive)
-            kind = theme::ButtonKind::Danger;
-        auto* button = new widgets::Button(action, kind, this);
-        m_actionLayout->addWidget(button);
-        m_buttons.append(button);
-    }
-    // More follows the quiet actions, which are the first to go into it.
-    m_actionLayout->removeWidget(m_moreButton);
-    const auto bordered = std::ranges::find_if(
-        m_buttons, [](const auto* button) { return theme::buttonKind(button) != theme::ButtonKind::Quiet; });
-    m_actionLayout->insertWidget(static_cast<int>(bordered - m_buttons.begin()), m_moreButton);
-    QWidget* before = m_subTabButtons.isEmpty() ? m_crumb : m_subTabButtons.last();
-    for (int i = 0; i < m_actionLayout->count(); ++i) {
-        QWidget* button = m_actionLayout->itemAt(i)->widget();
-        setTabOrder(std::exchange(before, button), button);
-    }
+    showButtons(commandsOf(header));
     fit();
+}
+
+void HeaderBar::showButtons(const QList<Action*>& commands) {
+    // The buttons are replaced only when the commands change, so they keep the focus while pills change.
+    if (!std::ranges::equal(m_buttons, commands, {}, &widgets::Button::action,
+                            [](QAction* action) { return action; })) {
+        for (auto* button : std::exchange(m_buttons, {})) { // A click on one of them may have led here.
+            m_actionLayout->removeWidget(button);
+            button->hide();
+            button->setText({});
+            button->deleteLater();
+        }
+        for (Action* action : commands) {
+            m_buttons.append(new widgets::Button(action, theme::ButtonKind::Normal, this));
+            m_actionLayout->addWidget(m_buttons.last());
+        }
+    }
+    QWidget* before = m_moreButton;
+    setTabOrder(m_subTabButtons.isEmpty() ? m_crumb : m_subTabButtons.last(), before);
+    for (qsizetype i = 0; i < commands.size(); ++i) {
+        const auto kind = isDeletion(commands[i]) ? theme::ButtonKind::Danger : theme::ButtonKind::Normal;
+        m_buttons[i]->setKind(commands[i] == m_primary ? theme::ButtonKind::Primary : kind);
+        setTabOrder(std::exchange(before, m_buttons[i]), m_buttons[i]);
+    }
 }
 
 int HeaderBar::widthOfButtons() const {
@@ -290,6 +321,25 @@ int HeaderBar::widthOfButtons() const {
         if (!button->isHidden())
             all += button->sizeHint().width() + kHeaderSpacing;
     return all + (m_moreButton->isHidden() ? 0 : m_moreButton->sizeHint().width() + kHeaderSpacing);
+}
+
+/// Commands that do not fit go into More, from the left. The last one may shorten the title, and a primary one stays.
+void HeaderBar::fitButtons(int room, int spareOfTitle) {
+    for (auto* button : m_buttons)
+        button->setVisible(button->action() != nullptr && button->action()->isVisible());
+    m_moreButton->setVisible(std::ranges::any_of(moreCommands(), [](const Action* each) { return each != nullptr; }));
+    const bool isCrowded = m_subTabs.size() >= kManySubTabs && width() < theme::scaled(this, kRoomyHeaderWidth);
+    bool isFirst = true;
+    for (auto* button : m_buttons) {
+        const bool isLast = button == m_buttons.last();
+        const bool fits = isLast ? widthOfButtons() <= room + spareOfTitle : !isCrowded && widthOfButtons() <= room;
+        const bool leadsWithDeletion = isFirst && isDeletion(qobject_cast<Action*>(button->action()));
+        if (leadsWithDeletion || (!fits && button->action() != m_primary)) {
+            button->hide();
+            m_moreButton->show();
+        }
+        isFirst = isFirst && button->isHidden();
+    }
 }
 
 void HeaderBar::fit() {
@@ -303,22 +353,12 @@ void HeaderBar::fit() {
         room -= std::max(m_tools->minimumSizeHint().width(),
                          std::min(theme::scaled(this, 160), m_tools->sizeHint().width())) +
                 kHeaderSpacing;
-    // Actions that do not fit beside the most important pill go into a menu: the quiet ones first, the primary one never.
     const int pill = m_pillCount > 0 ? m_pills.first()->sizeHint().width() + kHeaderSpacing : 0;
-    for (auto* button : m_buttons)
-        button->setVisible(button->action() != nullptr && button->action()->isVisible());
-    m_moreButton->hide();
-    for (const bool quiet : {true, false}) {
-        for (auto* button : m_buttons) {
-            auto* action = qobject_cast<Action*>(button->action());
-            if (widthOfButtons() <= room - pill || button->isHidden() || action == m_primary || m_quiet.contains(action) != quiet)
-                continue;
-            m_moreButton->show();
-            button->hide();
-        }
-    }
+    const int spareOfTitle = std::max(0, titleWidth - kShortestTitle);
+    const int roomForButtons = room - (m_hasUrgentPill ? pill : 0);
+    fitButtons(roomForButtons, spareOfTitle);
     // Then the title gets shorter, and at last the sub-tabs go into the menu, from the end.
-    const int cut = std::clamp(widthOfButtons() - room, 0, std::max(0, titleWidth - kShortestTitle));
+    const int cut = std::clamp(widthOfButtons() - roomForButtons, 0, spareOfTitle);
     titleWidth -= cut;
     room += cut;
     m_title->setMinimumWidth(titleWidth);

@@ -1,5 +1,6 @@
 #pragma once
-// The line over each page: its title, its sub-tabs, its state in words, and its actions from quiet to primary.
+// The line over each page: its title, its sub-tabs, its state in words, More, and at most two commands.
+// More holds the quiet actions, a deletion that would come first, and whatever has no room.
 
 #include "ui/shell/page.h"
 
@@ -28,6 +29,9 @@ class HeaderBar : public QWidget {
 public:
     explicit HeaderBar(QWidget* parent = nullptr);
     void show(const PageHeader& header, const QList<HeaderSubTab>& subTabs = {});
+    /// The commands that are buttons now, and those that are in More. A null one stands for a line in the menu.
+    [[nodiscard]] QList<Action*> buttonCommands() const;
+    [[nodiscard]] QList<Action*> moreCommands() const;
     [[nodiscard]] bool hasSubTabFocus() const;
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
@@ -47,7 +51,9 @@ private:
     void showSubTabs(const QList<HeaderSubTab>& subTabs);
     void showTools(QWidget* tools);
     void showMore();
+    void showButtons(const QList<Action*>& commands);
     void fit();
+    void fitButtons(int room, int spareOfTitle);
     [[nodiscard]] int widthOfButtons() const;
     widgets::Button* m_crumb;
     QAction* m_crumbAction;
@@ -60,6 +66,7 @@ private:
     QList<widgets::PillLabel*> m_pills;
     QList<Location> m_pillLocations;
     qsizetype m_pillCount = 0;
+    bool m_hasUrgentPill = false;
     QHBoxLayout* m_toolLayout;
     QHBoxLayout* m_actionLayout;
     QPointer<QWidget> m_tools;
@@ -68,7 +75,6 @@ private:
     QPointer<Action> m_primary;
     QList<widgets::Button*> m_buttons;
     QList<QPointer<Action>> m_quiet;
-    QAction* m_more; ///< a menu of what the window has no room for
     widgets::Button* m_moreButton;
     Location m_crumbLocation;
     PageHeader m_last; ///< its texts and places

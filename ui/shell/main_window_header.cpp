@@ -5,6 +5,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/pieces.h"
 #include "ui/shell/status_bar.h"
+#include "ui/shell/topic_commands.h"
 #include "ui/theme/text_line.h"
 
 namespace ui::shell {
@@ -33,15 +34,12 @@ bool MainWindow::refreshTopicActions(const Location& here) {
     return onTopic;
 }
 
+/// Every sub-tab of a topic has the same buttons. More begins with the sub-tab's own commands.
 void MainWindow::addTopicButtons(PageHeader& header) const {
-    // They follow the page's quiet actions, so that those go into the menu first.
-    const auto bordered =
-        std::ranges::find_if(header.actions, [&header](Action* action) { return !header.quiet.contains(action); });
-    const qsizetype at = bordered - header.actions.begin();
-    const bool isKafkasOwn = models::ownerOfTopic(place().name) == models::TopicOwner::Kafka;
-    header.actions = header.actions.first(at) + QList{m_pin} + (isKafkasOwn ? QList<Action*>() : m_topicButtons) +
-                     header.actions.sliced(at);
-    header.quiet.append(m_pin);
+    header.actions << nullptr << m_pin << topicCommandsOf(page());
+    header.quiet = header.actions;
+    if (models::ownerOfTopic(place().name) != models::TopicOwner::Kafka)
+        header.actions += m_topicButtons;
 }
 
 QList<const PageSpec*> MainWindow::applyFamily(PageHeader& header, const Location& here) const {

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "ui/theme/icons.h"
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
 #include "ui/widgets/pill.h"
@@ -142,7 +143,7 @@ QSize FlatButton::sizeHint() const {
 void FlatButton::paintEvent(QPaintEvent*) {
     const auto& t = theme::of(this);
     QPainter painter(this);
-    if (m_ringColor && (hasFocus() || underMouse())) {
+    if (m_ringColor && (theme::showsFocus(this) || underMouse())) {
         theme::drawBox(&painter, rect().adjusted(0, 1, 0, -1), {}, m_ringColor(t), theme::kChipRadius);
     } else if (m_tinted && (underMouse() || isDown())) {
         QColor tint = t.ink;

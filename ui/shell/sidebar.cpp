@@ -30,6 +30,37 @@ int heightOfRow(const SidebarRow& row, const theme::Theme& t) {
     return t.rowHeight() + (row.isTopic ? -kTopicLess : kEntryExtra) + (row.startsSection ? kSectionGap : 0);
 }
 
+/// The icon and the name, a stretch, and the note.
+PieceLine lineOfRow(const SidebarRow& row, int width, const theme::Theme& t) {
+    using theme::Face;
+    const Piece name = Piece::text(row.text, row.current ? Face::Medium : Face::Text, row.current ? t.ink : t.ink2, 1);
+    const bool isTrouble = row.tone != theme::Tone::Neutral;
+    const Piece note = Piece::text(row.note, Face::Small, isTrouble ? t.toneInk(row.tone) : t.ink3);
+    PieceLine line{
+        {Piece::icon(row.icon, row.current ? t.accent : t.ink2, row.isTopic ? 12 : 15), name, Piece::stretch(), note},
+        row.isTopic ? 7 : 8};
+    // A note that does not fit shrinks to an icon, and trouble keeps its number. The tooltip has the words.
+    if (line.width(t) > width - (row.isTopic ? kTopicIndent : 0) && !row.note.isEmpty()) {
+        static const QRegularExpression number(u"\\d([\\d.,]*\\d)?"_s);
+        line.pieces.last() = Piece::icon(isTrouble ? u"warning"_s : u"info"_s, note.color, 13);
+        if (isTrouble)
+            line.pieces.append(Piece::text(number.match(row.note).captured(), Face::Small, note.color));
+    }
+    return line;
+}
+
+/// The part of a row's `rect` in which a click opens what its note counts. It is empty if there is none.
+QRect badgeRect(const SidebarRow& row, const QRect& rect, const QWidget* list) {
+    constexpr qsizetype kPiecesBeforeNote = 3;
+    if (row.counted.isEmpty())
+        return {};
+    const auto& t = theme::of(list);
+    PieceLine note = lineOfRow(row, rect.width(), t);
+    note.pieces.remove(0, kPiecesBeforeNote);
+    const QRect box = rect.adjusted(0, row.startsSection ? kSectionGap : 0, 0, 0);
+    return QStyle::alignedRect(list->layoutDirection(), Qt::AlignTrailing, {note.width(t), box.height()}, box);
+}
+
 /// A button as wide as the sidebar, which paints its action's icon, text and note.
 class SidebarButton : public widgets::Button {
 public:
@@ -134,7 +165,6 @@ public:
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        using theme::Face;
         const auto& t = theme::of(m_view);
         const SidebarRow& row = m_model->rows()[index.row()];
         const QRect box = option.rect.adjusted(0, row.startsSection ? kSectionGap : 0, 0, 0);
@@ -143,23 +173,13 @@ public:
             theme::drawBox(painter, box, t.select, {});
         else if (option.state & QStyle::State_MouseOver)
             theme::drawBox(painter, box, theme::mix(t.ink, t.sunken, 0.05), {});
-        const Piece name =
-            Piece::text(row.text, row.current ? Face::Medium : Face::Text, row.current ? t.ink : t.ink2, 1);
-        const bool isTrouble = row.tone != theme::Tone::Neutral;
-        const Piece note = Piece::text(row.note, Face::Small, isTrouble ? t.toneInk(row.tone) : t.ink3);
-        PieceLine line{{Piece::icon(row.icon, row.current ? t.accent : t.ink2, row.isTopic ? 12 : 15), name,
-                        Piece::stretch(), note},
-                       row.isTopic ? 7 : 8};
         const QRect inner =
             QStyle::visualRect(option.direction, box, box.adjusted(row.isTopic ? kTopicIndent : 0, 0, 0, 0));
-        // A note that does not fit shrinks to an icon, and trouble keeps its number. The tooltip has the words.
-        if (line.width(t) > inner.width() && !row.note.isEmpty()) {
-            static const QRegularExpression number(u"\\d([\\d.,]*\\d)?"_s);
-            line.pieces.last() = Piece::icon(isTrouble ? u"warning"_s : u"info"_s, note.color, 13);
-            if (isTrouble)
-                line.pieces.append(Piece::text(number.match(row.note).captured(), Face::Small, note.color));
-        }
-        line.paint(painter, inner, option.direction, t);
+        if (const QRect badge = badgeRect(row, option.rect, m_view);
+            option.state.testFlag(QStyle::State_MouseOver) &&
+            badge.contains(m_view->viewport()->mapFromGlobal(QCursor::pos())))
+            theme::drawBox(painter, badge, theme::mix(t.toneInk(row.tone), t.sunken, 0.14), {});
+        lineOfRow(row, box.width(), t).paint(painter, inner, option.direction, t);
         if (m_view->hasFocus() && m_view->currentIndex() == index)
             theme::drawFocusRing(painter, box, t);
         painter->restore();
@@ -386,10 +406,17 @@ bool Sidebar::eventFilter(QObject* watched, QEvent* event) {
     if (watched == m_list->viewport() && event->type() == QEvent::MouseButtonPress) {
         const auto* mouse = static_cast<QMouseEvent*>(event);
         if (mouse->button() == Qt::LeftButton || mouse->button() == Qt::MiddleButton) {
-            choose(m_list->indexAt(mouse->pos()));
+            const QModelIndex index = m_list->indexAt(mouse->pos());
+            const SidebarRow row = m_model->rows().value(index.row());
+            if (badgeRect(row, m_list->visualRect(index), m_list).contains(mouse->pos()))
+                emit chosen(row.counted);
+            else
+                choose(index);
             return true;
         }
     }
+    if (watched == m_list->viewport() && event->type() == QEvent::MouseMove) // The pointer may have reached a badge.
+        m_list->update(m_list->indexAt(static_cast<QMouseEvent*>(event)->pos()));
     return QWidget::eventFilter(watched, event);
 }
 

@@ -27,6 +27,16 @@ QStringList listedTopics(const QString& cluster, const SidebarTopics& topics, co
     return names;
 }
 
+/// The page whose trouble an entry counts, which may be any of its sub-tabs.
+Location placeOfWarning(const SidebarEntry& entry, const PageRegistry& pages) {
+    if (!entry.countWarns)
+        return {};
+    for (const PageSpec* page : pages.subTabsOf(entry.location.kind))
+        if (page->countWarns)
+            return {entry.location.cluster, page->kind, {}, {}};
+    return {};
+}
+
 } // namespace
 
 QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry& pages, const SidebarTopics& topics,
@@ -48,7 +58,8 @@ QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry&
                      .location = entry.location,
                      .tip = entry.count,
                      .tone = entry.countWarns ? theme::Tone::Warn : theme::Tone::Neutral,
-                     .startsSection = std::exchange(section, entry.section) != entry.section});
+                     .startsSection = std::exchange(section, entry.section) != entry.section,
+                     .counted = placeOfWarning(entry, pages)});
         if (entry.location.kind != kTopicList)
             continue;
         for (const QString& name : listedTopics(cluster.key, topics, shown, troubled)) {
@@ -79,6 +90,9 @@ QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry&
         const auto row = rowOf(problem->place);
         if (row == rows.end() || problem->badge.isEmpty())
             continue;
+        // Where one badge counts several problems, the overview lists them.
+        const bool countsSeveral = row->note == problem->badge && row->counted != problem->place;
+        row->counted = countsSeveral ? rows.first().location : problem->place;
         row->note = problem->badge;
         row->tip = problem->sentence;
         row->tone = problem->tone;
@@ -86,6 +100,7 @@ QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry&
     if (!problems.isEmpty() && !rows.isEmpty()) {
         SidebarRow& overview = rows.first();
         overview.tip = overview.note = Sidebar::tr("%Ln problem(s)", nullptr, countOf(problems));
+        overview.counted = {};
         overview.tone = problems.first().tone;
     }
     return rows;

@@ -15,6 +15,7 @@ struct SidebarRow {
     bool isTopic = false;
     bool startsSection = false;
     bool current = false;
+    Location counted = {}; ///< Where a click on the note leads. It is empty if the row itself shows what is counted.
     bool operator==(const SidebarRow&) const = default;
 };
 

@@ -3,6 +3,7 @@
 #include "ui/theme/bidi_warning.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/theme/keyboard_use.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
@@ -10,6 +11,7 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QComboBox>
+#include <QLayout>
 #include <QLineEdit>
 #include <QMenu>
 #include <QMouseEvent>
@@ -39,6 +41,8 @@ void drawBox(QPainter* painter, const QRectF& rect, const QColor& fill, const QC
 }
 
 void drawFocusRing(QPainter* painter, const QRectF& rect, const Theme& theme, double radius) {
+    if (!isKeyboardInUse())
+        return;
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
     painter->setPen(QPen(theme.accent, kFocusRing));
@@ -129,6 +133,9 @@ void Style::polish(QWidget* widget) {
     }
     if (auto* field = qobject_cast<QLineEdit*>(widget))
         watchTurnedText(field);
+    // Qt's own dialogs take their margins from the style, which gives layouts none.
+    if (widget->inherits("QFileDialog") && widget->layout() != nullptr)
+        widget->layout()->setContentsMargins(kPad, kPad, kPad, kPad);
     if (turnsByWheel(widget)) {
         if (widget->focusPolicy() == Qt::WheelFocus)
             widget->setFocusPolicy(Qt::StrongFocus);
@@ -201,7 +208,8 @@ void Style::drawPrimitive(PrimitiveElement element, const QStyleOption* option, 
                 drawField(option, painter, widget);
                 return;
             }
-            drawBox(painter, option->rect, QColor(), option->state & State_HasFocus ? t.accent : t.line2, kControlRadius);
+            const bool showsRing = option->state.testFlag(State_HasFocus) && isKeyboardInUse();
+            drawBox(painter, option->rect, QColor(), showsRing ? t.accent : t.line2, kControlRadius);
         }
         return;
     case PE_PanelItemViewRow:
@@ -400,6 +408,7 @@ void apply(const Theme& theme) {
 
 void install(const Theme& theme) {
     loadFonts();
+    watchKeyboardUse();
     QApplication::setStyle(new Style(theme));
     apply(theme);
     QToolTip::setFont(theme.font(Face::Small));

@@ -1,5 +1,6 @@
 // Buttons, fields, checks, sliders, progress.
 #include "ui/theme/icons.h"
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
 
@@ -17,8 +18,9 @@ namespace {
 bool enabled(const QStyleOption* option) { return option->state & QStyle::State_Enabled; }
 bool hovered(const QStyleOption* option) { return enabled(option) && option->state & QStyle::State_MouseOver; }
 bool pressed(const QStyleOption* option) { return enabled(option) && option->state & (QStyle::State_Sunken | QStyle::State_On); }
-bool focused(const QStyleOption* option) { return option->state & QStyle::State_HasFocus; }
-bool keyboardFocus(const QStyleOption* option) { return focused(option) && option->state & QStyle::State_KeyboardFocusChange; }
+bool focused(const QStyleOption* option) {
+    return option->state.testFlag(QStyle::State_HasFocus) && isKeyboardInUse();
+}
 
 struct ButtonColours {
     QColor fill, border, text;
@@ -40,7 +42,7 @@ ButtonColours buttonColours(const QStyleOption* option, const QWidget* widget, c
         break;
     case ButtonKind::Danger:
         look = {t.raised, t.line2, t.ink};
-        if (hovered(option) || keyboardFocus(option))
+        if (hovered(option) || focused(option))
             look = {t.badBg, t.bad, t.bad};
         break;
     }
@@ -115,6 +117,8 @@ void Style::drawField(const QStyleOption* option, QPainter* painter, const QWidg
     QColor border = bad ? t.bad : (good ? t.good : t.line2);
     if (!enabled(option))
         border = t.line;
+    else if (option->state.testFlag(State_HasFocus) && !bad) // After a click, a thin line shows where typing goes.
+        border = t.accent;
     drawBox(painter, option->rect, enabled(option) ? t.raised : t.bg, border, kControlRadius + 1);
     if (focused(option)) {
         Theme ring = t;

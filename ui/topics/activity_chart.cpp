@@ -121,10 +121,6 @@ bool ActivityChart::event(QEvent* event) {
         event->accept();
         return true;
     }
-    if (event->type() == QEvent::FocusIn) {
-        const auto reason = static_cast<QFocusEvent*>(event)->reason();
-        m_showsFocus = reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason;
-    }
     return StepPlot::event(event);
 }
 
@@ -133,8 +129,6 @@ void ActivityChart::keyPressEvent(QKeyEvent* event) {
         StepPlot::keyPressEvent(event);
         return;
     }
-    if (!std::exchange(m_showsFocus, true))
-        update();
     const bool extends = event->modifiers().testFlag(Qt::ShiftModifier);
     const qsizetype newest = activity()->steps.size() - 1;
     switch (event->key()) {

@@ -51,7 +51,6 @@ private:
 
     charts::ValueScale m_scale;
     QString m_emptyText;
-    bool m_showsFocus = false; ///< The focus came by keyboard, or a key was pressed since.
 };
 
 } // namespace ui::topics

@@ -130,7 +130,7 @@ void ActivityChart::paintEvent(QPaintEvent*) {
             paintSilence(painter);
         paintHandles(painter);
     }
-    if (hasFocus() && m_showsFocus)
+    if (hasFocus())
         theme::drawFocusRing(&painter, rect().adjusted(4, 4, -4, -4), t);
 }
 

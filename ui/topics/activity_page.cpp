@@ -29,7 +29,7 @@ namespace {
 constexpr QStringView kFirstPeriod = u"1d";
 /// The minimum page widths for showing the period as a row of choices, the panel next to the chart, and the figures
 /// next to the headline.
-constexpr int kWidthForPeriodRow = 1010; ///< Besides the title.
+constexpr int kWidthForPeriodRow = 1120; ///< Besides the title.
 constexpr int kWidthForSidePanel = 900;
 constexpr int kWidthForSideFigures = 760;
 constexpr int kTitleWidthMax = 280; ///< The header cuts a longer one.
@@ -266,7 +266,7 @@ shell::PageHeader ActivityPage::header() const {
     if (const auto groups = cluster()->groups(); groups && !groups->completeness.isExact())
         header.pills.append(
             {tr("groups may be missing"), theme::Tone::Info, models::explanation(groups->completeness)});
-    header.actions = header.quiet = {topicActions()->showAcls, m_showTable};
+    header.actions = header.quiet = {m_showTable};
     header.tools = m_period;
     return header;
 }

@@ -1,9 +1,11 @@
 #include "ui/topics/page_specs.h"
 
 #include "ui/shell/sidebar_health.h"
+#include "ui/shell/topic_commands.h"
 #include "ui/topics/activity_page.h"
 #include "ui/topics/partitions_page.h"
 #include "ui/topics/topic_settings_page.h"
+#include "ui/topics/topic_sub_tabs.h"
 #include "ui/topics/topics_page.h"
 
 namespace ui::topics {
@@ -50,6 +52,19 @@ shell::PageSpec topicSubTab(const QString& kind, const shell::PageSpec::Factory&
 }
 
 } // namespace
+
+shell::PageSpec withTopicCommands(shell::PageSpec spec, models::workbench::Services& services) {
+    if (spec.subTab.family != shell::kTopicFamily || !spec.make)
+        return spec;
+    spec.make = [&services, make = spec.make, kind = spec.kind](shell::PageContext& context, const QString& cluster,
+                                                                QWidget* parent) {
+        shell::Page* page = make(context, cluster, parent);
+        if (page != nullptr && shell::topicCommandsOf(page).isEmpty())
+            addTopicCommands(page, kind, context, services.session(cluster), services.changes(cluster));
+        return page;
+    };
+    return spec;
+}
 
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     const auto count = [&services](const QString& cluster) {

@@ -17,6 +17,7 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/many.h"
 #include "ui/widgets/plain_table_view.h"
+#include "ui/widgets/row_links.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
@@ -61,6 +62,8 @@ PartitionsPage::PartitionsPage(shell::PageContext& context, models::session::Clu
 
     m_card = new widgets::Card(tr("Partitions"), {}, split);
     m_card->setMinimumHeight(180);
+    m_card->head()->addWidget(
+        (new widgets::Button(topicActions()->addPartitions, theme::ButtonKind::Quiet, m_card))->small());
     makeTable();
     makeTierCard(split);
     split->setSizes({200, 560, 240});
@@ -99,6 +102,7 @@ void PartitionsPage::makeTable() {
     const auto openMessages = [this](const QString& key) { // A row's key is "orders-3".
         context().go({place().cluster, u"messages"_s, place().name, {{u"partition"_s, key.section(u'-', -1)}}});
     };
+    widgets::openRowsByClick(m_table);
     connect(m_table, &widgets::TableView::rowActivated, this, openMessages);
     m_table->setRowMenu([this, openMessages](QMenu* menu, const QString& key) {
         menu->addAction(tr("Show this partition's messages"), this, [openMessages, key] { openMessages(key); });
@@ -198,9 +202,6 @@ shell::PageHeader PartitionsPage::header() const {
         header.pills.append({tr("internal"), theme::Tone::Info});
     if (isTiered())
         header.pills.append({tr("tiered"), theme::Tone::Info, tr("Older messages are in remote storage.")});
-    const auto* actions = topicActions();
-    header.quiet = actions->copySource + QList{actions->remove, actions->purge, actions->move};
-    header.actions = header.quiet + QList{actions->addPartitions};
     return header;
 }
 

@@ -11,6 +11,7 @@
 #include "ui/charts/chart_scene.h"
 #include "ui/topics/activity_figures.h"
 #include "ui/widgets/name_column.h"
+#include "ui/widgets/row_links.h"
 #include "ui/widgets/table_delegate.h"
 #include "ui/widgets/table_view.h"
 
@@ -213,11 +214,8 @@ ReadersCard::ReadersCard(models::session::ClusterSession* session, QWidget* pare
     m_table->setItemDelegateForColumn(LineColumn, new TimeBehindDelegate(m_table, rowAt));
     widgets::NameColumn::add(m_table, IdColumn);
     fill(m_table);
+    widgets::openRowsByClick(m_table);
     connect(m_table, &widgets::TableView::rowActivated, this, &ReadersCard::groupChosen);
-    connect(m_table, &QAbstractItemView::clicked, this, [this](const QModelIndex& index) {
-        if (QGuiApplication::keyboardModifiers() == Qt::NoModifier) // With a modifier, a click selects rows.
-            emit groupChosen(index.data(models::KeyRole).toString());
-    });
     connect(m_past, &models::metrics::PastView::loaded, this, [this] {
         if (isVisible())
             refresh();

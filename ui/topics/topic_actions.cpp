@@ -9,6 +9,7 @@
 #include "ui/changes/copy_source.h"
 #include "ui/changes/move_form.h"
 #include "ui/shell/error_text.h"
+#include "ui/shell/topic_commands.h"
 #include "ui/topics/create_topic_dialog.h"
 #include "ui/topics/topic_forms.h"
 
@@ -106,6 +107,10 @@ void TopicActions::addChangesTo(QMenu* menu) {
     menu->addActions({purgeAll, purge, remove});
 }
 
+QList<shell::Action*> TopicActions::ofOneTopic() const {
+    return QList{showAcls, addPartitions, move, clone} + copySource + QList{purge, remove};
+}
+
 int TopicActions::partitionCount() const {
     const auto* topic = m_session->topics() ? m_session->topics()->find(m_targets().value(0)) : nullptr;
     return topic == nullptr ? 0 : static_cast<int>(topic->partitions.size());
@@ -151,6 +156,26 @@ void TopicActions::addReplicationFactors(QMenu* menu) {
             return topic != nullptr && topic->replicationFactor == factor;
         }));
     }
+}
+
+void addTopicCommands(shell::Page* page, const QString& kind, shell::PageContext& context,
+                      models::session::ClusterSession* session, models::changes::ChangeService* changes) {
+    const auto targets = [page] {
+        const QString topic = page->location().name;
+        return topic.isEmpty() ? QStringList() : QStringList{topic};
+    };
+    auto* actions =
+        new TopicActions(context, session, new changes::ChangeFlow(changes, context, page), kind, targets, page);
+    actions->remove->setShortcut({}); // Beside a selected message, the key would seem to delete that message.
+    shell::setTopicCommands(page, actions->ofOneTopic());
+    using models::session::ClusterSession;
+    QObject::connect(page, &shell::Page::headerChanged, actions, &TopicActions::refresh);
+    QObject::connect(session, &ClusterSession::stateChanged, actions, &TopicActions::refresh);
+    QObject::connect(session, &ClusterSession::readOnlyChanged, actions, &TopicActions::refresh);
+    QObject::connect(actions, &TopicActions::deleted, page, [page, &context, session] {
+        if (page->isVisible())
+            context.go({session->key(), u"topics"_s, {}, {}});
+    });
 }
 
 } // namespace ui::topics

@@ -21,6 +21,8 @@ public:
     /// Call it when the targets or the cluster's state have changed.
     void refresh();
     void addChangesTo(QMenu* menu);
+    /// What More offers on each sub-tab of a topic.
+    [[nodiscard]] QList<shell::Action*> ofOneTopic() const;
 
     shell::Action* showAcls;
     shell::Action* changeSetting;
@@ -47,6 +49,10 @@ private:
     std::function<QStringList()> m_targets;
     QWidget* m_page;
 };
+
+/// Gives the topic's commands to a sub-tab that another feature provides, such as Messages.
+void addTopicCommands(shell::Page* page, const QString& kind, shell::PageContext& context,
+                      models::session::ClusterSession* session, models::changes::ChangeService* changes);
 
 /// The place that shows the cluster's running moves.
 shell::Location movesOf(const QString& cluster);

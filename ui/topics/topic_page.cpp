@@ -1,5 +1,6 @@
 #include "ui/topics/topic_page.h"
 
+#include "ui/shell/topic_commands.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/state_view.h"
 
@@ -22,6 +23,7 @@ TopicPage::TopicPage(const QString& kind, shell::PageContext& context, models::s
                                        .explanation = tr("Reload this topic"),
                                        .run = [session] { session->refresh(); }},
                                       this)) {
+    shell::setTopicCommands(this, m_actions->ofOneTopic());
     using models::session::ClusterSession;
     connect(session, &ClusterSession::topicsChanged, this, &TopicPage::follow);
     connect(session, &ClusterSession::stateChanged, this, &TopicPage::follow);

@@ -32,6 +32,7 @@ TopicSettingsPage::TopicSettingsPage(shell::PageContext& context, models::sessio
     auto* column = widgets::pageLayout(scroll->widget());
     column->addWidget(m_cleanup = makeCleanupCard());
     column->addWidget(m_editor, 1);
+    column->addWidget(m_buttons = makeButtons());
     m_editor->setMinimumHeight(theme::scaled(this, kTableAtLeast));
     m_stack = new widgets::StateStack(scroll, this);
     m_stack->state()->asCard();
@@ -111,6 +112,15 @@ QWidget* TopicSettingsPage::makeCleanupCard() {
     return card;
 }
 
+QWidget* TopicSettingsPage::makeButtons() {
+    auto* buttons = new QWidget(this);
+    auto* row = new QHBoxLayout(buttons);
+    row->addStretch(1);
+    row->addWidget(new widgets::Button(m_discard, theme::ButtonKind::Quiet, buttons));
+    row->addWidget(new widgets::Button(m_apply, theme::ButtonKind::Primary, buttons));
+    return buttons;
+}
+
 void TopicSettingsPage::switchTopic() {
     m_effect->setTopic(place());
     m_editor->setResource({models::client::ResourceKind::Topic, place().name}, tr("Topic %1.").arg(place().name),
@@ -142,6 +152,7 @@ void TopicSettingsPage::showTopic() {
 
 void TopicSettingsPage::showEdits() {
     m_cleanup->setVisible(m_editor->model()->values(false).contains(u"cleanup.policy"_s));
+    m_buttons->setVisible(m_cleanup->isHidden() && m_editor->model()->rowCount() > 0);
     m_choices->refresh();
     m_effect->follow(place().view.value(u"compaction"_s) == u"1");
     showFooter();
@@ -172,11 +183,6 @@ shell::PageHeader TopicSettingsPage::header() const {
         return header;
     if (const int edits = m_editor->pendingEditCount(); edits > 0)
         header.pills.append({tr("%n unapplied change(s)", nullptr, edits), theme::Tone::Warn});
-    header.actions = header.quiet = {topicActions()->remove, topicActions()->clone};
-    if (m_cleanup->isHidden() && m_editor->model()->rowCount() > 0) { // The card has these buttons otherwise.
-        header.actions += {m_discard, m_apply};
-        header.primary = m_apply;
-    }
     return header;
 }
 

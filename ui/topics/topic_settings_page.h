@@ -31,6 +31,7 @@ public:
 private:
     void makeActions();
     QWidget* makeCleanupCard();
+    QWidget* makeButtons();
     void switchTopic() override;
     void showTopic() override;
     void showEdits();
@@ -39,6 +40,7 @@ private:
     changes::SettingsEditor* m_editor;
     CleanupChoices* m_choices;
     CleanupEffect* m_effect;
+    QWidget* m_buttons = nullptr; ///< They replace those of the cleanup card while it is hidden.
     QWidget* m_cleanup = nullptr;
     widgets::PlainLabel* m_footer = nullptr;
     widgets::StateStack* m_stack;

@@ -252,9 +252,11 @@ shell::PageHeader TopicsPage::header() const {
                                  {m_place.cluster, u"topics"_s, {}, {{u"only"_s, u"favorites"_s}}}});
     }
     header.tools = m_search;
-    header.quiet = targets().size() > 1 ? QList{m_actions->changeSetting, m_actions->purge, m_actions->remove}
-                                        : QList{m_grouped, m_internal, m_actions->remove};
-    header.actions = header.quiet + QList{m_create};
+    header.quiet = {m_grouped,       m_internal,       nullptr,          m_actions->addPartitions,
+                    m_actions->move, m_actions->clone, m_actions->purge, m_actions->remove};
+    header.actions = header.quiet + QList{m_actions->changeSetting, m_create};
+    if (targets().size() < 2) // For one topic, its Settings are the better way.
+        header.quiet.append(m_actions->changeSetting);
     header.primary = m_list->showsContent() ? m_create : nullptr; // an empty list has the button in its middle
     return header;
 }

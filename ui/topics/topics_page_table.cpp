@@ -8,6 +8,7 @@
 #include "ui/topics/topic_actions.h"
 #include "ui/topics/topics_page.h"
 #include "ui/widgets/name_column.h"
+#include "ui/widgets/row_links.h"
 #include "ui/widgets/table_view.h"
 
 #include <QGuiApplication>
@@ -89,28 +90,13 @@ void TopicsPage::setUpTable() {
         menu->addSeparator();
         m_actions->addChangesTo(menu);
     });
+    widgets::openRowsByClick(m_table);
     connect(m_table, &widgets::TableView::rowActivated, this, [this](const QString& name) {
         if (models::applications::isTopicFold(name))
             toggleFold(m_folds.applicationOfFold.value(name));
         else
             context().go({m_place.cluster, u"messages"_s, name, {}});
     });
-    // A topic's name is a link. A click elsewhere in its row, or with Ctrl or Shift, only selects.
-    const auto linkAt = [](const QModelIndex& index) {
-        const QString name = index.data(TopicTableModel::TopicNameRole).toString();
-        return index.column() == TopicTableModel::NameColumn && !models::applications::isTopicFold(name) ? name
-                                                                                                         : QString();
-    };
-    connect(m_table, &QAbstractItemView::clicked, this, [this, linkAt](const QModelIndex& index) {
-        if (const QString name = linkAt(index);
-            !name.isEmpty() && QGuiApplication::keyboardModifiers() == Qt::NoModifier)
-            context().go({m_place.cluster, u"messages"_s, name, {}});
-    });
-    m_table->setMouseTracking(true);
-    connect(m_table, &QAbstractItemView::entered, this, [this, linkAt](const QModelIndex& index) {
-        m_table->viewport()->setCursor(linkAt(index).isEmpty() ? Qt::ArrowCursor : Qt::PointingHandCursor);
-    });
-    connect(m_table, &QAbstractItemView::viewportEntered, m_table->viewport(), &QWidget::unsetCursor);
     connect(m_table, &widgets::TableView::stateChanged, this, [this] {
         context().setState(m_place, u"columns"_s, QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact));
     });

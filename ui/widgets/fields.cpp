@@ -1,6 +1,7 @@
 #include "ui/widgets/fields.h"
 
 #include "ui/theme/icons.h"
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/accessible.h"
 #include "ui/widgets/pill.h"
@@ -137,7 +138,7 @@ QList<QRect> SegmentedChoice::cells() const {
 void SegmentedChoice::paintEvent(QPaintEvent*) {
     const theme::Theme& t = theme::of(this);
     QPainter painter(this);
-    theme::drawBox(&painter, rect(), t.sunken, hasFocus() ? QColor() : t.line2, theme::kControlRadius);
+    theme::drawBox(&painter, rect(), t.sunken, theme::showsFocus(this) ? QColor() : t.line2, theme::kControlRadius);
     const auto rects = cells();
     for (int i = 0; i < rects.size(); ++i) {
         if (i == m_current)

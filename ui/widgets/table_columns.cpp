@@ -4,6 +4,7 @@
 #include "models/base/arranged_rows.h"
 #include "models/base/snapshot_table_model.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/column_widths.h"
 #include "ui/widgets/table_delegate.h"
 
 #include <QHeaderView>
@@ -12,6 +13,26 @@
 #include <numeric>
 
 namespace ui::widgets {
+
+namespace {
+
+constexpr int kRowsMeasured = 2000;
+constexpr int kShortText = 160; ///< Numbers, times and states are no wider. They say nothing once they are cut.
+
+/// The row with the longest text in `column`, among a sample of the rows.
+int longestRow(const QAbstractItemModel& rows, int column) {
+    const int step = std::max(1, rows.rowCount() / kRowsMeasured);
+    int found = 0;
+    qsizetype longest = 0;
+    for (int row = 0; row < rows.rowCount(); row += step)
+        if (const qsizetype size = rows.index(row, column).data().toString().size(); size > longest) {
+            longest = size;
+            found = row;
+        }
+    return found;
+}
+
+} // namespace
 
 void TableView::setInitialWidths(const QHash<QString, int>& widths, const QString& stretch) {
     m_initialWidths = widths;
@@ -26,72 +47,47 @@ void TableView::setNarrow(const QHash<QString, int>& least, const QStringList& g
     fitColumns();
 }
 
-/// The longest text of each column of words, in a few thousand rows at most. Columns only grow by it: nothing jumps
-/// when a row goes.
+/// Measures the rows in sight, and the longest text of each column if the number of rows has changed.
 void TableView::measureTexts() {
     const auto* rows = source();
-    if (!rows || std::exchange(m_measured, rows->rowCount()) == rows->rowCount())
+    const auto* cells = qobject_cast<const TableDelegate*>(itemDelegate());
+    if (rows == nullptr || cells == nullptr || rows->rowCount() == 0)
         return;
-    constexpr int kMeasured = 2000;
-    constexpr int kNameMax = 480, kTextMax = 260; // one long value must not take the room of all
-    const int step = std::max(1, rows->rowCount() / kMeasured);
-    const theme::Theme& t = theme::of(this);
+    const bool measuresAll = std::exchange(m_measured, rows->rowCount()) != rows->rowCount();
+    // Columns only grow, so that nothing jumps when a row goes, unless another column needs their room.
+    const bool isAnyCut = std::ranges::any_of(shownColumns(), [this](int column) {
+        return !isColumnHidden(column) && m_texts.value(column) > columnWidth(column);
+    });
+    if (measuresAll && isAnyCut && !m_hovered.isValid())
+        m_texts.clear();
+    const int first = std::max(0, rowAt(0));
+    const int end = std::min(shownCount(), first + viewport()->height() / theme::of(this).rowHeight() + 2);
     for (const int column : shownColumns()) {
-        const auto is = [&](int role) { return m_rows->headerData(column, Qt::Horizontal, role).toBool(); };
-        if (is(models::SnapshotTableModelBase::NumericRole) || is(models::SnapshotTableModelBase::PictureRole))
-            continue;
-        QString longest;
-        int longestRow = 0;
-        for (int row = 0; row < rows->rowCount(); row += step)
-            if (QString text = rows->index(row, column).data().toString(); text.size() > longest.size()) {
-                longest = std::move(text);
-                longestRow = row;
-            }
-        const CellStyle look =
-            m_cellStyle && rows->rowCount() > 0 ? m_cellStyle(rows->index(longestRow, column)) : CellStyle{};
-        const QFontMetrics metrics(t.font(look.face.value_or(column == 0 ? theme::Face::Medium : theme::Face::Text)));
-        int& widest = m_texts[column];
-        const int text = metrics.horizontalAdvance(longest.left(300)) + 2 * TableDelegate::kCellPad +
-                         (look.pill || look.dot ? 18 : 2);
-        widest = std::max(widest, std::min(text, column == 0 ? kNameMax : kTextMax));
+        const auto measure = [&](const QModelIndex& index) {
+            if (const auto needed = index.isValid() ? cells->neededWidth(index) : std::nullopt)
+                m_texts[column] = std::max(m_texts.value(column), *needed);
+        };
+        if (measuresAll &&
+            !m_rows->headerData(column, Qt::Horizontal, models::SnapshotTableModelBase::PictureRole).toBool())
+            measure(rows->index(longestRow(*rows, column), column));
+        for (int row = first; row < end; ++row)
+            measure(sourceIndex(m_rows->index(row, column)));
     }
 }
 
-/// Words that are shorter than their column lend the rest to those that are cut; names come first.
+/// Replaces the `wanted` widths by those that the texts and the room allow. What is left goes to `stretched`.
 void TableView::widenTextColumns(const QList<int>& columns, QHash<int, int>& wanted, const QHash<int, int>& least,
                                  int stretched) const {
-    int room = widthForColumns();
-    QMap<int, int> lent; ///< by column
-    for (const int column : columns) {
-        room -= wanted[column];
-        if (const auto text = m_texts.constFind(column); text != m_texts.cend() && column != stretched)
-            lent.insert(column, std::max(0, wanted[column] - std::max(*text, least[column])));
-    }
-    if (stretched >= 0 && m_texts.contains(stretched))
-        lent.insert(stretched, std::max(0, wanted[stretched] - std::max(m_texts[stretched], least[stretched])));
-    for (const int column : columns) {
-        const auto text = m_texts.constFind(column);
-        int missing = text == m_texts.cend() ? 0 : *text - wanted[column];
-        if (missing <= 0)
-            continue;
-        const int spare = std::clamp(room, 0, missing);
-        wanted[column] += spare;
-        room -= spare;
-        missing -= spare;
-        for (auto lender = lent.begin(); lender != lent.end() && missing > 0; ++lender) {
-            const int part = std::min(*lender, missing);
-            wanted[lender.key()] -= part;
-            wanted[column] += part;
-            *lender -= part;
-            missing -= part;
-        }
-    }
-    // In a narrow window empty space goes before words do.
-    for (auto lender = lent.begin(); lender != lent.end() && room < 0; ++lender) {
-        const int part = std::min(*lender, -room);
-        wanted[lender.key()] -= part;
-        room += part;
-    }
+    QList<ColumnDemand> demands;
+    for (const int column : columns)
+        demands.append({.least = least[column],
+                        .needed = std::max(titleWidth(column), m_texts.value(column, least[column])),
+                        .usual = wanted[column]});
+    const QList<int> widths = shareWidth(demands, widthForColumns(), theme::scaled(this, kShortText));
+    for (qsizetype i = 0; i < columns.size(); ++i)
+        wanted[columns[i]] = widths[i];
+    if (stretched >= 0)
+        wanted[stretched] += std::max(0, widthForColumns() - std::accumulate(widths.cbegin(), widths.cend(), 0));
 }
 
 int TableView::moreButtonWidth() const {
@@ -160,8 +156,6 @@ void TableView::fitColumns() {
     m_fitting = true;
     QList<int> columns = shownColumns();
     const double scale = std::max(1.0, theme::of(this).textScale);
-    int total = 0;
-    int spare = 0; ///< what columns could give in a narrow window
     QHash<int, int> wanted, least;
     int stretched = -1;
     for (const int column : columns) {
@@ -185,19 +179,13 @@ void TableView::fitColumns() {
     columns.removeIf([this](int column) { return m_away.contains(column); });
     if (stretched >= 0 && !columns.contains(stretched)) // names have what is left, then
         stretched = m_sized ? -1 : columns.value(0, -1);
-    if (!m_sized && isVisible())
+    if (!m_sized) {
         widenTextColumns(columns, wanted, least, stretched);
-    for (const int column : std::as_const(columns)) {
-        total += wanted[column];
-        spare += wanted[column] - least[column];
-    }
-    const int missing = total - widthForColumns();
-    if (missing > 0 && !m_sized && spare > 0) {
-        const double share = std::min(1.0, static_cast<double>(missing) / spare);
-        for (const int column : columns)
-            wanted[column] -= static_cast<int>((wanted[column] - least[column]) * share + 0.999);
-    } else if (missing < 0 && stretched >= 0) {
-        wanted[stretched] -= missing;
+    } else if (stretched >= 0) {
+        int room = widthForColumns();
+        for (const int column : std::as_const(columns))
+            room -= wanted[column];
+        wanted[stretched] += std::max(0, room);
     }
     if (!m_sized && !m_away.isEmpty() && !columns.isEmpty()) {
         // The last column must hold its title beside the button. It grows further only where there is room.

@@ -17,6 +17,27 @@
 
 namespace ui::widgets {
 
+namespace {
+
+constexpr int kDotWidth = 15;
+constexpr int kPillPadding = 18;
+constexpr qsizetype kCellCharactersMax = 512;
+
+theme::Face faceOfCell(const CellStyle& look, int column, bool numeric) {
+    return look.face.value_or(column == 0 && !numeric ? theme::Face::Medium : theme::Face::Text);
+}
+
+/// A cell is one line: breaks and other control characters become spaces.
+QString lineOfCell(const QString& text) {
+    QString line = models::format::inOrder(text.left(kCellCharactersMax));
+    for (auto& c : line)
+        if (c < u' ')
+            c = u' ';
+    return line;
+}
+
+} // namespace
+
 TableDelegate::TableDelegate(TableView* view) : QStyledItemDelegate(view), m_view(view) {}
 
 void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const {
@@ -60,9 +81,9 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     if (look.dot) {
         const bool rtl = option.direction == Qt::RightToLeft;
         drawDot(painter, QPointF(rtl ? box.right() - 4 : box.left() + 4, box.center().y() + 0.5), *look.dot, false, t);
-        rtl ? box.setRight(box.right() - 15) : box.setLeft(box.left() + 15);
+        rtl ? box.setRight(box.right() - kDotWidth) : box.setLeft(box.left() + kDotWidth);
     }
-    theme::Face face = look.face.value_or(index.column() == 0 && !numeric ? theme::Face::Medium : theme::Face::Text);
+    const theme::Face face = faceOfCell(look, index.column(), numeric);
     const QFont font = t.font(face);
     painter->setPen(t.colour(look.ink.value_or(theme::Ink::Primary)));
     if (look.wraps) {
@@ -71,14 +92,10 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
         painter->restore();
         return;
     }
-    // A cell is one line: breaks and other control characters become spaces.
-    QString line = models::format::inOrder(text.left(512));
-    for (auto& c : line)
-        if (c < u' ')
-            c = u' ';
+    QString line = lineOfCell(text);
     // Names of one cluster begin alike: they are cut in the middle. JSON is not, nor a text whose end was left out
     // above.
-    const bool isDocument = text.size() > 512 || text.startsWith(u'{') || text.startsWith(u'[');
+    const bool isDocument = text.size() > kCellCharactersMax || text.startsWith(u'{') || text.startsWith(u'[');
     const bool name = !numeric && !isDocument && (face == theme::Face::Medium || face == theme::Face::Mono);
     if (name && theme::textWidth(font, line) > box.width())
         line = NameColumn::shortened(m_view, index.column(), line);
@@ -103,6 +120,19 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                                               {theme::textWidth(font, shown), 1}, box.translated(0, 1)),
                           painter->pen().color());
     painter->restore();
+}
+
+std::optional<int> TableDelegate::neededWidth(const QModelIndex& sourceIndex) const {
+    const auto is = [&sourceIndex](int role) {
+        return sourceIndex.model()->headerData(sourceIndex.column(), Qt::Horizontal, role).toBool();
+    };
+    const CellStyle look = m_view->m_cellStyle ? m_view->m_cellStyle(sourceIndex) : CellStyle{};
+    if (is(models::SnapshotTableModelBase::PictureRole) || !look.spark.isEmpty() || !look.stack.isEmpty())
+        return std::nullopt;
+    const theme::Face face = faceOfCell(look, sourceIndex.column(), is(models::SnapshotTableModelBase::NumericRole));
+    const int text = theme::textWidth(theme::of(m_view).font(face), lineOfCell(sourceIndex.data().toString()));
+    const int mark = look.dot ? kDotWidth : 0;
+    return text + (look.pill ? kPillPadding : mark) + 2 * kCellPad + 2;
 }
 
 QSize TableDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const {

@@ -4,6 +4,7 @@
 #include "ui/theme/theme.h"
 
 #include <QStyledItemDelegate>
+#include <optional>
 
 namespace ui::widgets {
 
@@ -18,6 +19,8 @@ public:
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
     bool helpEvent(QHelpEvent* event, QAbstractItemView* view, const QStyleOptionViewItem& option, const QModelIndex& index) override;
+    /// The width at which a cell of the view's source is not cut. It is empty for a picture, which takes any width.
+    [[nodiscard]] std::optional<int> neededWidth(const QModelIndex& sourceIndex) const;
 
 private:
     TableView* m_view;

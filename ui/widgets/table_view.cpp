@@ -16,6 +16,7 @@
 #include <QMenu>
 #include <QPainter>
 #include <QScrollBar>
+#include <QTimer>
 
 namespace ui::widgets {
 
@@ -89,6 +90,21 @@ TableView::TableView(QWidget* parent)
         viewport()->update();
     });
     connect(m_rows, &QAbstractItemModel::modelReset, this, &TableView::countShown);
+    // Texts also change while the number of rows stays the same. All changes of one turn are measured together.
+    auto* remeasure = new QTimer(this);
+    remeasure->setSingleShot(true);
+    remeasure->callOnTimeout(this, [this] {
+        if (m_sized || !isVisible())
+            return;
+        const auto before = m_texts;
+        measureTexts();
+        if (m_texts != before)
+            fitColumns();
+    });
+    const auto remeasureSoon = [remeasure] { remeasure->start(0); };
+    connect(m_rows, &QAbstractItemModel::dataChanged, this, remeasureSoon);
+    connect(m_rows, &QAbstractItemModel::modelReset, this, remeasureSoon);
+    connect(m_rows, &models::ArrangedRows::changed, this, remeasureSoon);
     applyTheme();
 }
 
@@ -450,6 +466,7 @@ void TableView::resizeEvent(QResizeEvent* event) {
 
 void TableView::showEvent(QShowEvent* event) {
     QTableView::showEvent(event);
+    m_measured = -1; // The rows may have been replaced while the table was hidden.
     measureTexts();
     fitColumns();
 }
