@@ -1,13 +1,14 @@
 #include "app/desktop/sample.h"
 
+#include "app/desktop/story_progress.h"
 #include "models/localcluster/logins.h"
 #include "models/localcluster/taken_port.h"
 #include "models/session/cluster_session.h"
 #include "models/timeline/timeline.h"
+#include "ui/groups/sample_pause.h"
 #include "ui/theme/icons.h"
 
 #include <QMenu>
-#include <bit>
 
 namespace app::desktop {
 
@@ -22,8 +23,6 @@ using ui::theme::Tone;
 namespace {
 
 const auto kSampleCluster = u"demo"_s;
-const auto kSampleGroup = u"sample"_s;
-const auto kOpenedStories = u"openedStories"_s; ///< One bit for each story.
 
 bool hasOrders(const models::timeline::Timeline& timeline) {
     const auto* log = timeline.logOf({QString::fromLatin1(demo::kOrders), 0});
@@ -40,7 +39,7 @@ QList<SampleStory> sampleStories(const QString& order) {
             {u"group"_s,
              Sample::tr("See why a group is behind"),
              Sample::tr("and where it is stuck"),
-             {{}, u"groups"_s, u"accounting"_s, {}}},
+             {{}, u"groups"_s, kStuckSampleGroup, {}}},
             {u"send"_s,
              Sample::tr("Send a failed message again"),
              Sample::tr("from the dead letters"),
@@ -58,7 +57,7 @@ QList<SampleStory> sampleStories(const QString& order) {
 Sample::Sample(Services& services, ui::shell::MainWindow& main, ui::shell::WindowState& state)
     : m_services(services)
     , m_main(main)
-    , m_state(state) {
+    , m_progress(new StoryProgress(services, main, state, this)) {
     auto* menu = new QMenu(tr("Sample stories"), &main);
     menu->setAccessibleName(menu->title());
     m_stories = menu->menuAction();
@@ -66,13 +65,13 @@ Sample::Sample(Services& services, ui::shell::MainWindow& main, ui::shell::Windo
     for (const auto& story : sampleStories())
         m_storyActions.append(menu->addAction(
             story.title, this, [this, index = static_cast<int>(m_storyActions.size())] { openStory(index); }));
-    m_pause = main.actions().add({.id = u"sample.pause"_s,
-                                  .text = tr("Pause sample data"),
-                                  .menu = u"cluster"_s,
-                                  .explanation = tr("While it is paused, the shop writes nothing, and its consumers "
-                                                    "stay in their groups"),
-                                  .run = [this] { toggle(); }},
-                                 &main);
+    m_pause = main.actions().add(
+        {.id = ui::groups::kPauseSample,
+         .text = tr("Pause sample data"),
+         .menu = u"cluster"_s,
+         .explanation = tr("While it is paused, the shop writes nothing, and the stalled consumer stops"),
+         .run = [this] { toggle(); }},
+        &main);
     connect(&services.demo, &DemoLoad::progressed, this, [this] {
         arrive();
         refresh();
@@ -84,6 +83,7 @@ Sample::Sample(Services& services, ui::shell::MainWindow& main, ui::shell::Windo
         refresh();
         emit changed();
     });
+    connect(m_progress, &StoryProgress::changed, this, &Sample::refresh);
     connect(&services, &Services::clustersChanged, this, &Sample::followCluster);
     connect(&main, &ui::shell::MainWindow::currentLocationChanged, this, &Sample::refresh);
     refresh();
@@ -150,8 +150,10 @@ void Sample::runLoad(const QString& cluster, bool withStories) {
         m_clusterId = m_services.local.cluster(cluster).value_or(models::localcluster::LocalCluster()).clusterId;
         m_hasStories = withStories;
         m_awaitsPast.reset();
-        if (withStories)
+        if (withStories) {
+            m_progress->follow(Services::localKey(cluster), m_clusterId);
             awaitPast(cluster);
+        }
         if (!m_awaitsPast)
             emit started(cluster);
         m_services.demo.start(cluster, m_rate, withStories);
@@ -233,14 +235,13 @@ void Sample::toggle() {
 void Sample::openStory(int index) {
     auto place = sampleStories(m_services.demo.progress().order).at(index).place;
     place.cluster = Services::localKey(m_services.demo.cluster());
-    m_state.setValue(kSampleGroup, kOpenedStories, m_state.value(kSampleGroup, kOpenedStories).toInt() | 1 << index);
     m_main.go(place);
-    refresh();
 }
 
 void Sample::refresh() {
     const QString cluster = shownCluster();
     const bool isProducing = isRunningIn(cluster) && !m_services.demo.isPaused();
+    m_pause->setProperty(ui::groups::kGroupThatStops, isProducing && m_hasStories ? kStuckSampleGroup : QString());
     m_pause->setText(isProducing || !isSample(cluster) ? tr("Pause sample data")
                      : isRunningIn(cluster)            ? tr("Resume sample data")
                                                        : tr("Start sample data"));
@@ -248,16 +249,18 @@ void Sample::refresh() {
     m_pause->setRefusal(isSample(cluster) ? QString() : tr("This cluster is not the sample"));
 
     const auto stories = sampleStories();
-    const auto opened = m_state.value(kSampleGroup, kOpenedStories).toUInt() & ((1U << stories.size()) - 1);
-    m_stories->setData(tr("%1 of %2").arg(std::popcount(opened)).arg(stories.size()));
+    int done = 0;
     // The load reports nothing before it has filled the stories' topics, and no order before one has been shipped.
     const auto& progress = m_services.demo.progress();
     for (qsizetype i = 0; i < stories.size(); ++i) {
-        m_storyActions[i]->setIcon(ui::theme::icon((opened >> i & 1U) != 0 ? u"check"_s : stories[i].icon));
+        const bool isDone = m_progress->isDone(static_cast<Story>(i));
+        done += isDone ? 1 : 0;
+        m_storyActions[i]->setIcon(ui::theme::icon(isDone ? u"check"_s : stories[i].icon));
         m_storyActions[i]->setEnabled(stories[i].place.kind == u"trace"
                                           ? !progress.order.isEmpty()
                                           : progress.acknowledged + progress.elapsedMs > 0);
     }
+    m_stories->setData(tr("%1 of %2").arg(done).arg(stories.size()));
 }
 
 } // namespace app::desktop

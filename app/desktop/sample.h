@@ -8,6 +8,8 @@
 
 namespace app::desktop {
 
+class StoryProgress;
+
 /// One of the jobs for which the demo load leaves something to do (app/demo/stories.h).
 struct SampleStory {
     QString icon;
@@ -53,7 +55,7 @@ private:
 
     models::workbench::Services& m_services;
     ui::shell::MainWindow& m_main;
-    ui::shell::WindowState& m_state;
+    StoryProgress* m_progress;
     double m_rate = kRate;
     QString m_clusterId;                   ///< Of the cluster in which the load was started.
     bool m_hasStories = false;             ///< Whether the load was started with them.

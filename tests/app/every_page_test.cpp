@@ -3,6 +3,7 @@
 #include "models/client/properties_file.h"
 #include "tests/app/workspace_rig.h"
 #include "tests/support/test_registry.h"
+#include "tests/ui/walk/page_rules.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
@@ -60,6 +61,8 @@ class EveryPageTest : public QObject {
         for (const auto* action : window.findChildren<QAction*>())
             if (action->shortcut() == QKeySequence(Qt::Key_Slash))
                 return u"takes the key of the search fields for "_s + action->text();
+        if (const QStringList faults = tests::headerFaults(window) + tests::cutTextFaults(&window); !faults.isEmpty())
+            return faults.join(u"; "_s);
         // The others have sources of their own, such as the audit log, and must only not be green or stuck.
         if ((spec.needsConnection || spec.kind == u"overview") && !tests::CountingUser::has(rig.text(), trouble))
             return u"does not name the trouble"_s;

@@ -138,6 +138,24 @@ private slots:
             QTRY_VERIFY_WITH_TIMEOUT(user.text().contains(u"Its value is plain text."), 30'000);
         });
     }
+
+    void theSampleCountsTheJobsAsItsStories() {
+        const auto* stories = m_rig->desk().window->sample().footActions(m_key).first();
+        QTRY_COMPARE_WITH_TIMEOUT(stories->data().toString(), u"5 of 5"_s, 30'000);
+    }
+
+    void skipTheMessageOfTheStalledGroup() {
+        doJob([this](tests::CountingUser& user) {
+            user.press(u"See why"_s);
+            user.press(u"Skip it…"_s);
+            user.press(u"Pause sample data"_s);
+            user.read(u"Keep the group's consumers stopped"_s);
+            picture(u"paused"_s);
+            user.press(u"Show the plan"_s);
+            user.confirm(u"accounting"_s);
+            UNTIL(read(u"-t refunds.DLT"_s).contains(u";damaged"));
+        });
+    }
 };
 
 SAMSA_TEST(FiveJobsTest)

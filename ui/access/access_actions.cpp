@@ -72,13 +72,14 @@ void AccessPage::makeActions() {
                             .explanation = tr("The plan shows who gains or loses access"),
                             .run = [this] { deleteRules(); }},
                            this);
-    m_ask = actions.add({.id = QStringLiteral("access.ask"),
-                         .text = tr("Check this access"),
-                         .key = QKeySequence(tr("Ctrl+Return")),
-                         .context = here,
-                         .explanation = tr("Show what this principal may do there, and which ACL decides"),
-                         .run = [this] { askAboutRule(); }},
-                        this);
+    m_ask = actions.add(
+        {.id = QStringLiteral("access.ask"),
+         .text = tr("Check this access"),
+         .key = QKeySequence(tr("Ctrl+Return")),
+         .context = here,
+         .explanation = tr("Show what this principal is allowed to do with this resource, and which ACL decides"),
+         .run = [this] { askAboutRule(); }},
+        this);
     m_open = actions.add({.id = QStringLiteral("access.open"),
                           .text = tr("Open topic or group"),
                           .key = QKeySequence(tr("Ctrl+O")),
@@ -103,7 +104,7 @@ void AccessPage::makeActions() {
                  .text = tr("Check access"),
                  .key = QKeySequence(tr("Ctrl+F")),
                  .context = here,
-                 .explanation = tr("Check what a principal may do"),
+                 .explanation = tr("Check what a principal is allowed to do"),
                  .run = [this] { m_question->focusQuestion(); }},
                 this);
     actions.add({.id = QStringLiteral("access.filter"),

@@ -144,15 +144,8 @@ QWidget* AccessPage::makeRules(QWidget* parent) {
         menu->addAction(m_edit);
         menu->addAction(m_delete);
     });
-    m_consequence = new widgets::PlainLabel({}, view, theme::Face::Small, theme::Ink::Secondary);
-    m_consequence->setWordWrap(true);
-    m_consequence->hide();
     m_ruleStack = new widgets::StateStack(m_table, view);
     down->addWidget(m_ruleStack, 1);
-    auto* foot = new QVBoxLayout;
-    foot->setContentsMargins(13, 8, 13, 6);
-    foot->addWidget(m_consequence);
-    down->addLayout(foot);
     return view;
 }
 
@@ -176,10 +169,7 @@ void AccessPage::connectAll() {
     });
     m_listState.attach(this, m_table, m_search);
     connect(m_table, &widgets::TableView::currentKeyChanged, this, [this] { refresh(); });
-    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
-        refresh();
-        previewRemoval();
-    });
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] { refresh(); });
     connect(m_table, &widgets::TableView::rowActivated, this, [this] {
         if (m_edit->isEnabled())
             m_edit->trigger();
@@ -311,7 +301,6 @@ void AccessPage::takeSnapshot() {
     m_question->setRules(m_ruleIndex.evaluator, m_known);
     takeSuperUsers();
     showRules();
-    previewRemoval();
 }
 
 void AccessPage::showRules() {
@@ -350,28 +339,6 @@ void AccessPage::setShow(Show show) {
     }
     m_table->sortByColumn(first, Qt::AscendingOrder);
     refresh();
-}
-
-/// Judged by everything that is known, on a thread of its own: a rule for everybody on a large cluster takes a while.
-void AccessPage::previewRemoval() {
-    const auto* rule = m_table->selectedKeys().size() > 1 ? nullptr : chosenRule();
-    const quint64 number = ++m_previewGeneration;
-    if (!rule || m_access->rulesState() != PartState::Known) {
-        m_consequence->hide();
-        return;
-    }
-    const auto judge = [rule = *rule, rules = m_ruleIndex.evaluator.rules(), known = m_known] {
-        auto after = rules;
-        after.removeAll(rule);
-        return models::access::sentencesOf(models::access::effectsOf(rules, after, known), 3);
-    };
-    models::task::run(this, judge, [this, number](const QStringList& sentences) {
-        if (m_previewGeneration != number)
-            return;
-        m_consequence->setText(sentences.isEmpty() ? tr("Deleting the selected ACL would not change anyone's access.")
-                                                   : tr("Deleting the selected ACL: %1").arg(sentences.join(u' ')));
-        m_consequence->setVisible(m_ruleStack->showsContent());
-    });
 }
 
 const AclRule* AccessPage::chosenRule() const {

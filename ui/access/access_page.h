@@ -56,7 +56,6 @@ private:
     void refreshStates();
     void setShow(Show show);
     void refilter();
-    void previewRemoval(); ///< what would happen if the chosen rule went
     void giveAccess(const QString& topic);
     void openLinkedGrant();
     void editRule(bool fresh);
@@ -75,8 +74,7 @@ private:
     models::access::RuleIndex m_ruleIndex;
     models::access::KnownNames m_known;
     bool m_onlyIdle = false; ///< only rules that match nothing are listed
-    QSet<int> m_about; ///< rules about the question
-    quint64 m_previewGeneration = 0; ///< the newest question for foretell()
+    QSet<int> m_about;       ///< rules about the question
     QuestionPanel* m_question = nullptr;
     widgets::SegmentedChoice* m_show = nullptr;
     widgets::SearchField* m_search = nullptr;
@@ -84,7 +82,6 @@ private:
     widgets::StateStack* m_whole = nullptr;
     widgets::StateStack* m_ruleStack = nullptr;
     widgets::TableView* m_table = nullptr;
-    widgets::PlainLabel* m_consequence = nullptr;
     widgets::PlainLabel* m_stale = nullptr;
     std::optional<QString> m_linkedGrant; ///< The topic of a link, until the ACLs have been loaded.
     QAction* m_copyAuthorizerSettings = nullptr;

@@ -221,7 +221,7 @@ void GrantDialog::edited() {
     m_typingPause->stop();
     m_createsLogin->hide();
     showPreview(paragraph(tr("Choose a user or type a new name, and choose a topic. Samsa then shows what is missing. "
-                             "Nothing is changed until you agree."),
+                             "Nothing is changed until you confirm."),
                           Ink::Secondary, this));
 }
 

@@ -21,7 +21,8 @@ QString article(AclResource resource) {
     case AclResource::Topic: return QuestionPanel::tr("to a topic");
     case AclResource::Group: return QuestionPanel::tr("to a group");
     case AclResource::Cluster: return QuestionPanel::tr("to the cluster");
-    case AclResource::TransactionalId: return QuestionPanel::tr("to a transactional id");
+    case AclResource::TransactionalId:
+        return QuestionPanel::tr("to a transactional ID");
     case AclResource::DelegationToken: return QuestionPanel::tr("to a delegation token");
     case AclResource::User: return QuestionPanel::tr("to a user");
     case AclResource::Unknown:
@@ -163,12 +164,13 @@ void QuestionPanel::tell() {
     m_groupNote->setVisible(!note.text.isEmpty());
     m_sentence->setInk(asked.name.isEmpty() ? theme::Ink::Secondary : theme::Ink::Primary);
     if (asked.name.isEmpty())
-        m_sentence->setText(tr("Enter a resource to see who may use it. Add a principal to see which ACL decides."));
+        m_sentence->setText(
+            tr("Enter a resource to see who is allowed to use it. Add a principal to see which ACL decides."));
     else if (!isAsked() || decision == nullptr)
         m_sentence->setText(whoMay(m_evaluator, asked));
     else if (isSuperUser)
         m_sentence->setText(
-            tr("%1 is a super user and may do everything. The verdicts above are those of the ACLs alone.")
+            tr("%1 is a super user and is allowed to do everything. The results above reflect only the ACLs.")
                 .arg(models::access::shown(asked.principal)));
     else
         m_sentence->setText(sentenceFor(m_evaluator, asked, *decision));

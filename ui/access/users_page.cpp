@@ -96,7 +96,7 @@ void UsersPage::makeActions() {
                            tr("Show the settings with which this user's clients log in"), Safety::Harmless,
                            [this] { showClientSettings(); });
     m_showAcls = add(u"users.acls"_s, tr("Check this user's access"), tr("Ctrl+Return"),
-                     tr("Show this user's ACLs, and check what it may do"), Safety::Harmless,
+                     tr("Show this user's ACLs, and check what they allow"), Safety::Harmless,
                      [this] { context().go({m_place.cluster, u"access"_s, u"User:"_s + chosenUser().name, {}}); });
     m_export = add(u"users.export"_s, tr("Export"), tr("Ctrl+Shift+E"), tr("Save the listed users to a file"),
                    Safety::Harmless, [this] { m_table->exportRows(); });

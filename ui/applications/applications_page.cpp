@@ -150,7 +150,8 @@ void ApplicationsPage::resetSelected() {
         return flow()->start(ResetApplication{application->id});
     auto* form = new changes::ChangeForm(
         tr("Reset application"),
-        tr("These topics may not belong to %1. Select those that do. The others are left alone.").arg(application->id),
+        tr("Samsa cannot tell whether these topics belong to %1. Select those that do. The others are left alone.")
+            .arg(application->id),
         flow(), this);
     QList<QCheckBox*> boxes;
     for (const auto& topic : application->internalTopics) {

@@ -87,7 +87,7 @@ widgets::PlanDialog* openPlan(const models::operations::Plan& plan, widgets::Pla
     const QString key = text.clusterKey = cluster.key;
     text.cluster = cluster.name;
     text.isProduction = cluster.production;
-    text.details.append(widgets::PlanDialog::tr("The change will be recorded in the audit log, under History."));
+    text.details.append(widgets::PlanDialog::tr("The change will be recorded in History."));
     // The window's action unlocks the cluster of the page that is shown, and a plan may be for another one.
     const QPointer unlock = context.actions().find(QStringLiteral("cluster.unlock"));
     if (unlock && placeOf(near).cluster == key)

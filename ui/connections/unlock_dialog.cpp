@@ -15,9 +15,9 @@ constexpr int kMinutes[] = {5, 15, 60};
 UnlockDialog::UnlockDialog(const QString& cluster, bool production, QWidget* near)
     : Dialog(tr("Unlock %1").arg(cluster),
              production ? tr("This is a production cluster. Until it locks again, you can make changes. Each change "
-                             "shows a plan first and is recorded in the audit log.")
+                             "shows a plan first and is recorded in History.")
                         : tr("This connection is read-only. Until it locks again, you can make changes. Each change "
-                             "shows a plan first and is recorded in the audit log."),
+                             "shows a plan first and is recorded in History."),
              near)
     , m_cluster(cluster) {
     auto* form = widgets::formLayout();
@@ -34,7 +34,7 @@ UnlockDialog::UnlockDialog(const QString& cluster, bool production, QWidget* nea
     note->setWordWrap(true);
     body()->addWidget(note);
     body()->addStretch(1);
-    addChoice(tr("Audit log"), theme::ButtonKind::Quiet, [this] {
+    addChoice(tr("History"), theme::ButtonKind::Quiet, [this] {
         dismiss();
         emit logWanted();
     });

@@ -34,7 +34,7 @@ void DeadLettersPage::makeActions() {
                           .run = [this] { editAndSend(); }},
                          this);
     m_open = actions.add({.id = QStringLiteral("deadletters.open"),
-                          .text = tr("Show message"),
+                          .text = tr("Open in Messages"),
                           .key = QKeySequence(tr("Ctrl+M")),
                           .context = here,
                           .explanation = tr("Show the message with all its fields, and compare it with others"),
@@ -81,12 +81,13 @@ void DeadLettersPage::makeActions() {
                                      catchUp();
                                  }},
                             this);
-    m_related = actions.add({.id = u"deadletters.related"_s,
-                             .text = tr("Open a dead-letter topic"),
-                             .context = here,
-                             .explanation = tr("Open a topic that is named as this topic's dead-letter or retry topic"),
-                             .run = [this] { openRelated(); }},
-                            this);
+    m_related =
+        actions.add({.id = u"deadletters.related"_s,
+                     .text = tr("Open a dead-letter topic"),
+                     .context = here,
+                     .explanation = tr("Open a topic whose name marks it as this topic's dead-letter or retry topic"),
+                     .run = [this] { openRelated(); }},
+                    this);
 }
 
 QStringList DeadLettersPage::relatedTopics() const {

@@ -95,7 +95,7 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, models::session::C
     makeLetterList(below);
     fitColumns(false);
     makeDetails(below);
-    below->setSizes({600, 500});
+    below->setSizes({680, 420});
     below->setStretchFactor(0, 3);
     below->setStretchFactor(1, 2);
     split->addWidget(below);
@@ -210,7 +210,7 @@ void DeadLettersPage::makeDetails(QWidget* parent) {
     m_details = new LetterDetails(m_copy, side);
     m_inspector = new messages::FetchingInspector(context(), m_session, m_tools.masks, side,
                                                   messages::FetchingInspector::Subject::DeadLetter);
-    m_inspector->addTool(m_open, tr("Open in Messages"), theme::ButtonKind::Quiet);
+    m_inspector->addTool(m_open, {}, theme::ButtonKind::Quiet);
     m_inspector->addTool(m_edit, {}, theme::ButtonKind::Normal);
     auto* column = new QVBoxLayout(side);
     column->setContentsMargins({});
@@ -235,7 +235,8 @@ void DeadLettersPage::arrangeDetails() {
     m_inspector->setVisible(!m_showsFailure || !m_details->showsTrace());
 }
 
-/// In a narrow window the error keeps its room, and a column of marks that is still empty goes first.
+/// In a narrow window, a column of marks that is still empty goes first. The errors are shown whole or not at all,
+/// because the inspector has the error of the selected letter.
 void DeadLettersPage::fitColumns(bool anyWasSent) {
     const QStringList unused = anyWasSent ? QStringList() : QStringList(u"sent"_s);
     m_groupView->setNarrow({{u"exception"_s, 180}, {u"topic"_s, 110}, {u"first"_s, 190}, {u"last"_s, 190}},
@@ -245,18 +246,25 @@ void DeadLettersPage::fitColumns(bool anyWasSent) {
     for (const auto& group : std::as_const(m_letters.groups))
         oldestMs = std::min(oldestMs, group.firstMs);
     const theme::Theme& theme = theme::of(this);
-    const int time = static_cast<int>((theme::textWidth(theme.font(theme::Face::Mono), messages::timeText(oldestMs)) +
-                                       3 * widgets::TableDelegate::kCellPad) /
-                                      std::max(1.0, theme.textScale));
+    const auto widthOf = [&theme](const QString& text, theme::Face face) {
+        return static_cast<int>((theme::textWidth(theme.font(face), text) + 3 * widgets::TableDelegate::kCellPad) /
+                                std::max(1.0, theme.textScale));
+    };
+    const int time = widthOf(messages::timeText(oldestMs), theme::Face::Mono);
+    constexpr int kErrorWidthMax = 340;
+    const auto longest =
+        std::ranges::max_element(m_letters.letters, {}, [](const Letter& each) { return each.message.size(); });
+    const int error =
+        longest == m_letters.letters.end() ? 0 : widthOf(longest->message.left(kErrorWidthMax), theme::Face::Text);
     m_letterView->setNarrow({{u"partition"_s, 80},
                              {u"offset"_s, 70},
                              {u"time"_s, time},
                              {u"key"_s, 80},
-                             {u"value"_s, 170},
-                             {u"said"_s, 170},
+                             {u"value"_s, 180},
+                             {u"said"_s, std::min(error, kErrorWidthMax)},
                              {u"sent"_s, time}},
                             unused + QStringList{models::masking::kMaskColumn, u"fromPartition"_s, u"fromOffset"_s,
-                                                 u"partition"_s, u"offset"_s, u"time"_s});
+                                                 u"partition"_s, u"offset"_s, u"time"_s, u"said"_s});
 }
 
 qsizetype DeadLettersPage::leaderlessCount() const {
@@ -436,9 +444,9 @@ void DeadLettersPage::setLetters(const Letters& letters, const QList<SentBack>& 
     m_letterView->setColumnHidden(LetterTable::MaskColumn, !isMasked);
     QStringList noMatch{tr("No dead letter matches.")};
     if (isMasked)
-        noMatch.append(tr("The filter sees only the substitutes of masked fields."));
+        noMatch.append(tr("The filter cannot see the original values of masked fields."));
     if (letters.cutValues > 0)
-        noMatch.append(tr("It sees only the start of long values."));
+        noMatch.append(tr("Only the start of long values is searched."));
     m_letterView->setEmptyText(noMatch.join(u' '));
     fitColumns(std::ranges::any_of(rows, [](const GroupRow& row) { return row.sent > 0; }));
     const auto wanted = m_wantedLetter.isEmpty() || m_wantedTopic != m_topic
@@ -511,11 +519,12 @@ void DeadLettersPage::refresh() {
     m_open->setRefusal(none ? select : QString());
     const auto related = relatedTopics();
     m_related->setText(related.size() == 1 ? tr("Open %1").arg(related.first()) : tr("Open a dead-letter topic"));
-    m_related->setRefusal(related.isEmpty() ? tr("No topic is named as this topic's dead-letter topic") : QString());
+    m_related->setRefusal(related.isEmpty() ? tr("No topic has a name that marks it as this topic's dead-letter topic")
+                                            : QString());
     const bool listsOther = m_topic != m_place.name;
     m_readAll->setText(listsOther ? tr("Look in %1 itself").arg(m_place.name) : tr("Read the whole topic"));
     m_readAll->setRefusal(listsOther || (m_letters.sampled && !m_reading) ? QString()
-                                                                          : tr("The whole topic is already covered"));
+                                                                          : tr("The whole topic has been read"));
     auto* state = m_stack->state();
     if (!m_letters.groups.isEmpty()) {
         m_stack->showContent();
@@ -619,7 +628,7 @@ QStringList DeadLettersPage::status() const {
     if (m_letters.count > m_letters.letters.size())
         parts << tr("The first %1 are listed.").arg(format::count(m_letters.letters.size()));
     if (m_letters.cutValues > 0)
-        parts << tr("Long values of which only the start is listed and filtered: %1")
+        parts << tr("Long values that are cut short in the list and for the filter: %1")
                      .arg(format::count(m_letters.cutValues));
     if (m_letters.others > 0 && m_letters.count > 0)
         parts

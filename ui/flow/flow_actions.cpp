@@ -125,7 +125,8 @@ void FlowPage::updateActions() {
         refuseIf(node != nullptr && placeOf(*node, {}).isEmpty(), tr("An unknown producer has no page.")));
     m_openGroup->setRefusal(
         refuseIf(node != nullptr && node->group.isEmpty(), tr("The selection has no consumer group.")));
-    m_center->setRefusal(refuseIf(node != nullptr && node->id == m_place.name, tr("Only that is shown already.")));
+    m_center->setRefusal(refuseIf(node != nullptr && node->id == m_place.name,
+                                  tr("The map already shows only what is connected to it.")));
     m_copyName->setRefusal(needsSelection);
     m_internal->setChecked(!viewValue("internal").isEmpty());
     m_clear->setRefusal(scope().isFiltered() ? QString() : tr("No filter is set."));

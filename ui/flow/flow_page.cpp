@@ -338,17 +338,20 @@ void FlowPage::showState() {
         state->showLoading(loading);
     } else if (shown.problemsOnly && m_content->problems.isEmpty()) {
         const bool isSure = m_content->whole.certainty.isExact() && m_content->pending.isEmpty();
-        state->showEmpty(isSure ? tr("No problems found") : tr("No problems found so far"),
-                         isSure ? tr("Failed connectors, groups that fall behind and dead letters would appear here.")
-                                : tr("Some parts of the flow have not been read, so there may be problems in them."),
-                         m_clear, isSure ? u"check"_s : u"info"_s);
+        const QString doubt =
+            m_content->pending.isEmpty() ? tr("Not everything could be checked") : tr("Still checking for problems…");
+        state->showEmpty(
+            isSure ? tr("No problems found") : doubt,
+            isSure ? tr("Failed connectors, groups that fall behind and dead letters would appear here.")
+                   : tr("Some parts of the flow have not been read, so Samsa cannot tell whether they have problems."),
+            m_clear, isSure ? u"check"_s : u"info"_s);
     } else if (shown.isFiltered()) {
         state->showEmpty(tr("Nothing matches"), tr("No topic, group, application or connector matches the filter."),
                          m_clear, u"search"_s);
     } else if (!shell::showHiddenByAcls(state, *m_session)) {
-        state->showEmpty(tr("Nothing flows yet"),
-                         tr("Once this cluster has topics, you see here who writes and reads them."), nullptr,
-                         u"flow"_s);
+        state->showEmpty(tr("No topics yet"),
+                         tr("Once this cluster has topics, this page shows what writes to them and what reads them."),
+                         nullptr, u"flow"_s);
     }
     m_stack->showState();
 }

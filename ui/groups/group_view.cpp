@@ -307,7 +307,7 @@ void GroupView::showMembers(const models::session::Group& group) {
     if (group.error && group.members.isEmpty())
         note = tr("The members could not be read: %1").arg(shell::whatFailed(*group.error));
     else if (group.commitsWithoutMembers)
-        note = tr("In use without members: its consumers commit without joining, as those of Flink do.");
+        note = tr("The group is in use but has no members. Its consumers commit without joining, as Flink does.");
     else if (group.members.isEmpty())
         note = tr("No active members. The group's offsets are kept until they expire.");
     else if (group.lagCertainty.kind == models::Certainty::Kind::Stale)

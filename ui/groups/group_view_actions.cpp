@@ -10,6 +10,7 @@
 #include "ui/groups/diagnosis_card.h"
 #include "ui/groups/evidence_card.h"
 #include "ui/groups/group_view.h"
+#include "ui/groups/sample_pause.h"
 #include "ui/groups/skip_dialog.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/chosen_row.h"
@@ -63,14 +64,16 @@ void GroupView::makeActions() {
                      .explanation = tr("Show the selected partition from where the group continues reading"),
                      .run = openUnread},
                     this);
-    m_openEvidence = actions.add({.id = u"groups.evidence"_s,
-                                  .text = tr("Open the messages behind the lag"),
-                                  .context = u"groups"_s,
-                                  .explanation = tr("Show the message that the group waits at, or its hot partition"),
-                                  .run = [this] { openMessages(m_evidence.partition); }},
-                                 this);
+    m_openEvidence =
+        actions.add({.id = u"groups.evidence"_s,
+                     .text = tr("Open the messages behind the lag"),
+                     .context = u"groups"_s,
+                     .explanation = tr("Show the message that the group is stuck on, or its hot partition"),
+                     .run = [this] { openMessages(m_evidence.partition); }},
+                    this);
     const auto skip = [this] {
-        new SkipDialog(m_session, {m_place.name, m_evidence.partition, m_messageOffset}, m_flow, this);
+        new SkipDialog(m_session, {m_place.name, m_evidence.partition, m_messageOffset}, m_flow,
+                       m_context.actions().find(kPauseSample), this);
     };
     m_skip = actions.add({.id = u"groups.skip"_s,
                           .text = tr("Skip the message"),
@@ -106,7 +109,7 @@ void GroupView::refreshActions() {
         m_partitions->rowCount() == 0 ? tr("Open a group and select a partition first") : QString();
     m_openTopic->setRefusal(noPartition);
     m_openMessages->setRefusal(noPartition);
-    const QString noMessage = tr("Open a group that waits at a message first");
+    const QString noMessage = tr("First open a group that is stuck on a message");
     m_openEvidence->setRefusal(m_evidence.kind == EvidenceKind::None ? noMessage : QString());
     m_skip->setRefusal(refusal                ? shell::whatFailed(*refusal)
                        : protocol == u"share" ? tr("A share group skips a message by itself, at its delivery limit")
@@ -165,7 +168,7 @@ void GroupView::showBlame() {
     m_evidenceCard->offerSkip(isSuspect);
     const auto* verdict = m_diagnosis.verdictOf(m_evidence.partition);
     if (m_evidence.kind == EvidenceKind::Keys)
-        m_evidenceCard->setTitle(tr("The keys that fill it"));
+        m_evidenceCard->setTitle(tr("The most frequent keys"));
     else if (isSuspect && verdict != nullptr && verdict->cause == models::diagnosis::Cause::Stuck)
         m_evidenceCard->setTitle(tr("The message it is stuck on"));
     else

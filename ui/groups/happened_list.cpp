@@ -58,13 +58,13 @@ void HappenedList::showEvents(const GroupEvents& events, Knowledge knowledge, qi
     refreshRows();
     QString footer;
     if (knowledge == Knowledge::Whole)
-        footer = events.isEmpty() ? tr("Samsa found no changes and no problems in this period.") : QString();
+        footer = events.isEmpty() ? tr("Samsa found no changes or problems in this period.") : QString();
     else if (knowledge == Knowledge::Reading)
-        footer = tr("Samsa is still reading the past.");
+        footer = tr("Samsa is still loading earlier events.");
     else if (events.isEmpty())
-        footer = tr("Samsa knows only a part of this period, and found no changes and no problems there.");
+        footer = tr("Samsa has data for only a part of this period, and found no changes or problems in it.");
     else
-        footer = tr("Samsa knows only a part of this period, so more may have happened.");
+        footer = tr("Samsa has data for only a part of this period, so more may have happened.");
     m_footer->setText(footer);
     m_footer->setVisible(!footer.isEmpty());
 }

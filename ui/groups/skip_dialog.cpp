@@ -6,6 +6,8 @@
 #include "models/deadletters/dead_letter_topics.h"
 #include "models/groups/group_table_model.h"
 #include "models/session/cluster_session.h"
+#include "ui/groups/sample_pause.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/label.h"
 
 #include <QCheckBox>
@@ -33,13 +35,13 @@ QStringList runningMembers(const models::session::ClusterSession& session, const
 } // namespace
 
 SkipDialog::SkipDialog(models::session::ClusterSession* session, const models::deadletters::SkipMessage& skip,
-                       changes::ChangeFlow* flow, QWidget* near)
+                       changes::ChangeFlow* flow, QAction* pauseSample, QWidget* near)
     : ChangeForm(tr("Skip the message"),
                  tr("%1 will continue after offset %2 in partition %3 of %4. The message stays in the topic.")
                      .arg(skip.group, models::format::count(skip.offset), QString::number(skip.partition.partition),
                           skip.partition.topic),
                  flow, near) {
-    auto* copies = new QCheckBox(tr("Copy it first, so that it can be sent back"), this);
+    auto* copies = new QCheckBox(tr("Copy it first, so that it can be sent again"), this);
     copies->setChecked(true);
     body()->insertWidget(0, copies);
     auto* target = addLine(tr("Dead-letter topic"), {}, usualDeadLetterTopic(*session, skip.partition.topic));
@@ -60,10 +62,22 @@ SkipDialog::SkipDialog(models::session::ClusterSession* session, const models::d
     };
     connect(session, &models::session::ClusterSession::groupsChanged, this, follow);
     follow();
+    if (pauseSample != nullptr) {
+        auto* pause = new widgets::Button(pauseSample, theme::ButtonKind::Normal, this);
+        body()->addWidget(pause);
+        const auto offerPause = [this, pause, pauseSample, name = skip.group] {
+            const bool helps = pauseSample->property(kGroupThatStops).toString() == name;
+            if (!helps && pause->hasFocus())
+                setFocus();
+            pause->setVisible(helps);
+        };
+        connect(pauseSample, &QAction::changed, this, offerPause);
+        offerPause();
+    }
     ask([session, skip, copies, target]() -> Outcome {
         if (!runningMembers(*session, skip.group).isEmpty())
-            return wrong(
-                tr("The group still has members. A consumer that was killed stays one until its session times out."));
+            return wrong(tr("The group still has members. A consumer that was killed remains a member until its "
+                            "session times out."));
         auto change = skip;
         change.deadLetterTopic = copies->isChecked() ? target->text().trimmed() : QString();
         if (copies->isChecked() && change.deadLetterTopic.isEmpty())

@@ -13,9 +13,9 @@ namespace ui::groups {
 class SkipDialog : public changes::ChangeForm {
     Q_OBJECT
 public:
-    /// It opens itself.
+    /// It opens itself. `pauseSample` may be null, and is offered only while it would stop this group.
     SkipDialog(models::session::ClusterSession* session, const models::deadletters::SkipMessage& skip,
-               changes::ChangeFlow* flow, QWidget* near);
+               changes::ChangeFlow* flow, QAction* pauseSample, QWidget* near);
 };
 
 } // namespace ui::groups

@@ -360,7 +360,7 @@ void KsqlPage::askForOriginals(const Statement& select) {
         m_reveal->deleteLater();
     m_reveal = widgets::localAction(this, tr("Show the originals"), reveal);
     m_results->showMessage(tr("These rows cannot be masked"),
-                           tr("The cluster has masking rules, but a query can rename and combine fields. The audit log "
+                           tr("The cluster has masking rules, but a query can rename and combine fields. History "
                               "records that you saw the originals."),
                            m_reveal);
 }

@@ -17,7 +17,7 @@ public:
     OriginalsDialog(models::masking::ClusterMasks* masks, const QString& topic, const QString& what, QWidget* near,
                     const std::function<void()>& show, const std::function<void()>& declined)
         : Dialog(tr("Show originals?"),
-                 tr("The masked fields of %1 (%2) will be visible. The audit log will record that you saw them.")
+                 tr("The masked fields of %1 (%2) will be visible. History will record that you saw them.")
                      .arg(topic, translated(what)),
                  near)
         , m_problem(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Bad)) {
@@ -54,7 +54,7 @@ private:
         if (m_isRecorded)
             return dismiss();
         m_problem->setText(
-            tr("The originals stay hidden, because the audit log cannot be written: %1.").arg(recorded.error().why));
+            tr("The originals stay hidden, because this cannot be recorded in History: %1.").arg(recorded.error().why));
         m_problem->show();
         m_confirm->setEnabled(true);
     }

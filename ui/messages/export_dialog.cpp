@@ -28,12 +28,13 @@ public:
     };
     static QList<Choice> formats() {
         const QString csv = QStringLiteral("csv"), lines = QStringLiteral("ndjson");
-        const QString whole = tr("Has whole messages with all their fields, which Import can send again.");
+        const QString whole = tr("The file holds whole messages with all their fields, and Import can read it.");
         return {{tr("CSV for spreadsheets"), csv,
-                 tr("Has the decoded columns. An apostrophe keeps formulas, long numbers and leading zeros as text."),
+                 tr("The file holds the decoded columns. An apostrophe keeps formulas, long numbers and leading zeros "
+                    "as text."),
                  TableFormat::Spreadsheet},
                 {tr("JSON lines with the chosen columns"), lines,
-                 tr("Has one object for each message, with exact values."), TableFormat::JsonLines},
+                 tr("The file holds one object for each message, with exact values."), TableFormat::JsonLines},
                 {tr("JSON lines, as printed by samsa search"), lines, whole, ExportFormat::JsonLines},
                 {tr("JSON lines with bytes and decoded values"), lines, whole, ExportFormat::DecodedLines},
                 {tr("CSV with bytes, safe for spreadsheets"), csv, whole, ExportFormat::Csv},

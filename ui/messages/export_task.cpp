@@ -135,7 +135,7 @@ shell::RunningTask startExport(const ExportOrder& order, const models::session::
                     --state->entriesPending;
                     if (!entry)
                         state->warn(
-                            ExportTask::tr("The audit log could not record the export: %1").arg(entry.error().why));
+                            ExportTask::tr("The export could not be recorded in History: %1").arg(entry.error().why));
                 });
         }
     };

@@ -136,7 +136,7 @@ QVariant FieldItem::data(int column, int role) const {
     }
     case Qt::ToolTipRole:
         if (column == 1 && m_node->isUnwrapped)
-            return FieldTree::tr("The message holds this JSON inside a text, or as bytes.");
+            return FieldTree::tr("The message holds this JSON inside a string, or as bytes.");
         return column == 1 && !m_isPart && !m_node->type.isEmpty() ? serdes::safeText(m_node->type).toHtmlEscaped()
                                                                    : QVariant();
     case GroupRole:

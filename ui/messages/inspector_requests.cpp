@@ -67,7 +67,7 @@ void Inspector::trace(const QStringList& place, shell::PageContext& context, con
         },
         [&context, cluster](const QString& id) {
             if (id.isEmpty())
-                return context.notify({tr("Only a text or a number can be traced."), theme::Tone::Warn});
+                return context.notify({tr("Only strings and numbers can be traced."), theme::Tone::Warn});
             context.goInNewTab({cluster, u"trace"_s, {}, {{u"text"_s, id}, {u"do"_s, u"run"_s}}});
         });
 }

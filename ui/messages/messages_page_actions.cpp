@@ -134,7 +134,7 @@ void MessagesPage::makeListActions() {
     addCommand("columns"_L1, tr("Columns"), {}, tr("Choose the columns of the list"), [this] {
         shownView()->showColumnChooser(m_line->mapToGlobal(QPoint(m_line->width() - 160, theme::kControlHeight)));
     });
-    addCommand("sort"_L1, tr("Sort by…"), {}, tr("Sort the list by a column; the same column again reverses it"),
+    addCommand("sort"_L1, tr("Sort by…"), {}, tr("Sort the list by a column. Choose it again to reverse the order."),
                [this] {
                    auto* menu = new QMenu(this);
                    menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -166,7 +166,7 @@ void MessagesPage::makeMessageActions() {
                        [this](const QString& text) { context().copy(text, tr("the message")); });
                });
     addCommand("link"_L1, tr("Copy link to message"), {},
-               tr("A link that opens the topic at this message; it can be pasted into the palette"), [this] {
+               tr("Copy a link to this message, which you can paste into Find anything"), [this] {
                    if (const auto* record = shownView()->current())
                        context().copy(linkTo(*record).toText(), tr("a link to this message"));
                });
@@ -180,7 +180,7 @@ void MessagesPage::makeMessageActions() {
                                               {u"offset"_s, QString::number(record->offset)}}});
                });
     addCommand("replayOne"_L1, tr("Send this message again…"), {},
-               tr("Send only the message that the inspector shows again"), [this] {
+               tr("Send again only the message that the inspector shows"), [this] {
                    if (const auto* view = shownView(); view->current() != nullptr)
                        replay({view->window()->idAt(view->currentRow())}, tr("%Ln selected message(s)", nullptr, 1),
                               false);

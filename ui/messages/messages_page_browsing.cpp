@@ -127,7 +127,7 @@ ResultText MessagesPage::showBrowsing() {
             state->showEmpty(tr("No topics yet"), tr("Create a topic first."), nullptr, icon);
     } else if (m_topicGone && m_session->hasLimitedAccess()) {
         state->showEmpty(tr("%1 is no longer visible").arg(m_place.name),
-                         tr("The topic was deleted, or this login may no longer see it."), nullptr, icon);
+                         tr("The topic was deleted, or this login is no longer allowed to see it."), nullptr, icon);
     } else if (m_topicGone) {
         state->showEmpty(tr("%1 no longer exists").arg(m_place.name),
                          tr("If the topic is created again, its messages appear here."), nullptr, icon);
@@ -149,13 +149,15 @@ ResultText MessagesPage::showBrowsing() {
     if (rows == 0) {
         m_stack->showState();
     } else {
-        text.count = tr("%1 message(s)", nullptr, widgets::many(rows)).arg(format::count(rows));
+        const bool isWhole = m_window->atBeginning() && m_window->atEnd();
+        const bool isLatest = byTime && rows > 1 && !isWhole && m_window->atEnd();
+        text.count = (isLatest ? tr("Latest %1 messages") : tr("%1 message(s)", nullptr, widgets::many(rows)))
+                         .arg(format::count(rows));
         const QString order = !byTime                        ? tr("by partition")
                               : hasRowsOutOfOrder(*m_window) ? tr("by time, but some timestamps are out of order")
                                                              : tr("by time");
-        text.sentence = m_window->atBeginning() && m_window->atEnd()
-                            ? tr("sorted %1.").arg(order)
-                            : tr("loaded of up to %1, sorted %2.").arg(format::count(m_window->totalOffsets()), order);
+        text.sentence = isWhole ? tr("sorted %1.").arg(order)
+                                : tr("of up to %1, sorted %2.").arg(format::count(m_window->totalOffsets()), order);
     }
     if (!limits.isEmpty())
         text.sentence = (text.sentence + u' ' + tr("Showing %1.").arg(limits)).trimmed();

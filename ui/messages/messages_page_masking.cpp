@@ -35,7 +35,7 @@ QString maskingText(const models::messages::TopicDecoding& decoding, const Masks
 
 void MessagesPage::makeMasking() {
     addCommand("originals"_L1, tr("Show originals"), {},
-               tr("Show the masked fields of this topic until you leave it or this tab. The audit log records it."),
+               tr("Show the masked fields of this topic until you leave it or this tab. This is recorded in History."),
                [this] { toggleOriginals(); });
     auto* rules = addCommand("masks"_L1, tr("Masking rules…"), {}, tr("Choose which fields are masked"),
                              [this] { editMasks({}); });

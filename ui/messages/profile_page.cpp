@@ -83,7 +83,7 @@ QWidget* ProfilePage::makeContent() {
                              const QHash<QString, int>& widths, const QString& stretch) {
         auto* view = new widgets::PlainTableView(name, table, widths, stretch, card);
         view->sortByColumn(-1, Qt::AscendingOrder);
-        view->setEmptyText(tr("No message was read."));
+        view->setEmptyText(tr("No messages were read."));
         card->fill(view);
         return view;
     };
@@ -97,7 +97,7 @@ QWidget* ProfilePage::makeContent() {
     m_values = new ValueGrid(tr("Most frequent values"), m_valueCard);
     m_values->setTable(m_profile.valueTable({}), {});
     m_valueCard->fill(m_values);
-    m_values->setEmptyText(tr("Select a field that holds texts or numbers."));
+    m_values->setEmptyText(tr("Select a field that holds strings or numbers."));
     auto* shapeCard = new widgets::Card(tr("Formats, sizes and partitions"), {}, content);
     m_shape = addTable(shapeCard, tr("Formats, sizes and partitions"), m_profile.shapeTable(),
                        {{u"kind"_s, 74}, {u"name"_s, 100}, {u"count"_s, 70}, {u"share"_s, 70}}, u"name"_s);

@@ -178,7 +178,7 @@ void AttentionCard::muteOrUnmute(qsizetype index) {
     };
     offer(tr("For an hour"), std::chrono::hours(1));
     offer(tr("For a day"), std::chrono::hours(24));
-    menu->addAction(records.size() == 1 ? tr("Until it changes") : tr("Each until it changes"), this,
+    menu->addAction(records.size() == 1 ? tr("Until it changes") : tr("Until each one changes"), this,
                     [this, records] { emit muteWanted(records, Record::kUntilItChanges); });
     const QWidget* button = m_rows[index].mute;
     menu->popup(button->mapToGlobal(QPoint(0, button->height() + 2)));
@@ -229,7 +229,8 @@ void AttentionCard::refreshHeading() {
     else if (m_attention.muted)
         m_heading->setText(tr("All known problems are muted"));
     else
-        m_heading->setText(tone() == Tone::Good ? tr("Nothing needs attention") : tr("No problems found so far"));
+        m_heading->setText(tone() == Tone::Good ? tr("Nothing needs attention")
+                                                : tr("Not everything could be checked"));
     QStringList summary;
     if (count > 0)
         summary.append(tr("%Ln problem(s)", nullptr, count));

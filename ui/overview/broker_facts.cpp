@@ -106,7 +106,7 @@ QList<BrokerFacts> factsOf(const models::session::BrokersSnapshot* brokers, cons
             }
             if (cluster->pause != models::localcluster::Pause::None && facts.state != BrokerFacts::State::Up) {
                 facts.state = BrokerFacts::State::Unknown;
-                facts.reason = Text::tr("Samsa holds the cluster for a snapshot or a rewind.");
+                facts.reason = Text::tr("Samsa has paused the cluster for a snapshot or a rewind.");
             }
             if (facts.address.isEmpty() && node.port > 0)
                 facts.address = QStringLiteral("localhost:%1").arg(node.port);

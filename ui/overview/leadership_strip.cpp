@@ -42,7 +42,7 @@ QString wordOf(const LeadershipSpan& span) {
     case Liveness::Paused:
         return Text::tr("paused");
     case Liveness::Unknown:
-        return Text::tr("not known");
+        return Text::tr("unknown");
     case Liveness::Up:
         return Text::tr("leads %n partition(s)", nullptr, span.leaders);
     }

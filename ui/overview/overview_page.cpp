@@ -588,7 +588,7 @@ QStringList OverviewPage::status() const {
                          ? models::qualified(tr("%n broker(s)", nullptr, all), brokers->certainty)
                          : tr("%1 of %2 brokers up").arg(up).arg(all));
         if (!brokers->clusterId.isEmpty())
-            parts.append(tr("cluster id %1").arg(brokers->clusterId));
+            parts.append(tr("cluster ID %1").arg(brokers->clusterId));
     }
     return parts;
 }

@@ -211,7 +211,7 @@ private:
         if (m_evidence.silentSinceMs > 0) {
             Problem problem = shown;
             problem.label = Text::tr("No answer");
-            problem.sentence = Text::tr("The cluster does not answer, so what you see may be out of date.");
+            problem.sentence = Text::tr("The cluster is not responding, so what you see may be out of date.");
             problem.sinceMs = m_evidence.silentSinceMs;
             addOfCluster(problem, Record::Kind::Unreachable, AlertKind::Unreachable);
         }
@@ -261,8 +261,8 @@ private:
             addLive(problem, Record::Kind::BrokerDown, idsOf(dead));
         }
         if (!silent.isEmpty())
-            addLive(about(silent, Text::tr("Not responding"), Text::tr("Broker %1 does not respond."),
-                          Text::tr("Brokers %1 do not respond."), Text::tr("%1 down")),
+            addLive(about(silent, Text::tr("Not responding"), Text::tr("Broker %1 is not responding."),
+                          Text::tr("Brokers %1 are not responding."), Text::tr("%1 down")),
                     Record::Kind::BrokerDown, idsOf(silent));
         if (!paused.isEmpty()) {
             Problem problem = about(paused, Text::tr("Paused"), Text::tr("Broker %1 is paused."),
@@ -288,7 +288,7 @@ private:
             registry && registry->state == models::localcluster::NodeState::Crashed)
             add({.tone = Tone::Bad,
                  .label = Text::tr("Registry down"),
-                 .sentence = Text::tr("The schema registry is down and restarts automatically; its log is %1.")
+                 .sentence = Text::tr("The schema registry is down and will restart automatically. Its log is in %1.")
                                  .arg(registry->logFile),
                  .button = Text::tr("Show schemas"),
                  .place = at(u"schemas"_s),
@@ -375,7 +375,7 @@ private:
                            .label = isDown ? Text::tr("Connector failed") : Text::tr("Task failed"),
                            .sentence =
                                isDown ? Text::tr("The connector %1 has failed.").arg(connector.name)
-                                      : Text::tr("The connector %1 runs only %2 of its %3 tasks.")
+                                      : Text::tr("The connector %1 is running only %2 of its %3 tasks.")
                                             .arg(connector.name, QString::number(connector.countTasks(State::Running)),
                                                  QString::number(connector.tasks.size())),
                            .names = {connector.name},

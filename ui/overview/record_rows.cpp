@@ -94,7 +94,7 @@ QString sentenceOfRecord(const Record& record, const Evidence& evidence) {
     if (isRecovering(record)) {
         Record past = record;
         past.endMs = record.recoveringSinceMs;
-        return Text::tr("%1 It looks fine now, and Samsa is checking that this lasts.").arg(sentenceOf(past));
+        return Text::tr("%1 It looks fine now, and Samsa is checking that it stays that way.").arg(sentenceOf(past));
     }
     const bool isUnconfirmed = evidence.silentSinceMs > 0 || evidence.nowMs - record.seenMs > kSeenRecentlyMs;
     if (isUnconfirmed)
@@ -125,10 +125,22 @@ theme::Tone toneOfRecord(const Record& record) {
     return record.isSevere && !hasEased ? theme::Tone::Bad : theme::Tone::Warn;
 }
 
+/// A group is called what the list of groups calls it, as long as its diagnosis is alarming.
+QString labelOfRecord(const Record& record, const Evidence& evidence) {
+    if (isRecovering(record) && !record.isOfGroup())
+        return Text::tr("Recovering");
+    const bool followsDiagnosis = record.kind == RecordKind::Stopped || record.kind == RecordKind::Behind;
+    if (!followsDiagnosis || !evidence.diagnosisOf || evidence.silentSinceMs > 0)
+        return labelOf(record);
+    const auto cause = evidence.diagnosisOf(record.subject)->progress().cause;
+    const QString words = causeText(cause);
+    return isAlarming(cause) ? words.left(1).toUpper() + words.mid(1) : labelOf(record);
+}
+
 shell::Problem rowOfRecord(const Record& record, const Evidence& evidence) {
     shell::Problem row;
     row.tone = toneOfRecord(record);
-    row.label = isRecovering(record) && !record.isOfGroup() ? Text::tr("Recovering") : labelOf(record);
+    row.label = labelOfRecord(record, evidence);
     row.sentence = sentenceOfDiagnosis(record, evidence);
     if (row.sentence.isEmpty())
         row.sentence = sentenceOfRecord(record, evidence);
@@ -157,7 +169,7 @@ QString sentenceOfMany(const Record& worst, qsizetype count, const Evidence& evi
     case RecordKind::Stopped:
         return about(Text::tr("%1 groups have stopped reading, and %2 is furthest behind."));
     case RecordKind::Behind:
-        return about(Text::tr("%1 groups do not keep up, and %2 is furthest behind."));
+        return about(Text::tr("%1 groups are falling behind, and %2 is furthest behind."));
     case RecordKind::Rebalancing:
         return about(Text::tr("%1 groups keep rebalancing, and %2 is furthest behind."));
     case RecordKind::Expired:

@@ -78,7 +78,7 @@ Sentence stateSentence(const BrokerFacts& facts, qint64 nowMs) {
     case BrokerFacts::State::Killed:
         return since(Text::tr("killed"), Tone::Bad);
     case BrokerFacts::State::Crashed:
-        return since(Text::tr("died"), Tone::Bad);
+        return since(Text::tr("crashed"), Tone::Bad);
     case BrokerFacts::State::Stopped:
         return since(Text::tr("stopped"), Tone::Bad);
     case BrokerFacts::State::Unknown:

@@ -50,7 +50,7 @@ QString watchedSentence(const Period& period, const QList<Stretch>& watched, int
     if (endedCount > 0) {
         QStringList sentences{Text::tr("%Ln problem(s) came and went in this period.", nullptr, endedCount)};
         if (!isWhole)
-            sentences.append(isStillWatching ? Text::tr("Samsa has watched since %1.").arg(start)
+            sentences.append(isStillWatching ? Text::tr("Samsa has been watching since %1.").arg(start)
                                              : Text::tr("Samsa did not watch all of it."));
         return sentences.join(u' ');
     }
@@ -59,8 +59,8 @@ QString watchedSentence(const Period& period, const QList<Stretch>& watched, int
     if (isWhole)
         return hasOpenProblems ? Text::tr("No problem ended in this period.") : noProblemsSentence(period);
     if (isStillWatching)
-        return (hasOpenProblems ? Text::tr("No problem has ended since Samsa began to watch at %1.")
-                                : Text::tr("No problems since Samsa began to watch at %1."))
+        return (hasOpenProblems ? Text::tr("No problem has ended since Samsa started watching at %1.")
+                                : Text::tr("No problems since Samsa started watching at %1."))
             .arg(start);
     return Text::tr("Samsa watched for only %1 of this period, and saw no problem end.").arg(minutesText(watchedMs));
 }

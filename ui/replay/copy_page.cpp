@@ -112,7 +112,7 @@ CopyPage::CopyPage(shell::PageContext& context, const ReplayTools& tools, const 
 void CopyPage::makeTargetSection() {
     auto* section = addSection(tr("Target"));
     QWidget* owner = section->parentWidget();
-    m_back = new QCheckBox(tr("Back to the original topics"), owner);
+    m_back = new QCheckBox(tr("To the original topics"), owner);
     m_back->setToolTip(tr("Send each message to the topic and partition where it failed, without its error headers"));
     m_back->setMinimumHeight(theme::kFieldHeight);
     m_destination = new QWidget(owner);

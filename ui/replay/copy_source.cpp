@@ -44,7 +44,7 @@ CopySource::CopySource(ReplayTools tools, QWidget* parent)
     limitWidth(m_addTopic);
     m_distinct = new QLineEdit(m_extras);
     m_distinct->setAccessibleName(tr("Leave out duplicates by"));
-    m_distinct->setPlaceholderText(tr("No duplicates of a field…"));
+    m_distinct->setPlaceholderText(tr("Leave out duplicates…"));
     m_distinct->setToolTip(
         tr("Name a field, such as value.orderId. Of the messages with the same value in it, only the oldest is sent."));
     m_distinct->setMinimumWidth(m_distinct->fontMetrics().horizontalAdvance(m_distinct->placeholderText()) +
@@ -220,7 +220,7 @@ void CopySource::showNotice() {
     } else if (m_lostFilter) {
         text = tr("This copy had a condition. Samsa does not save conditions on production or masked data, so enter it "
                   "again.");
-        action = tr("Go without it");
+        action = tr("Continue without it");
     }
     m_noticeText->setText(text);
     m_noticeAction->setText(action);

@@ -186,7 +186,7 @@ QString EditsPanel::problem() const {
     }
     for (const auto& edit : edits()) {
         if (edit.kind == Kind::Set && edit.text.isEmpty())
-            return tr("Enter a value for %1. An empty text is written as \"\".").arg(edit.place);
+            return tr("Enter a value for %1. For an empty string, enter \"\".").arg(edit.place);
         if (const auto fine = models::replay::check(edit); !fine)
             return tr("%1: %2.").arg(edit.place, fine.error().why);
     }

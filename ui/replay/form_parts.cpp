@@ -97,7 +97,8 @@ QSpinBox* rateField(QWidget* parent) {
     rate->setRange(0, kRateMax);
     rate->setSpecialValueText(PartitionerField::tr("No rate limit"));
     rate->setAccessibleName(PartitionerField::tr("Messages per second"));
-    rate->setToolTip(PartitionerField::tr("The most messages to send per second. You can change it during the run."));
+    rate->setToolTip(PartitionerField::tr(
+        "The maximum number of messages to send per second. You can change it while they are being sent."));
     rate->setSuffix(PartitionerField::tr("/s"));
     return rate;
 }
@@ -128,7 +129,7 @@ TargetTopicField::TargetTopicField(QWidget* parent)
     : QWidget(parent)
     , m_topic(new QLineEdit(this))
     , m_sameNames(
-          new widgets::PlainLabel(tr("Topics of the same names"), this, theme::Face::Text, theme::Ink::Secondary))
+          new widgets::PlainLabel(tr("Topics with the same names"), this, theme::Face::Text, theme::Ink::Secondary))
     , m_pill(new widgets::PillLabel(tr("New topic"), theme::Tone::Info, this))
     , m_create(new QCheckBox(tr("Create topic"), this)) {
     m_topic->setAccessibleName(tr("To topic"));
@@ -194,7 +195,7 @@ PartitionerField::PartitionerField(QWidget* parent)
     , m_detected(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Good))
     , m_evidence(wrappedLabel({}, this)) {
     m_box->setAccessibleName(tr("Partitioner"));
-    m_box->addItem(tr("As the keys show"), QString());
+    m_box->addItem(tr("Detect from the keys"), QString());
     for (const auto partitioner : models::client::kPartitioners)
         m_box->addItem(partitionerTitle(partitioner), models::client::toId(partitioner));
     m_box->addItem(tr("Keep partitions"), u"keep"_s);
@@ -226,7 +227,7 @@ void PartitionerField::showPlanned(const QList<models::replay::Prepared>& parts)
     m_detected->setText(detection.partitioner ? tr("Detected %1").arg(models::client::nameOf(*detection.partitioner))
                                               : QString());
     m_detected->setVisible(detection.partitioner.has_value());
-    m_evidence->setText(parts.size() > 1                ? tr("Each topic is looked at separately.")
+    m_evidence->setText(parts.size() > 1                ? tr("It is detected for each topic separately.")
                         : detection.partitionCount == 0 ? QString()
                                                         : models::sending::describe(detection));
 }

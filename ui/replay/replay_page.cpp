@@ -144,8 +144,8 @@ void ReplayPage::makeActions() {
             m_task->context->control.setPaused(m_pause->isChecked());
     });
     m_pause->setCheckable(true);
-    m_stop = addAction(u"stop"_s, tr("Stop"), tr("Stop after the current batch. The same form continues from there."),
-                       [this] {
+    m_stop = addAction(u"stop"_s, tr("Stop"),
+                       tr("Stop after the current batch. You can continue from there with the same form."), [this] {
                            if (isRunning())
                                m_task->context->control.stop();
                            else if (std::exchange(m_countsAll, false))
@@ -164,7 +164,7 @@ void ReplayPage::makeActions() {
     m_arrival = addAction(u"arrival"_s, tr("Show the message"), tr("Open the topic where the messages arrived"),
                           [this] { openArrival(); });
     m_again =
-        addAction(u"again"_s, tr("Back to the plan"), tr("Plan the same once more. Nothing is sent yet."), [this] {
+        addAction(u"again"_s, tr("Back to the plan"), tr("Make the same plan again. Nothing is sent yet."), [this] {
             leaveResult();
             replan();
         });
@@ -496,7 +496,7 @@ void ReplayPage::showState() {
         action->setVisible(m_finished != nullptr);
     m_command->setRefusal(refusal);
     const bool isResumed = !m_parts.isEmpty() && m_parts.first().earlier;
-    m_try->setRefusal(refusal.isEmpty() && isResumed ? tr("It has begun already") : refusal);
+    m_try->setRefusal(refusal.isEmpty() && isResumed ? tr("Sending has already started") : refusal);
     // It stays as it is while the plan is updated, so that the buttons do not jump.
     const bool isMany = m_parts.isEmpty() ? m_try->isVisible() : countOf(m_parts).messages > kTrialMessages;
     m_try->setVisible(!running && !m_finished && isMany && m_kind != u"import");

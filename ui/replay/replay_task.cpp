@@ -39,7 +39,7 @@ QString reportText(const models::replay::Report& report) {
     else if (report.transactional)
         sentences << TaskText::tr("Each arrived once, for consumers with isolation.level=read_committed.");
     else
-        sentences << TaskText::tr("None is missing, none was sent twice.");
+        sentences << TaskText::tr("None is missing, and none was sent twice.");
     return (sentences + report.notes).join(u' ');
 }
 

@@ -123,8 +123,8 @@ QStringList routineSteps(const QList<Prepared>& parts) {
         steps << CardText::tr("Equal values get equal pseudonyms, so joins still work.");
     steps << (first.order.file.isEmpty() && !first.withinCluster
                   ? CardText::tr(
-                        "Nothing changes on the source. The copy will be recorded in both clusters’ audit logs.")
-                  : CardText::tr("The change will be recorded in the audit log."));
+                        "Nothing changes on the source. The copy will be recorded in the History of both clusters.")
+                  : CardText::tr("The change will be recorded in History."));
     return steps;
 }
 
@@ -175,7 +175,7 @@ widgets::PlanText cardText(const models::operations::Plan& plan, const QList<Pre
 
 widgets::PlanText refusedText(const QList<Prepared>& parts, const QString& refusal) {
     const QStringList blockers = findingsAt(parts, Finding::Level::Blocker);
-    return {.headline = CardText::tr("Nothing can be sent like this."),
+    return {.headline = CardText::tr("Nothing can be sent with these settings."),
             .losses = blockers.isEmpty() ? QStringList(models::withoutFlagHints(refusal)) : blockers,
             .warnings = findingsAt(parts, Finding::Level::Warning)};
 }
@@ -193,8 +193,8 @@ widgets::PlanText resultText(const models::operations::Plan& plan, const models:
                        format::count(arrivals.first().first))
             : CardText::tr("%Ln message(s) arrived in %1.", nullptr, widgets::many(report.tally.sent)).arg(plan.target);
     if (arrivals.isEmpty()) {
-        text.consequences << CardText::tr("Samsa did not note their offsets, so it cannot say who has read them. The "
-                                          "topic's Activity tab shows how far each group is.");
+        text.consequences << CardText::tr("Samsa did not record their offsets, so it cannot say which groups have read "
+                                          "them. The topic's Activity tab shows each group's progress.");
         return text;
     }
     for (const auto& [place, arrival] : arrivals.asKeyValueRange())
@@ -205,9 +205,8 @@ widgets::PlanText resultText(const models::operations::Plan& plan, const models:
                                  : CardText::tr("%1, partition %2: offsets %3 to %4")
                                        .arg(place.topic, QString::number(place.partition), format::count(arrival.first),
                                             format::count(arrival.last)));
-    text.details << CardText::tr(
-        "A group counts as having read a message once it has committed an offset past it. That "
-        "does not show whether it failed on it again.");
+    text.details << CardText::tr("A group counts as having read a message once it has committed an offset past it. "
+                                 "Processing may still have failed again.");
     text.affectedTitle = isOne ? CardText::tr("Who has read it") : CardText::tr("Who has read them");
     if (groups == nullptr || groups->pending) {
         text.consequences << CardText::tr("Samsa does not know yet which groups have read this topic.");

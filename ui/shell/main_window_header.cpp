@@ -84,7 +84,7 @@ void MainWindow::refreshHeader() {
         status = shown->status();
         if (const PageSpec* spec = m_pages.find(here.kind);
             spec != nullptr && spec->needsConnection && m_isLimited && m_isLimited(here.cluster))
-            status.prepend(tr("limited access: this login may not see everything"));
+            status.prepend(tr("limited access: some things may be hidden from this login"));
     }
     m_header->show(header, subTabs);
     m_status->setParts(status);

@@ -154,7 +154,7 @@ QString Amount::shortText() const {
 
 QString Amount::title() const {
     if (messages < 0 || (isPartial && messages == 0))
-        return ActivityText::tr("Not known");
+        return ActivityText::tr("Unknown");
     if (isNone())
         return ActivityText::tr("No messages");
     const int n = widgets::many(messages);

@@ -69,7 +69,7 @@ void ActivityPage::makeActions() {
     m_sendAgain = add(u"replay"_s, tr("Send again…"),
                       tr("Prepare to send the messages of the selected bars, or of the whole period, to any topic"),
                       [this] { sendAgain(); });
-    m_clear = add(u"clear"_s, tr("Clear the selection"), tr("Describe the whole period again"), [this] {
+    m_clear = add(u"clear"_s, tr("Clear the selection"), tr("Show the figures for the whole period again"), [this] {
         m_card->chart()->setFocus();
         m_card->select({});
     });
@@ -194,15 +194,15 @@ void ActivityPage::showActivity() {
         m_headline->showActivity(*m_activity, periodTitle(), m_axis->nowMs());
         return;
     }
-    QString headline = tr("Reading the topic's past…");
+    QString headline = tr("Loading earlier activity…");
     QString detail;
     if (m_past->state() == PastRequest::State::Failed) {
-        headline = tr("The topic's past could not be read.");
+        headline = tr("Earlier activity could not be loaded.");
         detail = shell::failureSentence(m_past->error());
     } else if (m_past->state() == PastRequest::State::Cancelled) {
-        headline = tr("Reading the topic's past was cancelled.");
+        headline = tr("Loading earlier activity was cancelled.");
     } else if (cluster()->state() != models::session::SessionState::Connected) {
-        headline = tr("The topic's past is unknown until the cluster answers.");
+        headline = tr("Earlier activity is unknown until the cluster answers.");
     }
     m_headline->showWithout(headline, detail, periodTitle());
     m_card->chart()->setEmptyText(tr("Not read yet"));
@@ -218,7 +218,7 @@ QString ActivityPage::periodTitle() const {
 }
 
 void ActivityPage::updateActions() {
-    const QString withoutActivity = m_activity ? QString() : tr("The topic's past has not been read yet");
+    const QString withoutActivity = m_activity ? QString() : tr("Earlier activity has not been loaded yet");
     const bool hasNoMessages = m_activity && amountOf(*m_activity, chosenSteps()).isNone();
     for (auto* action : {m_openMessages, m_sendAgain})
         action->setRefusal(hasNoMessages ? tr("There are no messages in this period") : withoutActivity);

@@ -43,8 +43,8 @@ public:
     }
     void set(qint64 kept, qint64 freed) {
         m_share = freed > 0 ? static_cast<double>(kept) / static_cast<double>(kept + freed) : 1;
-        m_kept->setText(CleanupEffect::tr("%1 stay").arg(format::bytes(kept)));
-        m_freed->setText(CleanupEffect::tr("%1 are freed").arg(format::bytes(freed)));
+        m_kept->setText(CleanupEffect::tr("%1 kept").arg(format::bytes(kept)));
+        m_freed->setText(CleanupEffect::tr("%1 freed").arg(format::bytes(freed)));
         setVisible(freed > 0);
         update();
     }

@@ -70,8 +70,9 @@ SelectionPanel::SelectionPanel(const Actions& actions, QWidget* parent)
     , m_time(cutLabel(this, Face::Small, Ink::Secondary))
     , m_amount(cutLabel(this, Face::Figure, Ink::Primary))
     , m_weekBefore(cutLabel(this, Face::Small, Ink::Secondary))
-    , m_arrivals(new PlainLabel(tr("This counts arrivals. The list of messages goes by timestamp, and may have fewer."),
-                                this, Face::Small, Ink::Secondary)) {
+    , m_arrivals(new PlainLabel(
+          tr("This counts messages by when they arrived. The list selects them by timestamp, so it may show fewer."),
+          this, Face::Small, Ink::Secondary)) {
     setAccessibleName(tr("Selected period"));
     widgets::setAccessibleRole(this, QAccessible::Grouping);
     m_layout->setContentsMargins(kPanelMargin, 7, kPanelMargin, kPanelMargin);

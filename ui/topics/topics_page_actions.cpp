@@ -55,9 +55,9 @@ void TopicsPage::makeActions() {
     };
     m_internal = add(u"internal"_s, tr("Internal topics"), tr("Ctrl+I"), tr("Show or hide internal topics"),
                      [this, toggled] { toggled(u"internal"_s, m_internal); });
-    m_grouped = add(u"grouped"_s, tr("Group by prefix"), {}, tr("Browse the topics by how their names begin"),
+    m_grouped = add(u"grouped"_s, tr("Group by prefix"), {}, tr("Browse the topics by the prefixes of their names"),
                     [this, toggled] { toggled(u"grouped"_s, m_grouped); });
-    m_favorite = add(u"favorite"_s, tr("Pin"), {}, tr("Keep the selected topics in the sidebar, or stop doing so"),
+    m_favorite = add(u"favorite"_s, tr("Pin"), {}, tr("Pin the selected topics to the sidebar, or unpin them"),
                      [this] { toggleFavorites(); });
     for (auto* action : {m_internal, m_grouped, m_favorite})
         action->setCheckable(true);

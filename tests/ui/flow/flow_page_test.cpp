@@ -104,7 +104,7 @@ private slots:
         QVERIFY(says(u"Loading the flow"_s));
         QVERIFY(!m_stage->context.registry.find(u"flow.export"_s)->isEnabled());
         fill({});
-        QVERIFY(says(u"Nothing flows yet"_s));
+        QVERIFY(says(u"No topics yet"_s));
         auto cluster = shop();
         cluster.groups.groups.removeLast();
         fill(cluster);
@@ -114,7 +114,7 @@ private slots:
         QVERIFY(says(u"No problems found"_s) && !says(u"so far"_s));
         cluster.groups.completeness = models::Certainty::atLeast(u"broker 2 has not listed its groups"_s);
         fill(cluster);
-        QVERIFY(says(u"No problems found so far"_s) && says(u"broker 2 has not listed"_s));
+        QVERIFY(says(u"Not everything could be checked"_s) && says(u"broker 2 has not listed"_s));
     }
 
     void followsEdgesByKeyboardAndOpensTheSelection() {

@@ -204,7 +204,7 @@ private slots:
         OpenGroup open(10, 10);
         const auto* axis = open.page.findChild<ui::charts::TimeAxis*>();
         QCOMPARE(axis->spanMs(), 6 * metrics::kHourMs);
-        QCOMPARE(open.page.header().actions.size(), 2);
+        QCOMPARE(open.page.header().actions.size() - open.page.header().quiet.size(), 2);
         open.page.open({u"here"_s, u"groups"_s, u"warehouse"_s, {{u"period"_s, u"1d"_s}}});
         open.page.open({u"here"_s, u"groups"_s, u"warehouse"_s, {}});
         QCOMPARE(axis->spanMs(), metrics::kDayMs);

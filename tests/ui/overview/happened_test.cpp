@@ -40,11 +40,11 @@ private slots:
         QCOMPARE(said({whole}), u"No problems in the last 6 hours."_s);
         QCOMPARE(said({whole}, 0, true), u"No problem ended in this period."_s);
         QCOMPARE(said({}), u"Samsa has not watched the cluster in this period."_s);
-        QCOMPARE(said({lastHour}), u"No problems since Samsa began to watch at %1."_s.arg(start));
+        QCOMPARE(said({lastHour}), u"No problems since Samsa started watching at %1."_s.arg(start));
         QCOMPARE(said({{kNow - 6 * kHour, kNow - 5 * kHour}, lastHour}),
                  u"Samsa watched for only 2 h of this period, and saw no problem end."_s);
         QCOMPARE(said({whole}, 5), u"5 problems came and went in this period."_s);
-        QVERIFY(said({lastHour}, 5).endsWith(u"Samsa has watched since %1."_s.arg(start)));
+        QVERIFY(said({lastHour}, 5).endsWith(u"Samsa has been watching since %1."_s.arg(start)));
     }
 
     void aReconstructedTimeIsKnownOnlyForSomeGroups() {
@@ -52,7 +52,8 @@ private slots:
             return ui::overview::happenedSentence({kNow - 6 * kHour, kNow, kNow}, {watched}, 1, false, true);
         };
         const QString young = saidWithPast({kNow - kHour, kNow});
-        QVERIFY(young.contains(u"Samsa has watched since") && young.contains(u"only for the groups in the chart"));
+        QVERIFY(young.contains(u"Samsa has been watching since") &&
+                young.contains(u"only for the groups in the chart"));
         QVERIFY(!saidWithPast({kNow - 7 * kHour, kNow}).contains(u"only"));
     }
 

@@ -249,7 +249,7 @@ private slots:
         markStale(m_topics, m_brokers.certainty);
         markStale(m_groups, m_brokers.certainty);
         m_evidence.silentSinceMs = 9000;
-        QCOMPARE(sentences(), {u"The cluster does not answer, so what you see may be out of date."_s});
+        QCOMPARE(sentences(), {u"The cluster is not responding, so what you see may be out of date."_s});
         QCOMPARE(assess().unchecked.join(u'|'), u"brokers|partitions|consumer groups|dead letters"_s);
         addRecord(Record::Kind::Stalled, u"warehouse"_s);
         QVERIFY(sentences()[1].startsWith(u"Group warehouse is stalled. Samsa last saw this at"));

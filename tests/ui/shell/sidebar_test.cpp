@@ -152,6 +152,25 @@ private slots:
         QCOMPARE(spoken(u"Topics"_s), u"Topics"_s);
     }
 
+    void aBadgeOpensWhatItCounts() {
+        const auto problem = [](const ui::shell::Location& place, const QString& badge) {
+            return ui::shell::Problem{Tone::Warn, {}, {}, {}, 0, {}, place, badge};
+        };
+        const auto click = [this](const QString& text, bool onBadge) {
+            const QRect box = list()->visualRect(row(text));
+            QTest::mouseClick(list()->viewport(), Qt::LeftButton, {},
+                              {onBadge ? box.right() - 20 : box.left() + 40, box.bottom() - 8});
+            return m_rig->window->place();
+        };
+        m_problems = {problem(Rig::at("dev", "settings", "e"), u"12 failed"_s),
+                      problem(Rig::at("dev", "groups", "billing"), u"2 stalled"_s),
+                      problem(Rig::at("dev", "groups", "shipping"), u"2 stalled"_s)};
+        showClusters();
+        QCOMPARE(click(u"e"_s, true), Rig::at("dev", "settings", "e"));
+        QCOMPARE(click(u"e"_s, false), Rig::at("dev", "messages", "e"));
+        QCOMPARE(click(u"Groups"_s, true), Rig::at("dev", "overview"));
+    }
+
     void everyPageOfATopicLightsItsRow() {
         for (const char* kind : {"settings", "send"}) {
             m_rig->window->go(Rig::at("dev", kind, "b"));

@@ -1,10 +1,10 @@
-add_library(test_layout STATIC faults.cpp in_german.cpp)
-target_link_libraries(test_layout PUBLIC ui_widgets models_base samsa_translations PRIVATE project_warnings)
+add_library(test_layout STATIC faults.cpp in_german.cpp page_rules.cpp)
+target_link_libraries(test_layout PUBLIC ui_shell ui_widgets models_base samsa_translations PRIVATE project_warnings)
 samsa_cold(test_layout)
 
 # One process a scale: Qt reads it once, at its start.
 samsa_test(ui_walk_test LABEL widgets WIDGETS TIMEOUT 900 SOURCES walk_test.cpp connection_states.cpp dialogs.cpp maintenance_states.cpp stage.cpp ../lab/fake_lab.cpp
-    finder_states.cpp LIBS app_desktop test_layout)
+    clicks.cpp finder_states.cpp LIBS app_desktop test_layout)
 foreach(language de zh_CN)
   add_test(NAME ui_walk_test_${language} COMMAND ui_walk_test everywhere theLab)
   set_tests_properties(ui_walk_test_${language} PROPERTIES LABELS long-walks TIMEOUT 900

@@ -13,6 +13,7 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRadioButton>
@@ -146,6 +147,19 @@ QString textFault(const QWidget* widget, const QStringList& data) {
     return {};
 }
 
+/// The application sees these events, but no widget does.
+void useMouse() {
+    QObject nobody;
+    QMouseEvent press(QEvent::MouseButtonPress, {}, QPointF(), Qt::LeftButton, Qt::LeftButton, {});
+    QCoreApplication::sendEvent(&nobody, &press);
+}
+
+void useKeyboard() {
+    QObject nobody;
+    QKeyEvent press(QEvent::KeyPress, Qt::Key_Tab, {});
+    QCoreApplication::sendEvent(&nobody, &press);
+}
+
 } // namespace
 
 QStringList layoutFaults(QWidget* root, const QStringList& data) {
@@ -203,15 +217,22 @@ QStringList focusFaults(QWidget* root) {
         if (auto* focused = QApplication::focusWidget())
             focused->clearFocus();
         const QRect around = one.whole.adjusted(-3, -3, 3, 3) & root->rect();
+        // A field shows where typing goes after a click too, so it is compared with its look without the focus.
+        const bool takesText = widget->testAttribute(Qt::WA_InputMethodEnabled);
+        useMouse();
+        if (!takesText)
+            widget->setFocus(Qt::TabFocusReason);
         const QImage before = root->grab(around).toImage();
+        useKeyboard();
         widget->setFocus(Qt::TabFocusReason);
         if (!widget->hasFocus() && !widget->isAncestorOf(QApplication::focusWidget())) {
             faults.append(nameOf(widget) + QStringLiteral(" does not take the focus"));
             continue;
         }
         if (root->grab(around).toImage() == before)
-            faults.append(nameOf(widget) + QStringLiteral(" does not show that it has the focus"));
+            faults.append(nameOf(widget) + QStringLiteral(" shows no focus ring, or shows it before a key is used"));
     }
+    useMouse();
     return faults;
 }
 

@@ -10,7 +10,7 @@ namespace tests {
 /// Sentences, each beginning with the class and the text of the widget. `data` are names of the cluster's that may be cut for want of room.
 QStringList layoutFaults(QWidget* root, const QStringList& data);
 QStringList nameFaults(QWidget* root);
-/// Gives every control under `root` that Tab reaches the keyboard, and looks whether it can be seen.
+/// Gives the focus to every control under `root` that Tab reaches. Its ring must appear with a key, and not before.
 QStringList focusFaults(QWidget* root);
 
 } // namespace tests

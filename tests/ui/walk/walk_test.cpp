@@ -5,9 +5,11 @@
 #include "models/maintenance/throttle_notes.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/lab/fake_lab.h"
+#include "tests/ui/walk/clicks.h"
 #include "tests/ui/walk/dialogs.h"
 #include "tests/ui/walk/faults.h"
 #include "tests/ui/walk/long_english.h"
+#include "tests/ui/walk/page_rules.h"
 #include "ui/changes/settings_editor.h"
 #include "ui/compose/compose_fields.h"
 #include "ui/lab/page_specs.h"
@@ -80,7 +82,9 @@ class WalkTest : public QObject {
         QWidget* root = part != nullptr ? part : &stage.main();
         const QString where = m_how + u' ' + what;
         ++m_views;
-        QStringList faults = layoutFaults(root, stage.data()) + nameFaults(root);
+        QStringList faults = layoutFaults(root, stage.data()) + nameFaults(root) + cutTextFaults(root);
+        if (part == nullptr)
+            faults += headerFaults(stage.main());
         if (m_checksFocus)
             faults += focusFaults(root);
         for (const auto& fault : faults)
@@ -312,6 +316,29 @@ private slots:
 
         stage.go(u"overview"_s);
         QCOMPARE(ui::shell::commandsOfOtherPages(stage.main(), pages).size(), declared.size());
+    }
+
+    void oneClickOpensARow() {
+        Stage stage(State::Full);
+        stage.resize({1440, 900});
+        QStringList faults;
+        for (const auto& place : placesIn(State::Full))
+            for (const auto& fault : rowFaults(stage, [&] { stage.go(place.kind, place.name, place.view); }))
+                faults.append(place.kind + u": "_s + fault);
+        QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+    }
+
+    void aTopicHasTheSameCommandsOnEachSubTab() {
+        Stage stage(State::Full);
+        ui::shell::PageRegistry pages;
+        app::desktop::registerPages(pages, stage.services());
+        for (const QSize size : {QSize(1440, 900), QSize(1024, 700)}) {
+            stage.resize(size);
+            const QStringList faults = topicCommandFaults(stage, pages, u"orders"_s);
+            QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
+        }
+        stage.go(u"messages"_s, u"orders"_s);
+        QVERIFY(stage.actions().find(u"messages.delete"_s)->shortcut().isEmpty());
     }
 
     void aNoticeGoesWhenItIsNoLongerTrue() {

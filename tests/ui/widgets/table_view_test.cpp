@@ -109,6 +109,17 @@ private slots:
         QCOMPARE(m_view->columnWidth(0) + m_view->columnWidth(1) + m_view->columnWidth(2), m_view->viewport()->width());
     }
 
+    void aTextThatGrowsTakesTheRoomOfShortOnes() {
+        const QString name = QStringLiteral("The tax service did not answer within 2000 ms");
+        m_view->setInitialWidths({{QStringLiteral("name"), 120}, {QStringLiteral("count"), 400}},
+                                 QStringLiteral("count"));
+        m_view->resize(520, 300);
+        m_model->setRows({{QStringLiteral("apple"), 1}, {QStringLiteral("pear"), 2}, {name, 3}});
+        const QFontMetrics metrics(ui::theme::of(m_view.get()).font(ui::theme::Face::Medium));
+        QTRY_VERIFY(m_view->columnWidth(0) >= metrics.horizontalAdvance(name) + 20);
+        QCOMPARE(m_view->horizontalHeader()->length(), m_view->viewport()->width());
+    }
+
     void filtersByEveryWordOfShownColumns() {
         m_view->setFilterText(QStringLiteral("APP 12"));
         QCOMPARE(m_view->shownCount(), 1);
