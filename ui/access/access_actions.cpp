@@ -301,8 +301,6 @@ void AccessPage::refreshStates() {
     } else {
         m_ruleStack->showContent();
     }
-    if (!m_ruleStack->showsContent())
-        m_consequence->hide();
     m_search->setVisible(m_ruleStack->showsContent());
     m_aboutButton->setVisible(m_ruleStack->showsContent());
     m_stale->setText(staleNote(*m_access, Part::Rules, *m_session));

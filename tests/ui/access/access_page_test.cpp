@@ -188,21 +188,21 @@ private slots:
                  qPrintable(pills.join(u'|')));
     }
 
-    void whatWouldHappenIsForetold() {
+    void onlyThePlanSaysWhatADeletionWouldDo() {
         Rig rig;
         rig.cluster->rules = {topicRule(u"User:a"_s, AclOperation::Read, u"*"_s), topicRule(u"User:a"_s, AclOperation::Read, u"orders"_s)};
         QVERIFY(rig.show());
         auto* table = rig.table(u"ACLs"_s);
         QVERIFY(table->selectKey(models::access::keyOf(rig.cluster->rules[0])));
         const auto said = [&rig](const QString& text) {
-            for (auto* label : rig.page->findChildren<ui::widgets::PlainLabel*>())
+            for (auto* label : rig.window.findChildren<ui::widgets::PlainLabel*>())
                 if (label->isVisible() && label->text().contains(text))
                     return true;
             return false;
         };
+        QVERIFY(!said(u"loses"_s));
+        QVERIFY(trigger(rig.context, "access.delete"));
         QTRY_VERIFY(said(u"User:a loses Read on Topic payments."_s));
-        QVERIFY(table->selectKey(models::access::keyOf(rig.cluster->rules[1])));
-        QTRY_VERIFY(said(u"would not change anyone's access"_s));
     }
 
     void aRuleIsAddedChangedAndDeletedByTheForms() {
