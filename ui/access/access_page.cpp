@@ -1,5 +1,6 @@
 #include "ui/access/access_page.h"
 
+#include "models/access/sentences.h"
 #include "models/changes/change_service.h"
 #include "models/session/cluster_session.h"
 #include "ui/access/question_panel.h"

@@ -27,9 +27,10 @@ using models::activity::PastRequest;
 namespace {
 
 constexpr QStringView kFirstPeriod = u"1d";
-/// The minimum page widths for showing the period as a row of choices, the panel next to the chart, and the figures
-/// next to the headline.
+/// The minimum page widths for showing the period as a row of choices, the period in the header at all, the panel next
+/// to the chart, and the figures next to the headline.
 constexpr int kWidthForPeriodRow = 1120; ///< Besides the title.
+constexpr int kWidthForPeriodInHeader = 1040;
 constexpr int kWidthForSidePanel = 900;
 constexpr int kWidthForSideFigures = 760;
 constexpr int kTitleWidthMax = 280; ///< The header cuts a longer one.
@@ -42,7 +43,6 @@ ActivityPage::ActivityPage(shell::PageContext& context, models::session::Cluster
     , m_axis(new charts::TimeAxis(this))
     , m_period(new charts::PeriodChoice(m_axis, this))
     , m_past(new PastRequest(session, this)) {
-    m_period->hide(); // The header shows it.
     m_period->setPeriod(kFirstPeriod.toString());
     makeActions();
     makeCards();
@@ -90,7 +90,15 @@ void ActivityPage::makeCards() {
     m_headline = new HeadlineCard(content);
     m_card = new ActivityCard({m_openMessages, m_sendAgain, m_clear}, m_showKeys, content);
     m_readers = new ReadersCard(cluster(), content);
+    m_periodInHeader = new QWidget(this);
+    m_periodInHeader->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    m_periodInHeader->hide(); // The header shows it.
+    (new QHBoxLayout(m_periodInHeader))->addWidget(m_period);
+    m_periodInPage = new QWidget(content);
+    m_periodInPage->hide();
+    (new QHBoxLayout(m_periodInPage))->addStretch(1);
     auto* cards = widgets::pageLayout(content);
+    cards->addWidget(m_periodInPage);
     cards->addWidget(m_missing, 100);
     cards->addWidget(m_headline);
     cards->addWidget(m_card);
@@ -134,7 +142,14 @@ void ActivityPage::resizeEvent(QResizeEvent* event) {
 
 void ActivityPage::fitPeriodChoice() {
     const int titleWidth = theme::textWidth(theme::of(this).font(theme::Face::Title), place().name);
-    m_period->setCompact(width() - std::min(titleWidth, kTitleWidthMax) < theme::scaled(this, kWidthForPeriodRow));
+    const bool isInPage = width() < theme::scaled(this, kWidthForPeriodInHeader);
+    const bool fitsAsRow = width() - std::min(titleWidth, kTitleWidthMax) >= theme::scaled(this, kWidthForPeriodRow);
+    m_period->setCompact(!isInPage && !fitsAsRow);
+    if (QWidget* holder = isInPage ? m_periodInPage : m_periodInHeader; m_period->parentWidget() != holder)
+        holder->layout()->addWidget(m_period);
+    m_period->show();
+    m_periodInPage->setVisible(isInPage);
+    m_periodInHeader->layout()->activate();
 }
 
 void ActivityPage::switchTopic() {
@@ -267,7 +282,7 @@ shell::PageHeader ActivityPage::header() const {
         header.pills.append(
             {tr("groups may be missing"), theme::Tone::Info, models::explanation(groups->completeness)});
     header.actions = header.quiet = {m_showTable};
-    header.tools = m_period;
+    header.tools = m_periodInPage->isHidden() ? m_periodInHeader : nullptr;
     return header;
 }
 

@@ -59,6 +59,8 @@ private:
 
     charts::TimeAxis* m_axis;
     charts::PeriodChoice* m_period;
+    QWidget* m_periodInHeader = nullptr; ///< These two hold the period in turn.
+    QWidget* m_periodInPage = nullptr;
     models::activity::PastRequest* m_past;
     std::shared_ptr<const TopicActivity> m_activity; ///< It is null, or has steps.
     QString m_shownPeriod;

@@ -70,7 +70,7 @@ private slots:
         m_session.reset();
     }
 
-    void aClickOnItsNameOpensATopic() {
+    void aClickOnItsRowOpensATopic() {
         session::TopicsSnapshot topics;
         topics.topics.emplace_back().name = u"orders"_s;
         SessionFiller::setState(*m_session, session::SessionState::Connected);
@@ -81,10 +81,10 @@ private slots:
             QTest::mouseClick(list()->viewport(), Qt::LeftButton, keys,
                               list()->visualRect(list()->model()->index(0, column)).center());
         };
-        click(models::topics::TopicTableModel::StateColumn, {});
+        click(models::topics::TopicTableModel::StateColumn, Qt::ControlModifier);
         click(models::topics::TopicTableModel::NameColumn, Qt::ShiftModifier);
         QVERIFY(m_context->went.isEmpty());
-        click(models::topics::TopicTableModel::NameColumn, {});
+        click(models::topics::TopicTableModel::StateColumn, {});
         QCOMPARE(m_context->went.toText(), u"samsa:payments/messages/orders"_s);
     }
 
@@ -270,6 +270,7 @@ private slots:
         click(0, Qt::ControlModifier);
         click(0, Qt::ControlModifier);
         QCOMPARE(table->selectedKeys(), QStringList{u"old"_s});
+        m_context->went = {};
         m_context->registry.find(u"topics.messages"_s)->trigger();
         QCOMPARE(m_context->went.name, u"old"_s);
     }
