@@ -273,7 +273,7 @@ private slots:
         QTRY_VERIFY2(said().startsWith(QStringLiteral("broker 1 leads 14")), qPrintable(said()));
         SessionFiller::setState(session, SessionState::Stale,
                                 {models::ErrorCode::Unreachable, {}, QStringLiteral("Connection refused"), 0});
-        QTRY_VERIFY2(said().startsWith(QStringLiteral("broker 1 not known")), qPrintable(said()));
+        QTRY_VERIFY2(said().startsWith(QStringLiteral("broker 1 unknown")), qPrintable(said()));
         QCOMPARE(QAccessible::queryAccessibleInterface(page.findChild<LeadershipStrip*>())->role(), QAccessible::Chart);
     }
 

@@ -184,11 +184,11 @@ private slots:
         m_brokers.brokers[0].state = m_brokers.brokers[1].state = BrokerState::NotResponding;
         addRecord(Record::Kind::BrokerDown, u"1"_s);
         addRecord(Record::Kind::BrokerDown, u"2"_s).startMs = 6000;
-        QCOMPARE(sentences(), {u"Brokers 1, 2 do not respond."_s});
+        QCOMPARE(sentences(), {u"Brokers 1, 2 are not responding."_s});
         QCOMPARE(assess().problems[0].sinceMs, 4000);
         QCOMPARE(assess().problems[0].records, (QList<qint64>{1, 2}));
         m_evidence.records[0].mutedUntilMs = kNow + 1;
-        QCOMPARE(sentences(), {u"Broker 2 does not respond."_s});
+        QCOMPARE(sentences(), {u"Broker 2 is not responding."_s});
         QCOMPARE(assess().problems[0].sinceMs, 6000);
         QVERIFY(!assess().isHealthMuted);
 
@@ -218,7 +218,7 @@ private slots:
         QCOMPARE(sentences(),
                  QStringList(
                      {u"The cluster has no quorum and cannot elect leaders, because 2 of its 3 voters do not answer."_s,
-                      u"Brokers 1, 2 do not respond."_s}));
+                      u"Brokers 1, 2 are not responding."_s}));
         QVERIFY(assess().unchecked.contains(u"partitions"));
 
         makeLocal({NodeState::Killed, NodeState::Killed, NodeState::Running});
@@ -279,7 +279,7 @@ private slots:
             {.cluster = u"other"_s, .name = u"old"_s, .state = State::Failed, .staleSinceMs = 1}};
         m_evidence.backups = {{{.place = u"/a"_s, .topics = {u"*"_s}, .hasFailed = true},
                                {.place = u"/b"_s, .topics = {u"*"_s}, .savedMs = 1}}};
-        QCOMPARE(sentences(), QStringList({u"The connector archive runs only 1 of its 2 tasks."_s,
+        QCOMPARE(sentences(), QStringList({u"The connector archive is running only 1 of its 2 tasks."_s,
                                            u"The last backup to /a failed."_s}));
         QCOMPARE(assess().problems[0].place.toText(), u"samsa:shop/connectors/archive?connect=main"_s);
         m_evidence.connectors->clusters = {{{}, models::Error()}};

@@ -1,6 +1,7 @@
 // The sidebar's topics, counts and foot, and what the header adds to the pages of a topic.
 #include "tests/support/test_registry.h"
 #include "tests/ui/shell/shell_rig.h"
+#include "ui/shell/header_bar.h"
 #include "ui/theme/style.h"
 
 #include <QApplication>
@@ -100,8 +101,10 @@ private slots:
 
     void pinnedTopicsComeBeforeRecentOnes() {
         open(u"k"_s);
-        m_rig->button(u"Pin"_s)->click();
-        QVERIFY(m_rig->button(u"Unpin"_s) != nullptr);
+        auto* pin = m_rig->actions->find(u"topic.pin"_s);
+        QVERIFY(m_rig->window->findChild<ui::shell::HeaderBar*>()->moreCommands().contains(pin));
+        pin->trigger();
+        QCOMPARE(pin->text(), u"Unpin"_s);
         for (const QString& topic : u"a b c d e f g missing"_s.split(u' '))
             open(topic);
         QCOMPARE(topics(), u"k c d e f g"_s);

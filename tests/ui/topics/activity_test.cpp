@@ -109,7 +109,7 @@ private slots:
         Shown shown;
         const auto warns = [&shown] {
             return std::ranges::any_of(shown.card.findChildren<QLabel*>(), [](const QLabel* label) {
-                return label->isVisible() && label->text().contains(u"may have fewer");
+                return label->isVisible() && label->text().contains(u"may show fewer");
             });
         };
         QVERIFY(!warns());

@@ -218,7 +218,8 @@ QStringList focusFaults(QWidget* root) {
             focused->clearFocus();
         const QRect around = one.whole.adjusted(-3, -3, 3, 3) & root->rect();
         // A field shows where typing goes after a click too, so it is compared with its look without the focus.
-        const bool takesText = widget->testAttribute(Qt::WA_InputMethodEnabled);
+        const bool takesText =
+            widget->testAttribute(Qt::WA_InputMethodEnabled) || qobject_cast<QPlainTextEdit*>(widget) != nullptr;
         useMouse();
         if (!takesText)
             widget->setFocus(Qt::TabFocusReason);
