@@ -90,7 +90,7 @@ ChartScene TimeChart::cutScene(const Stretch& time, int columns) const {
     scene.unknown = unknownIn(scene);
     if (scene.known.isEmpty() && scene.unknown.isEmpty())
         scene.emptyText = m_past->isLoading()                     ? tr("Loading history…")
-                          : m_isReadingPast && !m_lines.isEmpty() ? tr("Reading the past…")
+                          : m_isReadingPast && !m_lines.isEmpty() ? tr("Loading earlier activity…")
                                                                   : m_emptyText;
     if (m_stacking != Stacking::Lower)
         scene.marks = m_past->marks(time.fromMs, time.toMs);
@@ -132,7 +132,7 @@ UnknownStretch TimeChart::explain(const Stretch& time) const {
     if (m_past->isLoading())
         return {time, tr("Loading…"), tr("Samsa is reading its history.")};
     if (m_isReadingPast)
-        return {time, tr("Reading the past…"), tr("Samsa is reading this time from the cluster.")};
+        return {time, tr("Loading earlier activity…"), tr("Samsa is reading this period from the cluster.")};
     if (!m_past->problem().why.isEmpty())
         return {time, tr("History unreadable"), tr("Samsa could not read its history.")};
     return {time, tr("Not watched"), tr("Samsa was not watching this, and has no values for it.")};

@@ -27,11 +27,11 @@ QString stateText(PastRequest::State state, const models::past::Budget& budget, 
     case PastRequest::State::Waiting:
         return {};
     case PastRequest::State::Reading:
-        return Text::tr("Reading the past from the cluster…");
+        return Text::tr("Loading earlier activity from the cluster…");
     case PastRequest::State::Cancelled:
-        return Text::tr("Reading the past was cancelled.");
+        return Text::tr("Loading earlier activity was cancelled.");
     case PastRequest::State::Failed:
-        return Text::tr("Samsa could not read the past, and will try again. %1").arg(shell::whatFailed(error));
+        return Text::tr("Samsa could not load earlier activity, and will try again. %1").arg(shell::whatFailed(error));
     case PastRequest::State::Done:
         break;
     }
@@ -39,7 +39,8 @@ QString stateText(PastRequest::State state, const models::past::Budget& budget, 
         return Text::tr("Samsa stopped reading at its limit of %1.").arg(costText(budget.limit));
     if (budget.hasLeftTieredStorage)
         return Text::tr("A part of this period is only in tiered storage.");
-    return budget.spent.requests > 0 ? Text::tr("Reading the past took %1.").arg(costText(budget.spent)) : QString();
+    return budget.spent.requests > 0 ? Text::tr("Loading earlier activity took %1.").arg(costText(budget.spent))
+                                     : QString();
 }
 
 } // namespace

@@ -139,8 +139,10 @@ QList<shell::Pill> ExperimentsPage::statePills() const {
         const int leaderless = topics != nullptr ? topics->offline + topics->leaderSilent : 0;
         const QString count = tr("%n fault(s)", nullptr, faults);
         if (leaderless > 0)
-            pills.append(
-                {tr("%1, %Ln partition(s) without a leader", nullptr, leaderless).arg(count), theme::Tone::Bad});
+            pills.append({tr("%1, %Ln partition(s) without a leader", nullptr, leaderless).arg(count),
+                          theme::Tone::Bad,
+                          {},
+                          {location().cluster, u"topics"_s, {}, {{u"only"_s, u"faulty"_s}}}});
         else
             pills.append(
                 {isCertain && hasRoom ? tr("%1, every partition has a leader").arg(count) : count, theme::Tone::Warn});

@@ -117,9 +117,10 @@ GalleryPage::GalleryPage(PageContext& context, QWidget* parent) : Page(context, 
 PageHeader GalleryPage::header() const {
     PageHeader header;
     header.title = tr("Gallery");
-    header.pills = {{tr("1 broker down, no message lost"), Tone::Bad}, {tr("14 partitions have 2 of 3 replicas"), Tone::Warn}};
+    header.pills = {{tr("1 broker down, no message lost"), Tone::Bad, {}, location()},
+                    {tr("14 partitions have 2 of 3 replicas"), Tone::Warn}};
     header.actions = {m_quiet, m_normal, m_danger, m_refused, m_primary};
-    header.quiet = {m_quiet};
+    header.quiet = {m_quiet, m_danger, m_refused};
     header.primary = m_primary;
     return header;
 }

@@ -355,7 +355,10 @@ void HeaderBar::fit() {
                 kHeaderSpacing;
     const int pill = m_pillCount > 0 ? m_pills.first()->sizeHint().width() + kHeaderSpacing : 0;
     const int spareOfTitle = std::max(0, titleWidth - kShortestTitle);
-    const int roomForButtons = room - (m_hasUrgentPill ? pill : 0);
+    // A warning displaces commands, but only if it then fits.
+    const bool reservesPill =
+        m_hasUrgentPill && m_moreButton->sizeHint().width() + kHeaderSpacing + pill <= room + spareOfTitle;
+    const int roomForButtons = room - (reservesPill ? pill : 0);
     fitButtons(roomForButtons, spareOfTitle);
     // Then the title gets shorter, and at last the sub-tabs go into the menu, from the end.
     const int cut = std::clamp(widthOfButtons() - roomForButtons, 0, spareOfTitle);

@@ -32,9 +32,14 @@ protected:
 
 private:
     void setInUse(bool isInUse) {
-        // A widget's parent may paint its ring, so the whole window is repainted.
-        if (std::exchange(m_isInUse, isInUse) != isInUse && QApplication::focusWidget() != nullptr)
-            QApplication::focusWidget()->window()->update();
+        QWidget* focus = QApplication::focusWidget();
+        if (std::exchange(m_isInUse, isInUse) == isInUse || focus == nullptr)
+            return;
+        // The ring may be painted by the widget, by its viewport or by one of its parents.
+        for (auto* child : focus->findChildren<QWidget*>())
+            child->update();
+        for (QWidget* widget = focus; widget != nullptr; widget = widget->parentWidget())
+            widget->update();
     }
     bool m_isInUse = false;
 };

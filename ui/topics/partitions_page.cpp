@@ -196,8 +196,16 @@ shell::PageHeader PartitionsPage::header() const {
     if (shown == nullptr)
         return header;
     const auto status = models::topics::statusOf(*shown);
-    header.pills.append({status.text, shell::toneOf(status.level),
-                         shown->error ? shell::whatFailed(*shown->error) : status.explanation});
+    const auto worst = std::ranges::min_element(shown->partitions, {}, [](const auto& each) {
+        return std::pair(each.leader >= 0, each.inSync.size() - each.replicas.size());
+    });
+    const theme::Tone tone = shell::toneOf(status.level);
+    shell::Location counted;
+    if (worst != shown->partitions.end() && (tone == theme::Tone::Bad || tone == theme::Tone::Warn))
+        counted = {
+            place().cluster, place().kind, shown->name, {{u"selected"_s, u"%1-%2"_s.arg(shown->name).arg(worst->id)}}};
+    header.pills.append(
+        {status.text, tone, shown->error ? shell::whatFailed(*shown->error) : status.explanation, counted});
     if (shown->internal)
         header.pills.append({tr("internal"), theme::Tone::Info});
     if (isTiered())

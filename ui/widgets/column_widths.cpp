@@ -31,17 +31,19 @@ QList<int> shareWidth(const QList<ColumnDemand>& columns, int room, int shortTex
     QList<int> widths;
     QList<int> shortTexts;
     QList<int> wholeTexts;
+    QList<int> least;
     QList<int> usual;
     for (const ColumnDemand& column : columns) {
         widths.append(std::min(column.least, column.needed));
         shortTexts.append(column.needed <= shortText ? column.needed : 0);
         wholeTexts.append(column.needed);
+        least.append(column.least);
         usual.append(column.usual);
     }
     QList<int> names(columns.size(), 0);
     if (!names.isEmpty())
         names.first() = std::min(columns.first().needed, kNameInShortTexts * shortText);
-    for (const QList<int>& goals : {shortTexts, names, wholeTexts, usual})
+    for (const QList<int>& goals : {shortTexts, names, wholeTexts, least, usual})
         growTowards(widths, goals, room);
     return widths;
 }
