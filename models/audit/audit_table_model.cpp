@@ -32,7 +32,7 @@ QString stateOf(const AuditEntry& entry) {
     return u"off"_s;
 }
 
-QVariant cellOf(const AuditEntry& row, int column, int role) {
+QVariant cellOf(const AuditRow& row, int column, int role) {
     switch (role) {
     case StateRole:
         return stateOf(row);
@@ -50,6 +50,10 @@ QVariant cellOf(const AuditEntry& row, int column, int role) {
     switch (column) {
     case AuditTableModel::TimeColumn:
         return format::dateTime(row.startedMs).section(u'.', 0, 0);
+    case AuditTableModel::SentenceColumn:
+        return row.sentence;
+    case AuditTableModel::UndoColumn:
+        return undoRefusal(row).isEmpty() ? AuditTableModel::tr("available") : AuditTableModel::tr("unavailable");
     case AuditTableModel::ClusterColumn:
         return row.clusterName;
     case AuditTableModel::ActionColumn:
@@ -81,19 +85,38 @@ QVariant cellOf(const AuditEntry& row, int column, int role) {
     }
 }
 
+/// Adds the candidates whose shown texts have all words of the query. The result is newest first.
+QList<AuditRow> withMatchingRows(QList<AuditRow> rows, const QList<AuditRow>& candidates, const AuditQuery& query) {
+    const QStringList words = query.words.split(u' ', Qt::SkipEmptyParts);
+    for (const auto& row : candidates) {
+        const QString shown = QStringList{row.sentence, row.actor, row.clusterName, outcomeText(row)}.join(u' ');
+        if (std::ranges::all_of(words,
+                                [&shown](const QString& word) { return shown.contains(word, Qt::CaseInsensitive); }))
+            rows.append(row);
+    }
+    std::ranges::sort(rows, std::greater(), &AuditRow::id);
+    rows.erase(std::ranges::unique(rows, {}, &AuditRow::id).begin(), rows.end());
+    return rows.mid(0, query.count);
+}
+
 } // namespace
 
 AuditTableModel::AuditTableModel(AuditLog* log, const operations::Registry* registry, QObject* parent)
     : SnapshotTableModel({{u"time"_s, tr("Time")},
-                          {u"cluster"_s, tr("Cluster")},
-                          {u"action"_s, tr("Action")},
-                          {u"target"_s, tr("Target")},
-                          {u"outcome"_s, tr("Outcome")},
                           {u"actor"_s, tr("User")},
+                          {u"change"_s, tr("Change")},
+                          {u"outcome"_s, tr("Outcome")},
+                          {.id = u"undo"_s,
+                           .title = tr("Undo"),
+                           .toolTip = tr("An undo is refused if the same thing has been changed again")},
+                          {u"cluster"_s, tr("Cluster")},
+                          {.id = u"action"_s, .title = tr("Action"), .shownAtFirst = false},
+                          {.id = u"target"_s, .title = tr("Target"), .shownAtFirst = false},
                           {.id = u"principal"_s,
                            .title = tr("Principal"),
-                           .toolTip = tr("The identity with which Samsa logged in to Kafka, if it is known")},
-                          {u"detail"_s, tr("Details")},
+                           .toolTip = tr("The identity with which Samsa logged in to Kafka, if it is known"),
+                           .shownAtFirst = false},
+                          {.id = u"detail"_s, .title = tr("Details"), .shownAtFirst = false},
                           {.id = u"before"_s, .title = tr("Before"), .shownAtFirst = false},
                           {.id = u"after"_s, .title = tr("After"), .shownAtFirst = false},
                           {.id = u"command"_s, .title = tr("Kafka command"), .shownAtFirst = false},
@@ -124,21 +147,39 @@ void AuditTableModel::setQuery(const AuditQuery& query) {
 void AuditTableModel::refresh() {
     if (m_log == nullptr)
         return;
-    const auto request = ++m_request;
-    task::then(m_log->find(m_query), this, [this, request](const Result<QList<AuditEntry>>& entries) {
+    ++m_request;
+    read(m_query, [this](const QList<AuditRow>& stored) {
+        if (m_query.words.isEmpty() || !m_wording)
+            return showRows(stored);
+        // The log does not store the sentences, so the newest entries are searched for them here.
+        AuditQuery all = m_query;
+        all.words.clear();
+        read(all,
+             [this, stored](const QList<AuditRow>& newest) { showRows(withMatchingRows(stored, newest, m_query)); });
+    });
+}
+
+void AuditTableModel::read(const AuditQuery& query, const Found& found) {
+    task::then(m_log->find(query), this, [this, found, request = m_request](const Result<QList<AuditEntry>>& entries) {
         if (request != m_request)
             return;
         if (!entries) {
             emit failed(entries.error());
             return;
         }
-        m_answered = true;
-        auto rows = *entries;
-        for (auto& row : rows)
-            row.kindTitle = kindText(m_registry, row.kind);
-        setRows(rows);
-        emit answered();
+        QList<AuditRow> rows;
+        for (AuditEntry entry : *entries) {
+            entry.kindTitle = kindText(m_registry, entry.kind);
+            rows.append({entry, m_wording ? m_wording(entry) : entry.kindTitle});
+        }
+        found(rows);
     });
+}
+
+void AuditTableModel::showRows(const QList<AuditRow>& rows) {
+    m_answered = true;
+    setRows(rows);
+    emit answered();
 }
 
 const AuditEntry* AuditTableModel::find(const QString& key) const {
@@ -146,7 +187,7 @@ const AuditEntry* AuditTableModel::find(const QString& key) const {
     return row < 0 ? nullptr : &rowAt(row);
 }
 
-QString AuditTableModel::keyOf(const AuditEntry& row) const {
+QString AuditTableModel::keyOf(const AuditRow& row) const {
     return QString::number(row.id);
 }
 

@@ -10,17 +10,24 @@ class Registry;
 
 namespace models::audit {
 
+struct AuditRow : AuditEntry {
+    QString sentence; ///< "Deleted topic orders"
+    bool operator==(const AuditRow&) const = default;
+};
+
 /// StateRole: "ok", "error", "warning" (unknown or refused), "off" (under way, or undone).
-class AuditTableModel : public SnapshotTableModel<AuditEntry> {
+class AuditTableModel : public SnapshotTableModel<AuditRow> {
     Q_OBJECT
 public:
     enum ColumnIndex {
         TimeColumn,
+        ActorColumn,
+        SentenceColumn,
+        OutcomeColumn,
+        UndoColumn,
         ClusterColumn,
         ActionColumn,
         TargetColumn,
-        OutcomeColumn,
-        ActorColumn,
         PrincipalColumn,
         DetailColumn,
         BeforeColumn,
@@ -32,10 +39,13 @@ public:
     };
     /// `registry` has the titles of the kinds. Without it, their stored names are shown.
     explicit AuditTableModel(AuditLog* log, const operations::Registry* registry = nullptr, QObject* parent = nullptr);
+    /// Words the entries that are read from now on. The words of a query are also looked for in these sentences.
+    void setWording(std::function<QString(const AuditEntry&)> wording) { m_wording = std::move(wording); }
     void setCluster(const QString& clusterKey); ///< empty = all
     void setQuery(const AuditQuery& query);
     [[nodiscard]] const AuditQuery& query() const { return m_query; }
     void refresh();
+    [[nodiscard]] QList<AuditEntry> entries() const { return {rows().cbegin(), rows().cend()}; }
     /// The entry of a row's key; null = it is not shown.
     [[nodiscard]] const AuditEntry* find(const QString& key) const;
     /// An answer has come since the query was set.
@@ -46,11 +56,17 @@ signals:
     void failed(const models::Error& problem); ///< the log cannot be read
 
 protected:
-    QString keyOf(const AuditEntry& row) const override;
+    QString keyOf(const AuditRow& row) const override;
 
 private:
+    using Found = std::function<void(const QList<AuditRow>&)>;
+    /// Drops the answer if there has been a newer request by then.
+    void read(const AuditQuery& query, const Found& found);
+    void showRows(const QList<AuditRow>& rows);
+
     AuditLog* m_log;
     const operations::Registry* m_registry;
+    std::function<QString(const AuditEntry&)> m_wording;
     AuditQuery m_query{.count = 1000};
     quint64 m_request = 0;
     bool m_answered = false;

@@ -8,12 +8,14 @@
 #include "models/changes/change_service.h"
 #include "models/changes/undo_record.h"
 #include "ui/audit/entry_view.h"
+#include "ui/audit/wording.h"
 #include "ui/changes/change_flow.h"
+#include "ui/changes/inspector_split.h"
+#include "ui/changes/summary_card.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/column_menu.h"
 #include "ui/widgets/fields.h"
-#include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
@@ -23,7 +25,6 @@
 #include <QMenu>
 #include <QSaveFile>
 #include <QScrollArea>
-#include <QSplitter>
 #include <QTimer>
 
 namespace ui::audit {
@@ -35,11 +36,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qint64 kHourMs = 3'600'000;
+constexpr int kSummaryEveryMs = 5000;
 const auto kHere = u"audit"_s;
-
-theme::Tone toneOf(const QString& state) {
-    return state == u"error" ? theme::Tone::Bad : state == u"warning" ? theme::Tone::Warn : theme::Tone::Neutral;
-}
+const auto kColumnsKey = u"table"_s;
 
 QString commandOf(const AuditEntry& entry) {
     return entry.samsaCommand.isEmpty() ? entry.command : entry.samsaCommand;
@@ -56,8 +55,56 @@ QString problemOfWriting(const QString& path, const QByteArray& bytes) {
 AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* parent)
     : Page(context, parent)
     , m_tools(std::move(tools))
-    , m_model(new AuditTableModel(m_tools.log, m_tools.registry, this)) {
+    , m_model(new AuditTableModel(m_tools.log, m_tools.registry, this))
+    , m_summary(new changes::SummaryCard(tr("Summary"), this)) {
+    m_model->setWording(Wording::sentenceOf);
+    m_summary->hide();
     auto* page = widgets::pageLayout(this);
+    page->addWidget(m_summary);
+    page->addLayout(makeFilters());
+    auto* split = new changes::InspectorSplit(this);
+    makeList(split);
+    makeInspector(split);
+    page->addWidget(split, 1);
+
+    makeActions();
+    connect(m_model, &AuditTableModel::answered, this, [this] {
+        // What was looked at stays while others come; another question begins at its newest change.
+        const QString entry = std::exchange(m_entryOfPlace, {});
+        const bool wasAsked = std::exchange(m_asked, false);
+        if (m_model->find(entry) != nullptr)
+            m_table->selectKey(entry);
+        else if ((wasAsked || m_table->currentKey().isEmpty()) && m_model->rowCount() > 0)
+            m_table->selectRow(0);
+        refresh();
+    });
+    connect(m_model, &AuditTableModel::rowsUpdated, this, [this] { showSummary(); });
+    connect(m_model, &AuditTableModel::failed, this, [this](const models::Error& error) {
+        m_summary->hide();
+        m_stack->state()->showFailed(tr("The history cannot be read"), shell::whatFailed(error), shell::nextStep(error),
+                                     m_again);
+        m_stack->showState();
+    });
+    if (m_tools.log)
+        connect(m_tools.log, &models::audit::AuditLog::changed, this, [this] { fillChoices(); });
+    m_poll = new QTimer(this);
+    m_poll->setInterval(1000);
+    if (m_tools.log)
+        connect(m_poll, &QTimer::timeout, this, [this] { m_tools.log->checkForChanges(); });
+    auto* aging = new QTimer(this); // The summary says how long ago the latest entry was made.
+    connect(aging, &QTimer::timeout, m_summary, [this] {
+        if (m_summary->isVisible())
+            showSummary();
+    });
+    aging->start(kSummaryEveryMs);
+    m_listState.attach(this, m_table);
+    context.onTick(this, [this] { // clusters connect and are locked elsewhere
+        if (const auto* entry = chosen())
+            m_undo->setRefusal(undoProblem(*entry));
+    });
+}
+
+QLayout* AuditPage::makeFilters() {
     auto* filters = new QHBoxLayout;
     filters->setSpacing(theme::kGap);
     const auto choice = [&](const QString& name) {
@@ -76,38 +123,35 @@ AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* par
           std::pair(tr("Last 7 days"), 7 * 24), std::pair(tr("Last 30 days"), 30 * 24)})
         m_time->addItem(text, hours);
     filters->addStretch(1);
-    page->addLayout(filters);
     m_search = new widgets::SearchField(tr("Filter changes"), this);
-    m_search->hide(); // the header line shows it
+    m_search->hide(); // The header shows it.
     connect(m_search, &widgets::SearchField::searched, this, [this] { search(); });
+    return filters;
+}
 
-    auto* split = new QSplitter(Qt::Vertical, this);
-    split->setChildrenCollapsible(false);
-    split->setHandleWidth(theme::kCardGap);
-    auto* list = new widgets::Card(split);
+void AuditPage::makeList(QWidget* parent) {
+    auto* list = new widgets::Card(parent);
     m_table = new widgets::TableView(list);
     m_table->setSource(m_model);
     m_table->setAccessibleName(tr("Changes"));
     m_table->sortByColumn(AuditTableModel::TimeColumn, Qt::DescendingOrder);
-    m_table->setInitialWidths({{u"time"_s, 170},
-                               {u"cluster"_s, 130},
+    m_table->setInitialWidths({{u"time"_s, 156},
+                               {u"actor"_s, 64},
+                               {u"outcome"_s, 90},
+                               {u"undo"_s, 96},
+                               {u"cluster"_s, 70},
                                {u"action"_s, 150},
                                {u"target"_s, 200},
-                               {u"outcome"_s, 150},
-                               {u"actor"_s, 100},
                                {u"principal"_s, 110}},
-                              u"detail"_s);
-    m_table->setNarrow(
-        {{u"time"_s, 170}, {u"cluster"_s, 100}, {u"action"_s, 120}, {u"target"_s, 130}, {u"outcome"_s, 150}},
-        {u"detail"_s, u"principal"_s, u"cluster"_s, u"actor"_s});
+                              u"change"_s);
+    m_table->setNarrow({{u"time"_s, 156}, {u"actor"_s, 64}, {u"change"_s, 300}, {u"cluster"_s, 70}},
+                       {u"detail"_s, u"principal"_s, u"cluster"_s, u"undo"_s, u"actor"_s});
     m_table->setCellStyle([](const QModelIndex& index) {
-        widgets::CellStyle look;
+        widgets::CellStyle look{.face = theme::Face::Text};
         const QString state = index.data(models::StateRole).toString();
         if (index.column() == AuditTableModel::OutcomeColumn && (state == u"error" || state == u"warning"))
-            look.pill = toneOf(state);
-        else if (index.column() == AuditTableModel::TargetColumn)
-            look.face = theme::Face::Medium;
-        else if (index.column() != AuditTableModel::ActionColumn)
+            look.pill = state == u"error" ? theme::Tone::Bad : theme::Tone::Warn;
+        else if (index.column() != AuditTableModel::SentenceColumn)
             look.ink = theme::Ink::Secondary;
         return look;
     });
@@ -118,70 +162,35 @@ AuditPage::AuditPage(shell::PageContext& context, AuditTools tools, QWidget* par
     connect(m_search, &widgets::SearchField::leftDown, m_table, [this] { m_table->setFocus(); });
     connect(m_table, &widgets::TableView::currentKeyChanged, this, [this] { refresh(); });
     connect(m_table, &widgets::TableView::stateChanged, this, [this] {
-        this->context().setState({{}, kHere, {}, {}}, u"columns"_s,
-                                 QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact));
+        context().setState({{}, kHere, {}, {}}, kColumnsKey,
+                           QJsonDocument(m_table->saveState()).toJson(QJsonDocument::Compact));
     });
     m_stack = new widgets::StateStack(m_table, list);
     list->fill(m_stack);
-    split->addWidget(list);
+}
 
-    m_card = new widgets::Card(tr("Change"), {}, split);
-    m_scroll = new QScrollArea(m_card);
-    m_scroll->setFrameShape(QFrame::NoFrame);
-    m_scroll->setWidgetResizable(true);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFocusPolicy(Qt::NoFocus);
-    m_scroll->viewport()->setAutoFillBackground(false);
-    auto* inside = new QWidget(m_scroll);
-    auto* column = new QVBoxLayout(inside);
-    column->setContentsMargins({});
-    m_entry = new EntryView(inside);
+void AuditPage::makeInspector(QWidget* parent) {
+    m_card = new widgets::Card(parent);
+    m_card->setAccessibleName(tr("Selected change"));
+    m_card->setMinimumHeight(150);
+    auto* scroll = widgets::pageScroll(m_card);
+    scroll->setAccessibleName(tr("Details of the change"));
+    scroll->setFocusPolicy(Qt::TabFocus); // The stored record is at its end, and has no control to reach it by.
+    scroll->viewport()->setAutoFillBackground(false);
+    scroll->widget()->setAutoFillBackground(false);
+    m_entry = new EntryView(scroll->widget());
     connect(
         m_entry, &EntryView::linkChosen, this,
         [this](const QString& link) {
             if (const auto place = shell::Location::fromText(link))
-                this->context().go(*place);
+                context().go(*place);
         },
         Qt::QueuedConnection);
+    auto* column = new QVBoxLayout(scroll->widget());
+    column->setContentsMargins({});
     column->addWidget(m_entry);
     column->addStretch(1);
-    m_scroll->setWidget(inside);
-    inside->setAutoFillBackground(false); // the scroll area turned it on
-    m_card->body()->addWidget(m_scroll, 1);
-    m_card->setMinimumHeight(150);
-    split->addWidget(m_card);
-    split->setStretchFactor(0, 3);
-    split->setStretchFactor(1, 2);
-    split->setSizes({420, 280});
-    page->addWidget(split, 1);
-
-    makeActions();
-    connect(m_model, &AuditTableModel::answered, this, [this] {
-        // What was looked at stays while others come; another question begins at its newest change.
-        const QString entry = std::exchange(m_entryOfPlace, {});
-        const bool wasAsked = std::exchange(m_asked, false);
-        if (m_model->find(entry) != nullptr)
-            m_table->selectKey(entry);
-        else if ((wasAsked || m_table->currentKey().isEmpty()) && m_model->rowCount() > 0)
-            m_table->selectRow(0);
-        refresh();
-    });
-    connect(m_model, &AuditTableModel::failed, this, [this](const models::Error& error) {
-        m_stack->state()->showFailed(tr("The audit log cannot be read"), shell::whatFailed(error),
-                                     shell::nextStep(error), m_again);
-        m_stack->showState();
-    });
-    if (m_tools.log)
-        connect(m_tools.log, &models::audit::AuditLog::changed, this, [this] { fillChoices(); });
-    m_poll = new QTimer(this);
-    m_poll->setInterval(1000);
-    if (m_tools.log)
-        connect(m_poll, &QTimer::timeout, this, [this] { m_tools.log->checkForChanges(); });
-    m_listState.attach(this, m_table);
-    context.onTick(this, [this] { // clusters connect and are locked elsewhere
-        if (const auto* entry = chosen())
-            m_undo->setRefusal(undoProblem(*entry));
-    });
+    m_card->body()->addWidget(scroll, 1);
 }
 
 void AuditPage::makeActions() {
@@ -190,7 +199,7 @@ void AuditPage::makeActions() {
                            .text = tr("Refresh"),
                            .key = QKeySequence(tr("F5")),
                            .context = kHere,
-                           .explanation = tr("Read the audit log again"),
+                           .explanation = tr("Read the history again"),
                            .run = [this] { fillChoices(), m_model->refresh(); }},
                           this);
     m_copy = actions.add({.id = u"audit.copy"_s,
@@ -198,7 +207,7 @@ void AuditPage::makeActions() {
                           .key = QKeySequence(tr("Ctrl+Shift+C")),
                           .context = kHere,
                           .icon = u"copy"_s,
-                          .explanation = tr("The command line that makes the same change"),
+                          .explanation = tr("Copy the command that makes the same change"),
                           .run =
                               [this] {
                                   if (const auto* entry = chosen())
@@ -219,7 +228,7 @@ void AuditPage::makeActions() {
                           .key = QKeySequence(tr("Ctrl+Z")),
                           .context = kHere,
                           .safety = shell::Safety::Changes,
-                          .explanation = tr("Shows what would be restored, if nobody has changed it since"),
+                          .explanation = tr("Show what an undo would restore"),
                           .run = [this] { undo(); }},
                          this);
 }
@@ -229,7 +238,7 @@ void AuditPage::open(const shell::Location& place) {
     const QString entry = question.view.take(u"selected"_s);
     const bool other = m_place.isEmpty() || m_place.cluster != place.cluster || m_place.view != question.view;
     m_place = question;
-    if (const auto state = context().state({{}, kHere, {}, {}}, u"columns"_s).toByteArray(); !state.isEmpty())
+    if (const auto state = context().state({{}, kHere, {}, {}}, kColumnsKey).toByteArray(); !state.isEmpty())
         m_table->restoreState(QJsonDocument::fromJson(state).object());
     if (other) {
         m_search->setText(place.view.value(u"filter"_s));
@@ -338,16 +347,29 @@ QString AuditPage::undoProblem(const AuditEntry& entry) const {
     return {};
 }
 
+bool AuditPage::isFiltered() const {
+    const auto& query = m_model->query();
+    return !query.words.isEmpty() || !query.kind.isEmpty() || query.sinceMs > 0;
+}
+
+void AuditPage::showSummary() {
+    const auto entries = m_model->entries();
+    m_summary->setVisible(!entries.isEmpty());
+    if (entries.isEmpty())
+        return;
+    auto summary = Wording::summaryOf(entries, QDateTime::currentMSecsSinceEpoch());
+    if (entries.size() >= m_model->query().count)
+        summary.sentences.prepend(tr("Only the newest %L1 entries are listed and counted.").arg(entries.size()));
+    else if (isFiltered())
+        summary.sentences.prepend(tr("Only the entries that match the filters are counted."));
+    m_summary->setSummary(summary);
+}
+
 void AuditPage::refresh() {
     const auto* entry = chosen();
     m_card->setVisible(entry != nullptr);
-    if (entry) {
-        m_card->setTitle(models::audit::kindText(m_tools.registry, entry->kind));
-        const QString target = entry->target.left(200);
-        const bool namesCluster = !entry->clusterName.isEmpty() && entry->clusterName != target;
-        m_card->setNote(namesCluster ? tr("%1 on %2", "topic, cluster").arg(target, entry->clusterName) : target);
+    if (entry)
         m_entry->show(*entry);
-    }
     m_undo->setRefusal(entry ? undoProblem(*entry) : tr("Select a change first"));
     m_copy->setRefusal(!entry                        ? tr("Select a change first")
                        : commandOf(*entry).isEmpty() ? tr("This change has no command-line equivalent")
@@ -355,24 +377,22 @@ void AuditPage::refresh() {
     const int rows = m_model->rowCount();
     m_export->setRefusal(rows > 0 ? QString() : tr("There is nothing to export"));
     if (!m_tools.log) {
-        m_stack->state()->showFailed(tr("There is no audit log"),
+        m_stack->state()->showFailed(tr("There is no history"),
                                      tr("Samsa's database cannot be used, so nothing can be recorded or changed."), {});
         m_stack->showState();
     } else if (rows > 0) {
         m_stack->showContent();
     } else if (!m_model->isAnswered()) {
-        m_stack->state()->showLoading(tr("Reading the audit log"));
+        m_stack->state()->showLoading(tr("Reading the history"));
         m_stack->showState();
     } else {
-        const auto& query = m_model->query();
-        const bool filtered = !query.words.isEmpty() || !query.kind.isEmpty() || query.sinceMs > 0;
-        if (filtered)
+        if (isFiltered())
             m_stack->state()->showEmpty(tr("No results"), tr("No change matches these filters."), nullptr, u"search"_s);
         else
             m_stack->state()->showEmpty(
                 tr("No changes yet"),
                 tr("Each change that Samsa makes is listed here, with the values before and after."), nullptr,
-                u"settings"_s);
+                u"history"_s);
         m_stack->showState();
     }
     emit headerChanged();
@@ -401,14 +421,14 @@ void AuditPage::undo() {
 }
 
 void AuditPage::exportFile() {
-    const auto where = widgets::promptForExportFile(this, tr("Export the audit log"), u"audit-log"_s,
+    const auto where = widgets::promptForExportFile(this, tr("Export the history"), u"history"_s,
                                                     {{tr("CSV"), u"csv"_s}, {tr("JSON"), u"json"_s}});
     if (!where)
         return;
     const auto& [path, kind] = *where;
     models::task::run(
         this,
-        [path = path, json = kind == 1, rows = m_model->rows()] {
+        [path = path, json = kind == 1, rows = m_model->entries()] {
             return problemOfWriting(path, json ? models::audit::toJson(rows) : models::audit::toCsv(rows));
         },
         [this, path = path, count = m_model->rowCount()](const QString& problem) {
@@ -416,7 +436,7 @@ void AuditPage::exportFile() {
                 context().notify({tr("Exported %n change(s) to %1", nullptr, count).arg(path), theme::Tone::Good});
             else
                 context().notify(
-                    {tr("The audit log could not be written to %1: %2. Choose another folder.").arg(path, problem),
+                    {tr("The history could not be written to %1: %2. Choose another folder.").arg(path, problem),
                      theme::Tone::Bad});
         });
 }
@@ -428,13 +448,6 @@ shell::PageHeader AuditPage::header() const {
     header.actions = {m_copy, m_export, m_undo};
     header.quiet = {m_copy};
     return header;
-}
-
-QStringList AuditPage::status() const {
-    const int rows = m_model->rowCount();
-    if (rows >= models::audit::AuditQuery::kCountMax)
-        return {tr("the newest %n change(s)", nullptr, rows)};
-    return {tr("%n change(s)", nullptr, rows)};
 }
 
 QWidget* AuditPage::firstFocus() {

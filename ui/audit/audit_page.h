@@ -12,7 +12,6 @@
 #include <QPointer>
 
 class QComboBox;
-class QScrollArea;
 class QTimer;
 
 namespace models::audit {
@@ -26,10 +25,10 @@ class Registry;
 }
 namespace ui::changes {
 class ChangeFlow;
-}
+class SummaryCard;
+} // namespace ui::changes
 namespace ui::widgets {
 class Card;
-class PlainLabel;
 class SearchField;
 class StateStack;
 class TableView;
@@ -57,9 +56,7 @@ public:
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
-    [[nodiscard]] QStringList status() const override;
     [[nodiscard]] shell::Location location() const override { return m_listState.applyTo(m_place); }
-    [[nodiscard]] QString tabTitle() const override { return tr("Audit log"); }
     [[nodiscard]] QWidget* firstFocus() override;
 
 protected:
@@ -67,7 +64,12 @@ protected:
     void hideEvent(QHideEvent* event) override;
 
 private:
+    [[nodiscard]] QLayout* makeFilters();
+    void makeList(QWidget* parent);
+    void makeInspector(QWidget* parent);
     void makeActions();
+    void showSummary();
+    [[nodiscard]] bool isFiltered() const;
     void fillChoices();
     void search(); ///< by what the fields say
     void refresh();
@@ -79,15 +81,15 @@ private:
     AuditTools m_tools;
     models::audit::AuditTableModel* m_model;
     QPointer<changes::ChangeFlow> m_flow; ///< of the cluster whose change was undone last
-    QComboBox* m_cluster;
-    QComboBox* m_kind;
-    QComboBox* m_time;
-    widgets::SearchField* m_search;
-    widgets::TableView* m_table;
-    widgets::StateStack* m_stack;
-    widgets::Card* m_card;
-    QScrollArea* m_scroll;
-    EntryView* m_entry;
+    changes::SummaryCard* m_summary;
+    QComboBox* m_cluster = nullptr;
+    QComboBox* m_kind = nullptr;
+    QComboBox* m_time = nullptr;
+    widgets::SearchField* m_search = nullptr;
+    widgets::TableView* m_table = nullptr;
+    widgets::StateStack* m_stack = nullptr;
+    widgets::Card* m_card = nullptr;
+    EntryView* m_entry = nullptr;
     QTimer* m_poll; ///< Commands write to the log, too.
     shell::Action* m_undo = nullptr;
     shell::Action* m_copy = nullptr;

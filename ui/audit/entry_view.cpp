@@ -1,13 +1,12 @@
 #include "ui/audit/entry_view.h"
 
-#include "models/audit/entry_text.h"
-#include "models/base/format.h"
 #include "models/changes/operator_check.h"
+#include "ui/audit/wording.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/card.h"
 #include "ui/widgets/command_box.h"
 #include "ui/widgets/label.h"
 
-#include <QGridLayout>
 #include <QVBoxLayout>
 
 namespace ui::audit {
@@ -18,46 +17,41 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype kLinesMax = 100; ///< an export has them all
+constexpr qsizetype kLinesMax = 100; ///< An export has them all.
+constexpr qsizetype kSentenceCharactersMax = 300;
 
-QString sentenceOf(const AuditEntry& entry) {
-    const QString when = models::format::dateTime(entry.startedMs);
-    const QString who = entry.actor.isEmpty() ? when : EntryView::tr("%1 by %2", "time, user").arg(when, entry.actor);
-    const QString detail = detailText(entry);
-    switch (entry.outcome) {
-    case Outcome::Done:
-        if (entry.continues)
-            return EntryView::tr("Started %1: %2").arg(who, detail);
-        return detail.isEmpty() ? EntryView::tr("Done %1.").arg(who) : EntryView::tr("Done %1: %2").arg(who, detail);
-    case Outcome::Refused:
-        return EntryView::tr("Attempted %1, but refused: %2").arg(who, detail);
-    case Outcome::Failed:
-        return EntryView::tr("Attempted %1, but failed: %2").arg(who, entry.detail);
-    case Outcome::Unknown:
-        return EntryView::tr("Started %1. It is unknown whether the cluster applied it.").arg(who);
-    case Outcome::Intended:
-        return EntryView::tr("Started %1. Not finished.").arg(who);
-    }
-    return {};
+QString beforeAndAfter(const models::audit::ValueLine& value) {
+    if (value.before.isEmpty())
+        return value.after;
+    return EntryView::tr("%1 \u2192 %2", "before, after")
+        .arg(value.before, value.after.isEmpty() ? EntryView::tr("removed") : value.after);
 }
 
-/// The audit log stores the English name.
-QString frontEndName(const QString& via) {
-    if (via == u"window")
-        return EntryView::tr("window", "where a change was made");
-    return via == u"command line" ? EntryView::tr("command line", "where a change was made") : via;
-}
-
-/// "Entry 12 · made from: window · Kafka principal: alice"
-QString originOf(const AuditEntry& entry) {
-    QStringList parts{EntryView::tr("Entry %1").arg(entry.id)};
-    if (entry.undoes != 0)
-        parts.append(EntryView::tr("undo of entry %1").arg(entry.undoes));
-    if (!entry.via.isEmpty())
-        parts.append(EntryView::tr("made from: %1").arg(frontEndName(entry.via)));
-    if (!entry.principal.isEmpty())
-        parts.append(EntryView::tr("Kafka principal: %1").arg(entry.principal));
-    return parts.join(EntryView::tr(", ", "between the parts of a list"));
+/// The entry's fields in English, as the log stores them. Its commands are shown separately.
+QString storedRecordOf(const AuditEntry& entry) {
+    QStringList lines;
+    const auto add = [&lines](const QString& name, const QString& value) {
+        const QStringList parts = value.split(u'\n', Qt::SkipEmptyParts);
+        for (const auto& part : parts.mid(0, kLinesMax))
+            lines.append(name + u": "_s + part);
+        if (parts.size() > kLinesMax)
+            lines.append(name + u": \u2026"_s);
+    };
+    add(u"id"_s, QString::number(entry.id));
+    add(u"time"_s, models::format::dateTime(entry.startedMs));
+    add(u"cluster"_s, entry.clusterName);
+    add(u"kind"_s, entry.kind);
+    add(u"target"_s, entry.target);
+    add(u"user"_s, entry.actor);
+    add(u"principal"_s, entry.principal);
+    add(u"via"_s, entry.via);
+    add(u"outcome"_s, toString(entry.outcome));
+    add(u"detail"_s, detailText(entry));
+    add(u"before"_s, entry.before);
+    add(u"after"_s, entry.after);
+    add(u"undoes"_s, entry.undoes != 0 ? QString::number(entry.undoes) : QString());
+    add(u"undoneBy"_s, entry.undoneBy != 0 ? QString::number(entry.undoneBy) : QString());
+    return lines.join(u'\n');
 }
 
 } // namespace
@@ -68,69 +62,74 @@ EntryView::EntryView(QWidget* parent)
     m_column->setContentsMargins({});
 }
 
+void EntryView::addText(const QString& text, theme::Face face, theme::Ink ink) {
+    auto* label = new widgets::PlainLabel(text, m_content, face, ink);
+    label->setWordWrap(true);
+    m_content->layout()->addWidget(label);
+}
+
+void EntryView::addHeading(const QString& title) {
+    m_content->layout()->addWidget(widgets::hairline(m_content));
+    addText(title, theme::Face::SmallMedium, theme::Ink::Secondary);
+}
+
+void EntryView::addValues(const AuditEntry& entry) {
+    const auto values = Wording::valuesOf(entry);
+    if (values.isEmpty())
+        return;
+    addHeading(entry.outcome == Outcome::Done ? tr("What changed") : tr("What was planned"));
+    QStringList lines;
+    for (const auto& value : values.mid(0, kLinesMax))
+        lines.append(value.what.isEmpty() ? beforeAndAfter(value)
+                                          : tr("%1: %2", "name, value").arg(value.what, beforeAndAfter(value)));
+    if (values.size() > kLinesMax)
+        lines.append(tr("and %n more", nullptr, static_cast<int>(values.size() - kLinesMax)));
+    addText(lines.join(u'\n'));
+}
+
+void EntryView::addCommand(const QString& title, const QString& command) {
+    if (command.isEmpty())
+        return;
+    addHeading(title);
+    m_content->layout()->addWidget(new widgets::CommandBox(command, m_content));
+}
+
 void EntryView::show(const AuditEntry& entry) {
     if (m_shown == entry)
-        return; // who selects text in it keeps it
+        return;
     m_shown = entry;
     delete m_content;
     m_content = new QWidget(this);
     auto* column = new QVBoxLayout(m_content);
     column->setContentsMargins({});
-    column->setSpacing(8);
-    const auto say = [&](const QString& text, theme::Ink ink) {
-        auto* label = new widgets::PlainLabel(text, m_content, theme::Face::Text, ink);
-        label->setWordWrap(true);
-        column->addWidget(label);
-    };
-    say(sentenceOf(entry), entry.outcome == Outcome::Failed ? theme::Ink::Bad : theme::Ink::Primary);
-    say(originOf(entry), theme::Ink::Secondary);
+    column->setSpacing(theme::kGap);
+
+    const QString sentence = Wording::sentenceOf(entry);
+    addText(sentence.size() > kSentenceCharactersMax ? sentence.left(kSentenceCharactersMax) + u'\u2026' : sentence,
+            theme::Face::Strong);
+    addText(Wording::originOf(entry), theme::Face::Text, theme::Ink::Secondary);
+    addText(Wording::resultOf(entry), theme::Face::Text,
+            entry.outcome == Outcome::Failed ? theme::Ink::Bad : theme::Ink::Primary);
+    if (entry.outcome == Outcome::Done) {
+        const QString refusal = undoRefusal(entry);
+        addText(refusal.isEmpty() ? tr("You can undo it, unless the same thing has been changed again.") : refusal);
+    }
     for (const auto& link : linksOf(entry).mid(0, 2)) {
         const QString text = entry.detail.contains(link) ? tr("Show the message") : tr("Show the original");
         auto* action = widgets::localAction(m_content, text, [this, link] { emit linkChosen(link); });
         column->addWidget((new widgets::Button(action, theme::ButtonKind::Normal, m_content))->small(), 0,
                           Qt::AlignLeading);
     }
-    if (const auto values = valuesOf(entry); !values.isEmpty()) {
-        auto* grid = new QGridLayout;
-        grid->setHorizontalSpacing(20);
-        grid->setVerticalSpacing(4);
-        int row = 0, column3 = 0;
-        for (const auto& head :
-             {tr("What"), tr("Before"), entry.outcome == Outcome::Done ? tr("After") : tr("Planned")})
-            grid->addWidget(new widgets::PlainLabel(head, m_content, theme::Face::SmallMedium, theme::Ink::Tertiary),
-                            row, column3++);
-        const auto cell = [&](const QString& text, int at, theme::Ink ink) {
-            auto* label = new widgets::PlainLabel(text, m_content, theme::Face::Mono, ink);
-            label->setWordWrap(true);
-            grid->addWidget(label, row, at, Qt::AlignTop);
-        };
-        for (const auto& value : values.first(std::min(values.size(), kLinesMax))) {
-            ++row;
-            cell(value.what, 0, theme::Ink::Primary);
-            cell(value.before.isEmpty() ? QStringLiteral("\u2013") : value.before, 1, theme::Ink::Secondary);
-            cell(value.after.isEmpty() ? tr("removed") : value.after, 2,
-                 value.after.isEmpty() ? theme::Ink::Bad : theme::Ink::Primary);
-        }
-        for (int i = 0; i < 3; ++i)
-            grid->setColumnStretch(i, 1);
-        column->addLayout(grid);
-        if (values.size() > kLinesMax)
-            say(tr("and %n more", nullptr, static_cast<int>(values.size() - kLinesMax)), theme::Ink::Secondary);
-    }
-    const auto addCommand = [&](const QString& title, const QString& command) {
-        if (command.isEmpty())
-            return;
-        column->addWidget(new widgets::PlainLabel(title, m_content, theme::Face::Small, theme::Ink::Secondary));
-        column->addWidget(new widgets::CommandBox(command, m_content));
-    };
-    addCommand(tr("With the samsa command"), entry.samsaCommand);
-    if (entry.command != entry.samsaCommand)
-        addCommand(models::changes::isKubectlCommand(entry.command) ? tr("With kubectl")
-                   : entry.samsaCommand.isEmpty()                   ? tr("Command-line equivalent")
-                                                                    : tr("With Kafka's tools"),
+    addValues(entry);
+    addCommand(tr("The same with samsa"), entry.samsaCommand);
+    if (models::changes::isKubectlCommand(entry.command))
+        addCommand(tr("The same with kubectl"), entry.command);
+    else if (entry.command != entry.samsaCommand)
+        addCommand(entry.samsaCommand.isEmpty() ? tr("The same on the command line")
+                                                : tr("The same with Kafka's tools"),
                    entry.command);
-    const QString refusal = undoRefusal(entry);
-    say(refusal.isEmpty() ? tr("Can be undone unless it has been changed since.") : refusal, theme::Ink::Secondary);
+    addHeading(tr("Stored record"));
+    addText(storedRecordOf(entry), theme::Face::Mono, theme::Ink::Secondary);
     m_column->addWidget(m_content);
     m_content->setVisible(true);
 }

@@ -1,7 +1,8 @@
 #pragma once
-// One change of the audit log: each value before and after, what came of it, the equivalent command.
+// The inspector of an entry: what happened, the values before and after, the equivalent commands and the stored record.
 
 #include "models/audit/audit_log.h"
+#include "ui/theme/theme.h"
 
 #include <QWidget>
 
@@ -19,6 +20,11 @@ signals:
     void linkChosen(const QString& link); ///< A `samsa:` link of the entry.
 
 private:
+    void addText(const QString& text, theme::Face face = theme::Face::Text, theme::Ink ink = theme::Ink::Primary);
+    void addHeading(const QString& title);
+    void addValues(const models::audit::AuditEntry& entry);
+    void addCommand(const QString& title, const QString& command);
+
     QVBoxLayout* m_column;
     QWidget* m_content = nullptr;
     std::optional<models::audit::AuditEntry> m_shown;

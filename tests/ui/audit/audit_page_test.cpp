@@ -6,6 +6,7 @@
 #include "tests/support/test_registry.h"
 #include "ui/audit/audit_page.h"
 #include "ui/audit/entry_view.h"
+#include "ui/audit/wording.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
@@ -53,6 +54,30 @@ private slots:
         QVERIFY(audit::undoRefusal(other).contains(u"earlier version"_s));
         other.undoText = u"Cannot be undone: a message cannot be taken back."_s;
         QCOMPARE(audit::undoRefusal(other), other.undoText);
+    }
+
+    void onlyAnAppliedChangeIsInThePastTense() {
+        using ui::audit::Wording;
+        AuditEntry entry;
+        entry.kind = u"AlterConfig"_s;
+        entry.kindTitle = u"Change settings"_s;
+        entry.target = u"orders"_s;
+        entry.before = u"max.compaction.lag.ms: 9223372036854775807 (default)"_s;
+        entry.after = u"max.compaction.lag.ms: 1000"_s;
+        entry.outcome = Outcome::Done;
+        QCOMPARE(Wording::sentenceOf(entry), u"Set max.compaction.lag.ms of orders to 1 s"_s);
+        QCOMPARE(Wording::valuesOf(entry).first().before, u"no limit (default)"_s);
+        QList entries{entry};
+        for (const auto outcome : {Outcome::Failed, Outcome::Refused, Outcome::Unknown, Outcome::Intended}) {
+            entry.outcome = outcome;
+            QCOMPARE(Wording::sentenceOf(entry), u"Change settings: orders"_s);
+            entries.append(entry);
+        }
+        entry.kind = audit::kUnlockKind;
+        entry.outcome = Outcome::Done;
+        const auto summary = Wording::summaryOf(entries << entry, 0);
+        QVERIFY2(summary.headline.startsWith(u"1 of 5 change"), qPrintable(summary.headline));
+        QVERIFY(summary.sentences.join(u' ').contains(u"is unknown"));
     }
 
     void listsFiltersAndGoesOn() {
@@ -112,6 +137,10 @@ private slots:
         audit::AuditLog command(store::Database::open(home.filePath(u"samsa.db"_s)).value());
         command.record({audit::newEntry(u"eu"_s, u"eu"_s, u"CreateTopic"_s, u"refunds"_s)}).waitForFinished();
         QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 3, 20'000);
+        // The filter finds the words that the list shows, although the log does not store them.
+        page.open({u"dev"_s, u"audit"_s, {}, {{u"filter"_s, u"deleted orders"_s}}});
+        QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 1, 20'000);
+        QCOMPARE(model->rowAt(0).sentence, u"Deleted topic orders"_s);
         page.open({u"dev"_s, u"audit"_s, {}, {{u"filter"_s, u"nothing like it"_s}}});
         QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"No results"_s), 20'000);
     }
