@@ -10,6 +10,7 @@
 #include "models/session/cluster_session.h"
 #include "ui/changes/move_form.h"
 #include "ui/changes/operation_form.h"
+#include "ui/changes/summary_card.h"
 #include "ui/maintenance/forms.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
@@ -31,24 +32,26 @@ using widgets::PlainTableView;
 
 namespace {
 
-const QStringList kTabs{u"directories"_s, u"quorum"_s, u"features"_s, u"moves"_s};
+const QStringList kTabs{u"directories"_s, u"settings"_s, u"quorum"_s, u"features"_s, u"moves"_s};
 
 } // namespace
 
 BrokersPage::BrokersPage(shell::PageContext& context, models::session::ClusterSession* session,
                          models::changes::ChangeService* changes, QWidget* parent)
-    : PolledPage(u"brokers"_s, brokersQuery(), {}, context, session, changes, parent) {
+    : PolledPage(u"brokers"_s, brokersOverviewQuery(), {}, context, session, changes, parent)
+    , m_summary(new ui::changes::SummaryCard(tr("Summary"), this)) {
     makeActions();
+    cards()->addWidget(m_summary);
     auto* card = new widgets::Card(this);
     m_brokers = new PlainTableView(tr("Brokers"), brokerTable({}, nullptr),
-                                   {{u"id"_s, 80},
-                                    {u"state"_s, 150},
-                                    {u"rack"_s, 70},
+                                   {{u"id"_s, 76},
+                                    {u"state"_s, 136},
+                                    {u"rack"_s, 60},
                                     {u"version"_s, 80},
                                     {u"leaders"_s, 80},
                                     {u"replicas"_s, 84},
                                     {u"size"_s, 84},
-                                    {u"listeners"_s, 220}},
+                                    {u"listeners"_s, 200}},
                                    u"listeners"_s, card);
     card->fill(m_brokers);
     cards()->addWidget(card, 2);
@@ -63,6 +66,7 @@ void BrokersPage::takeBrokerStates() {
     const auto seen = cluster()->brokers();
     if (!seen)
         return;
+    showSummary();
     QList<models::session::BrokerState> states;
     for (const auto& broker : seen->brokers)
         states.append(broker.state);
@@ -71,11 +75,27 @@ void BrokersPage::takeBrokerStates() {
         return;
     m_states = states;
     if (std::exchange(m_hasQuorum, hasQuorum) != hasQuorum)
-        setQuery(brokersQuery(hasQuorum));
+        setQuery(brokersOverviewQuery(hasQuorum));
     showQuorum();
     m_brokers->setRows(brokerTable(m_content.report, seen.data.get()));
     updateActions();
     emit headerChanged();
+}
+
+void BrokersPage::showSummary() {
+    m_summary->setSummary(summarizeBrokers(m_content.report, m_differences, cluster()->brokers().data.get()));
+}
+
+void BrokersPage::showSettings() {
+    m_settings->setRows(settingDifferenceTable(m_differences));
+    if (m_differences.compared.isEmpty())
+        m_settings->setEmptyText(tr("The brokers' settings could not be read."));
+    else if (!m_differences.unread.isEmpty())
+        m_settings->setEmptyText(tr("No difference was found, but these brokers could not be read: %1.")
+                                     .arg(brokerIdsText(m_differences.unread)));
+    else
+        m_settings->setEmptyText(
+            tr("All brokers have the same settings. Secrets, IDs, racks, listeners and directories are not compared."));
 }
 
 void BrokersPage::showQuorum() {
@@ -101,13 +121,13 @@ void BrokersPage::makeActions() {
     const auto form = [this](const QString& operation) {
         return [this, operation] { ui::changes::openOperationForm(operation, {}, flow(), this); };
     };
-    m_assign = addChange(u"assign"_s, tr("Place replicas by hand"), tr("Choose the brokers of partitions by hand"),
+    m_assign = addChange(u"assign"_s, tr("Place replicas by hand"), tr("Choose which brokers hold each partition"),
                          changes, form(u"partition assign"_s));
     m_reassign = addChange(u"reassign"_s, tr("Reassign from a file"),
-                           tr("Move partitions as a file of kafka-reassign-partitions.sh says"), changes,
+                           tr("Move partitions according to a file for kafka-reassign-partitions.sh"), changes,
                            form(u"partition reassign"_s));
-    m_balance = addChange(u"balance"_s, tr("Balance by size"), tr("Even out the bytes that the brokers hold"), changes,
-                          form(u"partition balance"_s));
+    m_balance = addChange(u"balance"_s, tr("Balance by size"), tr("Even out the amount of data on the brokers"),
+                          changes, form(u"partition balance"_s));
     m_elect = addChange(u"elect"_s, tr("Elect preferred leaders"),
                         tr("Return leadership to the first replica of each partition"), changes,
                         [this] { flow()->start(ElectLeaders{}); });
@@ -116,7 +136,7 @@ void BrokersPage::makeActions() {
                   tr("Bring offline partitions back with replicas that are out of sync. Messages may be lost."),
                   destructive, [this] { flow()->start(ElectLeaders{true}); });
     m_unregister = addChange(u"unregister"_s, tr("Unregister"),
-                             tr("Remove a broker that is down for good from the cluster"), destructive, [this] {
+                             tr("Remove a broker that will not come back from the cluster"), destructive, [this] {
                                  if (const auto broker = selectedBroker())
                                      flow()->start(UnregisterBroker{broker->node.id});
                              });
@@ -142,7 +162,8 @@ void BrokersPage::makeActions() {
 
 void BrokersPage::makeDetails() {
     auto* card = new widgets::Card(this);
-    const QStringList titles{tr("Log directories"), tr("Controllers"), tr("Features"), tr("Moves")};
+    const QStringList titles{tr("Log directories"), tr("Settings that differ"), tr("Controllers"), tr("Features"),
+                             tr("Moves")};
     m_tabs = new widgets::SegmentedChoice(titles, card);
     m_tabs->setAccessibleName(tr("Details"));
     auto* bar = new widgets::FlowLayout(8);
@@ -164,6 +185,11 @@ void BrokersPage::makeDetails() {
         return view;
     };
     m_directories = add(m_content.directories, {{u"broker"_s, 80}, {u"full"_s, 140}}, u"path"_s, {m_moveReplicas});
+    m_settings = add(settingDifferenceTable({}), {{u"name"_s, 280}, {u"value"_s, 180}}, u"brokers"_s, {});
+    connect(m_settings, &widgets::TableView::rowActivated, this, [this](const QString& key) {
+        context().go(
+            {location().cluster, u"settings"_s, key.section(u':', 0, 0), {{u"filter"_s, key.section(u':', 1)}}});
+    });
     m_quorum = add(quorumTable({}), {{u"id"_s, 80}, {u"state"_s, 150}}, u"endpoints"_s, {});
     m_features = add(featureTable({}), {{u"name"_s, 260}}, u"note"_s, {});
     m_moves = add(m_content.progress.table, {{u"partition"_s, 170}, {u"timeLeft"_s, 150}, {u"state"_s, 160}},
@@ -190,7 +216,9 @@ void BrokersPage::open(const shell::Location& place) {
 }
 
 void BrokersPage::showAnswer(const models::operations::Answer& answer) {
-    setContent(std::any_cast<const Content&>(answer.detail));
+    const auto& overview = std::any_cast<const BrokersOverview&>(answer.detail);
+    m_differences = overview.settings;
+    setContent(overview.detail);
 }
 
 void BrokersPage::setContent(const Content& content) {
@@ -198,6 +226,8 @@ void BrokersPage::setContent(const Content& content) {
     const auto& report = content.report;
     m_brokers->setRows(brokerTable(report, cluster()->brokers().data.get()));
     m_directories->setRows(content.directories);
+    showSummary();
+    showSettings();
     showQuorum();
     m_features->setRows(featureTable(report));
     m_moves->setRows(content.progress.table);
@@ -230,7 +260,8 @@ void BrokersPage::updateActions() {
     const auto topics = cluster()->topics();
     for (auto* action : {m_move, m_assign, m_reassign, m_balance})
         allow(action, report.moves.has_value(), report.moves ? QString() : shell::whatFailed(report.moves.error()));
-    allow(m_elect, topics && topics->notPreferred > 0, tr("Every preferred replica that is in sync already leads"));
+    allow(m_elect, topics && topics->notPreferred > 0,
+          tr("All preferred replicas that are in sync are already leaders"));
     allow(m_electUnclean, topics && topics->offline > 0, tr("No partition is offline"));
     allow(m_unregister, broker && !broker->up, tr("Select a broker that is down"));
     if (!m_hasQuorum)

@@ -1,14 +1,17 @@
 #pragma once
-// The brokers, and below them their log directories, the controller quorum, feature levels or the moves under way.
-// The view key "show" says which: "directories", "quorum", "features" or "moves".
+// A verdict on the brokers, their table, and one table of details. The view key "show" says which: "directories",
+// "settings", "quorum", "features" or "moves".
 
+#include "models/maintenance/broker_summary.h"
 #include "models/maintenance/broker_tables.h"
-#include "models/maintenance/queries.h"
 #include "ui/changes/list_state.h"
 #include "ui/changes/polled_page.h"
 
 class QStackedWidget;
 
+namespace ui::changes {
+class SummaryCard;
+}
 namespace ui::widgets {
 class SegmentedChoice;
 }
@@ -34,7 +37,9 @@ private:
     void makeDetails();
     /// Follows the session, which knows sooner and better than the report which brokers answer.
     void takeBrokerStates();
+    void showSummary();
     void showQuorum();
+    void showSettings();
     void showTab(int tab);
     void showAnswer(const models::operations::Answer& answer) override;
     void updateActions() override;
@@ -45,10 +50,13 @@ private:
     [[nodiscard]] shell::Location tabLocation(const QString& tab) const;
 
     Content m_content{models::maintenance::BrokerReport()};
+    models::maintenance::SettingDifferences m_differences;
     QList<models::session::BrokerState> m_states; ///< As the table shows them.
     bool m_hasQuorum = true;
+    changes::SummaryCard* m_summary;
     widgets::PlainTableView* m_brokers;
     widgets::PlainTableView* m_directories = nullptr;
+    widgets::PlainTableView* m_settings = nullptr;
     widgets::PlainTableView* m_quorum = nullptr;
     widgets::PlainTableView* m_features = nullptr;
     widgets::PlainTableView* m_moves = nullptr;

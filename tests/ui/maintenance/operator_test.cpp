@@ -117,6 +117,8 @@ private slots:
         EVENTUALLY(m_rig->row("Brokers", uR"(^3\|.*\|4\.\d.*PLAINTEXT://)"_s) >= 0);
         EVENTUALLY(m_rig->row("Log directories", uR"(^2\|/.*B\|.*%)"_s) >= 0);
         EVENTUALLY(m_rig->row("Controllers", uR"(leader\|active controller\|0)"_s) >= 0);
+        EVENTUALLY(m_rig->table("Settings that differ")->shownCount() > 0 ||
+                   m_rig->table("Settings that differ")->emptyText().startsWith(u"All brokers have the same"));
         EVENTUALLY(m_rig->row("Features", uR"(^metadata.version\|\d\d)"_s) >= 0);
     }
 
