@@ -25,10 +25,35 @@ struct Comparison {
     models::state::ApplyState change;
 };
 
+/// A label grows with its text, and must leave room for the table.
+QString shortened(const QString& text) {
+    constexpr qsizetype kShownMax = 500;
+    return text.size() > kShownMax ? text.left(kShownMax) + u'\u2026' : text;
+}
+
 models::PlainTable mistakesTable(const QString& mistakes) {
     models::PlainTable table{{{u"mistake"_s, CompareView::tr("Mistake")}}};
     for (const auto& line : mistakes.split(u'\n', Qt::SkipEmptyParts))
         table.rows.append({QString::number(table.rows.size()), {{line, static_cast<double>(table.rows.size())}}});
+    return table;
+}
+
+/// The keys are the positions of the differences.
+models::PlainTable differenceTable(const models::state::Drift& drift) {
+    models::PlainTable table{{{u"action"_s, CompareView::tr("Action")},
+                              {u"difference"_s, CompareView::tr("Difference")},
+                              {u"line"_s, CompareView::tr("Line"), true}}};
+    const auto rows = models::state::driftAnswer(drift).sections.first().table.rows;
+    for (qsizetype i = 0; i < rows.size(); ++i) {
+        const auto& difference = drift.differences[i];
+        models::PlainCell action = rows[i].cells.first();
+        if (difference.action == Action::Unlisted)
+            action.text = CompareView::tr("Keep");
+        table.rows.append({QString::number(i),
+                           {action,
+                            {Wording::sentenceOf(difference)},
+                            difference.line > 0 ? models::idCell(difference.line) : models::PlainCell()}});
+    }
     return table;
 }
 
@@ -66,24 +91,18 @@ CompareView::CompareView(models::changes::ChangeService* changes, QAction* open,
     , m_reload(reload)
     , m_query(new models::changes::Poller(changes, {}, {}, this, {}))
     , m_file(new widgets::PlainLabel({}, this, theme::Face::Mono))
-    , m_prune(new QCheckBox(tr("Delete what the file does not list"), this))
-    , m_notes(new widgets::PlainLabel({}, this)) {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    auto* row = new QHBoxLayout;
+    , m_prune(new QCheckBox(tr("Delete what the file does not list"), this)) {
     m_file->shrinkable()->setElide(Qt::ElideMiddle);
+    m_prune->setToolTip(tr("This affects only the kinds and names that both the file and your selection cover."));
+    auto* row = new QHBoxLayout;
     row->addWidget(m_file, 1);
-    m_prune->setToolTip(tr("It affects only the kinds and prefixes that the file and the scope cover."));
     row->addWidget(m_prune);
-    column->addLayout(row);
-    m_notes->setWordWrap(true);
-    column->addWidget(m_notes);
 
     auto* tables = new QWidget(this);
     auto* both = new QVBoxLayout(tables);
     both->setContentsMargins({});
-    m_drift = new widgets::PlainTableView(tr("Drift"), models::state::driftAnswer({}).sections.first().table,
-                                          {{u"action"_s, 110}, {u"kind"_s, 90}, {u"line"_s, 56}}, u"note"_s, tables);
+    m_drift = new widgets::PlainTableView(tr("Drift"), differenceTable({}), {{u"action"_s, 100}, {u"line"_s, 56}},
+                                          u"difference"_s, tables);
     m_mistakes = new widgets::PlainTableView(tr("Mistakes in the file"), mistakesTable({}), {}, u"mistake"_s, tables);
     both->addWidget(m_drift);
     both->addWidget(m_mistakes);
@@ -91,8 +110,22 @@ CompareView::CompareView(models::changes::ChangeService* changes, QAction* open,
     m_stack->state()->asSecond();
     auto* card = new widgets::Card(this);
     card->fill(m_stack);
+    m_inspector = new widgets::Card(this);
+    m_inspector->setAccessibleName(tr("Selected difference"));
+    m_difference = new widgets::PlainLabel({}, m_inspector);
+    m_values = new widgets::PlainLabel({}, m_inspector, theme::Face::Mono, theme::Ink::Secondary);
+    for (auto* label : {m_difference, m_values}) {
+        label->setWordWrap(true);
+        m_inspector->body()->addWidget(label);
+    }
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(theme::kCardGap);
+    column->addLayout(row);
     column->addWidget(card, 1);
+    column->addWidget(m_inspector);
 
+    connect(m_drift, &widgets::TableView::currentKeyChanged, this, &CompareView::showSelectedDifference);
     connect(m_prune, &QCheckBox::clicked, this, &CompareView::choicesChanged);
     connect(m_query, &models::changes::Poller::answered, this, &CompareView::showAnswer);
     connect(m_query, &models::changes::Poller::finished, this, [this] {
@@ -111,26 +144,22 @@ void CompareView::setPath(const QString& path) {
     invalidate();
 }
 
-void CompareView::setNotes(const QString& text, bool isWarning) {
-    constexpr qsizetype kShownMax = 500;
-    m_notes->setText(text.size() > kShownMax ? text.left(kShownMax) + u'\u2026' : text);
-    m_notes->setAccessibleDescription(text);
-    m_notes->setInk(isWarning ? theme::Ink::Warn : theme::Ink::Secondary);
-    m_notes->setVisible(!text.isEmpty());
+QString CompareView::fileName() const {
+    return QFileInfo(m_path).fileName();
 }
 
 void CompareView::invalidate() {
     m_query->release();
     m_change = {};
-    setNotes({}, false);
+    m_differences.clear();
+    m_inspector->hide();
+    m_findings = Wording::beforeComparison(m_changes->clusterName(), fileName());
     m_file->setVisible(!m_path.isEmpty());
     m_prune->setVisible(!m_path.isEmpty());
     if (m_path.isEmpty()) {
         m_refusal = tr("Choose a state file first.");
-        m_stack->state()->showEmpty(tr("Compare %1 with a file").arg(m_changes->clusterName()),
-                                    tr("Choose a state file or drop one here to see how the cluster differs from it. "
-                                       "Nothing changes until you apply it."),
-                                    m_open, u"import"_s);
+        m_stack->state()->showEmpty(tr("No file is chosen"), tr("Choose a state file, or drop one here."), m_open,
+                                    u"import"_s);
     } else {
         m_refusal = tr("The comparison is not ready yet.");
         m_stack->state()->showLoading(tr("Comparing %1 with the file").arg(m_changes->clusterName()));
@@ -143,6 +172,7 @@ void CompareView::load(const models::state::Scope& scope) {
     invalidate();
     if (m_path.isEmpty())
         return;
+    m_scope = scope;
     m_query->setQuery([path = m_path, options = models::state::ApplyOptions{scope, m_prune->isChecked()}](
                           const models::operations::Arguments&,
                           models::operations::Context& context) { return compareWithFile(path, options, context); },
@@ -160,29 +190,72 @@ void CompareView::showFailure(const models::Error& error) {
 
 void CompareView::showAnswer(const Answer& answer) {
     const auto* comparison = std::any_cast<Comparison>(&answer.detail);
-    const auto& section = answer.sections.first();
     m_drift->setVisible(comparison != nullptr);
     m_mistakes->setVisible(comparison == nullptr);
-    (comparison != nullptr ? m_drift : m_mistakes)->setRows(section.table);
-    if (comparison == nullptr) {
-        m_refusal = tr("The file has mistakes. Correct them, and then reload it.");
-        setNotes(m_refusal, true);
-        return m_stack->showContent();
+    if (comparison != nullptr) {
+        showDrift(answer, comparison->drift);
+        if (m_refusal.isEmpty())
+            m_change = comparison->change;
+        return;
     }
-    const auto& drift = comparison->drift;
-    const int obstacles = drift.count(Action::Impossible) + drift.count(Action::Unknown);
-    m_refusal = obstacles > 0 ? tr("Nothing can be applied, because %n difference(s) cannot be compared or removed.",
-                                   nullptr, obstacles)
-                : drift.changes.isEmpty() ? tr("There is nothing to apply.")
-                                          : QString();
-    if (m_refusal.isEmpty())
-        m_change = comparison->change;
-    setNotes((QStringList(obstacles > 0 ? 1 : 0, m_refusal) + answer.notes).join(u' '),
-             obstacles > 0 || !drift.gaps.isEmpty());
-    if (!drift.differences.isEmpty())
-        return m_stack->showContent();
-    m_stack->state()->showEmpty(drift.gaps.isEmpty() ? tr("No drift") : tr("No drift was found"), section.emptyText,
-                                nullptr, drift.gaps.isEmpty() ? u"check"_s : u"warning"_s);
+    m_mistakes->setRows(answer.sections.first().table);
+    m_refusal = tr("Correct the mistakes in the file, and then reload it.");
+    m_findings = {{tr("%1 has mistakes").arg(fileName()), {m_refusal}, models::CellState::Warning}};
+    m_stack->showContent();
+}
+
+void CompareView::showDrift(const Answer& answer, const models::state::Drift& drift) {
+    m_findings = Wording::ofDrift(m_changes->clusterName(), fileName(), drift, m_scope);
+    QStringList notes = drift.notes;
+    for (const auto& gap : drift.gaps)
+        notes.append(gap.text);
+    auto& sentences = m_findings.summary.sentences;
+    m_refusal.clear();
+    if (const int obstacles = drift.count(Action::Impossible) + drift.count(Action::Unknown); obstacles > 0) {
+        m_refusal = tr("The file cannot be applied until %n difference(s) are resolved.", nullptr, obstacles);
+        sentences.append(m_refusal);
+    } else if (drift.changes.isEmpty()) {
+        m_refusal = tr("There is nothing to apply.");
+        sentences.append(m_refusal);
+    } else {
+        sentences.append(tr("Nothing changes until you apply the file and confirm the plan."));
+    }
+    if (drift.count(Action::Unlisted) > 0 && !m_prune->isChecked())
+        sentences.append(tr("Whatever the file does not list is kept."));
+    if (!notes.isEmpty())
+        sentences.append(shortened(notes.join(u' ')));
+
+    m_differences = drift.differences;
+    m_drift->setRows(differenceTable(drift));
+    if (drift.differences.isEmpty())
+        return m_stack->state()->showEmpty(
+            drift.gaps.isEmpty() ? tr("No differences") : tr("No differences were found"),
+            answer.sections.first().emptyText, nullptr, drift.gaps.isEmpty() ? u"check"_s : u"warning"_s);
+    m_stack->showContent();
+    // The reason for an obstacle is in the inspector, so the first obstacle is selected.
+    const auto obstacle = std::ranges::find_if(drift.differences, [](const auto& each) {
+        return each.action == Action::Impossible || each.action == Action::Unknown;
+    });
+    m_drift->selectKey(
+        QString::number(obstacle == drift.differences.cend() ? 0 : obstacle - drift.differences.cbegin()));
+    showSelectedDifference();
+}
+
+void CompareView::showSelectedDifference() {
+    const QString key = m_drift->currentKey();
+    const bool isSelected = !key.isEmpty() && key.toInt() < m_differences.size();
+    m_inspector->setVisible(isSelected);
+    if (!isSelected)
+        return;
+    const auto& difference = m_differences.at(key.toInt());
+    m_difference->setText((shortened(Wording::sentenceOf(difference)) + u'\n' + shortened(difference.note)).trimmed());
+    QStringList values;
+    if (!difference.actual.isEmpty())
+        values.append(tr("Cluster: %1").arg(shortened(difference.actual)));
+    if (!difference.declared.isEmpty())
+        values.append(tr("File: %1").arg(shortened(difference.declared)));
+    m_values->setText(values.join(u'\n'));
+    m_values->setVisible(!values.isEmpty());
 }
 
 } // namespace ui::state

@@ -3,12 +3,14 @@
 
 #include "models/changes/poller.h"
 #include "models/state/apply_state.h"
+#include "ui/state/wording.h"
 
 #include <QWidget>
 
 class QCheckBox;
 
 namespace ui::widgets {
+class Card;
 class PlainLabel;
 class PlainTableView;
 class StateStack;
@@ -32,6 +34,7 @@ public:
     [[nodiscard]] const QString& refusal() const { return m_refusal; }
     /// Applies the content that was compared, whatever the file holds by now. It is empty while there is a refusal.
     [[nodiscard]] const models::operations::Change& change() const { return m_change; }
+    [[nodiscard]] const Findings& findings() const { return m_findings; }
 
 signals:
     void choicesChanged();
@@ -40,7 +43,9 @@ signals:
 private:
     void showAnswer(const models::operations::Answer& answer);
     void showFailure(const models::Error& error);
-    void setNotes(const QString& text, bool isWarning);
+    void showDrift(const models::operations::Answer& answer, const models::state::Drift& drift);
+    void showSelectedDifference();
+    [[nodiscard]] QString fileName() const;
 
     models::changes::ChangeService* m_changes;
     QAction* m_open;
@@ -48,12 +53,17 @@ private:
     models::changes::Poller* m_query;
     widgets::PlainLabel* m_file;
     QCheckBox* m_prune;
-    widgets::PlainLabel* m_notes;
+    widgets::Card* m_inspector = nullptr;
+    widgets::PlainLabel* m_difference = nullptr;
+    widgets::PlainLabel* m_values = nullptr;
     widgets::PlainTableView* m_drift = nullptr;
     widgets::PlainTableView* m_mistakes = nullptr;
     widgets::StateStack* m_stack = nullptr;
     QString m_path;
     QString m_refusal;
+    models::state::Scope m_scope;
+    QList<models::state::Difference> m_differences;
+    Findings m_findings;
     models::operations::Change m_change;
 };
 

@@ -3,7 +3,6 @@
 #include "models/base/flag_hints.h"
 #include "ui/changes/save_text.h"
 #include "ui/shell/error_text.h"
-#include "ui/widgets/card.h"
 #include "ui/widgets/code_editor.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
@@ -54,7 +53,7 @@ QList<ExportFormat> exportFormats() {
 
 ExportView::ExportView(shell::PageContext& context, models::changes::ChangeService* changes, QAction* reload,
                        QWidget* parent)
-    : QWidget(parent)
+    : Card(tr("Preview"), {}, parent)
     , m_context(context)
     , m_changes(changes)
     , m_reload(reload)
@@ -65,28 +64,23 @@ ExportView::ExportView(shell::PageContext& context, models::changes::ChangeServi
     , m_notes(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Warn))
     , m_preview(new widgets::CodeEditor(widgets::Syntax::Plain, this))
     , m_stack(new widgets::StateStack(m_preview, this)) {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins({});
     auto* row = new QHBoxLayout;
     m_format->setAccessibleName(tr("Format"));
     for (const auto& format : exportFormats())
         m_format->addItem(format.title, format.id);
-    row->addWidget(m_format);
+    head()->addWidget(m_format);
     for (auto* field : {m_first, m_second}) {
         field->setAccessibleName(tr("Option of the format"));
-        field->setToolTip(tr("If this is empty, the export takes what the connection knows."));
+        field->setToolTip(tr("Leave this empty to use the value from the connection."));
         connect(field, &QLineEdit::textEdited, this, &ExportView::choicesChanged);
         row->addWidget(field);
     }
-    row->addStretch(1);
-    column->addLayout(row);
+    body()->addLayout(row);
     m_notes->setWordWrap(true);
-    column->addWidget(m_notes);
+    body()->addWidget(m_notes);
     m_preview->setReadOnly(true);
     m_preview->setAccessibleName(tr("Preview of the export"));
-    auto* card = new widgets::Card(this);
-    card->fill(m_stack);
-    column->addWidget(card, 1);
+    body()->addWidget(m_stack, 1);
 
     connect(m_format, &QComboBox::currentIndexChanged, this, [this] {
         showOptions();
@@ -126,6 +120,7 @@ void ExportView::showOptions() {
 void ExportView::invalidate() {
     m_query->release();
     m_text.clear();
+    m_findings = Wording::beforeExport(m_changes->clusterName());
     m_notes->hide();
     m_stack->state()->showLoading(tr("Reading the state of %1").arg(m_changes->clusterName()));
     m_stack->showState();
@@ -134,6 +129,7 @@ void ExportView::invalidate() {
 
 void ExportView::load(const models::state::Scope& scope) {
     invalidate();
+    m_scope = scope;
     const ExportFormat chosen = exportFormats().at(m_format->currentIndex());
     models::operations::Arguments arguments;
     arguments.add(u"format"_s, chosen.id.section(u'-', 0, 0));
@@ -154,16 +150,17 @@ void ExportView::load(const models::state::Scope& scope) {
 void ExportView::showAnswer(const models::operations::Answer& answer) {
     m_text = answer.sections.first().table.rows.first().cells.first().text;
     m_preview->setText(m_text);
+    const auto& state = std::any_cast<const models::state::ClusterState&>(answer.detail);
+    m_findings = Wording::ofExport(m_changes->clusterName(), state, m_scope);
+    QStringList notes = answer.notes;
+    for (const auto& gap : state.gaps) // The summary has these.
+        notes.removeAll(gap.text);
     // Only the other tools' formats repeat every note in their comments.
-    const bool isBrief = format() == u"yaml" || answer.notes.size() < 2;
-    QStringList notes{isBrief ? answer.notes.join(u' ')
-                              : tr("The comments at the top have %n note(s) on what is left out or needs your "
-                                   "attention.",
-                                   nullptr, static_cast<int>(answer.notes.size()))};
-    if (!answer.ok)
-        notes.prepend(tr("The export is incomplete."));
+    if (format() != u"yaml" && notes.size() > 1)
+        notes = {tr("The comments at the top have %n note(s) on what is left out or needs your attention.", nullptr,
+                    static_cast<int>(notes.size()))};
     m_notes->setText(models::withoutFlagHints(notes.join(u' ')));
-    m_notes->setInk(answer.ok && format() == u"yaml" ? theme::Ink::Secondary : theme::Ink::Warn);
+    m_notes->setInk(format() == u"yaml" ? theme::Ink::Secondary : theme::Ink::Warn);
     m_notes->setVisible(!m_notes->text().isEmpty());
     m_stack->showContent();
     emit textChanged();

@@ -4,6 +4,8 @@
 #include "models/changes/poller.h"
 #include "models/state/cluster_state.h"
 #include "ui/shell/page.h"
+#include "ui/state/wording.h"
+#include "ui/widgets/card.h"
 
 class QComboBox;
 class QLineEdit;
@@ -16,7 +18,7 @@ class StateStack;
 
 namespace ui::state {
 
-class ExportView : public QWidget {
+class ExportView : public widgets::Card {
     Q_OBJECT
 public:
     /// `reload` is offered after a failure.
@@ -30,6 +32,7 @@ public:
     void load(const models::state::Scope& scope);
     /// Empty until the export is ready.
     [[nodiscard]] const QString& text() const { return m_text; }
+    [[nodiscard]] const Findings& findings() const { return m_findings; }
     void save();
     void copy();
 
@@ -52,6 +55,8 @@ private:
     widgets::CodeEditor* m_preview;
     widgets::StateStack* m_stack;
     QString m_text;
+    models::state::Scope m_scope;
+    Findings m_findings;
 };
 
 } // namespace ui::state

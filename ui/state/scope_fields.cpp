@@ -1,18 +1,25 @@
 #include "ui/state/scope_fields.h"
 
-#include "ui/widgets/flow_layout.h"
+#include "ui/widgets/label.h"
 
 #include <QCheckBox>
 #include <QLineEdit>
 #include <QRegularExpression>
+#include <QScrollArea>
+#include <QStyle>
 
 namespace ui::state {
 
 ScopeFields::ScopeFields(QWidget* parent)
-    : QWidget(parent) {
-    auto* row = new widgets::FlowLayout(14);
-    row->setContentsMargins({});
-    setLayout(row);
+    : Card(tr("Included"), {}, parent) {
+    auto* scroll = widgets::pageScroll(this);
+    scroll->viewport()->setAutoFillBackground(false);
+    scroll->widget()->setAutoFillBackground(false);
+    auto* list = new QVBoxLayout(scroll->widget());
+    list->setContentsMargins({});
+    list->setSpacing(0);
+    const int indent =
+        style()->pixelMetric(QStyle::PM_IndicatorWidth) + style()->pixelMetric(QStyle::PM_CheckBoxLabelSpacing);
     for (const auto kind : models::state::allKinds()) {
         auto* box = new QCheckBox(titleOf(kind), this);
         box->setChecked(true);
@@ -21,17 +28,32 @@ ScopeFields::ScopeFields(QWidget* parent)
             emit changed();
         });
         m_kinds.insert(kind, box);
-        row->addWidget(box);
+        auto* note = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary);
+        note->setWordWrap(true);
+        m_notes.insert(kind, note);
+        auto* indented = new QHBoxLayout;
+        indented->addSpacing(indent);
+        indented->addWidget(note, 1);
+        list->addWidget(box);
+        list->addLayout(indented);
+        list->addSpacing(theme::kGap);
     }
+    list->addStretch(1);
+    body()->addWidget(scroll, 1);
     m_prefixes = new QLineEdit(this);
     m_prefixes->setAccessibleName(tr("Prefixes"));
     m_prefixes->setPlaceholderText(tr("Only names that start with\u2026"));
     m_prefixes->setToolTip(tr("Separate several prefixes with commas."));
     m_prefixes->setMinimumWidth(fontMetrics().horizontalAdvance(m_prefixes->placeholderText()) + 32);
     connect(m_prefixes, &QLineEdit::textEdited, this, &ScopeFields::changed);
-    row->addWidget(m_prefixes);
-    for (auto* box : std::as_const(m_kinds))
-        box->setMinimumHeight(m_prefixes->sizeHint().height());
+    body()->addWidget(m_prefixes);
+    const QMargins margins = body()->contentsMargins();
+    setFixedWidth(std::max(theme::scaled(this, 250), m_prefixes->minimumWidth() + margins.left() + margins.right()));
+}
+
+void ScopeFields::setNotes(const QMap<models::state::Kind, QString>& notes) {
+    for (const auto& [kind, label] : m_notes.asKeyValueRange())
+        label->setText(notes.value(kind));
 }
 
 models::state::Scope ScopeFields::scope() const {

@@ -3,6 +3,7 @@
 #include "models/base/task.h"
 #include "models/state/read_state.h"
 #include "ui/changes/change_flow.h"
+#include "ui/changes/summary_card.h"
 #include "ui/shell/error_text.h"
 #include "ui/state/compare_view.h"
 #include "ui/state/export_view.h"
@@ -41,6 +42,7 @@ StatePage::StatePage(shell::PageContext& context, models::changes::ChangeService
     , m_flow(new changes::ChangeFlow(changes, context, this))
     , m_typing(new QTimer(this))
     , m_mode(new widgets::SegmentedChoice({tr("Export"), tr("Compare with a file")}, this))
+    , m_summary(new changes::SummaryCard(tr("Summary"), this))
     , m_scope(new ScopeFields(this))
     , m_views(new QStackedWidget(this)) {
     addActions();
@@ -52,8 +54,11 @@ StatePage::StatePage(shell::PageContext& context, models::changes::ChangeService
     m_mode->setAccessibleName(tr("What to do"));
     auto* page = widgets::pageLayout(this);
     page->addWidget(m_mode, 0, Qt::AlignLeading);
-    page->addWidget(m_scope);
-    page->addWidget(m_views, 1);
+    page->addWidget(m_summary);
+    auto* row = widgets::cardRow();
+    row->addWidget(m_scope);
+    row->addWidget(m_views, 1);
+    page->addLayout(row, 1);
     setAcceptDrops(true);
     m_export->findChild<QPlainTextEdit*>()->setAcceptDrops(false); // A file that is dropped there is the page's.
 
@@ -71,11 +76,14 @@ StatePage::StatePage(shell::PageContext& context, models::changes::ChangeService
     connect(m_compare, &CompareView::choicesChanged, this, onChoice);
     connect(m_export, &ExportView::textChanged, this, &StatePage::updateActions);
     connect(m_compare, &CompareView::compared, this, &StatePage::updateActions);
+    connect(m_export, &ExportView::textChanged, this, &StatePage::showFindings);
+    connect(m_compare, &CompareView::compared, this, &StatePage::showFindings);
     connect(changes, &models::changes::ChangeService::applied, this, &StatePage::reload);
     context.onTick(this, [this] { // The cluster may have connected or disconnected.
         updateActions();
         loadIfDue();
     });
+    showFindings();
     updateActions();
 }
 
@@ -91,18 +99,18 @@ void StatePage::addActions() {
                                         .run = run},
                                        this);
     };
-    add(u"export"_s, tr("Export the cluster's state"), {}, tr("Shows it as YAML, or for Strimzi or Terraform."),
+    add(u"export"_s, tr("Export the cluster's state"), {}, tr("Show the state as YAML, or for Strimzi or Terraform"),
         [this] { showComparison(false); });
-    m_save = add(u"save"_s, tr("Save\u2026"), tr("Ctrl+S"), tr("Writes the export to a file."),
-                 [this] { m_export->save(); });
-    m_copy = add(u"copy"_s, tr("Copy"), {}, tr("Copies the export."), [this] { m_export->copy(); });
+    m_save =
+        add(u"save"_s, tr("Save\u2026"), tr("Ctrl+S"), tr("Save the export to a file"), [this] { m_export->save(); });
+    m_copy = add(u"copy"_s, tr("Copy"), {}, tr("Copy the export to the clipboard"), [this] { m_export->copy(); });
     m_open = add(u"open"_s, tr("Compare with a state file\u2026"), tr("Ctrl+O"),
-                 tr("Shows how the cluster differs from a file."), [this] { chooseFile(); });
-    m_apply = add(u"apply"_s, tr("Apply\u2026"), {}, tr("Shows the plan that makes the cluster match the file."),
+                 tr("Show how the cluster differs from a file"), [this] { chooseFile(); });
+    m_apply = add(u"apply"_s, tr("Apply\u2026"), {}, tr("Show the plan that makes the cluster match the file"),
                   [this] { m_flow->start(m_compare->change()); });
-    m_reload = add(u"reload"_s, tr("Reload"), {}, tr("Reads the cluster and the file again."), [this] { reload(); });
+    m_reload = add(u"reload"_s, tr("Reload"), {}, tr("Read the cluster and the file again"), [this] { reload(); });
     m_startLocal = add(u"local"_s, tr("Start a local cluster like this one\u2026"), {},
-                       tr("It gets the topics, settings, ACLs, quotas and schemas of this cluster, but no messages."),
+                       tr("The new cluster gets the topics, settings, ACLs, quotas and schemas, but no messages"),
                        [this] { startLocalCopy(); });
 }
 
@@ -147,9 +155,9 @@ shell::Location StatePage::location() const {
 
 shell::PageHeader StatePage::header() const {
     shell::PageHeader header{tr("State as code")};
-    header.actions = isComparing() ? QList{m_reload, m_open, m_apply} : QList{m_startLocal, m_reload, m_copy, m_save};
+    header.actions = isComparing() ? QList{m_reload, m_open, m_apply} : QList{m_reload, m_startLocal, m_copy, m_save};
     header.primary = header.actions.last();
-    header.quiet = {m_reload};
+    header.quiet = isComparing() ? QList{m_reload} : QList{m_reload, m_startLocal};
     return header;
 }
 
@@ -203,6 +211,12 @@ void StatePage::loadIfDue() {
         m_compare->load(m_scope->scope());
     else
         m_export->load(m_scope->scope());
+}
+
+void StatePage::showFindings() {
+    const Findings& findings = isComparing() ? m_compare->findings() : m_export->findings();
+    m_summary->setSummary(findings.summary);
+    m_scope->setNotes(findings.kinds);
 }
 
 void StatePage::updateActions() {
@@ -260,8 +274,8 @@ void StatePage::startLocalCopy() {
 
 void StatePage::offerLocalCluster(const models::state::ClusterState& state) {
     const QString source = m_changes->clusterName();
-    QStringList note{tr("It gets the topics, settings, ACLs, quotas and schemas of %1, but no messages and no "
-                        "passwords.")
+    QStringList note{tr("The new cluster gets the topics, settings, ACLs, quotas and schemas of %1, but no messages "
+                        "and no passwords.")
                          .arg(source)};
     if (const auto scope = m_scope->scope(); !scope.kinds.isEmpty() || !scope.prefixes.isEmpty())
         note.append(tr("Only the kinds and prefixes that you chose on the page are copied."));

@@ -11,7 +11,8 @@ class QTimer;
 
 namespace ui::changes {
 class ChangeFlow;
-}
+class SummaryCard;
+} // namespace ui::changes
 namespace ui::widgets {
 class SegmentedChoice;
 }
@@ -50,6 +51,7 @@ private:
     /// Drops what is shown, and reads it again after a pause for further keys.
     void reload();
     void loadIfDue();
+    void showFindings();
     void updateActions();
     void chooseFile();
     void startLocalCopy();
@@ -60,6 +62,7 @@ private:
     changes::ChangeFlow* m_flow;
     QTimer* m_typing;
     widgets::SegmentedChoice* m_mode;
+    changes::SummaryCard* m_summary;
     ScopeFields* m_scope;
     QStackedWidget* m_views;
     ExportView* m_export = nullptr;

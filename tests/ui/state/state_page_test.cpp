@@ -8,6 +8,7 @@
 #include "tests/ui/connect/connect_window.h"
 #include "ui/changes/change_flow.h"
 #include "ui/state/local_copy.h"
+#include "ui/state/wording.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -66,6 +67,7 @@ private slots:
     void theExportFollowsTheChoices() {
         auto& window = *m_window;
         EVENTUALLY(preview().contains(u"Old_Logs"));
+        QVERIFY(window.shows(u"2 topic"_s) && window.shows(u"Old_Logs, orders"_s));
         window.picture(u"state-export"_s);
         window.named<QComboBox>(u"Format"_s)->setCurrentIndex(1);
         QVERIFY(!window.action("state.save")->isEnabled());
@@ -100,10 +102,12 @@ private slots:
         STEP(writeFile("topics:\n  orders: {config: {retention.ms: 7d}}\n  refunds: {partitions: 1}\n"));
         STEP(window.run("state.reload"));
         EVENTUALLY(window.rows(u"Drift"_s) == 3);
+        QVERIFY(window.shows(u"dev differs from state.yaml in 3 place"_s));
         window.picture(u"state-drift"_s);
         STEP(window.run("state.apply"));
         STEP(window.approve());
-        EVENTUALLY(window.rows(u"Drift"_s) == 1 && window.cell(0, 2, u"Drift"_s) == u"Old_Logs");
+        EVENTUALLY(window.rows(u"Drift"_s) == 1 &&
+                   window.cell(0, 1, u"Drift"_s).startsWith(u"Topic Old_Logs: only in the cluster"));
         QVERIFY(!window.action("state.apply")->isEnabled());
 
         for (auto* box : window.main().page()->findChildren<QCheckBox*>())
@@ -158,6 +162,21 @@ private slots:
         STEP(answerFileDialog());
         EVENTUALLY(savedText().startsWith(u"apiVersion:") && savedText().endsWith(u"index.interval.bytes: \"8192\"\n"));
         window.plan()->dismiss();
+    }
+
+    void whatCouldNotBeReadIsNeitherEmptyNorAMatch() {
+        using models::state::Kind;
+        using ui::state::Wording;
+        models::state::ClusterState state;
+        state.gaps = {{Kind::Acls, u"The ACLs cannot be read."_s}};
+        const auto exported = Wording::ofExport(u"prod"_s, state, {});
+        QCOMPARE(exported.summary.headline, u"Only a part of prod can be exported"_s);
+        QCOMPARE(exported.kinds[Kind::Acls], u"could not be read"_s);
+        models::state::Drift drift;
+        QCOMPARE(Wording::ofDrift(u"prod"_s, u"a.yaml"_s, drift, {}).summary.headline, u"prod matches a.yaml"_s);
+        drift.gaps = state.gaps;
+        const auto compared = Wording::ofDrift(u"prod"_s, u"a.yaml"_s, drift, {}).summary;
+        QVERIFY(!compared.headline.contains(u"matches") && compared.state == models::CellState::Warning);
     }
 
     void theProposalFitsTheState() {
