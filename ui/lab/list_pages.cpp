@@ -2,10 +2,8 @@
 
 #include "models/lab/engine_sentences.h"
 #include "models/session/cluster_session.h"
-#include "ui/lab/engine_table_model.h"
 #include "ui/lab/rows.h"
 #include "ui/lab/wording.h"
-#include "ui/shell/cluster_notice.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
@@ -22,7 +20,7 @@ using models::lab::Phrase;
 
 namespace {
 
-constexpr int kListEveryMs = 2000, kRowsPerCall = 500, kRecordsMax = 20'000;
+constexpr int kListEveryMs = 2000, kRowsPerCall = 500;
 
 models::PlainCell timeCell(qint64 atMs) {
     return {atMs > 0 ? models::format::clockOrDay(atMs, QDateTime::currentMSecsSinceEpoch()) : QString(),
@@ -341,134 +339,6 @@ void SegmentsPage::readBatches(qint64 from, bool appends) {
                                              .arg(models::format::clock(QDateTime::currentMSecsSinceEpoch(), false)));
             updatePage();
         });
-}
-
-MetadataLogPage::MetadataLogPage(shell::PageContext& context, LabTools tools, QWidget* parent)
-    : LabPage(u"metadata-log"_s, {Part::Faults}, context, std::move(tools), parent)
-    , m_rows{{{u"offset"_s, tr("Offset"), true},
-              {u"time"_s, tr("Time")},
-              {u"type"_s, tr("Type")},
-              {u"text"_s, tr("Record")}}} {
-    m_search = new widgets::SearchField(tr("Filter by type, topic or broker"), content());
-    m_search->setMaximumWidth(QWIDGETSIZE_MAX);
-    m_broker = makeChoice(tr("Copy of the log"), 14, content());
-    auto* bar = new QHBoxLayout;
-    bar->addWidget(m_search, 1);
-    bar->addWidget(m_broker);
-    m_card = makePanel(tr("Metadata log"), content());
-    m_card->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_model = new EngineTableModel(m_rows.columns, this);
-    m_table = new widgets::TableView(m_card);
-    m_table->setAccessibleName(tr("Metadata log"));
-    m_table->setSource(m_model);
-    m_table->setInitialWidths({{u"offset"_s, 84}, {u"time"_s, 124}, {u"type"_s, 200}, {u"text"_s, 104}}, u"text"_s);
-    m_table->setCellStyle([](const QModelIndex& index) {
-        return index.column() == 0 ? widgets::CellStyle{.face = theme::Face::Medium} : widgets::CellStyle{};
-    });
-    m_table->setNarrow({{u"offset"_s, 84}, {u"time"_s, 124}, {u"type"_s, 160}}, {});
-    m_table->sortByColumn(0, Qt::DescendingOrder);
-    m_card->body()->addWidget(m_table, 1);
-    auto* record = new SpanLabel(m_card);
-    auto* inset = new QVBoxLayout;
-    inset->setContentsMargins(12, 4, 12, 4);
-    inset->addWidget(record);
-    m_card->body()->addLayout(inset);
-    auto* page = widgets::pageLayout(content());
-    page->addLayout(bar);
-    page->addWidget(m_card, 1);
-    addCommand({.id = u"find"_s, .text = tr("Filter records"), .run = [this] {
-                    m_search->setFocus(Qt::ShortcutFocusReason);
-                }});
-    connect(m_search, &widgets::SearchField::searched, m_table, &widgets::TableView::setFilterText);
-    connect(m_search, &widgets::SearchField::leftDown, this, [this] { m_table->setFocus(); });
-    connect(m_table, &widgets::TableView::currentKeyChanged, this, [this, record](const QString& key) {
-        const auto row = std::ranges::find(std::as_const(m_rows.rows), key, &models::PlainRow::key);
-        record->setSpans({{row == m_rows.rows.cend() ? QString() : row->cells.last().text, theme::Face::Mono}});
-    });
-    connect(m_broker, &QComboBox::activated, this, [this](int index) {
-        setView(u"broker"_s, index > 0 ? QString::number(brokerIds().value(index - 1)) : QString());
-        restart();
-    });
-}
-
-void MetadataLogPage::open(const shell::Location& place) {
-    const bool isOther = place.view != location().view;
-    LabPage::open(place);
-    if (isOther)
-        restart();
-}
-
-void MetadataLogPage::restart() {
-    ++m_generation;
-    m_asking = false;
-    m_due = {};
-    m_error.reset();
-    m_nextOffset.reset();
-    m_rows.rows.clear();
-    m_model->setRows(m_rows.rows);
-}
-
-void MetadataLogPage::showContent() {
-    m_broker->setChoices(brokerChoices(tr("Any broker's"), brokerIds()));
-    m_broker->setCurrentIndex(
-        static_cast<int>(brokerIds().indexOf(location().view.value(u"broker"_s, u"-1"_s).toInt())) + 1);
-    m_card->setNote(m_rows.rows.size() >= kRecordsMax ? tr("the newest %L1 records").arg(kRecordsMax)
-                                                      : tr("newest first; the newest may not be committed yet"));
-    m_table->setEmptyText(m_error         ? shell::whatFailed(*m_error)
-                          : !m_nextOffset ? tr("Loading…")
-                                          : tr("No record matches."));
-}
-
-void MetadataLogPage::pollMore() {
-    if (m_asking || !m_due.hasExpired())
-        return;
-    m_asking = true;
-    QJsonObject arguments{{u"limit"_s, kRowsPerCall}, {u"from"_s, m_nextOffset.value_or(0)}};
-    if (const QString broker = location().view.value(u"broker"_s); !broker.isEmpty())
-        arguments.insert(u"broker", broker.toInt());
-    lab().ask(u"metadata-log"_s, arguments, this,
-              [this, generation = m_generation](const models::Result<QJsonObject>& answer) {
-                  if (generation != m_generation)
-                      return;
-                  const QJsonObject found = answer.value_or(QJsonObject());
-                  const QJsonArray records = found[u"records"].toArray();
-                  m_asking = false;
-                  m_error = answer ? std::nullopt : std::optional(answer.error());
-                  m_partial = gapsOfLog(found);
-                  m_due.setRemainingTime(found.contains(u"next") ? 0 : kListEveryMs);
-                  qint64 end = m_nextOffset.value_or(0);
-                  for (const auto& each : records) {
-                      const QJsonObject record = each.toObject();
-                      const qint64 offset = record[u"offset"].toInteger();
-                      end = offset + 1;
-                      const QString type = record[u"type"].toString();
-                      QString text = record[u"text"].toString();
-                      if (text.startsWith(type + u'{') && text.endsWith(u'}')) // The type has its own column.
-                          text = text.sliced(type.size() + 1).chopped(1);
-                      // All other records have only Kafka's names.
-                      const bool isWorded = type == u"Control" || type == u"Unknown";
-                      m_rows.rows.append({QString::number(offset),
-                                          {models::countCell(offset), timeCell(record[u"atMs"].toInteger()),
-                                           engineCell(isWorded ? translated(Phrase::RecordType, type) : type, type),
-                                           engineCell(isWorded ? translated(Phrase::RecordText, text) : text, text)}});
-                  }
-                  m_nextOffset = found[u"next"].toInteger(end);
-                  m_rows.rows.remove(0, std::max<qsizetype>(0, m_rows.rows.size() - kRecordsMax));
-                  if (!records.isEmpty())
-                      m_model->setRows(m_rows.rows);
-                  updatePage();
-              });
-}
-
-QWidget* MetadataLogPage::firstFocus() {
-    return m_table->isVisible() ? m_table : nullptr;
-}
-
-models::Certainty MetadataLogPage::certainty() const {
-    if (!refusal().isEmpty())
-        return {};
-    return weakest(weakest(LabPage::certainty(), shell::certaintyAfter(m_error, 0)),
-                   m_partial.isEmpty() ? models::Certainty() : models::Certainty::atLeast(m_partial));
 }
 
 } // namespace ui::lab

@@ -1,5 +1,5 @@
 #pragma once
-// The sub-tabs of Traffic that are plain lists: Connections, Segments and Metadata log.
+// The sub-tabs of Lab that are plain lists: Connections and Segments.
 
 #include "models/base/plain_table.h"
 #include "ui/lab/lab_page.h"
@@ -12,8 +12,6 @@ namespace ui::widgets {
 class Card;
 class ChoiceBox;
 class PlainTableView;
-class TableView;
-class SearchField;
 } // namespace ui::widgets
 
 namespace ui::lab {
@@ -40,7 +38,7 @@ public:
     SegmentsPage(shell::PageContext& context, LabTools tools, QWidget* parent);
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::Location location() const override;
-    [[nodiscard]] shell::PageHeader header() const override { return {tr("Traffic")}; }
+    [[nodiscard]] shell::PageHeader header() const override { return {tr("Segments")}; }
     [[nodiscard]] QWidget* firstFocus() override;
 
 private:
@@ -63,35 +61,6 @@ private:
     int m_generation = 0, m_batchGeneration = 0; ///< Answers to earlier choices are dropped.
     bool m_asking = false;
     QDeadlineTimer m_due;
-};
-
-/// The view's key is "broker".
-class MetadataLogPage : public LabPage {
-    Q_OBJECT
-public:
-    MetadataLogPage(shell::PageContext& context, LabTools tools, QWidget* parent);
-    void open(const shell::Location& place) override;
-    [[nodiscard]] shell::PageHeader header() const override { return {tr("Traffic")}; }
-    [[nodiscard]] models::Certainty certainty() const override;
-    [[nodiscard]] QWidget* firstFocus() override;
-
-private:
-    void showContent() override;
-    void pollMore() override;
-    void restart();
-
-    widgets::Card* m_card;
-    widgets::ChoiceBox* m_broker;
-    widgets::SearchField* m_search;
-    widgets::TableView* m_table;
-    models::PlainTableModel* m_model;
-    models::PlainTable m_rows;
-    std::optional<qint64> m_nextOffset;
-    int m_generation = 0;
-    bool m_asking = false;
-    QDeadlineTimer m_due;
-    std::optional<models::Error> m_error;
-    QString m_partial; ///< Why records may be missing.
 };
 
 } // namespace ui::lab

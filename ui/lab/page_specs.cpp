@@ -4,6 +4,7 @@
 #include "ui/lab/checkup_page.h"
 #include "ui/lab/experiments_page.h"
 #include "ui/lab/list_pages.h"
+#include "ui/lab/metadata_log_page.h"
 #include "ui/lab/scripts_page.h"
 #include "ui/lab/traffic_page.h"
 #include "ui/lab/wording.h"

@@ -85,8 +85,8 @@ std::shared_ptr<FakeLab> FakeLab::busy(int clients, const QString& producer) {
     lab->setText(
         u"batches"_s,
         u"{'batches': [{'baseOffset': 412, 'lastOffset': 417, 'count': 6, 'compression': 'lz4', 'valid': true}]}"_s);
-    lab->setText(u"metadata-log"_s,
-                 u"{'records': [{'offset': 7, 'atMs': %1, 'type': 'TopicRecord', 'text': 'orders'}]}"_s.arg(ago(9)));
+    lab->setText(u"metadata-log"_s, uR"({'records': [{'offset': 7, 'atMs': %1, 'type': 'TopicRecord',
+                 'text': 'TopicRecord{name: \"orders\", topicId: qFcY62yzTNiQyHmdmz_Dcw}'}]})"_s.arg(ago(9)));
     return lab;
 }
 

@@ -10,6 +10,7 @@
 #include "ui/lab/experiments_page.h"
 #include "ui/lab/fault_dialog.h"
 #include "ui/lab/list_pages.h"
+#include "ui/lab/metadata_log_page.h"
 #include "ui/lab/page_specs.h"
 #include "ui/lab/scripts_page.h"
 #include "ui/lab/traffic_page.h"
@@ -426,16 +427,23 @@ private slots:
         QVERIFY(says(u"aber die Antwort ging verloren. Setzen Sie enable.idempotence=true."_s));
     }
 
+    void theMetadataLogKeepsTheRecordInTheInspector() {
+        open<MetadataLogPage>(FakeLab::busy(1, u"checkout"_s));
+        QVERIFY(says(u"Latest: Topic orders was created"_s));
+        const auto* records = named<ui::widgets::CodeEditor>(u"Records of the event"_s);
+        QVERIFY(records && records->text().contains(u"topicId: qFcY62yzTNiQyHmdmz_Dcw"));
+    }
+
     void theMetadataLogIsShownInGerman() {
         loadPageTranslations();
         const models::language::Translation german(u"de"_s);
         const auto fake = FakeLab::untouched();
         fake->setText(u"metadata-log"_s, u"{'partial': 'The batch at offset 3 is damaged.', 'records': "
-                                         "[{'offset': 0, 'type': 'Control', 'text': 'control: leader change'}]}"_s);
+                                         "[{'offset': 0, 'type': 'Control', 'text': 'control: snapshot header'}]}"_s);
         auto* page = open<MetadataLogPage>(fake);
         const auto [shown, exported] = shownAndExported(page->findChild<TableView*>());
-        QCOMPARE(shown, u"0||Control-Record|Control-Record: Leader-Wechsel"_s);
-        QCOMPARE(exported, u"0||Control|control: leader change"_s);
+        QCOMPARE(shown, u"|Control-Record: Snapshot-Anfang|1|0|Control-Record"_s);
+        QCOMPARE(exported, u"|control: snapshot header|1|0|Control"_s);
         QCOMPARE(page->certainty().reason, u"Der Batch an Offset 3 ist beschädigt."_s);
     }
 
