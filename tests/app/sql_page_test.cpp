@@ -148,6 +148,16 @@ private slots:
         });
     }
 
+    void countsAndSumsGetTheirOwnAxes() {
+        models::PlainTable rows;
+        for (const auto& amounts : {QList{12, 90'000, 30}, QList{7, -41'000, 9}}) {
+            rows.rows.emplace_back();
+            for (const int amount : amounts)
+                rows.rows.last().cells.append(models::idCell(amount));
+        }
+        QCOMPARE(ui::sql::ResultChart::groupByScale(rows, {0, 1, 2}), (QList<QList<qsizetype>>{{0, 2}, {1}}));
+    }
+
     void aResultIsFilteredChartedAndReplayedWithoutDuplicates() {
         Rig::attempt([](Rig& rig) {
             const QString key = openPage(rig);

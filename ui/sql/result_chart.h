@@ -1,5 +1,6 @@
 #pragma once
-// The rows of a query as bars. The table below it has the same numbers for whoever cannot see them.
+// The rows of a query as bars. Columns of very different sizes, such as a count and a sum, get separate plots with
+// their own axes. The table below has the same numbers for users who cannot see the chart.
 
 #include "models/base/plain_table.h"
 
@@ -18,6 +19,8 @@ public:
 
     /// The columns that get bars. The first column names the rows, unless it is the only amount.
     static QList<qsizetype> seriesOf(const QList<models::Column>& columns);
+    /// Groups the series so that each is visible on the axis of its group.
+    static QList<QList<qsizetype>> groupByScale(const models::PlainTable& table, const QList<qsizetype>& series);
     /// It draws the first rows, in their order.
     void setRows(const models::PlainTable& table);
 
@@ -26,14 +29,24 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    [[nodiscard]] QRect plot() const;
+    struct Plot {
+        QList<qsizetype> series;
+        double low = 0, high = 0, step = 1;
+    };
+    [[nodiscard]] Plot plotOf(const QList<qsizetype>& series) const;
+    /// The part of the widget that a plot has, with its legend and its axes.
+    [[nodiscard]] QRect areaOf(qsizetype plot) const;
+    /// The part of that area that has the bars.
+    [[nodiscard]] QRect barsOf(qsizetype plot) const;
+    [[nodiscard]] QColor colorOf(qsizetype column) const;
     [[nodiscard]] QString nameOf(qsizetype row) const;
-    void paintLegend(QPainter& painter) const;
+    void paintLegend(QPainter& painter, qsizetype plot) const;
+    void paintPlot(QPainter& painter, qsizetype plot) const;
 
     models::PlainTable m_table;
     QList<qsizetype> m_series;
     qsizetype m_allRows = 0;
-    double m_low = 0, m_high = 1, m_step = 1;
+    QList<Plot> m_plots;
 };
 
 } // namespace ui::sql
