@@ -110,6 +110,7 @@ HeadingCard::HeadingCard(QAction* changeLevel, QWidget* parent)
 
     m_levelCaption = label(Face::Small);
     m_level = label(Face::Figure);
+    m_level->setElide(Qt::ElideNone);
     m_meaning = label(Face::Small);
     m_meaning->setWordWrap(true);
     auto* level = new QHBoxLayout;
