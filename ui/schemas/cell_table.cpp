@@ -229,6 +229,7 @@ void CellTable::shareWidth() {
     for (int column = 0; column < columns.size(); ++column) {
         const QString title = m_model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
         least.append(theme::textWidth(look.font(theme::Face::SmallMedium), title) + kAroundTitle);
+        least.last() = std::max(least.last(), horizontalHeader()->minimumSectionSize());
         wanted.append(0);
         for (const auto& row : m_model->rows().mid(0, kMeasuredMax)) {
             const Cell& cell = row.cells.at(column);
