@@ -18,6 +18,7 @@
 #include "ui/widgets/chosen_row.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/flow_layout.h"
+#include "ui/widgets/row_links.h"
 
 #include <QMenu>
 #include <QStackedWidget>
@@ -186,6 +187,7 @@ void BrokersPage::makeDetails() {
     };
     m_directories = add(m_content.directories, {{u"broker"_s, 80}, {u"full"_s, 140}}, u"path"_s, {m_moveReplicas});
     m_settings = add(settingDifferenceTable({}), {{u"name"_s, 280}, {u"value"_s, 180}}, u"brokers"_s, {});
+    widgets::openRowsByClick(m_settings);
     connect(m_settings, &widgets::TableView::rowActivated, this, [this](const QString& key) {
         context().go(
             {location().cluster, u"settings"_s, key.section(u':', 0, 0), {{u"filter"_s, key.section(u':', 1)}}});
