@@ -2,7 +2,14 @@
 
 namespace models {
 
-SnapshotTableModelBase::SnapshotTableModelBase(QList<Column> columns, QObject* parent) : QAbstractTableModel(parent), m_columns(std::move(columns)) {}
+SnapshotTableModelBase::SnapshotTableModelBase(QList<Column> columns, QObject* parent)
+    : QAbstractTableModel(parent)
+    , m_columns(std::move(columns)) {
+    // A receiver of rowsAboutToBeRemoved() may call rowOfKey(), which then indexes the rows from before the change.
+    const auto forgetIndex = [this] { m_indexStale = true; };
+    connect(this, &QAbstractItemModel::rowsRemoved, this, forgetIndex);
+    connect(this, &QAbstractItemModel::rowsInserted, this, forgetIndex);
+}
 
 int SnapshotTableModelBase::rowOfKey(const QString& key) const {
     if (m_indexStale) {

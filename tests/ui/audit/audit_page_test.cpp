@@ -141,6 +141,13 @@ private slots:
         page.open({u"dev"_s, u"audit"_s, {}, {{u"filter"_s, u"deleted orders"_s}}});
         QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 1, 20'000);
         QCOMPARE(model->rowAt(0).sentence, u"Deleted topic orders"_s);
+        // The page looks up its entry while the selected row is being removed. That must not leave a stale index.
+        page.open({u"dev"_s, u"audit"_s, {}, {}});
+        QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 3, 20'000);
+        table->selectRow(0);
+        page.open({u"dev"_s, u"audit"_s, {}, {{u"kind"_s, u"CreateTopic"_s}}});
+        QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 1, 20'000);
+        QCOMPARE(model->rowOfKey(model->keyAt(0)), 0);
         page.open({u"dev"_s, u"audit"_s, {}, {{u"filter"_s, u"nothing like it"_s}}});
         QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"No results"_s), 20'000);
     }
