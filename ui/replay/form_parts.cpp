@@ -195,7 +195,7 @@ PartitionerField::PartitionerField(QWidget* parent)
     , m_detected(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Good))
     , m_evidence(wrappedLabel({}, this)) {
     m_box->setAccessibleName(tr("Partitioner"));
-    m_box->addItem(tr("Detect from the keys"), QString());
+    m_box->addItem(tr("Detect from keys"), QString());
     for (const auto partitioner : models::client::kPartitioners)
         m_box->addItem(partitionerTitle(partitioner), models::client::toId(partitioner));
     m_box->addItem(tr("Keep partitions"), u"keep"_s);

@@ -41,9 +41,12 @@ QList<int> shareWidth(const QList<ColumnDemand>& columns, int room, int shortTex
         usual.append(column.usual);
     }
     QList<int> names(columns.size(), 0);
-    if (!names.isEmpty())
+    QList<int> leastOfNames = names;
+    if (!names.isEmpty()) {
         names.first() = std::min(columns.first().needed, kNameInShortTexts * shortText);
-    for (const QList<int>& goals : {shortTexts, names, wholeTexts, least, usual})
+        leastOfNames.first() = columns.first().least;
+    }
+    for (const QList<int>& goals : {shortTexts, names, wholeTexts, leastOfNames, least, usual})
         growTowards(widths, goals, room);
     return widths;
 }
