@@ -191,6 +191,7 @@ void DeadLettersPage::makeLetterList(QWidget* parent) {
     });
     auto* top = new QHBoxLayout;
     top->setContentsMargins(theme::kGap, theme::kGap, theme::kGap, 0);
+    top->setSpacing(theme::kGap);
     top->addWidget(filter, 1);
     top->addWidget(new widgets::Button(m_send, theme::ButtonKind::Primary, content));
     setTabOrder(filter, m_letterView);
