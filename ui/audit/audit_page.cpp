@@ -135,7 +135,7 @@ void AuditPage::makeList(QWidget* parent) {
     m_table->setSource(m_model);
     m_table->setAccessibleName(tr("Changes"));
     m_table->sortByColumn(AuditTableModel::TimeColumn, Qt::DescendingOrder);
-    m_table->setInitialWidths({{u"time"_s, 156},
+    m_table->setInitialWidths({{u"time"_s, 170},
                                {u"actor"_s, 64},
                                {u"outcome"_s, 90},
                                {u"undo"_s, 96},
@@ -144,7 +144,7 @@ void AuditPage::makeList(QWidget* parent) {
                                {u"target"_s, 200},
                                {u"principal"_s, 110}},
                               u"change"_s);
-    m_table->setNarrow({{u"time"_s, 156}, {u"actor"_s, 64}, {u"change"_s, 300}, {u"cluster"_s, 70}},
+    m_table->setNarrow({{u"time"_s, 170}, {u"actor"_s, 64}, {u"change"_s, 300}, {u"cluster"_s, 70}},
                        {u"detail"_s, u"principal"_s, u"cluster"_s, u"undo"_s, u"actor"_s});
     m_table->setCellStyle([](const QModelIndex& index) {
         widgets::CellStyle look{.face = theme::Face::Text};

@@ -31,7 +31,7 @@ protected:
     }
 
 private:
-    static constexpr int kSideBySideWidthMin = 1040;
+    static constexpr int kSideBySideWidthMin = 1160;
     std::optional<bool> m_isWide;
 };
 
