@@ -174,8 +174,6 @@ void AuditPage::makeInspector(QWidget* parent) {
     m_card->setAccessibleName(tr("Selected change"));
     m_card->setMinimumHeight(150);
     auto* scroll = widgets::pageScroll(m_card);
-    scroll->setAccessibleName(tr("Details of the change"));
-    scroll->setFocusPolicy(Qt::TabFocus); // The stored record is at its end, and has no control to reach it by.
     scroll->viewport()->setAutoFillBackground(false);
     scroll->widget()->setAutoFillBackground(false);
     m_entry = new EntryView(scroll->widget());

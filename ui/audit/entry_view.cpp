@@ -7,6 +7,8 @@
 #include "ui/widgets/command_box.h"
 #include "ui/widgets/label.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QVBoxLayout>
 
 namespace ui::audit {
@@ -129,7 +131,12 @@ void EntryView::show(const AuditEntry& entry) {
                                                 : tr("The same with Kafka's tools"),
                    entry.command);
     addHeading(tr("Stored record"));
-    addText(storedRecordOf(entry), theme::Face::Mono, theme::Ink::Secondary);
+    const QString record = storedRecordOf(entry);
+    addText(record, theme::Face::Mono, theme::Ink::Secondary);
+    // Tab reaches this button, and so scrolls to the record.
+    auto* copy = widgets::localAction(m_content, tr("Copy the record"),
+                                      [record] { QGuiApplication::clipboard()->setText(record); });
+    column->addWidget((new widgets::Button(copy, theme::ButtonKind::Normal, m_content))->small(), 0, Qt::AlignLeading);
     m_column->addWidget(m_content);
     m_content->setVisible(true);
 }

@@ -323,17 +323,24 @@ shell::PageHeader BrokersPage::header() const {
     const auto seen = cluster()->brokers();
     int up = 0;
     int failing = 0;
+    shell::Location firstFailing;
     for (const auto& broker : brokers) {
         const auto state = stateOf(broker, seen.data.get());
         up += state == models::session::BrokerState::Up ? 1 : 0;
-        failing += isFailing(state) ? 1 : 0;
+        if (!isFailing(state))
+            continue;
+        ++failing;
+        if (firstFailing.isEmpty())
+            firstFailing = {location().cluster, u"brokers"_s, {}, {{u"selected"_s, QString::number(broker.node.id)}}};
     }
     if (seen && !seen->certainty.isExact())
         return header;
     const QString count = tr("%1 of %2 up").arg(up).arg(brokers.size());
     header.pills.append(
         {up + failing < brokers.size() ? models::qualified(count, models::Certainty::atLeast({})) : count,
-         failing > 0 ? Tone::Bad : Tone::Neutral});
+         failing > 0 ? Tone::Bad : Tone::Neutral,
+         {},
+         firstFailing});
     if (const auto moving = static_cast<int>(m_content.progress.table.rows.size()); moving > 0)
         header.pills.append({tr("%Ln partition(s) moving", nullptr, moving), Tone::Info, {}, tabLocation(u"moves"_s)});
     else if (throttle())
