@@ -310,8 +310,6 @@
   <name>Diagnosis</name>
   <message numerus="yes"><source>At least %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>At least %Ln message was deleted before the group read it.</numerusform><numerusform>At least %Ln messages were deleted before the group read them.</numerusform></translation></message>
-  <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
-    <translation><numerusform>For at least %1, no leader has answered for %Ln partition.</numerusform><numerusform>For at least %1, no leader has answered for %Ln partitions.</numerusform></translation></message>
   <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
     <translation><numerusform>In that time a member has left at least once. The last one seen was %1 on %2, at %3.</numerusform><numerusform>In that time a member has left at least %Ln times. The last one seen was %1 on %2, at %3.</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
@@ -494,6 +492,17 @@
     <translation><numerusform>ksqlDB will run %n statement.</numerusform><numerusform>ksqlDB will run %n statements.</numerusform></translation></message>
 </context>
 <context>
+  <name>Lab</name>
+  <message numerus="yes"><source>%Ln partition(s)</source>
+    <translation><numerusform>%Ln partition</numerusform><numerusform>%Ln partitions</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1</source>
+    <translation><numerusform>%Ln partition of %1</numerusform><numerusform>%Ln partitions of %1</numerusform></translation></message>
+  <message numerus="yes"><source>The controller wrote %Ln no-op record(s), which change nothing</source>
+    <translation><numerusform>The controller wrote %Ln no-op record, which changes nothing</numerusform><numerusform>The controller wrote %Ln no-op records, which change nothing</numerusform></translation></message>
+  <message numerus="yes"><source>Topic %1 was created with %Ln partition(s)</source>
+    <translation><numerusform>Topic %1 was created with %Ln partition</numerusform><numerusform>Topic %1 was created with %Ln partitions</numerusform></translation></message>
+</context>
+<context>
   <name>LocalCluster</name>
   <message numerus="yes"><source>%n setting(s)</source>
     <translation><numerusform>%n setting</numerusform><numerusform>%n settings</numerusform></translation></message>
@@ -508,10 +517,20 @@
     <translation><numerusform>%Ln partition will stop moving.</numerusform><numerusform>%Ln partitions will stop moving.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
     <translation><numerusform>%Ln replica</numerusform><numerusform>%Ln replicas</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln replica(s) are out of sync.</source>
+    <translation><numerusform>%Ln replica is out of sync.</numerusform><numerusform>%Ln replicas are out of sync.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s) will move to another log directory of broker %1.</source>
     <translation><numerusform>%Ln replica will move to another log directory of broker %1.</numerusform><numerusform>%Ln replicas will move to another log directory of broker %1.</numerusform></translation></message>
+  <message numerus="yes"><source>%n broker(s) answer, but the controller does not</source>
+    <translation><numerusform>%n broker answers, but the controller does not</numerusform><numerusform>%n brokers answer, but the controller does not</numerusform></translation></message>
+  <message numerus="yes"><source>%n broker(s) could not be read</source>
+    <translation><numerusform>%n broker could not be read</numerusform><numerusform>%n brokers could not be read</numerusform></translation></message>
+  <message numerus="yes"><source>%n log directory(s) are offline.</source>
+    <translation><numerusform>%n log directory is offline.</numerusform><numerusform>%n log directories are offline.</numerusform></translation></message>
   <message numerus="yes"><source>%n new leader(s)</source>
     <translation><numerusform>%n new leader</numerusform><numerusform>%n new leaders</numerusform></translation></message>
+  <message numerus="yes"><source>%n of %1 brokers are up</source>
+    <translation><numerusform>%n of %1 brokers is up</numerusform><numerusform>%n of %1 brokers are up</numerusform></translation></message>
   <message numerus="yes"><source>%n quota(s) will change.</source>
     <translation><numerusform>%n quota will change.</numerusform><numerusform>%n quotas will change.</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s)</source>
@@ -526,6 +545,8 @@
     <translation><numerusform>The replicas of %Ln partition will move.</numerusform><numerusform>The replicas of %Ln partitions will move.</numerusform></translation></message>
   <message numerus="yes"><source>broker %1 holds %Ln replica(s) of topics that this login cannot see</source>
     <translation><numerusform>broker %1 holds %Ln replica of topics that this login cannot see</numerusform><numerusform>broker %1 holds %Ln replicas of topics that this login cannot see</numerusform></translation></message>
+  <message numerus="yes"><source>in a quorum of %n voter(s)</source>
+    <translation><numerusform>in a quorum of %n voter</numerusform><numerusform>in a quorum of %n voters</numerusform></translation></message>
   <message numerus="yes"><source>the log directories hold %Ln replica(s) of topics that this login cannot see</source>
     <translation><numerusform>the log directories hold %Ln replica of topics that this login cannot see</numerusform><numerusform>the log directories hold %Ln replicas of topics that this login cannot see</numerusform></translation></message>
 </context>
@@ -821,17 +842,30 @@
 </context>
 <context>
   <name>ui::audit::AuditPage</name>
-  <message numerus="yes"><source>%n change(s)</source>
-    <translation><numerusform>%n change</numerusform><numerusform>%n changes</numerusform></translation></message>
   <message numerus="yes"><source>Exported %n change(s) to %1</source>
     <translation><numerusform>Exported %n change to %1</numerusform><numerusform>Exported %n changes to %1</numerusform></translation></message>
-  <message numerus="yes"><source>the newest %n change(s)</source>
-    <translation><numerusform>the newest %n change</numerusform><numerusform>the newest %n changes</numerusform></translation></message>
 </context>
 <context>
   <name>ui::audit::EntryView</name>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::audit::Wording</name>
+  <message numerus="yes"><source>%L1 of %Ln change(s) were applied</source>
+    <translation><numerusform>%L1 of %Ln change was applied</numerusform><numerusform>%L1 of %Ln changes were applied</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln change(s) failed.</source>
+    <translation><numerusform>%Ln change failed.</numerusform><numerusform>%Ln changes failed.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln change(s) have not finished.</source>
+    <translation><numerusform>%Ln change has not finished.</numerusform><numerusform>%Ln changes have not finished.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln change(s) were applied</source>
+    <translation><numerusform>%Ln change was applied</numerusform><numerusform>%Ln changes were applied</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln entry(s) record an unlock or a read of messages.</source>
+    <translation><numerusform>%Ln entry records an unlock or a read of messages.</numerusform><numerusform>%Ln entries record unlocks or reads of messages.</numerusform></translation></message>
+  <message numerus="yes"><source>Samsa refused %Ln change(s).</source>
+    <translation><numerusform>Samsa refused %Ln change.</numerusform><numerusform>Samsa refused %Ln changes.</numerusform></translation></message>
+  <message numerus="yes"><source>The outcome of %Ln change(s) is unknown.</source>
+    <translation><numerusform>The outcome of %Ln change is unknown.</numerusform><numerusform>The outcome of %Ln changes is unknown.</numerusform></translation></message>
 </context>
 <context>
   <name>ui::backups::RestorePanel</name>
@@ -848,7 +882,7 @@
     <translation><numerusform>For %Ln topic.</numerusform><numerusform>For %Ln topics.</numerusform></translation></message>
 </context>
 <context>
-  <name>ui::compose::DraftCard</name>
+  <name>ui::compose::ContentForm</name>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>and %n more</numerusform><numerusform>and %n more</numerusform></translation></message>
 </context>
@@ -961,6 +995,11 @@
     <translation><numerusform>Leads %Ln partition</numerusform><numerusform>Leads %Ln partitions</numerusform></translation></message>
 </context>
 <context>
+  <name>ui::lab::MetadataLogPage</name>
+  <message numerus="yes"><source>%1 and %Ln more</source>
+    <translation><numerusform>%1 and %Ln more</numerusform><numerusform>%1 and %Ln more</numerusform></translation></message>
+</context>
+<context>
   <name>ui::lab::ScriptsPage</name>
   <message numerus="yes"><source>%Ln fault(s) fired so far.</source>
     <translation><numerusform>%Ln fault fired so far.</numerusform><numerusform>%Ln faults fired so far.</numerusform></translation></message>
@@ -997,6 +1036,11 @@
   <name>ui::maintenance::QuotasPage</name>
   <message numerus="yes"><source>%Ln quota(s)</source>
     <translation><numerusform>%Ln quota</numerusform><numerusform>%Ln quotas</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::manual::ContentsList</name>
+  <message numerus="yes"><source>%Ln section(s) found</source>
+    <translation><numerusform>%Ln section found</numerusform><numerusform>%Ln sections found</numerusform></translation></message>
 </context>
 <context>
   <name>ui::messages::FieldTools</name>
@@ -1092,11 +1136,19 @@
     <translation><numerusform>%n more field may be personal.</numerusform><numerusform>%n more fields may be personal.</numerusform></translation></message>
 </context>
 <context>
+  <name>ui::schemas::ChangesView</name>
+  <message numerus="yes"><source>This change may break %n consumer group(s).</source>
+    <translation><numerusform>This change may break %n consumer group.</numerusform><numerusform>This change may break %n consumer groups.</numerusform></translation></message>
+</context>
+<context>
   <name>ui::schemas::SchemasPage</name>
-  <message numerus="yes"><source>%n difference(s)</source>
-    <translation><numerusform>%n difference</numerusform><numerusform>%n differences</numerusform></translation></message>
   <message numerus="yes"><source>%n subject(s)</source>
     <translation><numerusform>%n subject</numerusform><numerusform>%n subjects</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::schemas::UsedByCard</name>
+  <message numerus="yes"><source>in its latest %Ln message(s)</source>
+    <translation><numerusform>in its latest message</numerusform><numerusform>in its latest %Ln messages</numerusform></translation></message>
 </context>
 <context>
   <name>ui::settings::SettingsPage</name>
@@ -1150,13 +1202,36 @@
 </context>
 <context>
   <name>ui::state::CompareView</name>
-  <message numerus="yes"><source>Nothing can be applied, because %n difference(s) cannot be compared or removed.</source>
-    <translation><numerusform>Nothing can be applied, because %n difference cannot be compared or removed.</numerusform><numerusform>Nothing can be applied, because %n differences cannot be compared or removed.</numerusform></translation></message>
+  <message numerus="yes"><source>The file cannot be applied until %n difference(s) are resolved.</source>
+    <translation><numerusform>The file cannot be applied until %n difference is resolved.</numerusform><numerusform>The file cannot be applied until %n differences are resolved.</numerusform></translation></message>
 </context>
 <context>
   <name>ui::state::ExportView</name>
   <message numerus="yes"><source>The comments at the top have %n note(s) on what is left out or needs your attention.</source>
     <translation><numerusform>The comments at the top have %n note on what is left out or needs your attention.</numerusform><numerusform>The comments at the top have %n notes on what is left out or needs your attention.</numerusform></translation></message>
+</context>
+<context>
+  <name>ui::state::Wording</name>
+  <message numerus="yes"><source>%1 and %Ln more</source>
+    <translation><numerusform>%1 and %Ln more</numerusform><numerusform>%1 and %Ln more</numerusform></translation></message>
+  <message numerus="yes"><source>%1 differs from %2 in %Ln place(s)</source>
+    <translation><numerusform>%1 differs from %2 in %Ln place</numerusform><numerusform>%1 differs from %2 in %Ln places</numerusform></translation></message>
+  <message numerus="yes"><source>%1 differs from %2 in at least %Ln place(s)</source>
+    <translation><numerusform>%1 differs from %2 in at least %Ln place</numerusform><numerusform>%1 differs from %2 in at least %Ln places</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln ACL(s)</source>
+    <translation><numerusform>%Ln ACL</numerusform><numerusform>%Ln ACLs</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln broker setting(s)</source>
+    <translation><numerusform>%Ln broker setting</numerusform><numerusform>%Ln broker settings</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln connector(s)</source>
+    <translation><numerusform>%Ln connector</numerusform><numerusform>%Ln connectors</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln difference(s)</source>
+    <translation><numerusform>%Ln difference</numerusform><numerusform>%Ln differences</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln quota(s)</source>
+    <translation><numerusform>%Ln quota</numerusform><numerusform>%Ln quotas</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln subject(s)</source>
+    <translation><numerusform>%Ln subject</numerusform><numerusform>%Ln subjects</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation><numerusform>%Ln topic</numerusform><numerusform>%Ln topics</numerusform></translation></message>
 </context>
 <context>
   <name>ui::topics::CleanupEffect</name>

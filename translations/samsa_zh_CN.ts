@@ -2,11 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN">
 <context>
-  <name></name>
-  <message><source>deleted</source>
-    <translation>已删除</translation></message>
-</context>
-<context>
   <name>Access</name>
   <message><source> %1 includes %2.</source><comment>operations</comment>
     <translation> %1 包含 %2。</translation></message>
@@ -410,8 +405,8 @@
     <translation>没有超级用户。</translation></message>
   <message><source>There are none.</source>
     <translation>无。</translation></message>
-  <message><source>There is no topic %1, or this login may not describe it. The ACLs will not let %2 create it.</source>
-    <translation>主题 %1 不存在，或当前登录身份无权描述它。这些 ACL 不允许 %2 创建它。</translation></message>
+  <message><source>There is no topic %1, or this login is not allowed to describe it. The ACLs will not let %2 create it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>They lose access to %1.</source>
     <translation>它们将失去对 %1 的访问权限。</translation></message>
   <message><source>This is the first ACL for %1. If the brokers run with allow.everyone.if.no.acl.found=true, everyone else loses access.</source>
@@ -740,8 +735,6 @@
     <translation>此时间段内没有消息。</translation></message>
   <message><source>Not being read since %1</source>
     <translation>自 %1 起无成员读取</translation></message>
-  <message><source>Not known</source>
-    <translation>未知</translation></message>
   <message><source>Nothing is being committed in %1, while messages wait.</source>
     <translation>%1 中有消息在等待，但没有任何提交。</translation></message>
   <message><source>Nothing was committed in %1 while messages waited.</source>
@@ -846,6 +839,8 @@
     <translation>此结论基于消息的时间戳。</translation></message>
   <message><source>This took %1 of at most %2 requests, and %3 of at most %4.</source>
     <translation>本次用了 %1 个请求（上限 %2）和 %3（上限 %4）。</translation></message>
+  <message><source>Unknown</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Waiting for a broker since %1</source>
     <translation>自 %1 起等待 Broker</translation></message>
   <message><source>Waiting for an open transaction since %1</source>
@@ -1051,8 +1046,8 @@
     <translation>详情</translation></message>
   <message><source>Disk nearly full</source>
     <translation>磁盘将满</translation></message>
-  <message><source>During a silence, events only go into the history. When it ends, you are notified of each alert whose status has changed.</source>
-    <translation>静默期间，事件仅记入历史。静默结束时，会通知每个状态发生变化的告警。</translation></message>
+  <message><source>During a silence, events are only recorded. When it ends, you are notified of each alert whose status has changed.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>End silence</source>
     <translation>结束静默</translation></message>
   <message><source>End the silence now.</source>
@@ -1129,8 +1124,8 @@
     <translation>此计算机上尚未完成过此集群的备份</translation></message>
   <message><source>No connector task has failed</source>
     <translation>没有失败的连接器任务</translation></message>
-  <message><source>No event was recorded.</source>
-    <translation>未记录任何事件。</translation></message>
+  <message><source>No events were recorded.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No group is behind</source>
     <translation>没有落后的组</translation></message>
   <message><source>No group is stalled</source>
@@ -1161,6 +1156,8 @@
     <translation>离线分区</translation></message>
   <message><source>Only muted problems are open</source>
     <translation>未解决的问题均已屏蔽</translation></message>
+  <message><source>Options that you leave out keep their values, or get their defaults in a new rule.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Partitions under min ISR</source>
     <translation>低于最小 ISR 的分区</translation></message>
   <message><source>Pause the notifications of one alert rule, or of all</source>
@@ -1363,8 +1360,6 @@
     <translation>正在等待集群</translation></message>
   <message><source>Webhook</source>
     <translation>Webhook</translation></message>
-  <message><source>What you leave out stays as it is, or gets its default in a new rule.</source>
-    <translation>未指定的项保持不变；在新规则中则使用默认值。</translation></message>
   <message><source>When the silence ends, such as 2026-11-26T14:00.</source>
     <translation>静默的结束时间，例如 2026-11-26T14:00。</translation></message>
   <message><source>alerts are kept for saved connections and local clusters; save this one with samsa connection add, or use samsa watch</source>
@@ -2606,14 +2601,14 @@
     <translation>%1，分区 %2：偏移量 %3 至 %4</translation></message>
   <message numerus="yes"><source>%Ln message(s) arrived in %1.</source>
     <translation><numerusform>%Ln 条消息已到达 %1。</numerusform></translation></message>
-  <message><source>A group counts as having read a message once it has committed an offset past it. That does not show whether it failed on it again.</source>
-    <translation>组提交的偏移量越过某条消息后，即视为已读取。这并不能说明处理是否再次失败。</translation></message>
+  <message><source>A group counts as having read a message once it has committed an offset past it. Processing may still have failed again.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No group reads %1.</source>
     <translation>没有组读取 %1。</translation></message>
-  <message><source>Nothing can be sent like this.</source>
-    <translation>按当前设置无法发送任何消息。</translation></message>
-  <message><source>Samsa did not note their offsets, so it cannot say who has read them. The topic's Activity tab shows how far each group is.</source>
-    <translation>Samsa 未记录这些消息的偏移量，因此无法判断谁已读取。主题的“活动”标签页会显示每个组的进度。</translation></message>
+  <message><source>Nothing can be sent with these settings.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa did not record their offsets, so it cannot say which groups have read them. The topic's Activity tab shows each group's progress.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Samsa does not know yet which groups have read this topic.</source>
     <translation>Samsa 尚不知道哪些组读取过此主题。</translation></message>
   <message><source>Some groups may be missing, because %1.</source>
@@ -2761,8 +2756,8 @@
     <translation>撤销</translation></message>
   <message><source>Undo entry %1 of %2 instead.</source>
     <translation>请改为撤销 %2 的条目 %1。</translation></message>
-  <message><source>Undo takes back all steps, but not all of each.</source>
-    <translation>撤销会回退所有步骤，但部分步骤无法完全回退。</translation></message>
+  <message><source>Undo reverses every step, but some of them only in part.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Undo “%1”: %2</source>
     <translation>撤销“%1”：%2</translation></message>
   <message><source>Undo: %1</source>
@@ -2813,8 +2808,6 @@
     <translation>已重新运行</translation></message>
   <message><source>settings of all brokers</source>
     <translation>所有 Broker 的配置</translation></message>
-  <message><source>some groups have no coordinator that answers</source>
-    <translation>部分组没有能响应的协调器</translation></message>
   <message><source>some groups may not be visible to this login</source>
     <translation>部分组对此登录身份可能不可见</translation></message>
   <message><source>the audit log cannot be written: %1</source>
@@ -2829,6 +2822,8 @@
     <translation>集群未连接</translation></message>
   <message><source>the connection no longer leads to %1</source>
     <translation>该连接不再指向 %1</translation></message>
+  <message><source>the coordinator of some groups is unavailable</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the entry cannot be read: %1</source>
     <translation>无法读取该条目：%1</translation></message>
   <message><source>the entry was written by a newer Samsa</source>
@@ -2845,8 +2840,8 @@
     <translation>仅本地集群支持此操作</translation></message>
   <message numerus="yes"><source>this login cannot see %Ln topic(s)</source>
     <translation><numerusform>此登录身份看不到 %Ln 个主题</numerusform></translation></message>
-  <message><source>this login may not describe the cluster, so topics may be hidden from it</source>
-    <translation>此登录身份无权描述集群，因此可能有主题对其隐藏</translation></message>
+  <message><source>this login is not allowed to describe the cluster, so topics may be hidden from it</source>
+    <translation type="unfinished"></translation></message>
   <message><source>through %1: %2</source>
     <translation>通过 %1：%2</translation></message>
   <message><source>undo</source>
@@ -2890,22 +2885,22 @@
     <translation>复制</translation></message>
   <message><source>Include tiered storage</source>
     <translation>包含分层存储</translation></message>
+  <message><source>Loading earlier activity from the cluster…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Loading earlier activity took %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Loading earlier activity was cancelled.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No data for this period.</source>
     <translation>此时段没有数据。</translation></message>
   <message><source>Partly approximate:</source>
     <translation>部分为近似值：</translation></message>
-  <message><source>Reading the past from the cluster…</source>
-    <translation>正在从集群读取过往数据…</translation></message>
-  <message><source>Reading the past took %1.</source>
-    <translation>读取过往数据用了 %1。</translation></message>
-  <message><source>Reading the past was cancelled.</source>
-    <translation>已取消读取过往数据。</translation></message>
   <message><source>Reconstructed</source>
     <translation>重建</translation></message>
   <message><source>Reconstructed by message timestamp.</source>
     <translation>按消息时间戳重建。</translation></message>
-  <message><source>Samsa could not read the past, and will try again. %1</source>
-    <translation>Samsa 无法读取过往数据，将会重试。%1</translation></message>
+  <message><source>Samsa could not load earlier activity, and will try again. %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Samsa stopped reading at its limit of %1.</source>
     <translation>Samsa 已达到限额（%1），停止了读取。</translation></message>
   <message><source>Save chart as CSV</source>
@@ -3258,6 +3253,14 @@
 </context>
 <context>
   <name>CompareView</name>
+  <message><source>Action</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Difference</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Keep</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Line</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Mistake</source>
     <translation>错误</translation></message>
 </context>
@@ -3366,6 +3369,8 @@
     <translation>%1 / %2</translation></message>
   <message><source>%1 or %2</source>
     <translation>%1 或 %2</translation></message>
+  <message><source>%1 values</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1, from message %2</source>
     <translation>%1，从第 %2 条消息起</translation></message>
   <message><source>%1, which takes %2</source>
@@ -3396,6 +3401,8 @@
     <translation>--input 不能与 --generate 或 --format base64 同时使用；请使用 --value-file</translation></message>
   <message><source>--skip passes over all of the input, so there is nothing to send</source>
     <translation>--skip 跳过了全部输入，没有可发送的内容</translation></message>
+  <message><source>1 value</source>
+    <translation type="unfinished"></translation></message>
   <message><source>1000, 1001, 1002 and so on</source>
     <translation>1000、1001、1002，依此类推</translation></message>
   <message><source>A city</source>
@@ -3458,6 +3465,8 @@
     <translation>今天之前该时段内的某个时间</translation></message>
   <message><source>A timestamp of 0 cannot be sent. Choose a later time.</source>
     <translation>无法发送为 0 的时间戳。请选择更晚的时间。</translation></message>
+  <message><source>A tombstone goes to each partition in which its key has a value.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>A valid IBAN at no real bank</source>
     <translation>不属于真实银行的有效 IBAN</translation></message>
   <message><source>A whole number in the range</source>
@@ -3474,10 +3483,16 @@
     <translation>为示例保留的 IPv4 地址</translation></message>
   <message><source>An address at example.com</source>
     <translation>example.com 的邮箱地址</translation></message>
+  <message><source>Any partition</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Any value the schema allows</source>
     <translation>Schema 允许的任意值</translation></message>
+  <message><source>At least %1</source>
+    <translation>至少 %1</translation></message>
   <message><source>At least %1 of %2 arrived.</source>
     <translation>%2 中至少有 %1 已送达。</translation></message>
+  <message><source>At least %1, still counting</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Cannot be undone.</source>
     <translation>无法撤销。</translation></message>
   <message><source>Cannot use the schema. %1</source>
@@ -3486,6 +3501,18 @@
     <translation>改为 %1</translation></message>
   <message><source>Choose the subject %1.</source>
     <translation>请选择 Subject %1。</translation></message>
+  <message><source>Deletes nothing, because the key %1 has no value.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Deletes nothing, because the key’s value is in %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Deletes the key %1, if it has a value.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Deletes the key %1: %2 in %3.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Deletes the key only if the topic is compacted, which Samsa cannot tell.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Deletes the key.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>How a key decides. Without it, as the keys in the topic show.</source>
     <translation>键决定分区的方式。未指定时根据主题中现有的键推断。</translation></message>
   <message><source>How the value is written. Without it, with a schema if the topic has one, and else as text.</source>
@@ -3502,14 +3529,36 @@
     <translation>同 --%1，用于键。</translation></message>
   <message><source>Line %1 seems to begin JSON over several lines, but each line is sent as a message of its own.</source>
     <translation>第 %1 行似乎是多行 JSON 的开头，但每一行都会作为单独的消息发送。</translation></message>
+  <message><source>Looking for the key…</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Messages may have arrived anyway.</source>
     <translation>消息仍有可能已送达。</translation></message>
+  <message><source>No values</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Not known yet</source>
+    <translation>尚不清楚</translation></message>
   <message><source>One of the listed values</source>
     <translation>所列值之一</translation></message>
+  <message><source>Partition %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Partitions %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Pass over this many messages of the seed or the input, to continue an earlier run.</source>
     <translation>跳过种子或输入中指定数量的消息，以继续之前的运行。</translation></message>
   <message><source>Samsa cannot make up a value that meets this rule. Write that field yourself.</source>
     <translation>Samsa 无法生成符合此规则的值。请自行填写该字段。</translation></message>
+  <message><source>Samsa has not read all of the topic, so the key may have values in another partition.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa hashes the key with %1, as you have chosen.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa hashes the key with %1, but this topic’s producers use %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa hashes the key with %1, like Java’s producer. It has seen too few keys to tell what this topic’s producers use.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa hashes the key with %1, like this topic’s producers. It checked %2 of their keys.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa hashes the key with %1. No known partitioner explains the %2 keys that it checked.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Send %1</source>
     <translation>发送 %1</translation></message>
   <message><source>Send %1 to %2</source>
@@ -3542,6 +3591,8 @@
     <translation>原样发送 {{ 和 }}，不填充占位符。</translation></message>
   <message><source>Sending to %1</source>
     <translation>正在发送到 %1</translation></message>
+  <message><source>Sends a null value. Nothing is deleted.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Sent a message to %1</source>
     <translation>已发送一条消息到 %1</translation></message>
   <message><source>Sent to %1</source>
@@ -3570,8 +3621,20 @@
     <translation>以下内容仅适用于所在行已送达的墓碑消息。</translation></message>
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
     <translation>键和值按原样发送。如需按 Schema 编码或生成测试数据，请使用 samsa send。如需逐行发送或发送文件，请使用 samsa produce 或 samsa import。</translation></message>
+  <message><source>The key depends on the time of sending.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The key has been deleted. This message gives it a value again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The key has earlier values in %1. Consumers may read this message before them.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The key has earlier values in %1. This message will not replace them.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The key has no earlier values.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The key is taken from %1, but the value has no such field.</source>
     <translation>键取自 %1，但值中没有该字段。</translation></message>
+  <message><source>The key keeps its value in %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The key's value will be deleted from %1.</source>
     <translation>该键的值将从 %1 中删除。</translation></message>
   <message><source>The key, as text. Without one, the key is null.</source>
@@ -3580,6 +3643,12 @@
     <translation>键，写法与值相同。未指定时键为 null。</translation></message>
   <message><source>The keys of %1 have a schema, so its consumers may fail on plain text.</source>
     <translation>%1 的键有 Schema，因此其消费者遇到纯文本可能会失败。</translation></message>
+  <message><source>The key’s %1 earlier values are there too.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The key’s current value is there too.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The key’s earlier value is there too.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The listed values in turn</source>
     <translation>依次取所列的值</translation></message>
   <message><source>The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
@@ -3590,10 +3659,14 @@
     <translation>要跳过的消息数不能为负。</translation></message>
   <message><source>The output of samsa consume can differ from run to run. If it does no harm to send lines twice, as with tombstones, leave out --only-lines. Otherwise compare the input with the topic. Next time, save the input to a file first, or use 'samsa import -', which keeps a pipe's input.</source>
     <translation>samsa consume 每次运行的输出可能不同。如果重复发送各行没有影响（例如墓碑消息），请去掉 --only-lines；否则请将输入与主题进行比对。下次请先将输入保存到文件，或使用会保存管道输入的“samsa import -”。</translation></message>
+  <message><source>The partition depends on the key.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The partition. Without it, the key decides.</source>
     <translation>分区。未指定时由键决定。</translation></message>
   <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
     <translation>占位符合计超过 100 MB。请减小占位符。</translation></message>
+  <message><source>The producer chooses the partition.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The rate cannot be negative.</source>
     <translation>速率不能为负。</translation></message>
   <message><source>The schema is not loaded yet.</source>
@@ -3602,6 +3675,8 @@
     <translation>用其 Schema 编码值的 Subject。未指定时使用主题的 Subject。</translation></message>
   <message><source>The text is empty, but it must be JSON.</source>
     <translation>文本为空，但必须是 JSON。</translation></message>
+  <message><source>The topic has only one partition.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The topic.</source>
     <translation>主题。</translation></message>
   <message><source>The topic. A template has its own.</source>
@@ -3620,6 +3695,10 @@
     <translation>这不是有效的 JSON：%1。</translation></message>
   <message><source>This is not valid base64.</source>
     <translation>这不是有效的 base64。</translation></message>
+  <message><source>This is the first of %1 messages.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This partition is chosen, so Samsa does not hash the key.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This placeholder does not end with }}.</source>
     <translation>此占位符未以 }} 结尾。</translation></message>
   <message><source>To send two braces, write {{{{.</source>
@@ -3632,10 +3711,14 @@
     <translation>正在等待 Broker</translation></message>
   <message><source>When the message is sent</source>
     <translation>消息的发送时间</translation></message>
+  <message><source>Where the key is stored</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Where the schema's ID goes. Without it, as in the topic's newest messages.</source>
     <translation>Schema ID 的存放位置。未指定时与主题的最新消息一致。</translation></message>
   <message><source>With the field's decimal places</source>
     <translation>采用字段的小数位数</translation></message>
+  <message><source>Without a key, the producer chooses the partition.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Write it like %1.</source>
     <translation>请写成 %1 的形式。</translation></message>
   <message><source>a command cannot take the key from an edited message; save a template and use samsa send --template</source>
@@ -3728,8 +3811,12 @@
     <translation>打开 %1</translation></message>
   <message><source>partition</source>
     <translation>分区</translation></message>
+  <message><source>partition %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>partition %1, offset %2</source>
     <translation>分区 %1，偏移量 %2</translation></message>
+  <message><source>partitions %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>rate</source>
     <translation>速率</translation></message>
   <message><source>read the original message</source>
@@ -3788,6 +3875,8 @@
     <translation>值 Schema</translation></message>
   <message><source>where the key is stored</source>
     <translation>键所在的分区</translation></message>
+  <message><source>withheld</source>
+    <translation type="unfinished"></translation></message>
   <message><source>write each header as NAME=VALUE</source>
     <translation>请将每个消息头写成 NAME=VALUE</translation></message>
   <message><source>{{%1}} is not valid.</source>
@@ -5456,8 +5545,8 @@
     <translation><numerusform>未结束的事务挡住了 %1 在 %n 个分区中的最新消息</numerusform></translation></message>
   <message><source>partition %1 of %2 could not be read (%3)</source>
     <translation>无法读取 %2 的分区 %1（%3）</translation></message>
-  <message><source>partition %1 of %2 could not be read from offset %3 on (%4)</source>
-    <translation>无法读取 %2 的分区 %1 中从偏移量 %3 起的消息（%4）</translation></message>
+  <message><source>partition %1 of %2 could not be read from offset %3 onward (%4)</source>
+    <translation type="unfinished"></translation></message>
   <message><source>partition %1 of %2 could not be read from offset %3 to %4 (%5)</source>
     <translation>无法读取 %2 的分区 %1 中偏移量 %3 至 %4 的消息（%5）</translation></message>
   <message><source>the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow and may be billed)</source>
@@ -5469,8 +5558,8 @@
     <translation>该消息无法脱敏，因此不显示消息及其错误文本。%1</translation></message>
   <message><source>The message has no value.</source>
     <translation>该消息没有值。</translation></message>
-  <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing to send back. Send the original again instead: %1, partition %2, offset %3.</source>
-    <translation>共享组没有复制该消息（errors.deadletterqueue.copy.record.enable），因此没有可发回的内容。请改为重新发送原始消息：%1，分区 %2，偏移量 %3。</translation></message>
+  <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing here to send again. Send the original instead: %1, partition %2, offset %3.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>it has no leader</source>
     <translation>该分区没有 Leader</translation></message>
   <message><source>masked</source>
@@ -5614,8 +5703,8 @@
     <translation>%1 收到的消息远多于该主题的其他分区。</translation></message>
   <message><source>%1 has caught up after waves of about this size before.</source>
     <translation>%1 此前曾在类似规模的波峰之后追上。</translation></message>
-  <message><source>%1 holds %2 of the lag. It reads %3, while %4 are written.</source>
-    <translation>%1 占积压的 %2。其读取速率为 %3，而写入速率为 %4。</translation></message>
+  <message><source>%1 holds %2 of the lag. It reads %3, while producers write %4.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 is slower than the other members.</source>
     <translation>%1 比其他成员慢。</translation></message>
   <message><source>%1 may also be slower than the other members.</source>
@@ -5626,18 +5715,18 @@
     <translation>%1 也可能已停止运行。</translation></message>
   <message><source>%1 on %2</source><comment>a member and its host</comment>
     <translation>%2 上的 %1</translation></message>
-  <message><source>%1 on %2 reads %3, while %4 are written to its partitions.</source>
-    <translation>%2 上的 %1 读取速率为 %3，而其分区的写入速率为 %4。</translation></message>
+  <message><source>%1 on %2 reads %3, while producers write %4 to its partitions.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 reads %2, as fast as messages arrive. It may be at its limit, or delay messages on purpose.</source>
     <translation>%1 的读取速率为 %2，与消息到达的速率相同。它可能已达到极限，也可能在有意延迟处理消息。</translation></message>
-  <message><source>%1 reads %2, while %3 are written. It kept up before, so this may be a wave that passes.</source>
-    <translation>%1 的读取速率为 %2，而写入速率为 %3。此前一直跟得上，因此这可能只是暂时的波峰。</translation></message>
+  <message><source>%1 reads %2, while producers write %3. It kept up before, so this may be a passing wave.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1：%2</translation></message>
-  <message><source>A consumer joins but gets no further in %1.</source>
-    <translation>有消费者加入，但在 %1 中没有进展。</translation></message>
-  <message><source>A consumer that fails as soon as it joins can look the same.</source>
-    <translation>一加入就失败的消费者也可能有同样的表现。</translation></message>
+  <message><source>A consumer joins but makes no progress in %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A consumer that crashes as soon as it joins would look the same.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>A member joins about every %1, reads what is waiting, and leaves.</source>
     <translation>约每 %1 有一个成员加入，读完等待中的消息后离开。</translation></message>
   <message><source>A member may be stuck in %1.</source>
@@ -5660,12 +5749,12 @@
     <translation>请添加第二个消费者。</translation></message>
   <message><source>Add a third consumer.</source>
     <translation>请添加第三个消费者。</translation></message>
-  <message><source>After %1, it is not yet clear whether the lag of %2 grows or falls. That takes at least 30 s and three commits.</source>
-    <translation>已观察 %1，尚不清楚 %2 的积压是在增长还是下降。这至少需要 30 秒和三次提交。</translation></message>
-  <message><source>All members are stuck, in %1.</source>
-    <translation>所有成员都卡住了，涉及 %1。</translation></message>
-  <message><source>An open transaction holds the group back in %1.</source>
-    <translation>一个未结束的事务在 %1 中阻塞了该组。</translation></message>
+  <message><source>After %1, it is not yet clear whether the lag of %2 is growing or shrinking. That takes at least 30 s and three commits.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>All members are stuck in %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>An open transaction is blocking the group in %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>An open transaction would look the same, and this login cannot show one.</source>
     <translation>未结束的事务也会有同样的表现，而当前登录身份无法查看事务。</translation></message>
   <message><source>At %1, a consumer joined and left at once without committing. Samsa sees only some of these brief attempts.</source>
@@ -5676,42 +5765,54 @@
     <translation>随时</translation></message>
   <message numerus="yes"><source>At least %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>至少 %Ln 条消息在该组读取前已被删除。</numerusform></translation></message>
+  <message><source>At the moment, messages arrive faster than the group reads them.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Broker %1 holds %2 of unread messages, and producers write %3 to it. The consumers commit too rarely for Samsa to measure their rate, which is typical of throttling.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>By default, Kafka then forgets the group's offsets.</source>
     <translation>默认情况下，Kafka 届时会清除该组的偏移量。</translation></message>
   <message><source>Check that member's host and log.</source>
     <translation>请检查该成员的主机和日志。</translation></message>
-  <message><source>Check the brokers. The group continues by itself afterwards.</source>
-    <translation>请检查 Broker。之后该组会自行继续。</translation></message>
+  <message><source>Check the brokers. The group resumes by itself once they are back.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Check the consumer's log for work that takes longer than max.poll.interval.ms.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Check the consumer's log to see why it exits.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Check the job's schedule and its log.</source>
     <translation>请检查该作业的调度计划和日志。</translation></message>
+  <message><source>Check the member's log for the failure that makes it seek back.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Check the member's log to see what it is waiting for.</source>
     <translation>请查看该成员的日志，了解它在等待什么。</translation></message>
+  <message><source>Check the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Check the members' logs to see what they are waiting for.</source>
     <translation>请查看各成员的日志，了解它们在等待什么。</translation></message>
-  <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are only left over.</source>
-    <translation>请检查成员订阅的内容。如果成员不再需要该主题，这些偏移量只是残留。</translation></message>
+  <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are just leftovers.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Check whether its process is running.</source>
     <translation>请检查其进程是否在运行。</translation></message>
   <message><source>Check which offset the consumers commit.</source>
     <translation>请检查消费者提交的是哪个偏移量。</translation></message>
   <message><source>Exactly one message stays uncommitted in %1.</source>
     <translation>%1 中始终恰好有一条消息未提交。</translation></message>
+  <message><source>Find the keys that fill the partition, and spread them out. More members would not help, because only one can read a partition.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Find the transaction's producer.</source>
     <translation>请找到该事务的生产者。</translation></message>
-  <message numerus="yes"><source>For at least %1, no leader has answered for %Ln partition(s).</source>
-    <translation><numerusform>%Ln 个分区已至少 %1 没有 Leader 响应。</numerusform></translation></message>
-  <message><source>If it is meant to keep running, look in its log for why it exits.</source>
-    <translation>如果该消费者本应持续运行，请在其日志中查找退出的原因。</translation></message>
+  <message><source>If it is meant to keep running, check its log to see why it exits.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>If that does not change, Samsa can tell in about %1.</source>
     <translation>如果情况不变，Samsa 约 %1 后即可判断。</translation></message>
-  <message><source>In %1, the committed offset lies before the oldest message that is left.</source>
-    <translation>在 %1 中，已提交的偏移量位于现存最早的消息之前。</translation></message>
+  <message><source>In %1, the committed offset is before the oldest remaining message.</source>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
     <translation><numerusform>在此期间有成员离开至少 %Ln 次，最近看到的是 %2 上的 %1，时间为 %3。</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
     <translation><numerusform>最近 %1 内，有 %Ln 个成员加入后不久就离开，约每 %2 一个：%3。</numerusform></translation></message>
-  <message><source>In those partitions, %1 are written and %2 are read.</source>
-    <translation>这些分区的写入速率为 %1，读取速率为 %2。</translation></message>
+  <message><source>In those partitions, producers write %1 and consumers read %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>It applies only if the members log in as %1.</source>
     <translation>仅当成员以 %1 登录时，该配额才适用。</translation></message>
   <message><source>It begins at offset %1 of %2, and read_committed consumers cannot get past it.</source>
@@ -5726,14 +5827,16 @@
     <translation>它已至少 %1 没有响应，因此 Samsa 无法查看该组，也无法确认其是否存在。</translation></message>
   <message><source>It has not answered for at least %1, so members can neither join nor commit.</source>
     <translation>它已至少 %1 没有响应，因此成员既无法加入，也无法提交。</translation></message>
-  <message><source>It has not got to %1 yet, and Samsa cannot tell whether it will get through there.</source>
-    <translation>该组尚未开始处理 %1，Samsa 无法判断届时能否顺利读取。</translation></message>
+  <message><source>It has not reached %1 yet, so Samsa cannot tell whether it will get stuck there.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>It has not seen the group yet.</source>
     <translation>Samsa 尚未观察到该组。</translation></message>
   <message><source>It holds %1 of the lag.</source>
     <translation>该成员占积压的 %1。</translation></message>
   <message><source>It holds the position of a replay that is running or was interrupted.</source>
     <translation>它保存着一次正在运行或已中断的重放的位置。</translation></message>
+  <message><source>It is not assigned to any member, but a consumer may be restarting, or may commit without joining.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>It keeps up</source>
     <translation>跟得上</translation></message>
   <message><source>It usually pauses for about %1.</source>
@@ -5746,8 +5849,8 @@
     <translation>该组的提交间隔约为 %1，上次提交时已读完所有消息。</translation></message>
   <message numerus="yes"><source>Its committed offset has gone back %Ln time(s), most recently by %1.</source>
     <translation><numerusform>其已提交的偏移量已回退 %Ln 次，最近一次回退了 %1。</numerusform></translation></message>
-  <message><source>Its coordinator does not know it, so it will never end by itself.</source>
-    <translation>其协调器不知道该事务，因此它永远不会自行结束。</translation></message>
+  <message><source>Its coordinator has no record of it, so it will never end by itself.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Its member is %1 on %2.</source>
     <translation>负责的成员是 %2 上的 %1。</translation></message>
   <message><source>Its member is busy with a hot partition of another topic.</source>
@@ -5772,34 +5875,24 @@
     <translation>该组所在的 __consumer_offsets 分区的已同步副本数少于 min.insync.replicas，已持续至少 %1。</translation></message>
   <message><source>Kafka then forgets the group's offsets.</source>
     <translation>Kafka 届时会清除该组的偏移量。</translation></message>
+  <message><source>Keep watching to see whether it commits.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Keep watching.</source>
     <translation>请继续观察。</translation></message>
-  <message><source>Keep watching. A commit would settle it.</source>
-    <translation>请继续观察。出现一次提交即可确定。</translation></message>
   <message><source>Let its producer finish, or abort the transaction.</source>
     <translation>请等待其生产者完成，或中止该事务。</translation></message>
-  <message><source>Look in the consumer's log for why it exits.</source>
-    <translation>请在消费者的日志中查找退出原因。</translation></message>
-  <message><source>Look in the consumer's log for work that takes longer than max.poll.interval.ms.</source>
-    <translation>请在消费者的日志中查找耗时超过 max.poll.interval.ms 的操作。</translation></message>
-  <message><source>Look in the member's log for the failure that makes it seek back.</source>
-    <translation>请在该成员的日志中查找导致其回退消费位置的错误。</translation></message>
-  <message><source>Look in the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
-    <translation>请在成员的日志中查找崩溃，以及耗时超过 max.poll.interval.ms 的处理。</translation></message>
   <message><source>Make the consumers faster, or run more of them.</source>
     <translation>请提高消费者的处理速度，或运行更多消费者。</translation></message>
   <message><source>Members keep joining and leaving.</source>
     <translation>成员不断加入又离开。</translation></message>
   <message><source>Messages of %1 were deleted before the group read them.</source>
     <translation>%1 的部分消息在该组读取之前已被删除。</translation></message>
-  <message><source>More messages arrive than the group reads at the moment.</source>
-    <translation>目前到达的消息多于该组读取的消息。</translation></message>
   <message><source>Never</source>
     <translation>永不</translation></message>
+  <message><source>No consumer is committing offsets for this group.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No consumer of this group is running.</source>
     <translation>此组没有正在运行的消费者。</translation></message>
-  <message><source>No member has it, but a consumer may be restarting, or may commit without joining.</source>
-    <translation>没有成员负责该分区，但可能有消费者正在重启，或只提交而不加入组。</translation></message>
   <message><source>No member reads %1.</source>
     <translation>没有成员读取 %1。</translation></message>
   <message><source>No retention limit applies to %1.</source>
@@ -5812,16 +5905,12 @@
     <translation>按此速率不会</translation></message>
   <message><source>Not known yet</source>
     <translation>尚不清楚</translation></message>
-  <message><source>Nothing commits for this group.</source>
-    <translation>没有消费者为此组提交。</translation></message>
   <message><source>Nothing has been committed in %1 for %2.</source>
     <translation>%1 中已有 %2 没有任何提交。</translation></message>
   <message><source>Nothing is committed in %1.</source>
     <translation>%1 中没有任何提交。</translation></message>
   <message><source>Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has lost messages.</source>
     <translation>%2 已提交偏移量 %1，但分区在 %3 处结束：主题被重新创建过，或丢失了消息。</translation></message>
-  <message><source>On broker %1, %2 are waiting and %3 are written. The consumers have committed too rarely to measure their rate, as happens in the long pauses of throttling.</source>
-    <translation>Broker %1 上有 %2 等待读取，写入速率为 %3。消费者提交次数太少，无法测量其速率；限流造成长时间停顿时就会如此。</translation></message>
   <message><source>Other members read %1 each.</source>
     <translation>其他成员各自的读取速率为 %1。</translation></message>
   <message><source>Producers write %1 times as much as before.</source>
@@ -5834,8 +5923,8 @@
     <translation>请延长该主题的保留时间，以免丢失更多消息。</translation></message>
   <message><source>Run %1 consumers instead of %2.</source>
     <translation>请运行 %1 个消费者，而不是 %2 个。</translation></message>
-  <message><source>Samsa cannot tell whether this group keeps up.</source>
-    <translation>Samsa 无法判断此组是否跟得上。</translation></message>
+  <message><source>Samsa cannot tell whether this group is keeping up.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Samsa could not check whether a quota throttles them.</source>
     <translation>Samsa 无法检查它们是否被配额限流。</translation></message>
   <message><source>Samsa has not yet seen how often this group commits.</source>
@@ -5848,22 +5937,20 @@
     <translation>Samsa 仍在观察此组。</translation></message>
   <message numerus="yes"><source>Samsa saw %Ln message(s) expire before the group read them.</source>
     <translation><numerusform>Samsa 发现 %Ln 条消息在该组读取前已过期。</numerusform></translation></message>
-  <message><source>Samsa sees reading only by commits. The consumers may have started at the end, or keep their positions elsewhere.</source>
-    <translation>Samsa 只能通过提交得知读取情况。消费者可能是从末尾开始读取的，或将消费位置保存在别处。</translation></message>
-  <message><source>See which keys fill the partition, and spread them. Members cannot share one partition.</source>
-    <translation>请查看哪些键占满了该分区，并将其分散。多个成员无法分担同一个分区。</translation></message>
-  <message><source>Since about %1 they write %2, after %3 in the %4 before.</source>
-    <translation>大约从 %1 起，写入速率为 %2，而此前 %4 内为 %3。</translation></message>
+  <message><source>Samsa sees progress only through commits. The consumers may have started at the end, or may store their offsets elsewhere.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Since about %1, they have been writing %2, up from %3 in the previous %4.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Skip the message if the consumer's log names it.</source>
     <translation>如果消费者的日志提到了该消息，请将其跳过。</translation></message>
   <message><source>Some already have</source>
     <translation>部分已过期</translation></message>
-  <message><source>Start its consumers, or look in their logs if they have been started.</source>
-    <translation>请启动该组的消费者；如果已经启动，请查看其日志。</translation></message>
-  <message><source>Start its consumers, or look in their logs if they have been started. If nobody needs the group any more, delete it.</source>
-    <translation>请启动该组的消费者；如果已经启动，请查看其日志。如果不再需要该组，请将其删除。</translation></message>
+  <message><source>Start its consumers, or check their logs if they should be running.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>That delay does not grow. The consumers of a retry topic wait like this on purpose.</source>
     <translation>该延迟没有增长。重试主题的消费者会有意这样等待。</translation></message>
+  <message><source>The cause is still unclear. Check the members' logs.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The cluster does not list the group. Either it does not exist, or this login lacks the Describe permission on it.</source>
     <translation>集群未列出该组。可能是该组不存在，也可能是此登录身份没有该组的 Describe 权限。</translation></message>
   <message><source>The committed offset has not moved for %1, while the group kept rebalancing.</source>
@@ -5872,20 +5959,18 @@
     <translation>已提交的偏移量已有 %1 未变化。</translation></message>
   <message><source>The consumer may also be waiting for more messages before it commits.</source>
     <translation>消费者也可能在等待更多消息，然后才提交。</translation></message>
-  <message><source>The consumer may be waiting for something else, such as a database, or may block on a message.</source>
-    <translation>消费者可能在等待数据库等其他资源，也可能阻塞在某条消息上。</translation></message>
+  <message><source>The consumer may be waiting for something else, such as a database, or may be blocked on a message.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The consumers probably commit the offset of their last message instead of the next one, which is harmless. They may also be stuck on that message.</source>
     <translation>消费者提交的很可能是最后一条消息的偏移量，而不是下一条的，这并无害处。但它们也可能卡在了这条消息上。</translation></message>
-  <message><source>The consumers read about %1 from broker %2, where %3 are written.</source>
-    <translation>消费者从 Broker %2 读取的速率约为 %1，而写入速率为 %3。</translation></message>
+  <message><source>The consumers read about %1 from broker %2, while producers write %3 to it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group cannot read %1, because broker %2 is unavailable.</source>
     <translation>由于 Broker %2 不可用，该组无法读取 %1。</translation></message>
   <message><source>The group cannot read %1, because brokers %2 are unavailable.</source>
     <translation>由于 Broker %2 不可用，该组无法读取 %1。</translation></message>
   <message><source>The group could not be read completely: %1</source>
     <translation>无法完整读取该组：%1</translation></message>
-  <message><source>The group does not finish rebalancing.</source>
-    <translation>该组的再均衡一直无法完成。</translation></message>
   <message numerus="yes"><source>The group has %Ln member(s), but none has that assignment.</source>
     <translation><numerusform>该组有 %Ln 个成员，但都没有分配到这些分区。</numerusform></translation></message>
   <message><source>The group has jumped over deleted messages in %1, most recently at %2.</source>
@@ -5894,26 +5979,28 @@
     <translation>该组已读完所有消息。</translation></message>
   <message><source>The group is catching up.</source>
     <translation>该组正在追赶。</translation></message>
+  <message><source>The group is keeping up.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group is not behind, but it has skipped messages.</source>
     <translation>该组没有落后，但跳过了一些消息。</translation></message>
   <message><source>The group is stuck in %1, and a member has left.</source>
     <translation>该组卡在 %1，且有一个成员已离开。</translation></message>
   <message><source>The group is stuck in %1.</source>
     <translation>该组卡在 %1。</translation></message>
-  <message><source>The group keeps going back to messages that it has read in %1.</source>
-    <translation>该组在 %1 中反复回到已读过的消息。</translation></message>
+  <message><source>The group is stuck in a rebalance.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group keeps rebalancing.</source>
     <translation>该组在反复再均衡。</translation></message>
-  <message><source>The group keeps up.</source>
-    <translation>该组跟得上。</translation></message>
+  <message><source>The group keeps rereading the same messages in %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group may also commit less often than every %1.</source>
     <translation>该组的提交间隔也可能超过 %1。</translation></message>
   <message><source>The group may be stuck in %1.</source>
     <translation>该组可能卡在 %1。</translation></message>
-  <message><source>The group only looks behind, because it commits rarely.</source>
-    <translation>该组只是因为很少提交而显得落后。</translation></message>
-  <message><source>The group only looks behind, because it commits whole batches.</source>
-    <translation>该组只是看起来落后，因为其按整批提交。</translation></message>
+  <message><source>The group only appears to be behind, because it commits in large batches.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The group only appears to be behind, because it commits rarely.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group reads %1, which was enough before.</source>
     <translation>该组的读取速率为 %1，之前是足够的。</translation></message>
   <message><source>The group reads %1, which would not have been enough before either.</source>
@@ -5936,32 +6023,36 @@
     <translation>该组的协调器 Broker %1 不可用。</translation></message>
   <message><source>The group's next run is overdue.</source>
     <translation>该组的下一次运行已逾期。</translation></message>
-  <message><source>The group's offsets were reset, so it reads messages again.</source>
-    <translation>该组的偏移量已重置，因此正在重新读取消息。</translation></message>
-  <message><source>The hot partition gets %1 and a usual one %2. Its member %3 reads %4 in all.</source>
-    <translation>热点分区的写入速率为 %1，普通分区为 %2。其成员 %3 的总读取速率为 %4。</translation></message>
-  <message><source>The lag comes in waves, and the group works them off.</source>
-    <translation>积压呈波峰式出现，该组能将其消化。</translation></message>
+  <message><source>The group's offsets were reset, so it is reading messages again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The hot partition gets %1, and a typical one gets %2. Its member, %3, reads %4 in total.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The lag comes in waves, and the group catches up between them.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The lag is unknown because %1.</source>
     <translation>积压未知。原因：%1。</translation></message>
   <message><source>The lag may be higher because %1.</source>
     <translation>积压可能更高。原因：%1。</translation></message>
+  <message><source>The lag of %1 is neither growing nor shrinking.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The lag of %1 is not known.</source>
     <translation>%1 的积压未知。</translation></message>
-  <message><source>The lag of %1 neither grows nor falls.</source>
-    <translation>%1 的积压不增也不减。</translation></message>
   <message><source>The last member has just left, and may be restarting.</source>
     <translation>最后一个成员刚刚离开，可能正在重启。</translation></message>
   <message><source>The last member that Samsa saw, %1 on %2, left at %3.</source>
     <translation>Samsa 看到的最后一个成员（%2 上的 %1）于 %3 离开。</translation></message>
   <message><source>The last member that Samsa saw, %1 on %2, left before %3.</source>
     <translation>Samsa 看到的最后一个成员（%2 上的 %1）在 %3 之前已离开。</translation></message>
+  <message><source>The leader has not responded for at least %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The leaders have not responded for at least %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The member has committed nothing for %1, but Kafka still counts it as alive.</source>
     <translation>该成员已有 %1 没有任何提交，但 Kafka 仍认为它存活。</translation></message>
   <message><source>The offset has not moved for %1, while the same member keeps up in other partitions.</source>
     <translation>偏移量已有 %1 未移动，而同一成员在其他分区中跟得上。</translation></message>
-  <message><source>The offset has not moved for %1. The same member is still working through other partitions, which may also be the reason.</source>
-    <translation>偏移量已有 %1 未移动。同一成员仍在处理其他分区，这也可能是原因。</translation></message>
+  <message><source>The offset has not moved for %1. The same member is still working through other partitions, which could explain it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The oldest uncommitted message is at offset %1 of %2.</source>
     <translation>最早的未提交消息位于 %2 的偏移量 %1。</translation></message>
   <message><source>The other members commit regularly, but Samsa has not yet seen this one do so.</source>
@@ -5980,22 +6071,20 @@
     <translation>未读消息都是刚刚到达的。</translation></message>
   <message><source>They hold %1 of the lag.</source>
     <translation>这些成员占积压的 %1。</translation></message>
-  <message><source>They read %1 before, so something has slowed them down.</source>
-    <translation>之前的读取速率为 %1，说明有因素拖慢了它们。</translation></message>
-  <message><source>This is no emergency.</source>
-    <translation>情况并不紧急。</translation></message>
-  <message><source>Unread messages of %1 are beyond its retention.</source>
-    <translation>%1 的未读消息已超过保留期限。</translation></message>
+  <message><source>They used to read %1, so something has slowed them down.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This is not urgent.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Unread messages in %1 are past the retention limit.</source>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>最多有 %Ln 条消息在该组读取前已被删除。</numerusform></translation></message>
-  <message><source>Watching has not settled it. The members' logs show what they are doing.</source>
-    <translation>观察未能得出结论。成员的日志会显示它们正在做什么。</translation></message>
   <message><source>at least %1</source>
     <translation>至少 %1</translation></message>
-  <message><source>at the earliest, in %1, if the rates stay</source>
-    <translation>速率不变时最早的情况，位于 %1</translation></message>
-  <message><source>at the present rates</source>
-    <translation>按当前速率</translation></message>
+  <message><source>at the current rates</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>at the earliest, in %1, at the current rates</source>
+    <translation type="unfinished"></translation></message>
   <message><source>behind a hot partition</source>
     <translation>受热点分区拖累</translation></message>
   <message><source>cannot commit</source>
@@ -6032,14 +6121,14 @@
     <translation>消息已过期</translation></message>
   <message><source>more traffic</source>
     <translation>流量增加</translation></message>
-  <message><source>no emergency</source>
-    <translation>不紧急</translation></message>
   <message><source>no member</source>
     <translation>无成员</translation></message>
   <message><source>not being read</source>
     <translation>无人读取</translation></message>
   <message><source>not known yet</source>
     <translation>尚不清楚</translation></message>
+  <message><source>not urgent</source>
+    <translation type="unfinished"></translation></message>
   <message><source>nothing committed</source>
     <translation>无提交</translation></message>
   <message><source>one message left</source>
@@ -8217,12 +8306,6 @@
     <translation>导出…</translation></message>
   <message><source>Format</source>
     <translation>格式</translation></message>
-  <message><source>Has one object for each message, with exact values.</source>
-    <translation>每条消息一个对象，值保持精确。</translation></message>
-  <message><source>Has the decoded columns. An apostrophe keeps formulas, long numbers and leading zeros as text.</source>
-    <translation>包含解码后的列。通过撇号将公式、长数字和前导零保留为文本。</translation></message>
-  <message><source>Has whole messages with all their fields, which Import can send again.</source>
-    <translation>包含完整消息及其所有字段，可通过“导入”再次发送。</translation></message>
   <message><source>JSON lines with bytes and decoded values</source>
     <translation>含字节和解码值的 JSON Lines</translation></message>
   <message><source>JSON lines with the chosen columns</source>
@@ -8243,6 +8326,12 @@
     <translation>行</translation></message>
   <message><source>Select at least one column.</source>
     <translation>请至少选择一列。</translation></message>
+  <message><source>The file holds one object for each message, with exact values.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The file holds the decoded columns. An apostrophe keeps formulas, long numbers and leading zeros as text.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The file holds whole messages with all their fields, and Import can read it.</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ExportTask</name>
@@ -8262,8 +8351,8 @@
     <translation>无法标记已中止或未结束事务的消息：%1</translation></message>
   <message numerus="yes"><source>Saved %1 message(s) to %2</source>
     <translation><numerusform>已将 %1 条消息保存到 %2</numerusform></translation></message>
-  <message><source>The audit log could not record the export: %1</source>
-    <translation>审计日志无法记录此次导出：%1</translation></message>
+  <message><source>The export could not be recorded in History: %1</source>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>Withheld the contents of %Ln message(s) that could not be masked</source>
     <translation><numerusform>已隐藏 %Ln 条无法脱敏的消息的内容</numerusform></translation></message>
 </context>
@@ -8847,6 +8936,21 @@
     <translation>配置</translation></message>
 </context>
 <context>
+  <name>GeneratorForm</name>
+  <message><source>Key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Partition</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>any</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>where the key is</source>
+    <translation>键所在的分区</translation></message>
+</context>
+<context>
   <name>Groups</name>
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> 及另外 %n 个</numerusform></translation></message>
@@ -8920,8 +9024,6 @@
     <translation>消费者可以加入该组。</translation></message>
   <message><source>Consumers cannot join it until it is created again.</source>
     <translation>在重新创建之前，消费者无法加入该组。</translation></message>
-  <message><source>Consumers that restart in this group begin as set by %1.</source>
-    <translation>在此组中重启的消费者将按 %1 的设置开始。</translation></message>
   <message><source>Continue at this offset.</source>
     <translation>从此偏移量继续。</translation></message>
   <message><source>Continue with the first message at or after this time, such as yesterday or 2026-03-01T12:00.</source>
@@ -8938,8 +9040,6 @@
     <translation>已创建</translation></message>
   <message><source>Created group %1</source>
     <translation>已创建组 %1</translation></message>
-  <message><source>Creates the group, which does not exist yet.</source>
-    <translation>创建尚不存在的该组。</translation></message>
   <message numerus="yes"><source>Delete %n group(s)</source>
     <translation><numerusform>删除 %n 个组</numerusform></translation></message>
   <message><source>Delete group</source>
@@ -8954,10 +9054,6 @@
     <translation>已删除组 %1</translation></message>
   <message><source>Deletes groups that have no members, with their offsets. Undo restores the offsets.</source>
     <translation>删除没有成员的组及其偏移量。撤销会恢复偏移量。</translation></message>
-  <message><source>Deletes its committed offsets.</source>
-    <translation>删除其已提交的偏移量。</translation></message>
-  <message><source>Deletes its start offsets, acknowledgements and delivery counts.</source>
-    <translation>删除其起始偏移量、确认记录和投递次数。</translation></message>
   <message><source>Deliveries</source>
     <translation>投递次数</translation></message>
   <message><source>Each line has a topic, a partition and an offset. Both samsa group reset and kafka-consumer-groups.sh read such a file with --from-file.</source>
@@ -8972,14 +9068,20 @@
     <translation>由于无法查询 %1，可能缺少尚未被消费者使用过的组：%2</translation></message>
   <message><source>Hands the member's partitions to the others without waiting for its session to time out.</source>
     <translation>将该成员的分区交给其他成员，而不等待其会话超时。</translation></message>
+  <message><source>If consumers join this group again, %1 decides where they start.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>If the consumer is still running, it joins again by itself.</source>
     <translation>如果消费者仍在运行，它会自行重新加入。</translation></message>
   <message><source>If the group does not exist, create it as a share group.</source>
     <translation>如果该组不存在，则将其创建为共享组。</translation></message>
-  <message><source>Its consumers begin at these offsets.</source>
-    <translation>其消费者从这些偏移量开始。</translation></message>
+  <message><source>Its committed offsets will be deleted.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Its consumers will start at these offsets.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Its members may pause while the group rebalances.</source>
     <translation>组再均衡期间，其成员可能会暂停。</translation></message>
+  <message><source>Its start offsets, acknowledgements and delivery counts will be deleted.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Kafka cannot remove members of a %1 group; stop the client instead</source>
     <translation>Kafka 无法移除 %1 组的成员；请改为停止客户端</translation></message>
   <message><source>Kafka records a delivery only when it ends. The login needs Read on __share_group_state.</source>
@@ -9002,10 +9104,8 @@
     <translation>名称</translation></message>
   <message numerus="yes"><source>No change for %n partition(s).</source>
     <translation><numerusform>%n 个分区没有变化。</numerusform></translation></message>
-  <message><source>No committed offset to shift, so left unchanged: %1.</source>
-    <translation>没有可移动的已提交偏移量，因此保持不变：%1。</translation></message>
-  <message><source>No group was found.</source>
-    <translation>未找到组。</translation></message>
+  <message><source>No groups were found.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No message is waiting to be delivered again.</source>
     <translation>没有等待再次投递的消息。</translation></message>
   <message><source>Offsets</source>
@@ -9014,10 +9114,6 @@
     <translation>在 Heroku 的共享套餐中，必须先创建组，消费者才能加入。在其他地方，创建组可使其收到从现在起到达的每条消息。</translation></message>
   <message><source>On this %1 plan, every group's name begins with “%2”. Clients use the whole name.</source>
     <translation>在此 %1 套餐中，所有组名都以“%2”开头。客户端使用完整名称。</translation></message>
-  <message><source>One look cannot tell whether a lag is growing or a consumer is stalled. `samsa group diagnose` watches a group over time.</source>
-    <translation>单次查看无法判断积压是否在增长或消费者是否停滞。`samsa group diagnose` 会持续观察一个组。</translation></message>
-  <message><source>Out of range, so set to the nearest offset: %1.</source>
-    <translation>超出范围，因此设为最接近的偏移量：%1。</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
   <message><source>Partitions</source>
@@ -9056,6 +9152,8 @@
     <translation>显示共享组正在投递的消息</translation></message>
   <message><source>Skip all unread messages.</source>
     <translation>跳过所有未读消息。</translation></message>
+  <message><source>Some of the group's offsets may be hidden from this login.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
   <message><source>Status</source>
@@ -9074,8 +9172,10 @@
     <translation>该组的消费者不加入组就提交（如 Flink 的消费者），Samsa 无法检查它们是否正在运行。请先停止它们，否则其下一次提交会覆盖此更改。</translation></message>
   <message><source>The group %1 will be created.</source>
     <translation>将创建组 %1。</translation></message>
-  <message><source>The group %1 will be deleted, and lose its position in every topic.</source>
-    <translation>将删除组 %1，它在所有主题中的消费位置都将丢失。</translation></message>
+  <message><source>The group %1 will be deleted, along with its offsets in every topic.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The group does not exist yet, and will be created.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
     <translation>该组会忘记其投递次数，以及之后哪些消息已被确认。</translation></message>
   <message><source>The group gets no offset in %1, so auto.offset.reset decides where consumers start there.</source>
@@ -9096,8 +9196,8 @@
     <translation>该组将再均衡。该成员已读取但未提交的消息会被再次读取。</translation></message>
   <message><source>The group seems to be recovering.</source>
     <translation>该组似乎正在恢复。</translation></message>
-  <message><source>The group starts at the present end of this topic.</source>
-    <translation>该组从此主题当前的末尾开始。</translation></message>
+  <message><source>The group starts at the current end of this topic.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The group.</source>
     <translation>组。</translation></message>
   <message><source>The group. If it does not exist, it is created with offsets in the topics that you name.</source>
@@ -9120,14 +9220,18 @@
     <translation>问题在 %1 之前已出现。</translation></message>
   <message><source>The share group.</source>
     <translation>共享组。</translation></message>
+  <message><source>These offsets are out of range, so the nearest valid ones are used: %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>These offsets could not be read, so undo cannot restore them: %1.</source>
     <translation>无法读取这些偏移量，因此撤销无法恢复它们：%1。</translation></message>
   <message><source>These offsets no longer exist, so auto.offset.reset decides where consumers start: %1.</source>
     <translation>这些偏移量已不存在，因此由 auto.offset.reset 决定消费者从何处开始：%1。</translation></message>
-  <message><source>This login may not see all of the group's offsets.</source>
-    <translation>此登录身份可能看不到该组的全部偏移量。</translation></message>
+  <message><source>These partitions have no committed offset to shift, and stay unchanged: %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This login sees all of the group's offsets.</source>
     <translation>此登录身份可以看到该组的所有偏移量。</translation></message>
+  <message><source>To find out whether the lag is growing or a consumer is stalled, run `samsa group diagnose`.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>To undo it, delete the group.</source>
     <translation>如需撤销，请删除该组。</translation></message>
   <message><source>Topics</source>
@@ -9266,8 +9370,8 @@
     <translation>分区 %1 不存在</translation></message>
   <message><source>there is no such group</source>
     <translation>该组不存在</translation></message>
-  <message><source>there is no such group, or it has no offsets that this login may see</source>
-    <translation>该组不存在，或没有此登录身份有权查看的偏移量</translation></message>
+  <message><source>there is no such group, or it has no offsets that this login is allowed to see</source>
+    <translation type="unfinished"></translation></message>
   <message><source>there is no such group; choose a topic to create the group with offsets for that topic</source>
     <translation>该组不存在；请选择一个主题，以创建带有该主题偏移量的组</translation></message>
   <message><source>there is no topic %1</source>
@@ -9295,8 +9399,8 @@
     <translation>仲裁没有响应</translation></message>
   <message><source>this cluster does not report a KRaft quorum</source>
     <translation>此集群未报告 KRaft 仲裁</translation></message>
-  <message><source>this login may not describe the cluster</source>
-    <translation>此登录身份没有集群的 Describe 权限</translation></message>
+  <message><source>this login is not allowed to describe the cluster</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>Help</name>
@@ -9304,36 +9408,8 @@
     <translation>关于 Samsa</translation></message>
   <message><source>Close</source>
     <translation>关闭</translation></message>
-  <message><source>Find a message</source>
-    <translation>查找消息</translation></message>
-  <message><source>Find anything takes a topic, a group, a command, an ID or a Kafka term such as “compact”.</source>
-    <translation>“全局查找”接受主题、组、命令、ID 或“compact”之类的 Kafka 术语。</translation></message>
-  <message><source>Help</source>
-    <translation>帮助</translation></message>
-  <message><source>Let an application read or write</source>
-    <translation>允许应用读取或写入</translation></message>
-  <message><source>Open Consumers, and then its group.</source>
-    <translation>打开“消费者”，再打开它所在的组。</translation></message>
-  <message><source>Open History and select the change.</source>
-    <translation>打开“历史”并选中该更改。</translation></message>
-  <message><source>Open its topic and search. To search all topics, type its ID into Find anything.</source>
-    <translation>打开其主题并搜索。要搜索所有主题，请在“全局查找”中输入其 ID。</translation></message>
-  <message><source>Open the topic and choose Give access.</source>
-    <translation>打开主题并选择“授权”。</translation></message>
-  <message><source>Open the topic, and then Dead letters.</source>
-    <translation>打开主题，再打开“死信”。</translation></message>
-  <message><source>Open the topic, and then Settings.</source>
-    <translation>打开主题，再打开“配置”。</translation></message>
   <message><source>Samsa %1 is a workbench for Apache Kafka, and runs on Qt %2. It is free software under the GNU General Public License, version 3 or later, and comes with no warranty.</source>
     <translation>Samsa %1 是 Apache Kafka 的工作台，基于 Qt %2 运行。它是依据 GNU 通用公共许可证第 3 版或更高版本发布的自由软件，不提供任何担保。</translation></message>
-  <message><source>See why a consumer is behind</source>
-    <translation>查看消费者为何落后</translation></message>
-  <message><source>Send a failed message again</source>
-    <translation>重新发送失败的消息</translation></message>
-  <message><source>Set retention or compaction</source>
-    <translation>设置保留或压实</translation></message>
-  <message><source>Undo a change</source>
-    <translation>撤销更改</translation></message>
 </context>
 <context>
   <name>InterruptedReplays</name>
@@ -9528,8 +9604,8 @@
     <translation>该连接未指定 ksqlDB 服务器</translation></message>
   <message><source>the connection names no ksqlDB server. Add ksql.url to its settings</source>
     <translation>该连接未指定 ksqlDB 服务器。请在其配置中添加 ksql.url</translation></message>
-  <message><source>the login may not do this</source>
-    <translation>此登录身份无权执行此操作</translation></message>
+  <message><source>the login is not allowed to do this</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the quote %1 is not closed</source>
     <translation>引号 %1 未闭合</translation></message>
   <message><source>the response is not that of a ksqlDB server</source>
@@ -9730,8 +9806,8 @@
     <translation>未找到集群的 CA。除非此计算机已信任它，否则请将其证书添加到连接中。</translation></message>
   <message><source>The connection reaches brokers and services through port-forwards of your kubectl. The CA and the user's login are copied from the cluster.</source>
     <translation>该连接通过您的 kubectl 的端口转发访问 Broker 和服务。CA 和用户的登录身份从集群中复制。</translation></message>
-  <message><source>The list is partial: your role may not list all namespaces, so only these were searched: %1. Name another namespace to search it.</source>
-    <translation>列表不完整：您的角色无权列出所有命名空间，因此只搜索了这些：%1。指定其他命名空间即可搜索它。</translation></message>
+  <message><source>The list is partial: your role is not allowed to list all namespaces, so only these were searched: %1. Name another namespace to search it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The listener %1 has no address yet. Wait until the cluster is ready, or choose an internal listener.</source>
     <translation>监听器 %1 还没有地址。请等待集群就绪，或选择内部监听器。</translation></message>
   <message><source>The listener %1 needs a login (%2). Add one to the connection.</source>
@@ -9801,6 +9877,10 @@
     <translation>%1 将回退到快照 %2。</translation></message>
   <message><source>%1, taken %2</source>
     <translation>%1，创建于 %2</translation></message>
+  <message numerus="yes"><source>%Ln partition(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln partition(s) of %1</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
   <message><source>'%1' is not a whole number</source>
     <translation>“%1”不是整数</translation></message>
   <message><source>--limit was reached</source>
@@ -9809,6 +9889,10 @@
     <translation>一个 .faults 文件。</translation></message>
   <message><source>A deleted snapshot cannot be restored.</source>
     <translation>已删除的快照无法恢复。</translation></message>
+  <message><source>A password of user %1 was removed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A password was set for user %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>A topic whose cleanup.policy has compact.</source>
     <translation>cleanup.policy 包含 compact 的主题。</translation></message>
   <message><source>Add fault</source>
@@ -9829,12 +9913,38 @@
     <translation>数据已老化 %1</translation></message>
   <message><source>All faults will end.</source>
     <translation>所有故障都将结束。</translation></message>
+  <message><source>An ACL was added: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>An ACL was deleted</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>An ACL was deleted: %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>At most this many.</source>
     <translation>最多显示的数量。</translation></message>
   <message><source>Batches</source>
     <translation>批次</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
+  <message><source>Broker %1 became the leader of %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Broker %1 began a controlled shutdown</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Broker %1 joined the in-sync replicas of %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Broker %1 left the in-sync replicas of %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Broker %1 registered with the controller</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Broker %1 reserved a block of producer IDs</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Broker %1 was removed from the cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Broker %1 was taken out of service (fenced)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Broker %1 went into service (unfenced)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Brokers fenced</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Capture keys, values and headers too.</source>
     <translation>同时捕获键、值和消息头。</translation></message>
   <message><source>Capture the requests of a local cluster's clients</source>
@@ -9865,6 +9975,8 @@
     <translation>已连接的客户端继续运行；需要重启的客户端会被列出。</translation></message>
   <message><source>Connections</source>
     <translation>连接</translation></message>
+  <message><source>Controller elections</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Data aged by</source>
     <translation>数据已老化</translation></message>
   <message><source>Delete a snapshot</source>
@@ -9951,6 +10063,10 @@
     <translation>实验室</translation></message>
   <message><source>Latency</source>
     <translation>延迟</translation></message>
+  <message><source>Latest: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Leader changes</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Leader epoch</source>
     <translation>Leader 纪元</translation></message>
   <message><source>Level</source>
@@ -9983,6 +10099,8 @@
     <translation>修改时间</translation></message>
   <message><source>No client is connected.</source>
     <translation>没有已连接的客户端。</translation></message>
+  <message><source>No leader was left for %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No request was captured.</source>
     <translation>未捕获到请求。</translation></message>
   <message><source>None was captured.</source>
@@ -10065,6 +10183,8 @@
     <translation>大小</translation></message>
   <message><source>Snapshots</source>
     <translation>快照</translation></message>
+  <message><source>Some records are no longer in the log, so the counts may be too low.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Start a new cluster from a snapshot</source>
     <translation>从快照启动新集群</translation></message>
   <message><source>Started chaos</source>
@@ -10125,18 +10245,44 @@
     <translation>集群从故障中恢复的时间将与 Apache Kafka 相同。</translation></message>
   <message><source>The cluster will treat its data as %1 older.</source>
     <translation>集群将视其数据已老化 %1。</translation></message>
+  <message><source>The controller added %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The controller records each change of brokers, topics and settings here.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The controller updated %1</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>The controller wrote %Ln no-op record(s), which change nothing</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
   <message><source>The fault, as 'samsa cluster faults' lists it.</source>
     <translation>故障，与“samsa cluster faults”列出的一致。</translation></message>
+  <message><source>The feature %1 was set to level %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The first offset to show.</source>
     <translation>要显示的第一个偏移量。</translation></message>
   <message><source>The fork gets ports of its own, and runs until it is stopped.</source>
     <translation>分叉会获得自己的端口，并一直运行到被停止。</translation></message>
+  <message><source>The in-sync replicas of %2 changed to %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The list starts at offset %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The metadata log is empty</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The name of the new cluster.</source>
     <translation>新集群的名称。</translation></message>
   <message><source>The new cluster %1 will start from the snapshot %2.</source>
     <translation>新集群 %1 将从快照 %2 启动。</translation></message>
   <message><source>The partition.</source>
     <translation>分区。</translation></message>
+  <message><source>The quorum elected a controller</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The quota %1 of %2 was removed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The quota %1 of %2 was set to %3</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The registration of broker %1 changed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The replicas of %2 were assigned to brokers %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The running script stops.</source>
     <translation>正在运行的脚本将停止。</translation></message>
   <message><source>The same seed gives the same schedule.</source>
@@ -10145,6 +10291,14 @@
     <translation>该脚本将在集群中引发故障。</translation></message>
   <message><source>The segments have no batches.</source>
     <translation>这些日志段中没有批次。</translation></message>
+  <message><source>The setting %1 changed for all brokers</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The setting %1 of broker %2 changed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The setting %1 of group %2 changed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The setting %1 of topic %2 changed</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The snapshot %1 will be permanently deleted.</source>
     <translation>快照 %1 将被永久删除。</translation></message>
   <message><source>The snapshot's name.</source>
@@ -10173,6 +10327,12 @@
     <translation>如需撤销，请回退到快照 %1。</translation></message>
   <message><source>Took the snapshot %1</source>
     <translation>已创建快照 %1</translation></message>
+  <message><source>Topic %1 was created</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>Topic %1 was created with %Ln partition(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>Topic %1 was deleted</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Transactional</source>
     <translation>事务性</translation></message>
   <message><source>Type</source>
@@ -10295,16 +10455,16 @@
     <translation>%1 中有不对应消息的偏移量，由事务或压实留下</translation></message>
   <message><source>broker %1 has not listed its groups</source>
     <translation>Broker %1 尚未列出其组</translation></message>
-  <message><source>some groups have no coordinator that answers</source>
-    <translation>部分组没有能响应的协调器</translation></message>
   <message><source>some groups may not be visible to this login</source>
     <translation>部分组对此登录身份可能不可见</translation></message>
   <message><source>the cluster reports only the share group's start offset, and not its lag</source>
     <translation>集群只报告共享组的起始偏移量，不报告其积压</translation></message>
   <message><source>the committed offset of %1 could not be read</source>
     <translation>无法读取 %1 的已提交偏移量</translation></message>
-  <message><source>the committed offset of %1 lies beyond its end</source>
-    <translation>%1 的已提交偏移量超出了其末尾</translation></message>
+  <message><source>the committed offset of %1 is past the end of the partition</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the coordinator of some groups is unavailable</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the group has no committed offset in %1, so its lag is counted from the first message</source>
     <translation>该组在 %1 中没有已提交的偏移量，因此积压从第一条消息算起</translation></message>
   <message><source>the group has no committed offset in %1, which it may also read</source>
@@ -10327,12 +10487,12 @@
     <translation>最早的未读消息的时间戳未知</translation></message>
   <message><source>the topic %1 is not visible to this login, or does not exist</source>
     <translation>主题 %1 对此登录身份不可见，或不存在</translation></message>
-  <message><source>this login may no longer see the group</source>
-    <translation>此登录身份已无权查看该组</translation></message>
-  <message><source>this login may not read %1, so its offsets are counted instead of its messages</source>
-    <translation>此登录身份无权读取 %1，因此统计的是偏移量而不是消息</translation></message>
-  <message><source>this login may not see everything that the group reads</source>
-    <translation>此登录身份可能看不到该组读取的全部内容</translation></message>
+  <message><source>this login is no longer allowed to see the group</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>this login is not allowed to read %1, so its offsets are counted instead of its messages</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>this login is not allowed to see everything that the group reads</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>LagEvidence</name>
@@ -10354,6 +10514,19 @@
     <translation>偏移量 %1 之后没有已提交的消息</translation></message>
   <message><source>read partition %1 of %2</source>
     <translation>读取 %2 的分区 %1</translation></message>
+</context>
+<context>
+  <name>LastSentCard</name>
+  <message><source>%1 messages: %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Failed after %1 of %2: %3</source>
+    <translation>发送 %1 条（共 %2 条）后失败：%3</translation></message>
+  <message><source>Stopped after %1 of %2</source>
+    <translation>发送 %1 条（共 %2 条）后停止</translation></message>
+  <message><source>tombstone</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>too large to keep</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>LocalCluster</name>
@@ -10529,6 +10702,8 @@
     <translation>"version" 必须为 1</translation></message>
   <message><source>%1 cannot go to broker %2, which is down or does not exist</source>
     <translation>%1 无法迁到 Broker %2，它已宕机或不存在</translation></message>
+  <message><source>%1 free on broker %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 has no leader to copy from; start one of its brokers first</source>
     <translation>%1 没有可供复制的 Leader；请先启动它的一个 Broker</translation></message>
   <message><source>%1 has only %2 free.</source>
@@ -10557,6 +10732,10 @@
     <translation>%1仍在迁移；请等待迁移结束（samsa partition moves --wait）</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 至 %2</translation></message>
+  <message><source>%1 to %2 leaders per broker</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 to %2 per broker</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 will span fewer racks.</source>
     <translation>%1 跨越的机架将减少。</translation></message>
   <message><source>%1, from offset %2</source>
@@ -10565,6 +10744,8 @@
     <translation>%1，已超时</translation></message>
   <message><source>%1; overrides %2 for %3</source>
     <translation>%1；覆盖了 %3 的 %2</translation></message>
+  <message><source>%1; some disks are unknown</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1; use a login that may describe all topics, or name the topics to move</source>
     <translation>%1；请使用对所有主题都有 Describe 权限的登录身份，或指定要迁移的主题</translation></message>
   <message numerus="yes"><source>%Ln move(s) not started</source>
@@ -10573,10 +10754,20 @@
     <translation><numerusform>%Ln 个分区将停止迁移。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s)</source>
     <translation><numerusform>%Ln 个副本</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln replica(s) are out of sync.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s) will move to another log directory of broker %1.</source>
     <translation><numerusform>%Ln 个副本将迁移到 Broker %1 的另一个日志目录。</numerusform></translation></message>
+  <message numerus="yes"><source>%n broker(s) answer, but the controller does not</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%n broker(s) could not be read</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%n log directory(s) are offline.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
   <message numerus="yes"><source>%n new leader(s)</source>
     <translation><numerusform>%n 个新 Leader</numerusform></translation></message>
+  <message numerus="yes"><source>%n of %1 brokers are up</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
   <message numerus="yes"><source>%n quota(s) will change.</source>
     <translation><numerusform>将更改 %n 项配额。</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s)</source>
@@ -10615,6 +10806,8 @@
     <translation>中止未结束的事务会隔离其生产者。协调器不知道悬挂事务的存在，因此要通过分区来指定它。</translation></message>
   <message><source>Age</source>
     <translation>时长</translation></message>
+  <message><source>All %1 brokers are up</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Also list the producers that the partitions remember.</source>
     <translation>同时列出分区记住的生产者。</translation></message>
   <message><source>Also list the replicas in each directory, largest first.</source>
@@ -10627,6 +10820,8 @@
     <translation>按大小均衡 Broker</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
+  <message><source>Broker %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Broker %1 already has a lower throttle of %2.</source>
     <translation>Broker %1 已有更低的限流 %2。</translation></message>
   <message><source>Broker %1 already has a throttle and does not reveal its rate.</source>
@@ -10637,12 +10832,22 @@
     <translation>Broker %1 不报告其日志目录。如果它持有此登录身份看不到的主题的唯一副本，该副本将留在原处。</translation></message>
   <message><source>Broker %1 has no other replicas.</source>
     <translation>Broker %1 没有其他副本。</translation></message>
+  <message><source>Broker %1 is down.</source>
+    <translation>Broker %1 已宕机。</translation></message>
+  <message><source>Broker %1 is not responding.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Broker %1 needs %2 but has only %3 free.</source>
     <translation>Broker %1 需要 %2，但只有 %3 可用。</translation></message>
   <message><source>Brokers</source>
     <translation>Broker</translation></message>
+  <message><source>Brokers %1 are down.</source>
+    <translation>Broker %1 已宕机。</translation></message>
+  <message><source>Brokers %1 are not responding.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Brokers down</source>
     <translation>宕机的 Broker</translation></message>
+  <message><source>Brokers known to be up: %1 of %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Brokers slow these clients down when they exceed a limit.</source>
     <translation>这些客户端超出限额时，Broker 会对其限流。</translation></message>
   <message><source>Brokers that are down keep their throttle until it is removed again.</source>
@@ -10679,8 +10884,8 @@
     <translation>更改 %1 的 Leader。客户端会自行切换，不会复制任何数据。</translation></message>
   <message><source>Check the cluster's health</source>
     <translation>检查集群的健康状况</translation></message>
-  <message><source>Checks that every broker answers and serves its groups and transactions, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login may not see every topic.</source>
-    <translation>检查每个 Broker 是否响应并为其组和事务提供服务、仲裁是否有 Leader，以及所有副本是否已同步。如果无法查明（例如登录身份无权查看所有主题），检查同样会失败。</translation></message>
+  <message><source>Checks that every broker answers and serves its groups and transactions, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login is not allowed to see every topic.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Choose the brokers of partitions</source>
     <translation>为分区选择 Broker</translation></message>
   <message><source>Cluster</source>
@@ -10689,6 +10894,8 @@
     <translation>连接</translation></message>
   <message><source>Consumers with read_committed never get its messages, and can read what follows them.</source>
     <translation>使用 read_committed 的消费者永远不会收到其消息，并可以读取其后的消息。</translation></message>
+  <message><source>Controller</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Controllers</source>
     <translation>控制器</translation></message>
   <message><source>Copied</source>
@@ -10733,6 +10940,8 @@
     <translation>请输入整数。</translation></message>
   <message><source>Epoch</source>
     <translation>纪元</translation></message>
+  <message><source>Even</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Every throttle on replication will be removed.</source>
     <translation>将移除所有复制限流。</translation></message>
   <message><source>Feature</source>
@@ -10751,6 +10960,8 @@
     <translation>从</translation></message>
   <message><source>From the progress of the last minute, or else from the throttle</source>
     <translation>根据最近一分钟的进度估算，否则根据限流估算</translation></message>
+  <message><source>Fullest disk</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Give a broker its share of the replicas</source>
     <translation>为 Broker 分配其应承担的副本</translation></message>
   <message><source>Give either a name after --%1, or --default-%1.</source>
@@ -10787,8 +10998,8 @@
     <translation>它仍持有 %1 的副本，在迁出之前，这些分区将一直副本不足。</translation></message>
   <message><source>Kafka keeps a throttle after the moves end. Samsa's window removes Samsa's own; a script runs "samsa partition moves --wait" and then this command with --remove.</source>
     <translation>迁移结束后 Kafka 仍会保留限流。Samsa 的窗口会移除 Samsa 自己的限流；脚本则应运行“samsa partition moves --wait”，再带 --remove 运行此命令。</translation></message>
-  <message><source>Kafka leaves out the transactional IDs that the login may not describe.</source>
-    <translation>Kafka 会略去登录身份没有 Describe 权限的事务 ID。</translation></message>
+  <message><source>Kafka leaves out the transactional IDs that the login is not allowed to describe.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
   <message><source>Last fetch</source>
@@ -10821,6 +11032,8 @@
     <translation>列出日志目录及其可用空间</translation></message>
   <message><source>Listeners</source>
     <translation>监听器</translation></message>
+  <message><source>Load</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Log directories</source>
     <translation>日志目录</translation></message>
   <message><source>Make sure this login may describe all transactional IDs. Otherwise a live transaction can look like a hanging one.</source>
@@ -10883,10 +11096,18 @@
     <translation>没有分区正在迁移。</translation></message>
   <message><source>No quotas are set.</source>
     <translation>未设置配额。</translation></message>
+  <message><source>No replica is out of sync.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Nobody else changes the throttles of these brokers.</source>
     <translation>没有其他人更改这些 Broker 的限流。</translation></message>
   <message><source>Node</source>
     <translation>节点</translation></message>
+  <message><source>Node %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>None</source><comment>no controller</comment>
+    <translation type="unfinished"></translation></message>
+  <message><source>None</source><comment>no settings differ</comment>
+    <translation type="unfinished"></translation></message>
   <message><source>None was found, but the list may be incomplete.</source>
     <translation>未找到，但列表可能不完整。</translation></message>
   <message><source>Note</source>
@@ -10901,12 +11122,12 @@
     <translation>仅限拒绝 acks=all 写入的分区。</translation></message>
   <message><source>Only partitions whose first replica could lead but does not.</source>
     <translation>仅限第一个副本可以担任却未担任 Leader 的分区。</translation></message>
+  <message><source>Only partitions whose leader is missing or not responding.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Only partitions with a replica on this broker.</source>
     <translation>仅限在此 Broker 上有副本的分区。</translation></message>
   <message><source>Only partitions with a replica that is out of sync.</source>
     <translation>仅限有未同步副本的分区。</translation></message>
-  <message><source>Only partitions without a leader that answers.</source>
-    <translation>仅限没有可响应 Leader 的分区。</translation></message>
   <message><source>Only what Samsa set is removed. Other throttles stay, and rates that Samsa replaced are restored.</source>
     <translation>只移除 Samsa 设置的内容。其他限流保持不变，被 Samsa 替换的速率将恢复。</translation></message>
   <message><source>Open brokers</source>
@@ -11015,6 +11236,8 @@
     <translation>设置限流</translation></message>
   <message><source>Setting</source>
     <translation>配置</translation></message>
+  <message><source>Settings that differ</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Show one broker and its log directories</source>
     <translation>显示一个 Broker 及其日志目录</translation></message>
   <message><source>Show the controller quorum</source>
@@ -11027,8 +11250,8 @@
     <translation>自开始算起；悬挂事务则自其最后一条消息算起</translation></message>
   <message><source>Size</source>
     <translation>大小</translation></message>
-  <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would lose a rack, or may not move.</source>
-    <translation>部分 Broker 与平均值的偏差仍超过 %1 %。其余副本太大、迁移后会少一个机架，或不允许迁移。</translation></message>
+  <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would lose a rack, or are not allowed to move.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Some sizes are not known, so the duration and the disk space needed cannot be estimated.</source>
     <translation>部分大小未知，因此无法估算所需的时间和磁盘空间。</translation></message>
   <message numerus="yes"><source>Started %Ln move(s)</source>
@@ -11049,6 +11272,8 @@
     <translation>配额适用的 IP 地址。</translation></message>
   <message><source>The Kafka release that matches the newest metadata.version the broker supports</source>
     <translation>与该 Broker 支持的最新 metadata.version 对应的 Kafka 版本</translation></message>
+  <message><source>The broker is up</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The broker registers again when it is started.</source>
     <translation>该 Broker 启动时会重新注册。</translation></message>
   <message><source>The broker that holds the replicas.</source>
@@ -11067,6 +11292,8 @@
     <translation>客户端的 IP 地址。</translation></message>
   <message><source>The client's user. The default is ANONYMOUS.</source>
     <translation>客户端的用户。默认为 ANONYMOUS。</translation></message>
+  <message><source>The cluster lists no brokers</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The cluster will forget broker %1.</source>
     <translation>集群将注销 Broker %1。</translation></message>
   <message><source>The counts of leaders and replicas may be too low because %1.</source>
@@ -11115,6 +11342,14 @@
     <translation>JSON 格式的重分配方案。</translation></message>
   <message numerus="yes"><source>The replicas of %Ln partition(s) will move.</source>
     <translation><numerusform>将迁移 %Ln 个分区的副本。</numerusform></translation></message>
+  <message><source>The replicas that this login can see are in sync.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The state of broker %1 is unknown.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The state of brokers %1 is unknown.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The state of the brokers is unknown</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The throttle does not limit copies between the directories of one broker.</source>
     <translation>限流不限制同一 Broker 的目录之间的复制。</translation></message>
   <message><source>The throttle that Samsa set will be removed.</source>
@@ -11183,6 +11418,10 @@
     <translation>撤销会恢复之前的值。</translation></message>
   <message><source>Undo starts the moves again.</source>
     <translation>撤销会重新开始迁移。</translation></message>
+  <message><source>Uneven</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Unknown</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Unregister %1</source>
     <translation>注销 %1</translation></message>
   <message><source>Unregister broker</source>
@@ -11209,6 +11448,8 @@
     <translation>只有一个副本时，失去一个 Broker 就会丢失消息。</translation></message>
   <message><source>With several filters, it lists the partitions that match any of them.</source>
     <translation>有多个筛选条件时，列出符合其中任一条件的分区。</translation></message>
+  <message><source>Without a controller, no leader can be elected and no topic can change.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Without a throttle, copying may slow down producers and consumers.</source>
     <translation>不限流时，复制可能会拖慢生产者和消费者。</translation></message>
   <message><source>You can also remove it yourself (samsa partition throttle --remove).</source>
@@ -11267,6 +11508,8 @@
     <translation>Broker %1 无响应</translation></message>
   <message><source>broker %1 is up but has fallen behind</source>
     <translation>Broker %1 在线但已落后</translation></message>
+  <message><source>by leaders and by size</source>
+    <translation type="unfinished"></translation></message>
   <message><source>can be upgraded</source>
     <translation>可升级</translation></message>
   <message><source>client</source>
@@ -11287,6 +11530,8 @@
     <translation>宕机</translation></message>
   <message><source>each %1</source>
     <translation>每个%1</translation></message>
+  <message><source>empty</source>
+    <translation type="unfinished"></translation></message>
   <message><source>entry %1</source>
     <translation>条目 %1</translation></message>
   <message><source>every other broker that is up already has a replica of some of its partitions; add a broker, or lower their replication factor first</source>
@@ -11303,6 +11548,8 @@
     <translation>有 Leader</translation></message>
   <message><source>healthy</source>
     <translation>健康</translation></message>
+  <message numerus="yes"><source>in a quorum of %n voter(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
   <message><source>in sync</source>
     <translation>已同步</translation></message>
   <message><source>it already has these limits</source>
@@ -11333,6 +11580,8 @@
     <translation>保留</translation></message>
   <message><source>leader</source>
     <translation>Leader</translation></message>
+  <message><source>leaders are even, but sizes are missing</source>
+    <translation type="unfinished"></translation></message>
   <message><source>line %1 is not valid JSON (%2)</source>
     <translation>第 %1 行不是有效的 JSON（%2）</translation></message>
   <message><source>list partitions</source>
@@ -11349,6 +11598,10 @@
     <translation>迁移中</translation></message>
   <message><source>moving to %1</source>
     <translation>正在迁移到 %1</translation></message>
+  <message><source>no broker reports its disks</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>no controller answers</source>
+    <translation type="unfinished"></translation></message>
   <message><source>no leader</source>
     <translation>无 Leader</translation></message>
   <message><source>no offline partition has a replica on a broker that is up</source>
@@ -11381,8 +11634,14 @@
     <translation>未知：%1</translation></message>
   <message><source>not known: the login needs Describe on the cluster</source>
     <translation>未知：登录身份需要集群的 Describe 权限</translation></message>
+  <message><source>not reported</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>not reported to this login</source>
+    <translation type="unfinished"></translation></message>
   <message><source>not responding</source>
     <translation>无响应</translation></message>
+  <message><source>not set</source>
+    <translation type="unfinished"></translation></message>
   <message><source>not visible</source>
     <translation>不可见</translation></message>
   <message><source>observer</source>
@@ -11393,6 +11652,8 @@
     <translation>未结束</translation></message>
   <message><source>open from offset %1</source>
     <translation>自偏移量 %1 起未结束</translation></message>
+  <message><source>partitions on the only broker</source>
+    <translation type="unfinished"></translation></message>
   <message><source>possibly hanging</source>
     <translation>可能悬挂</translation></message>
   <message><source>producer %1</source>
@@ -11401,14 +11662,20 @@
     <translation>读取重分配文件</translation></message>
   <message><source>read the throttle of broker %1</source>
     <translation>读取 Broker %1 的限流</translation></message>
+  <message><source>secrets are not compared</source>
+    <translation type="unfinished"></translation></message>
   <message><source>set for %1</source>
     <translation>为 %1 设置</translation></message>
   <message><source>some moves have not started</source>
     <translation>部分迁移尚未开始</translation></message>
   <message><source>some replicas may be hidden because %1</source>
     <translation>部分副本可能被隐藏，原因：%1</translation></message>
+  <message><source>some topics may be hidden from this login</source>
+    <translation type="unfinished"></translation></message>
   <message><source>somebody else changed the throttle of broker %1</source>
     <translation>其他人更改了 Broker %1 的限流</translation></message>
+  <message><source>such as %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the broker is down or does not exist</source>
     <translation>该 Broker 已宕机或不存在</translation></message>
   <message><source>the brokers hold %1, and no replica that may move would even that out</source>
@@ -11423,14 +11690,20 @@
     <translation>控制器没有响应，因此不知道哪些 Broker 是 Leader</translation></message>
   <message numerus="yes"><source>the log directories hold %Ln replica(s) of topics that this login cannot see</source>
     <translation><numerusform>日志目录中有 %Ln 个副本属于此登录身份看不到的主题</numerusform></translation></message>
+  <message><source>the metadata is out of date</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the moves have already finished, or never started</source>
     <translation>迁移已经完成，或从未开始</translation></message>
   <message><source>the partition is listed twice</source>
     <translation>该分区被列出了两次</translation></message>
+  <message><source>the quorum is lost</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the replicas are already there</source>
     <translation>副本已在该位置</translation></message>
   <message><source>the replication factor must be between 1 and %1, the number of brokers that are up</source>
     <translation>副本因子必须介于 1 和 %1（在线 Broker 的数量）之间</translation></message>
+  <message><source>the settings could not be read</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the stored goal is unknown</source>
     <translation>存储的目标未知</translation></message>
   <message><source>there are several; choose one (--start-offset)</source>
@@ -11447,10 +11720,10 @@
     <translation>主题 %1 不存在，或此登录身份看不到它</translation></message>
   <message><source>this cluster does not accept a throttle (%1)</source>
     <translation>此集群不接受限流（%1）</translation></message>
-  <message><source>this login may not read the brokers' settings</source>
-    <translation>此登录身份无权读取 Broker 的配置</translation></message>
-  <message><source>this login may not see every topic</source>
-    <translation>此登录身份可能看不到所有主题</translation></message>
+  <message><source>this login is not allowed to read the brokers' settings</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>this login may not see all topics</source>
+    <translation type="unfinished"></translation></message>
   <message><source>throttle</source>
     <translation>限流</translation></message>
   <message><source>throttle of broker %1</source>
@@ -11542,6 +11815,27 @@
     <translation>每个用户</translation></message>
   <message><source>for example %1</source>
     <translation>例如 %1</translation></message>
+</context>
+<context>
+  <name>Manual</name>
+  <message><source>The manual was not installed with the programs in %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The manual's file %1 cannot be read (%2).</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ManualLink</name>
+  <message><source>Help</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Return</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>“%1” is waiting in its tab.</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ManualPlaces</name>
+  <message><source>Manual</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>MaskDialog</name>
@@ -11917,8 +12211,8 @@
     <translation>源集群上为 %1</translation></message>
   <message><source>%1 read again</source>
     <translation>重新读取 %1</translation></message>
-  <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login may not see them, or it is not the source.</source>
-    <translation>%1 未显示该组在 %2 中的偏移量，因此那里的检查点可能已过时。可能是偏移量已被删除、此登录身份无权查看，或它并非源集群。</translation></message>
+  <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login is not allowed to see them, or it is not the source.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 will be able to continue on %2.</source>
     <translation>%1 将可以在 %2 上继续。</translation></message>
   <message><source>%1 will continue on %2, after what it has read on the standby.</source>
@@ -12522,8 +12816,8 @@
   <name>Overview</name>
   <message><source>%1 %2</source>
     <translation>%2%1</translation></message>
-  <message><source>%1 It looks fine now, and Samsa is checking that this lasts.</source>
-    <translation>%1目前看起来正常，Samsa 正在确认能否保持。</translation></message>
+  <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 It usually gets about %2.</source>
     <translation>%1通常的写入速率约为 %2。</translation></message>
   <message><source>%1 Samsa last saw this at %2.</source>
@@ -12544,10 +12838,10 @@
     <translation>%1 个宕机</translation></message>
   <message><source>%1 failed</source>
     <translation>%1 个失败</translation></message>
+  <message><source>%1 groups are falling behind, and %2 is furthest behind.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
     <translation>%1 个组已停滞，其中 %2 落后最多。</translation></message>
-  <message><source>%1 groups do not keep up, and %2 is furthest behind.</source>
-    <translation>%1 个组跟不上，其中 %2 落后最多。</translation></message>
   <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
     <translation>%1 个组已停止读取，其中 %2 落后最多。</translation></message>
   <message><source>%1 groups keep rebalancing, and %2 is furthest behind.</source>
@@ -12598,12 +12892,12 @@
     <translation>备份逾期</translation></message>
   <message><source>Broker</source>
     <translation>Broker</translation></message>
-  <message><source>Broker %1 does not respond.</source>
-    <translation>Broker %1 无响应。</translation></message>
   <message><source>Broker %1 is down, but every partition has a leader.</source>
     <translation>Broker %1 已宕机，但每个分区都有 Leader。</translation></message>
   <message><source>Broker %1 is down.</source>
     <translation>Broker %1 已宕机。</translation></message>
+  <message><source>Broker %1 is not responding.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Broker %1 is paused.</source>
     <translation>Broker %1 已暂停。</translation></message>
   <message><source>Broker %1 reports lost messages: %2</source>
@@ -12614,10 +12908,10 @@
     <translation>Broker %1 已宕机，但每个分区都有 Leader。</translation></message>
   <message><source>Brokers %1 are down.</source>
     <translation>Broker %1 已宕机。</translation></message>
+  <message><source>Brokers %1 are not responding.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Brokers %1 are paused.</source>
     <translation>Broker %1 已暂停。</translation></message>
-  <message><source>Brokers %1 do not respond.</source>
-    <translation>Broker %1 无响应。</translation></message>
   <message><source>Close</source>
     <translation>关闭</translation></message>
   <message><source>Collecting data…</source>
@@ -12656,8 +12950,8 @@
     <translation>此集群中没有消费者组。</translation></message>
   <message><source>No problem ended in this period.</source>
     <translation>此时间段内没有问题结束。</translation></message>
-  <message><source>No problem has ended since Samsa began to watch at %1.</source>
-    <translation>自 Samsa 于 %1 开始观察以来，没有问题结束。</translation></message>
+  <message><source>No problem has ended since Samsa started watching at %1.</source>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>No problems in the last %n day(s).</source>
     <translation><numerusform>最近 %n 天没有问题。</numerusform></translation></message>
   <message numerus="yes"><source>No problems in the last %n hour(s).</source>
@@ -12668,8 +12962,8 @@
     <translation>最近 1 小时没有问题。</translation></message>
   <message><source>No problems in this period.</source>
     <translation>此时间段内没有问题。</translation></message>
-  <message><source>No problems since Samsa began to watch at %1.</source>
-    <translation>自 Samsa 于 %1 开始观察以来没有问题。</translation></message>
+  <message><source>No problems since Samsa started watching at %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No quorum</source>
     <translation>无仲裁</translation></message>
   <message><source>No topics are visible to this login.</source>
@@ -12696,6 +12990,8 @@
     <translation><numerusform>使用 acks=all 的生产者无法写入 %1 个分区，因为已同步的副本太少。</numerusform></translation></message>
   <message><source>Production, needs attention</source>
     <translation>生产环境，需要关注</translation></message>
+  <message><source>Recovering</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Registry down</source>
     <translation>Registry 宕机</translation></message>
   <message numerus="yes"><source>Replicas are out of sync in %1 partition(s).</source>
@@ -12704,14 +13000,14 @@
     <translation>恢复 Broker %1</translation></message>
   <message><source>Samsa did not watch all of it.</source>
     <translation>Samsa 未全程观察。</translation></message>
+  <message><source>Samsa has been watching since %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Samsa has not seen enough commits</source>
     <translation>Samsa 观察到的提交还不够多</translation></message>
   <message><source>Samsa has not watched the cluster in this period.</source>
     <translation>Samsa 在此时间段内未观察该集群。</translation></message>
-  <message><source>Samsa has watched since %1.</source>
-    <translation>Samsa 自 %1 起开始观察。</translation></message>
-  <message><source>Samsa holds the cluster for a snapshot or a rewind.</source>
-    <translation>Samsa 因快照或回退而暂停了集群。</translation></message>
+  <message><source>Samsa has paused the cluster for a snapshot or a rewind.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Samsa watched for only %1 of this period, and saw no problem end.</source>
     <translation>Samsa 在此时间段内只观察了 %1，未发现有问题结束。</translation></message>
   <message><source>See activity</source>
@@ -12752,20 +13048,20 @@
     <translation>%1 个位置的备份失败或不完整。</translation></message>
   <message><source>The broker is up, and every replica is in sync.</source>
     <translation>Broker 在线，所有副本均已同步。</translation></message>
-  <message><source>The cluster does not answer, so what you see may be out of date.</source>
-    <translation>集群无响应，因此显示的内容可能已过时。</translation></message>
   <message><source>The cluster has no quorum and cannot elect leaders, because %1.</source>
     <translation>集群没有形成仲裁，无法选举 Leader，原因：%1。</translation></message>
   <message numerus="yes"><source>The cluster has no quorum, and cannot elect leaders until you start %n more broker(s).</source>
     <translation><numerusform>集群没有形成仲裁，需再启动 %n 个 Broker 才能选举 Leader。</numerusform></translation></message>
   <message><source>The cluster is being rewound.</source>
     <translation>集群正在回退。</translation></message>
+  <message><source>The cluster is not responding, so what you see may be out of date.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The cluster is paused while Samsa takes a snapshot.</source>
     <translation>Samsa 正在创建快照，集群已暂停。</translation></message>
   <message><source>The connector %1 has failed.</source>
     <translation>连接器 %1 已失败。</translation></message>
-  <message><source>The connector %1 runs only %2 of its %3 tasks.</source>
-    <translation>连接器 %1 的 %3 个任务中只有 %2 个在运行。</translation></message>
+  <message><source>The connector %1 is running only %2 of its %3 tasks.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The first is unmuted at %1.</source>
     <translation>最早的一个将于 %1 重新显示。</translation></message>
   <message><source>The last backup to %1 failed.</source>
@@ -12776,8 +13072,8 @@
     <translation>日志为空。</translation></message>
   <message><source>The quorum is not checked because %1.</source>
     <translation>未检查仲裁，原因：%1。</translation></message>
-  <message><source>The schema registry is down and restarts automatically; its log is %1.</source>
-    <translation>Schema Registry 已宕机，将自动重启；其日志为 %1。</translation></message>
+  <message><source>The schema registry is down and will restart automatically. Its log is in %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The topics that this login can see have no traffic at the moment.</source>
     <translation>当前登录身份可见的主题目前没有流量。</translation></message>
   <message><source>They are muted until %1.</source>
@@ -12806,10 +13102,10 @@
     <translation>连接器</translation></message>
   <message><source>consumer groups</source>
     <translation>消费者组</translation></message>
+  <message><source>crashed</source>
+    <translation type="unfinished"></translation></message>
   <message><source>dead letters</source>
     <translation>死信</translation></message>
-  <message><source>died</source>
-    <translation>意外退出</translation></message>
   <message><source>down</source>
     <translation>已宕机</translation></message>
   <message><source>down for %1</source>
@@ -12824,8 +13120,6 @@
     <translation>无响应</translation></message>
   <message><source>no quorum</source>
     <translation>无仲裁</translation></message>
-  <message><source>not known</source>
-    <translation>未知</translation></message>
   <message><source>not responding</source>
     <translation>无响应</translation></message>
   <message><source>partitions</source>
@@ -12850,6 +13144,8 @@
     <translation>当前登录身份不可见的主题</translation></message>
   <message><source>under 1 min</source>
     <translation>不到 1 分钟</translation></message>
+  <message><source>unknown</source>
+    <translation type="unfinished"></translation></message>
   <message><source>up</source>
     <translation>在线</translation></message>
   <message><source>up for %1</source>
@@ -13022,21 +13318,6 @@
     <translation>今天</translation></message>
   <message><source>yesterday</source>
     <translation>昨天</translation></message>
-</context>
-<context>
-  <name>PreviewCard</name>
-  <message><source>Key</source>
-    <translation>键</translation></message>
-  <message><source>No.</source>
-    <translation>序号</translation></message>
-  <message><source>Partition</source>
-    <translation>分区</translation></message>
-  <message><source>Value</source>
-    <translation>值</translation></message>
-  <message><source>any</source>
-    <translation>任意</translation></message>
-  <message><source>where the key is</source>
-    <translation>键所在的分区</translation></message>
 </context>
 <context>
   <name>Problem</name>
@@ -13225,8 +13506,8 @@
     <translation>显示主题中消息的概况</translation></message>
   <message><source>Size</source>
     <translation>大小</translation></message>
-  <message><source>Stop after so many seconds.</source>
-    <translation>达到此秒数后停止。</translation></message>
+  <message><source>Stop after this many seconds.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The topic to read.</source>
     <translation>要读取的主题。</translation></message>
   <message><source>The values are masked.</source>
@@ -13390,8 +13671,8 @@
     <translation>响应（HTTP %1）不是来自 Prometheus；请检查地址</translation></message>
   <message><source>the answer has too many series; set a narrower selector</source>
     <translation>响应中的时间序列过多；请设置更精确的选择器</translation></message>
-  <message><source>the login may not read metrics</source>
-    <translation>此登录身份无权读取指标</translation></message>
+  <message><source>the login is not allowed to read metrics</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the metrics are of several clusters, since they have several active controllers; set the connection's Prometheus selector to this cluster's brokers, such as instance=~"a.*"</source>
     <translation>这些指标有多个活动控制器，因此来自多个集群；请将连接的 Prometheus 选择器设为本集群的 Broker，例如 instance=~"a.*"</translation></message>
   <message><source>the metrics are of several clusters; set the connection's Prometheus selector to one of: %1</source>
@@ -13833,12 +14114,22 @@
   <name>Registry</name>
   <message><source>%1 (global level)</source>
     <translation>%1（全局级别）</translation></message>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 及另外 %2 个</translation></message>
+  <message><source>%1 changes</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 has no schema %2. It was permanently deleted, or the message was written with another schema registry: use that one, or a schema file.</source>
     <translation>%1 中没有 Schema %2。它已被永久删除，或该消息是用另一个 Schema Registry 写入的：请使用那个 Schema Registry 或 Schema 文件。</translation></message>
   <message><source>%1 has version %2</source>
     <translation>%1 有版本 %2</translation></message>
+  <message><source>%1 is %2: %3.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 is not a schema registry (HTTP %2). Check the address, including its path.</source>
     <translation>%1 不是 Schema Registry（HTTP %2）。请检查地址，包括路径。</translation></message>
+  <message><source>%1 of %2</source>
+    <translation>%1 / %2</translation></message>
+  <message><source>%1 or %2</source>
+    <translation>%1 或 %2</translation></message>
   <message><source>%1 still exists</source>
     <translation>%1 仍然存在</translation></message>
   <message><source>%1 to %2</source>
@@ -13847,6 +14138,14 @@
     <translation>%1 使用全局级别</translation></message>
   <message><source>%1, %2</source>
     <translation>%1，%2</translation></message>
+  <message><source>%1, default %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, number %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, optional</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, required</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1: deleted version %2</source>
     <translation>%1：已删除版本 %2</translation></message>
   <message><source>%1: version %2</source>
@@ -13861,8 +14160,22 @@
     <translation>--contract 应为包含 metadata、ruleSet 或两者的 JSON 对象</translation></message>
   <message><source>--reference takes NAME=SUBJECT:VERSION, but got '%1'</source>
     <translation>--reference 应为 NAME=SUBJECT:VERSION，但得到的是 '%1'</translation></message>
+  <message><source>A message type</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A new name changes the JSON form of %1, and any query that uses it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>A schema to compare as the next version. It keeps the references.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Add “reserved %1;”, so that the number is never used again.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Added %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Adds a version to a subject, or creates the subject. The plan fails if the registry finds the schema incompatible.</source>
     <translation>为 Subject 添加版本，或创建该 Subject。如果 Schema Registry 认为 Schema 不兼容，计划将失败。</translation></message>
+  <message><source>Another description</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Another schema language</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Another schema that it uses, as NAME=SUBJECT:VERSION.</source>
     <translation>它引用的另一个 Schema，格式为 NAME=SUBJECT:VERSION。</translation></message>
   <message><source>Any schema will be accepted, even one that cannot read existing messages.</source>
@@ -13875,6 +14188,8 @@
     <translation>无法访问 Schema Registry %1：%2</translation></message>
   <message><source>Cannot use schema %1 from %2: %3. Use a schema file.</source>
     <translation>无法使用来自 %2 的 Schema %1：%3。请使用 Schema 文件。</translation></message>
+  <message><source>Changed %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Compatibility</source>
     <translation>兼容性</translation></message>
   <message><source>Delete schemas</source>
@@ -13887,22 +14202,40 @@
     <translation>已删除</translation></message>
   <message><source>Deleted %1, version %2</source>
     <translation>已删除 %1，版本 %2</translation></message>
+  <message><source>Enter a name of letters, digits and _ that does not begin with a digit.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Give %1 a default. If it has only been renamed, list the old name in its aliases.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Give the enum a default, so that its readers accept unknown symbols.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Had %1, now has %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Had the number %1, now has %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
+  <message><source>ID %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Include deleted subjects, which can be restored.</source>
     <translation>包括可恢复的已删除 Subject。</translation></message>
   <message><source>It is not compatible with the previous version.</source>
     <translation>与上一个版本不兼容。</translation></message>
+  <message><source>It judges both directions, whatever the subject's compatibility level is.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>It uses no other schema.</source>
     <translation>未引用其他 Schema。</translation></message>
   <message><source>Its metadata and ruleSet, as a JSON object.</source>
     <translation>其 metadata 和 ruleSet，格式为 JSON 对象。</translation></message>
   <message><source>Kafka did not answer, so it is not known which topic uses this schema.</source>
     <translation>Kafka 没有响应，因此不知道哪个主题使用此 Schema。</translation></message>
+  <message><source>Leave %1 out of “required”, because older messages lack it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>List only the subjects that match. * stands for any text.</source>
     <translation>只列出匹配的 Subject。* 代表任意文本。</translation></message>
   <message><source>List the subjects of the schema registry</source>
     <translation>列出 Schema Registry 中的 Subject</translation></message>
+  <message><source>Make %1 optional.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Messages in the topic %1 use this schema.</source>
     <translation>主题 %1 中的消息使用此 Schema。</translation></message>
   <message><source>Messages that were written with a deleted schema can still be read, and the schema can be restored, unless it is deleted permanently.</source>
@@ -13915,10 +14248,40 @@
     <translation>名称</translation></message>
   <message><source>New versions are checked against this level. Existing versions are not affected.</source>
     <translation>新版本将按此级别检查。现有版本不受影响。</translation></message>
+  <message><source>No field changed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No longer %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No longer allows other properties</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No longer has %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No longer has a default</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No longer in a oneof</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No longer limited to %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No longer required</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No secure connection to the schema registry %1: %2. Check the certificates.</source>
     <translation>无法与 Schema Registry %1 建立安全连接：%2。请检查证书。</translation></message>
   <message><source>No subject was found.</source>
     <translation>未找到 Subject。</translation></message>
+  <message><source>Now allows other properties</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Now also %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Now also %1, and no longer %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Now has %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Now in the oneof %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Now only %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Now required</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Open schema</source>
     <translation>打开 Schema</translation></message>
   <message><source>Permanently delete</source>
@@ -13939,6 +14302,8 @@
     <translation>已注册 %1，版本 %2</translation></message>
   <message><source>Registers them again as new versions. They keep their IDs.</source>
     <translation>将它们重新注册为新版本，ID 保持不变。</translation></message>
+  <message><source>Removed %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Restore deleted schemas</source>
     <translation>恢复已删除的 Schema</translation></message>
   <message><source>Restore schemas</source>
@@ -13947,6 +14312,10 @@
     <translation>恢复 %1 的 Schema</translation></message>
   <message><source>Restored %1 as version %2</source>
     <translation>已将 %1 恢复为版本 %2</translation></message>
+  <message><source>Samsa cannot tell whether version %1 can read every message written with version %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa could not compare it with version %1, so it cannot tell which readers it breaks.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Schema</source>
     <translation>Schema</translation></message>
   <message><source>Set compatibility</source>
@@ -13965,6 +14334,10 @@
     <translation>先设置该 Subject 的兼容性级别。</translation></message>
   <message><source>Show a subject's schema and versions</source>
     <translation>显示 Subject 的 Schema 和版本</translation></message>
+  <message><source>Show what changed between two versions, and which readers it breaks</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Something changed within or beside %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Subject</source>
     <translation>Subject</translation></message>
   <message><source>Subjects</source>
@@ -13973,22 +14346,40 @@
     <translation>文本</translation></message>
   <message><source>The compatibility of %1 will be %2.</source>
     <translation>%1 的兼容性将设为 %2。</translation></message>
+  <message><source>The default is now %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The earlier version allows other properties, so its messages may hold anything under a new name. Registries therefore accept a new property only if the compatibility is Forward or None.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The enum no longer has a default</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The file with the schema.</source>
     <translation>包含 Schema 的文件。</translation></message>
   <message><source>The level says which earlier versions a new version must be compatible with.</source>
     <translation>该级别规定新版本必须与哪些早期版本兼容。</translation></message>
   <message><source>The new level. With DEFAULT, a subject follows the global level.</source>
     <translation>新的级别。设为 DEFAULT 时，Subject 遵循全局级别。</translation></message>
+  <message><source>The number %1 was reserved. Choose one that was never used.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The package was “%1”, and is now “%2”</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The registry accepts the schema. Producers that use the latest version will switch to it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The registry's address must start with https:// or http://</source>
     <translation>Schema Registry 的地址必须以 https:// 或 http:// 开头</translation></message>
   <message><source>The request was cancelled.</source>
     <translation>请求已取消。</translation></message>
   <message><source>The same schemas are registered again with their previous IDs.</source>
     <translation>相同的 Schema 将以原来的 ID 重新注册。</translation></message>
-  <message><source>The schema is compatible. Producers that use the latest version will switch to it.</source>
-    <translation>该 Schema 兼容。使用最新版本的生产者将切换到它。</translation></message>
+  <message><source>The schema already has a field %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The schema itself, instead of a file.</source>
     <translation>Schema 文本，用于代替文件。</translation></message>
+  <message><source>The schema must be a valid object with “properties”.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The schema must be a valid record with “fields”.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The schema must have a complete message.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The schema registry %1 denied access (%2, HTTP 403). Ask its administrator for permission, or add a login to the connection.</source>
     <translation>Schema Registry %1 拒绝访问（%2，HTTP 403）。请向其管理员申请权限，或在连接中添加登录身份。</translation></message>
   <message><source>The schema registry %1 denied this login access (%2, HTTP 403). Ask its administrator for permission.</source>
@@ -14011,18 +14402,28 @@
     <translation>该 Schema 将成为 %1 的版本 %2。</translation></message>
   <message><source>The schema's format. By default it is recognized from the text.</source>
     <translation>Schema 的格式。默认根据文本识别。</translation></message>
+  <message><source>The schemas differ too much to be compared in full.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The subject is not named after a topic that this login can see, so any topic may use it.</source>
     <translation>该 Subject 并非以此登录身份可见的主题命名，因此任何主题都可能使用它。</translation></message>
   <message><source>The subject whose level is set.</source>
     <translation>要设置级别的 Subject。</translation></message>
+  <message><source>The values have other numbers</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The version to show. By default, the latest.</source>
     <translation>要显示的版本。默认为最新版本。</translation></message>
+  <message><source>The versions to compare. By default, the latest two; a single one is compared with the latest.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The versions to delete. By default, all of them.</source>
     <translation>要删除的版本。默认为全部。</translation></message>
   <message><source>The versions to restore. By default, all deleted ones.</source>
     <translation>要恢复的版本。默认为所有已删除的版本。</translation></message>
+  <message><source>This concerns %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>To undo it, delete the version.</source>
     <translation>如需撤销，请删除该版本。</translation></message>
+  <message><source>Too many changes to count</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Type</source>
     <translation>类型</translation></message>
   <message><source>Undo deletes them again.</source>
@@ -14031,16 +14432,46 @@
     <translation>撤销会将相同的 Schema 重新注册为新版本，ID 不变。</translation></message>
   <message><source>Undo restores the previous level.</source>
     <translation>撤销会恢复之前的级别。</translation></message>
+  <message><source>Unknown symbols become %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Version</source>
     <translation>版本</translation></message>
+  <message><source>Version %1 can read every message written with version %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version %1 cannot read some messages written with version %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version %1 gets wrong values from messages written with version %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version %1 may lose values of messages written with version %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Versions</source>
     <translation>版本</translation></message>
+  <message><source>Was %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Was %1, is now %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>a subject needs a name</source>
     <translation>Subject 需要名称</translation></message>
+  <message><source>add a field</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>added</source>
+    <translation type="unfinished"></translation></message>
   <message><source>all subjects</source>
     <translation>所有 Subject</translation></message>
+  <message><source>alternative %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>any type</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>are not affected</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>assume %1 if it is unset</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>changed</source>
+    <translation type="unfinished"></translation></message>
   <message><source>choose either --subject or --global</source>
     <translation>请在 --subject 和 --global 中选择一个</translation></message>
+  <message><source>compare versions of %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>compatibility</source>
     <translation>兼容性</translation></message>
   <message><source>compatibility level</source>
@@ -14053,44 +14484,156 @@
     <translation>已删除</translation></message>
   <message><source>describe subject %1</source>
     <translation>查看 Subject %1</translation></message>
+  <message><source>do not get its value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>do not know numbers outside the enum</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>do not read it</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail if a message uses this name for something else</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail if it is missing</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail if producers send this type</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail if they look the type up by its name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail on %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail on every message</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail on other properties</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail on other values</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail on values that violate %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail unless the bytes are UTF-8</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail unless the bytes are such a message</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail without it, unless they fill in defaults</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail, because it has no default</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail, because it is required</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail, because they do not allow it</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fail, or get no value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>fields</source>
+    <translation type="unfinished"></translation></message>
   <message><source>fields encrypted with key %1</source>
     <translation>用密钥 %1 加密的字段</translation></message>
+  <message><source>find %1 unset</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>find it by its alias</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>find it by its number</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>find it unset</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>find it unset for %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>garble bytes that are not UTF-8</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>get %1 instead</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>get a plain %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>get a wrong value, or none</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>get its default, %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>get none of the values</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>get only a number for %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>get only one value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>get the encoded message</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>get wrong numbers beyond the range of %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>give the schema either as a file or with --text</source>
     <translation>请通过文件或 --text 之一提供 Schema</translation></message>
+  <message><source>have no type for these messages</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>ignore it</source>
+    <translation type="unfinished"></translation></message>
   <message><source>in use</source>
     <translation>使用中</translation></message>
+  <message><source>it has more than %1 references</source>
+    <translation type="unfinished"></translation></message>
   <message><source>it has no level of its own</source>
     <translation>它没有单独设置的级别</translation></message>
+  <message><source>it has only one version</source>
+    <translation type="unfinished"></translation></message>
   <message><source>it is already %1</source>
     <translation>已经是 %1</translation></message>
   <message><source>it is already registered as version %1</source>
     <translation>已注册为版本 %1</translation></message>
   <message><source>it refers to %1 (subject %2, version %3), which is missing</source>
     <translation>它引用的 %1（Subject %2，版本 %3）不存在</translation></message>
+  <message><source>its reference %1 cannot be read (%2)</source>
+    <translation type="unfinished"></translation></message>
   <message><source>its type is %1</source>
     <translation>其类型为 %1</translation></message>
+  <message><source>keep only one of %1 and %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>latest version</source>
     <translation>最新版本</translation></message>
   <message><source>list schemas</source>
     <translation>列出 Schema</translation></message>
   <message><source>list subjects</source>
     <translation>列出 Subject</translation></message>
+  <message><source>may fail, depending on their library</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>may fail; Samsa cannot tell</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>may get a removed field's value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>mistake %1 for another value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>mistake it for %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>name at most two versions, or one version and a file</source>
+    <translation type="unfinished"></translation></message>
   <message><source>none of its versions is deleted</source>
     <translation>它没有已删除的版本</translation></message>
+  <message><source>nothing</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>number %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read %1 as %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>read it</source>
+    <translation type="unfinished"></translation></message>
   <message><source>register a schema for %1</source>
     <translation>为 %1 注册 Schema</translation></message>
+  <message><source>removed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>renamed</source>
+    <translation type="unfinished"></translation></message>
   <message><source>restore schemas of %1</source>
     <translation>恢复 %1 的 Schema</translation></message>
   <message><source>restored as version %1</source>
     <translation>恢复为版本 %1</translation></message>
+  <message><source>round large numbers</source>
+    <translation type="unfinished"></translation></message>
   <message><source>schema</source>
     <translation>Schema</translation></message>
   <message><source>schema %1</source>
     <translation>Schema %1</translation></message>
   <message><source>set compatibility</source>
     <translation>设置兼容性</translation></message>
+  <message><source>stored as %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>subject %1</source>
     <translation>Subject %1</translation></message>
+  <message><source>take any value for %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the connection has no schema registry</source>
     <translation>此连接没有 Schema Registry</translation></message>
   <message><source>the list names no subjects</source>
@@ -14109,6 +14652,8 @@
     <translation>Schema Registry 中没有它的版本 %1</translation></message>
   <message><source>the stored change names no version</source>
     <translation>已保存的变更未指定版本</translation></message>
+  <message><source>the whole message</source>
+    <translation type="unfinished"></translation></message>
   <message><source>there is no such subject</source>
     <translation>没有此 Subject</translation></message>
   <message><source>there is no version %1</source>
@@ -14117,10 +14662,14 @@
     <translation>没有版本 %1；现有版本：%2</translation></message>
   <message><source>version %1</source>
     <translation>版本 %1</translation></message>
+  <message><source>version %1 cannot be parsed: %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>version %1 does not exist, or was permanently deleted</source>
     <translation>版本 %1 不存在或已被永久删除</translation></message>
   <message><source>version %1 is not deleted</source>
     <translation>版本 %1 未被删除</translation></message>
+  <message><source>with %1</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>Replay</name>
@@ -14276,8 +14825,8 @@
     <translation>1 个分区</translation></message>
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>有单元格以引号开头却未以引号结尾。请给整个单元格加引号，并将其中的引号写两次。</translation></message>
-  <message><source>A dead letter counts as sent back only if Samsa sent it from this computer.</source>
-    <translation>只有 Samsa 从本机发送的死信才算作已发回。</translation></message>
+  <message><source>A dead letter counts as sent again only if Samsa sent it from this computer.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
     <translation>死信主题，或您要查看其死信的主题。</translation></message>
   <message><source>A header has no “key”.</source>
@@ -14346,8 +14895,8 @@
     <translation>数量</translation></message>
   <message><source>Dead letters by cause</source>
     <translation>按原因分类的死信</translation></message>
-  <message><source>Dead letters whose original was sent back before are left out (%1).</source>
-    <translation>已排除原始消息此前已发回的死信（%1）。</translation></message>
+  <message><source>Dead letters whose original was already sent again are left out (%1).</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Dead-letter topics</source>
     <translation>死信主题</translation></message>
   <message><source>Each original is sent once. Dead letters that repeat the original of another are left out (%1).</source>
@@ -14390,8 +14939,6 @@
     <translation>已将 %1 导入 %2</translation></message>
   <message><source>In %1, %3 of %4 sampled keys are not in the partition that the %2 partitioner would choose. Its producers choose partitions in another way, or partitions were added.</source>
     <translation>在 %1 中，抽样的 %4 个键里有 %3 个不在 %2 分区器会选择的分区中。其生产者以其他方式选择分区，或者曾添加过分区。</translation></message>
-  <message><source>In transactions: each message arrives once for consumers with isolation.level=read_committed, even if Samsa is killed. After an interruption other consumers may get some twice.</source>
-    <translation>使用事务：对于 isolation.level=read_committed 的消费者，即使 Samsa 被强制终止，每条消息也只到达一次。中断后，其他消费者可能会重复收到部分消息。</translation></message>
   <message><source>It contains U+FFFD, which the exporting tool writes in place of binary data, so the original bytes are lost. Export with samsa search or kcat -J instead.</source>
     <translation>其中包含 U+FFFD，导出工具用它代替了二进制数据，因此原始字节已丢失。请改用 samsa search 或 kcat -J 导出。</translation></message>
   <message><source>It continues without a rate limit. The earlier version of Samsa that began it did not record whether it had one.</source>
@@ -14424,8 +14971,16 @@
     <translation>这不是有效的 JSON：%1。</translation></message>
   <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or read the whole object as a value (--values).</source>
     <translation>这看起来像导出的消息，但 Samsa 不认识其字段“%1”。请删除该字段，或将整个对象按值读取（--values）。</translation></message>
-  <message><source>It shows how many dead letters each cause has, and how many of them are open, which means not yet sent back. Without a topic, it lists the dead-letter topics.</source>
-    <translation>显示每种原因有多少条死信，以及其中有多少条待处理（即尚未发回）。不指定主题时，列出死信主题。</translation></message>
+  <message><source>It reads %1, so it will get the message a second time.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It reads %1, so it will get the messages a second time.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It reads %1, so it will get these messages.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It reads %1, so it will get this message.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It shows how many dead letters each cause has, and how many of them are open, which means not yet sent again. Without a topic, it lists the dead-letter topics.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
     <translation>此前曾中断：最多 %1 条消息可能送达了两次。</translation></message>
   <message><source>It was interrupted before: up to %1 messages may have arrived twice.</source>
@@ -14478,8 +15033,8 @@
     <translation>匹配抽样的全部 %1 个键；%2 匹配 %3 个。</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
-  <message><source>Messages of %1 without headers that name a failure: %2.</source>
-    <translation>%1 中没有失败信息消息头的消息：%2。</translation></message>
+  <message><source>Messages in %1 that have no failure headers: %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Messages of aborted transactions are left out (%1).</source>
     <translation>已排除已中止事务的消息（%1）。</translation></message>
   <message><source>Messages that arrived before that: %1.</source>
@@ -14494,8 +15049,8 @@
     <translation>已排除没有失败信息消息头的消息（%1）。</translation></message>
   <message><source>Messages without the field “%1” are sent without a key. Check its spelling.</source>
     <translation>没有字段“%1”的消息将不带键发送。请检查拼写。</translation></message>
-  <message><source>No dead letter was found.</source>
-    <translation>未找到死信。</translation></message>
+  <message><source>No dead letters were found.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No group reads %1.</source>
     <translation>没有组读取 %1。</translation></message>
   <message><source>No known partitioner explains the %1 sampled keys; %2 matches %3.</source>
@@ -14506,10 +15061,10 @@
     <translation>抽样的消息中都没有 %1（已读取 %2 条）。请检查拼写。如果该字段只是很少出现，请将其加入源的脱敏规则。</translation></message>
   <message><source>No tombstone was sent, so no key was deleted.</source>
     <translation>未发送墓碑消息，因此没有删除任何键。</translation></message>
+  <message><source>No topic has a name like %1.DLT or %1-dlq. If the dead letters go to another topic, name that one instead.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No topic has a name like orders.DLT or orders-dlq.</source>
     <translation>从名称看，没有主题是死信主题。</translation></message>
-  <message><source>No topic is named as the dead-letter topic of %1. If its dead letters go to a topic with another name, give that topic.</source>
-    <translation>从名称看，没有主题是 %1 的死信主题。如果其死信写入其他名称的主题，请指定该主题。</translation></message>
   <message><source>None of the messages has %1.</source>
     <translation>这些消息中都没有 %1。</translation></message>
   <message><source>Nothing arrived.</source>
@@ -14534,14 +15089,6 @@
     <translation>其他组</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
-  <message><source>Reads %1, and gets it a second time.</source>
-    <translation>读取 %1，将再次收到它。</translation></message>
-  <message><source>Reads %1, and gets them a second time.</source>
-    <translation>读取 %1，将再次收到它们。</translation></message>
-  <message><source>Reads %1, and gets these messages.</source>
-    <translation>读取 %1，将收到这些消息。</translation></message>
-  <message><source>Reads %1, and gets this message.</source>
-    <translation>读取 %1，将收到此消息。</translation></message>
   <message><source>Redpanda Console decoded it (%1), so the original bytes are not in the file. %2</source>
     <translation>Redpanda Console 已将其解码（%1），因此文件中没有原始字节。%2</translation></message>
   <message><source>Redpanda Console has not saved all of its bytes. %1</source>
@@ -14592,8 +15139,10 @@
     <translation>Samsa 无法读取消息样本，因此未检查其 Schema 和键所在的分区。</translation></message>
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
     <translation>Samsa 无法读取 %1 的最新消息（%2），因此假定其 Schema ID 位于数据之前。</translation></message>
-  <message><source>Samsa knows only what it has sent back from this computer. What a colleague or another tool has sent back still counts as open.</source>
-    <translation>Samsa 只知道自己从本机发回的内容。同事或其他工具发回的死信仍算作待处理。</translation></message>
+  <message><source>Samsa knows only what it has sent again from this computer. Dead letters that a colleague or another tool has sent still count as open.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa sends in transactions, so consumers with isolation.level=read_committed get each message once, even if Samsa is killed. After an interruption, other consumers may get some twice.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
     <translation>请勾选“Include raw data”，重新将消息保存为 JSON。</translation></message>
   <message><source>Schema ID %1 (%2) has a different definition in the target's registry than in the source's. IDs are sent unchanged, so its consumers may misread these messages.</source>
@@ -14628,8 +15177,8 @@
     <translation>发送开始时未使用事务，并将照此继续：崩溃后最多 %1 条消息可能重复到达，但不会丢失。</translation></message>
   <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
     <translation>发送曾被中断。使用 isolation.level=read_uncommitted（Java 客户端的默认值）的消费者也会读取已中止的事务，因此可能重复看到部分消息。</translation></message>
-  <message><source>Sent back</source>
-    <translation>已发回</translation></message>
+  <message><source>Sent again</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Sent messages from %1 again</source>
     <translation>已重新发送 %1 中的消息</translation></message>
   <message><source>Sent messages from %1 again, to %2</source>
@@ -14738,8 +15287,8 @@
     <translation>%1 中最新的消息是使用 Schema 写入的。</translation></message>
   <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
     <translation>%1 中最新的值是二进制的：数字，或带 Schema 的短值。文本与它们不匹配，请为值选择 Subject 或 base64。</translation></message>
-  <message><source>The originals of some dead letters (%1) were already sent back through other dead letters: they will be duplicated.</source>
-    <translation>部分死信（%1）的原始消息已通过其他死信发回，将出现重复。</translation></message>
+  <message><source>The originals of some dead letters (%1) were already sent again through other dead letters: they will be duplicated.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The others did not.</source>
     <translation>其余的未送达。</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
@@ -14788,20 +15337,18 @@
     <translation>该主题接受的消息最大为 %1（max.message.bytes），而源最大为 %2：遇到第一条更大的消息时发送将停止。</translation></message>
   <message><source>The value does not fit %1: %2</source>
     <translation>值不符合 %1：%2</translation></message>
-  <message><source>There is no example.</source>
-    <translation>没有示例。</translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>可能还有更多，原因：%1。</translation></message>
-  <message><source>These messages include dead letters of %1. Sent this way, they keep their failure headers and stay open, so they may be sent a second time. To send them back, use samsa replay --to-original.</source>
-    <translation>这些消息中含有 %1 的死信。以这种方式发送时，死信会保留失败信息消息头并仍算作待处理，因此可能被再次发送。如需发回，请使用 samsa replay --to-original。</translation></message>
+  <message><source>These messages include dead letters of %1. Sent this way, they keep their failure headers and stay open, so they may be sent a second time. To send them to their original topic, use samsa replay --to-original.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This input repeats messages that have already arrived (%1).</source>
     <translation>此输入包含已送达的消息（%1）。</translation></message>
   <message><source>This input starts a new import, which may repeat messages of an earlier one.</source>
     <translation>此输入将开始新的导入，可能会重复之前导入的消息。</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>这既不是偏移量也不是时间。%1</translation></message>
-  <message><source>This login may not use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
-    <translation>此登录身份无权使用事务：崩溃后最多可能有 %1 条消息重复到达，但不会丢失消息。要使用事务，需要有权访问以 %2 开头的事务 ID 和组。</translation></message>
+  <message><source>This login is not allowed to use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>此消息因脱敏而被隐去，文件中没有其内容。</translation></message>
   <message><source>Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).</source>
@@ -14822,8 +15369,8 @@
     <translation>如仍要发送此输入的全部内容，请为其指定新名称（--id）。</translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>如仍要使用这些 ID 发送消息，请保留 ID（--keep-schema-ids）。</translation></message>
-  <message><source>To send the open ones back (--cause TEXT chooses one cause): %1</source>
-    <translation>发回待处理的死信（--cause TEXT 可选择一种原因）：%1</translation></message>
+  <message><source>To send the open ones again (--cause TEXT chooses one cause): %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
     <translation>墓碑消息将删除 %2 中的 %1 个值（分区：%3）。</translation></message>
   <message><source>Tombstones delete their keys in %1, which cannot be undone. Samsa looks for those keys while it sends, and then says what it has found.</source>
@@ -15066,8 +15613,8 @@
     <translation>偏移量 %1 至 %2</translation></message>
   <message><source>on this %1 plan, the target has to be called %2</source>
     <translation>在此 %1 套餐中，目标必须命名为 %2</translation></message>
-  <message><source>only the first %1 dead letters of %2 were compared with those that were sent back</source>
-    <translation>只将 %2 的前 %1 条死信与已发回的死信进行了比较</translation></message>
+  <message><source>only the first %1 dead letters of %2 were compared with those that were sent again</source>
+    <translation type="unfinished"></translation></message>
   <message><source>original</source>
     <translation>原始消息</translation></message>
   <message><source>partition %1 at offset %2: %3. Messages that the source has since deleted cannot be sent.</source>
@@ -15092,6 +15639,8 @@
     <translation>读取源的脱敏规则</translation></message>
   <message><source>reading it takes too long</source>
     <translation>读取耗时过长</translation></message>
+  <message><source>reading it was cancelled</source>
+    <translation type="unfinished"></translation></message>
   <message><source>register</source>
     <translation>注册</translation></message>
   <message><source>register a schema under %1</source>
@@ -15184,8 +15733,8 @@
     <translation>没有此文件</translation></message>
   <message><source>there is no such topic</source>
     <translation>没有此主题</translation></message>
-  <message><source>there is no such topic, or this login may not describe it</source>
-    <translation>该主题不存在，或当前登录身份无权查看</translation></message>
+  <message><source>there is no such topic, or this login is not allowed to describe it</source>
+    <translation type="unfinished"></translation></message>
   <message><source>this is %1</source>
     <translation>这是 %1</translation></message>
   <message><source>this is Redpanda Console's CSV, which has no headers and changes commas in values to semicolons. Save the messages as JSON with “Include raw data” instead</source>
@@ -15309,16 +15858,16 @@
     <translation>消息</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
-  <message><source>Nothing changes on the source. The copy will be recorded in both clusters’ audit logs.</source>
-    <translation>源不会有任何更改。此次复制将记入两个集群的审计日志。</translation></message>
+  <message><source>Nothing changes on the source. The copy will be recorded in the History of both clusters.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Only committed messages are read, and no group's offsets move.</source>
     <translation>只读取已提交的消息，任何组的偏移量都不会移动。</translation></message>
   <message><source>Partitions: %1.</source>
     <translation>分区：%1。</translation></message>
   <message><source>Schema IDs are rewritten.</source>
     <translation>Schema ID 将被改写。</translation></message>
-  <message><source>The change will be recorded in the audit log.</source>
-    <translation>此更改将记入审计日志。</translation></message>
+  <message><source>The change will be recorded in History.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The messages that you tried are left out.</source>
     <translation>不包含已试发的消息。</translation></message>
   <message><source>The messages will be encoded: %1</source>
@@ -15405,8 +15954,8 @@
     <translation><numerusform>已送达 %1 条消息，%2，用时 %3。</numerusform></translation></message>
   <message><source>Each arrived once, for consumers with isolation.level=read_committed.</source>
     <translation>对于使用 isolation.level=read_committed 的消费者，每条消息只送达一次。</translation></message>
-  <message><source>None is missing, none was sent twice.</source>
-    <translation>没有遗漏，也没有重复发送。</translation></message>
+  <message><source>None is missing, and none was sent twice.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>None is missing. Up to %1 may have arrived twice.</source>
     <translation>没有遗漏。最多 %1 条可能送达了两次。</translation></message>
   <message numerus="yes"><source>Paused after %1 message(s), %2.</source>
@@ -15519,10 +16068,14 @@
     <translation>无 Schema ID</translation></message>
   <message><source>Spring type %1</source>
     <translation>Spring 类型 %1</translation></message>
+  <message><source>a JSON Schema must be an object, true or false</source>
+    <translation type="unfinished"></translation></message>
   <message><source>a name in the schema is longer than %1 characters</source>
     <translation>Schema 中有名称超过 %1 个字符</translation></message>
   <message><source>a type is missing from the schema</source>
     <translation>Schema 缺少某个类型</translation></message>
+  <message><source>a union contains another union</source>
+    <translation type="unfinished"></translation></message>
   <message><source>invalid format: create one with protoc --include_imports --descriptor_set_out</source>
     <translation>格式无效：请使用 protoc --include_imports --descriptor_set_out 生成</translation></message>
   <message><source>it declares entities</source>
@@ -15549,6 +16102,8 @@
     <translation>第 %1 行：%2</translation></message>
   <message><source>the message type must be one of %1, not %2</source>
     <translation>消息类型必须是 %1 之一，而不是 %2</translation></message>
+  <message><source>the record %1 has no fields</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the schema has no message types</source>
     <translation>Schema 没有消息类型</translation></message>
   <message><source>the schema has too many types</source>
@@ -15578,6 +16133,20 @@
     <translation>所有旧版本都可以读取新版本写入的消息。请先更新生产者。</translation></message>
   <message><source>Any schema is accepted.</source>
     <translation>接受任何 Schema。</translation></message>
+  <message><source>Backward</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Backward transitive</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Forward</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Forward transitive</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Full</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Full transitive</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>None</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The new and previous versions can read each other's messages.</source>
     <translation>新版本和上一版本可以互相读取消息。</translation></message>
   <message><source>The new version and all earlier ones can read each other's messages.</source>
@@ -15596,8 +16165,6 @@
   <name>SearchMessages</name>
   <message><source>A condition, such as: value.total &gt; 100 and key == "o-17".</source>
     <translation>条件，例如：value.total &gt; 100 and key == "o-17"。</translation></message>
-  <message><source>A long text is cut; `samsa search` prints all of it.</source>
-    <translation>长文本已截断；`samsa search` 可输出全文。</translation></message>
   <message><source>A text in the key, the value or a header.</source>
     <translation>键、值或消息头中的文本。</translation></message>
   <message><source>Bytes that could not be decoded are shown as base64.</source>
@@ -15610,14 +16177,16 @@
     <translation>键</translation></message>
   <message><source>Leave out aborted and open transactions.</source>
     <translation>略过已中止和未结束的事务。</translation></message>
+  <message><source>Long texts are shortened; `samsa search` prints them in full.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Masked</source>
     <translation>已脱敏</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
   <message><source>Messages searched: %1.</source>
     <translation>已搜索的消息：%1。</translation></message>
-  <message><source>No message that was searched matches.</source>
-    <translation>已搜索的消息中没有匹配项。</translation></message>
+  <message><source>None of the searched messages matches.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Offset</source>
     <translation>偏移量</translation></message>
   <message><source>Only timestamps before this one match.</source>
@@ -15626,18 +16195,18 @@
     <translation>分区</translation></message>
   <message><source>Problem</source>
     <translation>问题</translation></message>
-  <message><source>Read only the newest so many messages of the topic.</source>
-    <translation>只读取主题中指定数量的最新消息。</translation></message>
+  <message><source>Read only this many of the topic's newest messages.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Read only this partition.</source>
     <translation>只读取此分区。</translation></message>
   <message><source>Show a few matching messages, decoded</source>
     <translation>显示少量解码后的匹配消息</translation></message>
   <message><source>Show masked fields as they are. The audit log records this.</source>
     <translation>显示已脱敏字段的原始值。审计日志会记录此操作。</translation></message>
-  <message><source>Stop after so many matches. The default is 10, or all messages of the tail if there is one.</source>
-    <translation>达到此匹配数后停止。默认为 10；指定 tail 时为其全部消息。</translation></message>
-  <message><source>Stop after so many seconds.</source>
-    <translation>达到此秒数后停止。</translation></message>
+  <message><source>Stop after this many matches. The default is 10, or all messages of the tail if there is one.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Stop after this many seconds.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The earliest timestamp, such as "2 h ago".</source>
     <translation>最早的时间戳，例如“2 小时前”。</translation></message>
   <message><source>The topic to read.</source>
@@ -16664,10 +17233,10 @@
     <translation>显示原始值</translation></message>
   <message><source>Show originals?</source>
     <translation>显示原始值？</translation></message>
-  <message><source>The masked fields of %1 (%2) will be visible. The audit log will record that you saw them.</source>
-    <translation>%1 的已脱敏字段（%2）将变为可见。审计日志会记录您查看过这些字段。</translation></message>
-  <message><source>The originals stay hidden, because the audit log cannot be written: %1.</source>
-    <translation>无法写入审计日志，因此原始值保持隐藏：%1。</translation></message>
+  <message><source>The masked fields of %1 (%2) will be visible. History will record that you saw them.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The originals stay hidden, because this cannot be recorded in History: %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>all messages</source>
     <translation>所有消息</translation></message>
   <message><source>partition %1, offset %2</source>
@@ -16706,8 +17275,8 @@
     <translation>跳过 1 条</translation></message>
   <message><source>A copy is already in %1, so the message is not copied again.</source>
     <translation>%1 中已有拷贝，因此不再重复拷贝该消息。</translation></message>
-  <message><source>Copy the message to this topic first, so that it can be sent back. A missing topic is created.</source>
-    <translation>先将消息拷贝到此主题，以便之后发回。主题不存在时会自动创建。</translation></message>
+  <message><source>Copy the message to this topic first, so that it can be sent again. A missing topic is created.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>If the message was copied before, it will be in %1 twice. Samsa could not check that: %2</source>
     <translation>如果该消息之前已被拷贝，它将在 %1 中出现两次。Samsa 无法检查这一点：%2</translation></message>
   <message><source>Kafka moves an offset only while the group has no members. Stop its consumers (%1), skip the message, and start them again. A consumer that was killed stays a member until its session times out</source>
@@ -16724,8 +17293,8 @@
     <translation>跳过使组卡住的消息</translation></message>
   <message><source>Skipped a message for %1</source>
     <translation>已为 %1 跳过一条消息</translation></message>
-  <message><source>The aborted messages from offset %1 on are skipped too. A consumer with read_uncommitted, which is Java's default, receives them, and may be stuck on offset %1 instead.</source>
-    <translation>从偏移量 %1 起的已中止消息也会被跳过。使用 read_uncommitted（Java 的默认值）的消费者会收到这些消息，因此实际上可能卡在偏移量 %1 处。</translation></message>
+  <message><source>The aborted messages from offset %1 onward are skipped too. A consumer with read_uncommitted, which is Java's default, receives them, and may be stuck on offset %1 instead.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The copy stays in %1.</source>
     <translation>拷贝仍保留在 %1 中。</translation></message>
   <message><source>The group has no offset in this partition yet. It will read every later message, whatever its auto.offset.reset says.</source>
@@ -16734,14 +17303,14 @@
     <translation>组。</translation></message>
   <message><source>The message belongs to an aborted or open transaction, so only a consumer with read_uncommitted can be stuck on it.</source>
     <translation>该消息属于已中止或未结束的事务，因此只有使用 read_uncommitted 的消费者才会卡在这条消息上。</translation></message>
-  <message><source>The message is copied to %1 first, from where it can be sent back.</source>
-    <translation>该消息会先拷贝到 %1，之后可以从那里发回。</translation></message>
+  <message><source>The message is copied to %1 first, so that it can be sent again later.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The message stays in %1, and other groups still read it.</source>
     <translation>该消息仍保留在 %1 中，其他组仍会读取它。</translation></message>
   <message><source>The offset of the message. Nothing happens unless it is the group's next one, so a repeated command skips no second message.</source>
     <translation>消息的偏移量。只有它是该组的下一条消息时才会执行，因此重复运行命令不会再跳过另一条消息。</translation></message>
-  <message><source>The offsets from %1 up to the message hold no committed message, and are passed too.</source>
-    <translation>从 %1 到该消息之间的偏移量没有已提交的消息，也将一并越过。</translation></message>
+  <message><source>The offsets from %1 up to the message hold no committed message, and are skipped too.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The partition of the message.</source>
     <translation>消息所在的分区。</translation></message>
   <message><source>The topic %1 will be created, with the cluster's default retention.</source>
@@ -16758,8 +17327,6 @@
     <translation>从偏移量 %1 继续</translation></message>
   <message><source>names that begin with an underscore are for internal topics; choose another topic</source>
     <translation>以下划线开头的名称用于内部主题；请选择其他主题</translation></message>
-  <message><source>no message waits for the group in %1</source>
-    <translation>%1 中没有等待该组读取的消息</translation></message>
   <message><source>on this cluster, the topic has to be called %1</source>
     <translation>在此集群上，该主题必须命名为 %1</translation></message>
   <message><source>partition %1 of %2, at offset %3</source>
@@ -16776,6 +17343,8 @@
     <translation>死信主题需要名称</translation></message>
   <message><source>the group has already passed offset %1 of %2, and is at %3</source>
     <translation>该组已越过 %2 的偏移量 %1，目前位于 %3</translation></message>
+  <message><source>the group has no unread message in %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the group would get stuck on the copy; choose another topic, such as %1.DLT</source>
     <translation>该组会卡在拷贝上；请选择其他主题，例如 %1.DLT</translation></message>
   <message><source>the group's next message in %1 is at offset %2, or at offset %3 if it reads only committed messages</source>
@@ -16909,8 +17478,8 @@
     <translation>该字段在部分消息中写作 %1，在其他消息中写作 %2。coalesce(%1, %2) 可同时读取两者。</translation></message>
   <message><source>Stop after so many rows.</source>
     <translation>达到此行数后停止。</translation></message>
-  <message><source>Stop after so many seconds.</source>
-    <translation>达到此秒数后停止。</translation></message>
+  <message><source>Stop after this many seconds.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The dialect is SQLite's. A topic is a table of its committed messages, with the columns partition, offset, timestamp (in milliseconds; compare it with moment('2 h ago')), key, value and headers, and one for each top-level field. value-&gt;&gt;'$.customer.id' reads a field of any format. latest('topic') has the newest value of each key. The tables topics, partitions, groups and acls describe the cluster. Masks apply first. `samsa sql` prints all rows.</source>
     <translation>使用 SQLite 方言。每个主题是一张由已提交消息组成的表，包含 partition、offset、timestamp（毫秒；可与 moment('2 h ago') 比较）、key、value 和 headers 列，每个顶层字段也是一列。value-&gt;&gt;'$.customer.id' 可读取任意格式的字段。latest('topic') 包含每个键的最新值。topics、partitions、groups 和 acls 表描述集群。脱敏先于查询生效。`samsa sql` 会输出所有行。</translation></message>
   <message><source>The difference of two times is in milliseconds.</source>
@@ -17029,8 +17598,8 @@
     <translation>表 %1 不完整（%2）</translation></message>
   <message><source>there is no time zone '%1'. Write a name such as 'Europe/Berlin'</source>
     <translation>没有时区 '%1'。时区名称的写法如 'Europe/Berlin'</translation></message>
-  <message><source>there is no topic %1, or this login may not see it. Besides topics, there are the tables %2</source>
-    <translation>没有主题 %1，或此登录无权查看它。除主题外，还有这些表：%2</translation></message>
+  <message><source>there is no topic %1, or this login is not allowed to see it. Besides topics, there are the tables %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>there is no type %1. Cast to INTEGER, DECIMAL, DOUBLE, TEXT, BOOLEAN, DATE or TIMESTAMP</source>
     <translation>没有类型 %1。请转换为 INTEGER、DECIMAL、DOUBLE、TEXT、BOOLEAN、DATE 或 TIMESTAMP</translation></message>
   <message><source>there is no type for the time of day. Write to_char(created, 'HH24:MI')</source>
@@ -17355,8 +17924,8 @@
     <translation>此集群没有 Schema Registry，因此不会获得文件中的 %1。</translation></message>
   <message><source>This is outside the file's prefixes (%1).</source>
     <translation>此项不在文件的前缀范围内（%1）。</translation></message>
-  <message><source>This login may not describe the topic.</source>
-    <translation>此登录身份对该主题没有 Describe 权限。</translation></message>
+  <message><source>This login is not allowed to describe the topic.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This name differs from the connector's key, %1.</source>
     <translation>此名称与连接器的键 %1 不一致。</translation></message>
   <message><source>This setting cannot be changed while brokers run.</source>
@@ -17590,50 +18159,52 @@
     <translation>与状态文件比较</translation></message>
   <message><source>Compare with a state file…</source>
     <translation>与状态文件比较…</translation></message>
-  <message><source>Copies the export.</source>
-    <translation>复制导出内容。</translation></message>
   <message><source>Copy</source>
     <translation>复制</translation></message>
+  <message><source>Copy the export to the clipboard</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Export</source>
     <translation>导出</translation></message>
   <message><source>Export the cluster's state</source>
     <translation>导出集群状态</translation></message>
-  <message><source>It gets the topics, settings, ACLs, quotas and schemas of %1, but no messages and no passwords.</source>
-    <translation>它将获得 %1 的主题、配置、ACL、配额和 Schema，但不含消息和密码。</translation></message>
-  <message><source>It gets the topics, settings, ACLs, quotas and schemas of this cluster, but no messages.</source>
-    <translation>它将获得此集群的主题、配置、ACL、配额和 Schema，但不含消息。</translation></message>
   <message><source>Only the kinds and prefixes that you chose on the page are copied.</source>
     <translation>只复制在页面上选择的类别和前缀。</translation></message>
+  <message><source>Read the cluster and the file again</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Reading the state of %1…</source>
     <translation>正在读取 %1 的状态…</translation></message>
-  <message><source>Reads the cluster and the file again.</source>
-    <translation>重新读取集群和文件。</translation></message>
   <message><source>Reload</source>
     <translation>重新加载</translation></message>
+  <message><source>Save the export to a file</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Save…</source>
     <translation>保存…</translation></message>
+  <message><source>Show how the cluster differs from a file</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Show the export first.</source>
     <translation>请先显示导出内容。</translation></message>
-  <message><source>Shows how the cluster differs from a file.</source>
-    <translation>显示集群与文件的差异。</translation></message>
-  <message><source>Shows it as YAML, or for Strimzi or Terraform.</source>
-    <translation>以 YAML 或 Strimzi、Terraform 格式显示。</translation></message>
-  <message><source>Shows the plan that makes the cluster match the file.</source>
-    <translation>显示使集群与文件一致的计划。</translation></message>
+  <message><source>Show the plan that makes the cluster match the file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Show the state as YAML, or for Strimzi or Terraform</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Start a local cluster like this one…</source>
     <translation>启动与此相同的本地集群…</translation></message>
   <message><source>State as code</source>
     <translation>状态文件</translation></message>
+  <message><source>Summary</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The cluster's state is being read.</source>
     <translation>正在读取集群状态。</translation></message>
   <message><source>The export is not ready.</source>
     <translation>导出尚未就绪。</translation></message>
+  <message><source>The new cluster gets the topics, settings, ACLs, quotas and schemas of %1, but no messages and no passwords.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The new cluster gets the topics, settings, ACLs, quotas and schemas, but no messages</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The state cannot be read now</source>
     <translation>目前无法读取状态</translation></message>
   <message><source>What to do</source>
     <translation>要执行的操作</translation></message>
-  <message><source>Writes the export to a file.</source>
-    <translation>将导出内容写入文件。</translation></message>
   <message><source>YAML files (*.yaml *.yml);;All files (*)</source>
     <translation>YAML 文件 (*.yaml *.yml);;所有文件 (*)</translation></message>
 </context>
@@ -17694,6 +18265,15 @@
     <translation>Worker</translation></message>
 </context>
 <context>
+  <name>SubjectReport</name>
+  <message><source>Cannot be parsed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>First version</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Oldest version</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
   <name>Task</name>
   <message><source>Samsa is closing</source>
     <translation>Samsa 正在关闭</translation></message>
@@ -17728,8 +18308,8 @@
     <translation>%1（默认）</translation></message>
   <message><source>%1 contains no messages.</source>
     <translation>%1 不含消息。</translation></message>
-  <message><source>%1 does not grow beyond %2 messages meanwhile.</source>
-    <translation>在此期间 %1 不会增长到超过 %2 条消息。</translation></message>
+  <message><source>%1 does not grow beyond %2 messages in the meantime.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 has grown from %2 to more than %3 messages</source>
     <translation>%1 已从 %2 条增长到超过 %3 条消息</translation></message>
   <message><source>%1 is no longer empty</source>
@@ -17740,6 +18320,10 @@
     <translation>%1 已被删除并重新创建</translation></message>
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>已屏蔽 %Ln 个问题：%1。</numerusform></translation></message>
+  <message><source>'samsa --help' lists the commands, and 'samsa help manual' the pages</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>'samsa --help' lists the commands. %1</source>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>（%Ln 个内部主题）</numerusform></translation></message>
   <message><source>; did you mean %1?</source>
@@ -17792,6 +18376,8 @@
     <translation>无法撤销。</translation></message>
   <message><source>Catches up</source>
     <translation>预计追上</translation></message>
+  <message><source>Change</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Changed</source>
     <translation>更改时间</translation></message>
   <message><source>Class</source>
@@ -17814,6 +18400,8 @@
     <translation>诊断</translation></message>
   <message><source>Difference</source>
     <translation>差异</translation></message>
+  <message><source>Direction</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Drift</source>
     <translation>漂移</translation></message>
   <message><source>End</source>
@@ -17830,12 +18418,16 @@
     <translation>所有配置均为 Kafka 的默认值。</translation></message>
   <message><source>Exact</source>
     <translation>精确</translation></message>
+  <message><source>Field</source>
+    <translation type="unfinished"></translation></message>
   <message><source>File</source>
     <translation>文件</translation></message>
   <message><source>First offset</source>
     <translation>首个偏移量</translation></message>
   <message><source>Freezes the process until it is resumed.</source>
     <translation>冻结进程，直到恢复为止。</translation></message>
+  <message><source>From version %1 to %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
   <message><source>Host</source>
@@ -17906,6 +18498,8 @@
     <translation>已屏蔽</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
+  <message><source>New readers</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Next offset</source>
     <translation>下一偏移量</translation></message>
   <message><source>No change of members, reset or problem was found in this period.</source>
@@ -17918,6 +18512,8 @@
     <translation>没有差异。</translation></message>
   <message><source>No event was found in the part of this period that is known.</source>
     <translation>此时间段的已知部分未发现事件。</translation></message>
+  <message><source>No field changed.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No group has offsets in this topic.</source>
     <translation>没有组在此主题中有偏移量。</translation></message>
   <message><source>No offsets were found.</source>
@@ -17938,12 +18534,16 @@
     <translation>偏移量</translation></message>
   <message><source>Offsets</source>
     <translation>偏移量</translation></message>
+  <message><source>Old readers</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Open group</source>
     <translation>打开组</translation></message>
   <message><source>Open topic</source>
     <translation>打开主题</translation></message>
   <message><source>Out of sync</source>
     <translation>未同步</translation></message>
+  <message><source>Outcome</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
   <message><source>Partitions</source>
@@ -17962,12 +18562,12 @@
     <translation>读取者</translation></message>
   <message><source>Read-only</source>
     <translation>只读</translation></message>
+  <message><source>Readers on version %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Reads</source>
     <translation>读取</translation></message>
   <message><source>Reason</source>
     <translation>原因</translation></message>
-  <message><source>Recovering</source>
-    <translation>恢复中</translation></message>
   <message><source>Replicas</source>
     <translation>副本</translation></message>
   <message><source>Resume it.</source>
@@ -18072,6 +18672,10 @@
     <translation>结束</translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
+  <message><source>Verdict</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Verdicts</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Version</source>
     <translation>版本</translation></message>
   <message><source>Warning</source>
@@ -18120,10 +18724,14 @@
     <translation>当前集群 %1（来自 %2）</translation></message>
   <message><source>the default, which the broker does not reveal</source>
     <translation>默认值（Broker 未公开）</translation></message>
-  <message><source>there is no topic %1, or this login may not see it</source>
-    <translation>主题 %1 不存在，或此登录身份无权查看</translation></message>
+  <message><source>the schemas differ too much to be compared in full</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>there is no topic %1, or this login is not allowed to see it</source>
+    <translation type="unfinished"></translation></message>
   <message><source>this is a production cluster, and it is read-only</source>
     <translation>这是生产环境集群，且为只读</translation></message>
+  <message><source>unknown command or page '%1'</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>TimePlaces</name>
@@ -18228,8 +18836,10 @@
     <translation>%1 / %2</translation></message>
   <message><source>%1 of %2, during the purge</source>
     <translation>清除消息期间 %2 的 %1</translation></message>
-  <message><source>%1 replicas need as many brokers, but the cluster has %2 up</source>
-    <translation>%1 个副本需要同样多的 Broker，但集群只有 %2 个在运行</translation></message>
+  <message><source>%1 partitions as planned</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 replicas need %1 brokers, but the cluster has only %2 running</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 至 %2</translation></message>
   <message><source>%1 unset</source>
@@ -18238,14 +18848,14 @@
     <translation>将删除 %1。</translation></message>
   <message><source>%1 will be permanently deleted.</source>
     <translation>%1 将被永久删除。</translation></message>
-  <message><source>%1 will have %2, and cannot go back to fewer.</source>
-    <translation>%1 将有 %2，且之后无法减少。</translation></message>
+  <message><source>%1 will have %2. The number cannot be reduced later.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1, and %2</source>
     <translation>%1，并且%2</translation></message>
   <message><source>%1, first offset</source>
     <translation>%1，首个偏移量</translation></message>
-  <message><source>%1; the topic has its settings back</source>
-    <translation>%1；主题的配置已还原</translation></message>
+  <message><source>%1; the topic's settings were restored</source>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>%n group(s)</source>
     <translation><numerusform>%n 个组</numerusform></translation></message>
   <message numerus="yes"><source>%n setting(s) of %1 will change.</source>
@@ -18346,6 +18956,8 @@
     <translation>删除将在 Broker 下一次保留检查时开始，不超过 %1。</translation></message>
   <message><source>Durations and sizes take units: 7d, 12h, 30min, 10s, 1GiB, 500MB, or none for no limit. A number without a unit is in Kafka's unit, usually milliseconds or bytes.</source>
     <translation>时长和大小可带单位：7d、12h、30min、10s、1GiB、500MB，none 表示不限。不带单位的数字使用 Kafka 的单位，通常是毫秒或字节。</translation></message>
+  <message><source>Everything from the first message at or after %1 is kept.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>First local offset</source>
     <translation>首个本地偏移量</translation></message>
   <message><source>Groups have settings since Kafka 4.0.</source>
@@ -18366,22 +18978,22 @@
     <translation>其中没有消息。</translation></message>
   <message><source>It has read everything.</source>
     <translation>已读完所有消息。</translation></message>
-  <message><source>It has received messages in the last ten minutes, so a producer may still write to it.</source>
-    <translation>最近十分钟内收到过消息，可能仍有生产者在写入。</translation></message>
+  <message><source>It has received messages in the last ten minutes, so a producer may still be writing to it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>It has up to %1 left to read.</source>
     <translation>最多还有 %1未读取。</translation></message>
-  <message><source>It misses the removed messages that it has not read yet.</source>
-    <translation>将错过尚未读取就被移除的消息。</translation></message>
+  <message><source>It will miss any removed messages that it has not read yet.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Kafka deletes whole segments, so a message stays until the rest of its segment is beyond the limit, too.</source>
     <translation>Kafka 按整个日志段删除，因此消息会保留到所在日志段的其余部分也超出限制为止。</translation></message>
-  <message><source>Kafka does not purge a topic that is only compacted, so Samsa changes its policy for a moment and then restores it. Retention deletes nothing meanwhile.</source>
-    <translation>Kafka 不会清除仅压实的主题，因此 Samsa 会暂时更改其策略，随后还原。在此期间保留策略不会删除任何内容。</translation></message>
-  <message><source>Kafka itself keeps its state in this topic.</source>
-    <translation>Kafka 在此主题中保存自身的状态。</translation></message>
+  <message><source>Kafka does not purge a topic that is only compacted, so Samsa changes its policy temporarily and then restores it. Retention deletes nothing in the meantime.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka 在此主题中保存自身的状态</translation></message>
-  <message><source>Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot change that safely for a moment on %1</source>
-    <translation>Kafka 只清除 cleanup.policy 包含 delete 的主题，而 Samsa 无法在 %1 上安全地临时更改该配置</translation></message>
+  <message><source>Kafka keeps its own state in this topic.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot safely change that temporarily on %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Kafka refuses this unless remote.log.delete.on.disable is true, which deletes the remote messages. To keep them, set remote.log.copy.disable instead.</source>
     <translation>除非 remote.log.delete.on.disable 为 true（这会删除远程消息），否则 Kafka 会拒绝。要保留这些消息，请改为设置 remote.log.copy.disable。</translation></message>
   <message><source>Kafka refuses this: %1 must not exceed %2.</source>
@@ -18404,8 +19016,6 @@
     <translation>Kafka 将拒绝没有键的消息。目前每条消息都有键。</translation></message>
   <message><source>Keep everything from the first message at or after this time, such as '2 h ago'.</source>
     <translation>保留从此时间或之后的第一条消息起的全部内容，例如“2 小时前”。</translation></message>
-  <message><source>Keeps everything from the first message at or after %1.</source>
-    <translation>保留从 %1 或之后的第一条消息起的全部内容。</translation></message>
   <message><source>List the settings of a broker, or those that all brokers share</source>
     <translation>列出某个 Broker 的配置或所有 Broker 共用的配置</translation></message>
   <message><source>List the settings of a group</source>
@@ -18500,8 +19110,8 @@
     <translation>保留和压实分别统计，因此一条消息可能同时计入两者。</translation></message>
   <message><source>Retention has no effect, because cleanup.policy does not include delete.</source>
     <translation>cleanup.policy 不包含 delete，因此保留配置不起作用。</translation></message>
-  <message><source>Samsa could not find out whether they still write to it.</source>
-    <translation>Samsa 无法确定它们是否仍在写入。</translation></message>
+  <message><source>Samsa could not find out whether they are still writing to it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Settings as NAME=VALUE.</source>
     <translation>NAME=VALUE 形式的配置。</translation></message>
   <message><source>Settings that differ between the brokers have no value here, or are left out. Name a broker to see them.</source>
@@ -18518,6 +19128,8 @@
     <translation>大小按一个副本统计，不含远程存储。消息数根据偏移量计算，其中包含事务标记。</translation></message>
   <message><source>Sizes count only the brokers' disks. Kafka does not report remote sizes.</source>
     <translation>大小只统计 Broker 的磁盘。Kafka 不报告远程存储的大小。</translation></message>
+  <message><source>Some groups may be hidden from this login.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Some offsets are unknown because %1.</source>
     <translation>部分偏移量未知，原因：%1。</translation></message>
   <message><source>Take the partition count, replication factor and settings from this topic, unless they are given.</source>
@@ -18528,8 +19140,8 @@
     <translation>将由 Broker 的默认值决定保留哪些消息。</translation></message>
   <message><source>The cleanup.policy of %1 is compact.</source>
     <translation>%1 的 cleanup.policy 为 compact。</translation></message>
-  <message><source>The default of %1 could not be read. If it keeps less, messages will be permanently deleted.</source>
-    <translation>无法读取 %1 的默认值。如果默认值保留得更少，消息将被永久删除。</translation></message>
+  <message><source>The default of %1 could not be read. If it retains less, messages will be permanently deleted.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The empty topic %1 will be created.</source>
     <translation>将创建空主题 %1。</translation></message>
   <message><source>The group.</source>
@@ -18596,8 +19208,6 @@
     <translation>这控制分区何时压实，而不是保留哪些内容。压实移除的内容无法恢复。</translation></message>
   <message><source>This has no effect while remote.storage.enable is false.</source>
     <translation>remote.storage.enable 为 false 时，此配置不起作用。</translation></message>
-  <message><source>This login may not see every group.</source>
-    <translation>此登录身份可能看不到所有组。</translation></message>
   <message><source>This login sees every group.</source>
     <translation>此登录身份能看到所有组。</translation></message>
   <message><source>This login sees no topics.</source>
@@ -18746,14 +19356,14 @@
     <translation>Broker 的默认值</translation></message>
   <message><source>the cleanup.policy of %1 has changed</source>
     <translation>%1 的 cleanup.policy 已更改</translation></message>
+  <message><source>the entry does not say which topic, broker or group it is for</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the messages in %1 can be counted now</source>
     <translation>%1 中的消息现在可以统计了</translation></message>
   <message><source>the messages were deleted, but %1</source>
     <translation>消息已删除，但%1</translation></message>
   <message><source>the partition count is %1 and can only be increased</source>
     <translation>分区数为 %1，只能增加</translation></message>
-  <message><source>the record does not say whose settings</source>
-    <translation>记录未说明是谁的配置</translation></message>
   <message><source>the setting is given twice</source>
     <translation>该配置指定了两次</translation></message>
   <message><source>the settings could not be restored (%1), so %2 may still have %3. That deletes nothing. Change them back in this order: %4</source>
@@ -18768,8 +19378,8 @@
     <translation>分区 %1 不存在</translation></message>
   <message><source>there is no such topic</source>
     <translation>没有此主题</translation></message>
-  <message><source>there is no such topic, or this login may not describe it</source>
-    <translation>该主题不存在，或当前登录身份无权查看</translation></message>
+  <message><source>there is no such topic, or this login is not allowed to describe it</source>
+    <translation type="unfinished"></translation></message>
   <message><source>this value is a secret, so it cannot be an argument: write %1=VALUE into a file and pass it with --secrets-file</source>
     <translation>此值是机密，不能作为参数：请将 %1=VALUE 写入文件，并用 --secrets-file 传入</translation></message>
   <message><source>unknown</source>
@@ -18816,10 +19426,10 @@
     <translation>在 1 个主题中找到 %1 条消息。</translation></message>
   <message><source>%1, %2 failed again</source>
     <translation>%1，%2 条再次失败</translation></message>
-  <message><source>%1, %2 were sent back</source>
-    <translation>%1，%2 条已发回</translation></message>
-  <message><source>%1, 1 was sent back</source>
-    <translation>%1，1 条已发回</translation></message>
+  <message><source>%1, %2 were sent again</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, 1 was sent again</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1, also failed in %2</source>
     <translation>%1，在 %2 中也失败了</translation></message>
   <message><source>%1, but the search is incomplete.</source>
@@ -18832,8 +19442,8 @@
     <translation>%1，尚未被 %2 读取</translation></message>
   <message><source>%1, read by %2</source>
     <translation>%1，已由 %2 读取</translation></message>
-  <message><source>%1, sent back %2</source>
-    <translation>%1，已发回%2</translation></message>
+  <message><source>%1, sent again %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1.</source><comment>the end of a sentence</comment>
     <translation>%1。</translation></message>
   <message><source>%1; a message in %2 is not yet read by %3</source>
@@ -18882,8 +19492,6 @@
     <translation>可能重复</translation></message>
   <message><source>Probably sent again</source>
     <translation>可能已重新发送</translation></message>
-  <message><source>Probably sent back</source>
-    <translation>可能已发回</translation></message>
   <message><source>Read by %1</source>
     <translation>由 %1 读取</translation></message>
   <message><source>Retry</source>
@@ -18898,10 +19506,6 @@
     <translation>已重新发送</translation></message>
   <message><source>Sent again to %1 %2</source>
     <translation>已重新发送到 %1%2</translation></message>
-  <message><source>Sent back</source>
-    <translation>已发回</translation></message>
-  <message><source>Sent back to %1 %2</source>
-    <translation>已发回 %1%2</translation></message>
   <message><source>Skipped in %1</source>
     <translation>在 %1 中被跳过</translation></message>
   <message><source>The ID must be a whole word in a key, a header or a value. Case matters.</source>
@@ -18918,8 +19522,8 @@
     <translation>该组距此消息还差 1 个偏移量。</translation></message>
   <message><source>Tombstone</source>
     <translation>墓碑消息</translation></message>
-  <message><source>What was sent back is not among them. It may be outside the chosen topics or times, lack this ID, or have been deleted.</source>
-    <translation>发回的消息不在其中，可能不在所选的主题或时间范围内、不含此 ID，或已被删除。</translation></message>
+  <message><source>What was sent again is not among them. It may be outside the chosen topics or times, lack this ID, or have been deleted.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Withheld</source>
     <translation>不予显示</translation></message>
   <message><source>a consumer of %1</source>
@@ -19114,10 +19718,10 @@
 </context>
 <context>
   <name>VisibilityTracker</name>
-  <message><source>%1: it was deleted, or this login may no longer describe it</source>
-    <translation>%1：已被删除，或此登录身份已无权查看</translation></message>
-  <message><source>%1: this login may no longer describe it</source>
-    <translation>%1：此登录身份已无权查看</translation></message>
+  <message><source>%1: it was deleted, or this login is no longer allowed to describe it</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1: this login is no longer allowed to describe it</source>
+    <translation type="unfinished"></translation></message>
   <message><source>group no longer visible</source>
     <translation>组不再可见</translation></message>
   <message><source>group removed</source>
@@ -19551,8 +20155,8 @@
     <translation>重试</translation></message>
   <message><source>Turn on compaction</source>
     <translation>启用压实</translation></message>
-  <message><source>While it is paused, the shop writes nothing, and its consumers stay in their groups</source>
-    <translation>暂停期间，商店不写入任何内容，其消费者仍留在各自的组中</translation></message>
+  <message><source>While it is paused, the shop writes nothing, and the stalled consumer stops</source>
+    <translation type="unfinished"></translation></message>
   <message><source>and see everywhere it went</source>
     <translation>并查看它经过的所有地方</translation></message>
   <message><source>and see first what it removes</source>
@@ -20494,8 +21098,6 @@
     <translation>sasl.enabled.mechanisms 必须为监听器 %1 指定一种机制。</translation></message>
   <message><source>settings of all brokers cannot be changed with this kind of login</source>
     <translation>使用此登录方式无法更改所有 Broker 的配置</translation></message>
-  <message><source>some groups have no coordinator that answers</source>
-    <translation>部分组没有能响应的协调器</translation></message>
   <message><source>some groups may not be visible to this login</source>
     <translation>部分组对此登录身份可能不可见</translation></message>
   <message><source>some partitions have no leader</source>
@@ -20626,6 +21228,8 @@
     <translation>连接已关闭</translation></message>
   <message><source>the connection was idle for too long</source>
     <translation>连接空闲时间过长</translation></message>
+  <message><source>the coordinator of some groups is unavailable</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the credentials do not name their account; set google.principal to its email address</source>
     <translation>凭据未指明所属账号；请将 google.principal 设为该账号的电子邮件地址</translation></message>
   <message><source>the environment has no AWS_ACCESS_KEY_ID, and %1 has no profile %2</source>
@@ -20984,8 +21588,12 @@
     <translation>操作</translation></message>
   <message><source>After</source>
     <translation>更改后</translation></message>
+  <message><source>An undo is refused if the same thing has been changed again</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Before</source>
     <translation>更改前</translation></message>
+  <message><source>Change</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Cluster</source>
     <translation>集群</translation></message>
   <message><source>Details</source>
@@ -21008,8 +21616,14 @@
     <translation>Samsa 登录 Kafka 所用的身份（如已知）</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
+  <message><source>Undo</source>
+    <translation type="unfinished"></translation></message>
   <message><source>User</source>
     <translation>用户</translation></message>
+  <message><source>available</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>unavailable</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>models::client::ForeignAnswer</name>
@@ -21170,31 +21784,6 @@
     <translation>%1 响应缓慢。</translation></message>
 </context>
 <context>
-  <name>models::registry::SubjectTableModel</name>
-  <message><source>ID</source>
-    <translation>ID</translation></message>
-  <message><source>Inferred from the subject name that serializers use</source>
-    <translation>根据序列化器使用的 Subject 名称推断</translation></message>
-  <message><source>Latest version</source>
-    <translation>最新版本</translation></message>
-  <message><source>Other schemas that it uses</source>
-    <translation>它使用的其他 Schema</translation></message>
-  <message><source>References</source>
-    <translation>引用</translation></message>
-  <message><source>State</source>
-    <translation>状态</translation></message>
-  <message><source>Subject</source>
-    <translation>Subject</translation></message>
-  <message><source>The schema ID stored in messages that use it</source>
-    <translation>使用它的消息中所存的 Schema ID</translation></message>
-  <message><source>Topics</source>
-    <translation>主题</translation></message>
-  <message><source>Type</source>
-    <translation>类型</translation></message>
-  <message><source>Version</source>
-    <translation>版本</translation></message>
-</context>
-<context>
   <name>models::session::ClusterSession</name>
   <message><source>no response</source>
     <translation>无响应</translation></message>
@@ -21343,8 +21932,10 @@
   <name>shell</name>
   <message><source>Giving %1 the state of %2</source>
     <translation>正在将 %2 的状态应用到 %1</translation></message>
-  <message><source>Traffic</source>
-    <translation>流量</translation></message>
+  <message><source>Metadata log</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Segments</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::access::AccessPage</name>
@@ -21370,16 +21961,12 @@
     <translation>检查访问权限</translation></message>
   <message><source>Check this access</source>
     <translation>检查此访问权限</translation></message>
-  <message><source>Check what a principal may do</source>
-    <translation>检查主体可执行的操作</translation></message>
+  <message><source>Check what a principal is allowed to do</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Copy the broker settings</source>
     <translation>复制 Broker 配置</translation></message>
   <message><source>Delete ACL</source>
     <translation>删除 ACL</translation></message>
-  <message><source>Deleting the selected ACL would not change anyone's access.</source>
-    <translation>删除所选 ACL 不会改变任何人的访问权限。</translation></message>
-  <message><source>Deleting the selected ACL: %1</source>
-    <translation>若删除所选 ACL：%1</translation></message>
   <message><source>Edit ACL</source>
     <translation>编辑 ACL</translation></message>
   <message><source>Enter a principal and a resource first</source>
@@ -21434,8 +22021,8 @@
     <translation>请先选择一条 ACL</translation></message>
   <message><source>Show all ACLs</source>
     <translation>显示所有 ACL</translation></message>
-  <message><source>Show what this principal may do there, and which ACL decides</source>
-    <translation>显示此主体在该处可执行的操作，以及由哪条 ACL 决定</translation></message>
+  <message><source>Show what this principal is allowed to do with this resource, and which ACL decides</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The cluster has no authorizer</source>
     <translation>集群没有授权器</translation></message>
   <message><source>The cluster's ACLs are not known</source>
@@ -21473,8 +22060,8 @@
     <translation>取消</translation></message>
   <message><source>Checking…</source>
     <translation>正在检查…</translation></message>
-  <message><source>Choose a user or type a new name, and choose a topic. Samsa then shows what is missing. Nothing is changed until you agree.</source>
-    <translation>请选择用户或输入新名称，再选择主题。Samsa 随后会显示缺少什么。确认之前不会有任何更改。</translation></message>
+  <message><source>Choose a user or type a new name, and choose a topic. Samsa then shows what is missing. Nothing is changed until you confirm.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Create login and give access</source>
     <translation>创建登录身份并授权</translation></message>
   <message><source>Give access</source>
@@ -21551,14 +22138,14 @@
 </context>
 <context>
   <name>ui::access::QuestionPanel</name>
-  <message><source>%1 is a super user and may do everything. The verdicts above are those of the ACLs alone.</source>
-    <translation>%1 是超级用户，可执行所有操作。以上判定仅依据 ACL。</translation></message>
+  <message><source>%1 is a super user and is allowed to do everything. The results above reflect only the ACLs.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>As</source>
     <translation>身份</translation></message>
   <message><source>Check access</source>
     <translation>检查访问权限</translation></message>
-  <message><source>Enter a resource to see who may use it. Add a principal to see which ACL decides.</source>
-    <translation>输入资源可查看谁能使用它。再输入主体可查看由哪条 ACL 决定。</translation></message>
+  <message><source>Enter a resource to see who is allowed to use it. Add a principal to see which ACL decides.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Host</source>
     <translation>主机</translation></message>
   <message><source>Name of the resource</source>
@@ -21581,8 +22168,8 @@
     <translation>访问组</translation></message>
   <message><source>to a topic</source>
     <translation>访问主题</translation></message>
-  <message><source>to a transactional id</source>
-    <translation>访问事务 ID</translation></message>
+  <message><source>to a transactional ID</source>
+    <translation type="unfinished"></translation></message>
   <message><source>to a user</source>
     <translation>访问用户</translation></message>
   <message><source>to the cluster</source>
@@ -21732,8 +22319,8 @@
     <translation>请先选择用户</translation></message>
   <message><source>Show the settings with which this user's clients log in</source>
     <translation>显示此用户的客户端登录所用的配置</translation></message>
-  <message><source>Show this user's ACLs, and check what it may do</source>
-    <translation>显示此用户的 ACL，并检查其可执行的操作</translation></message>
+  <message><source>Show this user's ACLs, and check what they allow</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The cluster's users are not known</source>
     <translation>集群的用户未知</translation></message>
   <message><source>There is nothing to export</source>
@@ -22046,6 +22633,8 @@
     <translation>重置应用</translation></message>
   <message><source>Rewind its inputs and delete its internal topics, so that it starts over</source>
     <translation>回退其输入并删除其内部主题，使其从头开始</translation></message>
+  <message><source>Samsa cannot tell whether these topics belong to %1. Select those that do. The others are left alone.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Select an application first</source>
     <translation>请先选择应用</translation></message>
   <message><source>Show its members, offsets and lag</source>
@@ -22054,8 +22643,6 @@
     <translation>显示其事务 ID 和未结束的事务</translation></message>
   <message><source>Show producers</source>
     <translation>显示生产者</translation></message>
-  <message><source>These topics may not belong to %1. Select those that do. The others are left alone.</source>
-    <translation>这些主题可能不属于 %1。请选择属于它的主题，其余的不会改动。</translation></message>
   <message><source>Topics</source>
     <translation>主题</translation></message>
   <message><source>Topics of %1</source>
@@ -22073,22 +22660,14 @@
   <name>ui::audit::AuditPage</name>
   <message><source>%1 is not among your clusters. Undo it with: samsa undo %2</source>
     <translation>%1 不在您的集群之列。请用以下命令撤销：samsa undo %2</translation></message>
-  <message><source>%1 on %2</source><comment>topic, cluster</comment>
-    <translation>%2 上的 %1</translation></message>
-  <message numerus="yes"><source>%n change(s)</source>
-    <translation><numerusform>%n 项变更</numerusform></translation></message>
   <message><source>All changes</source>
     <translation>所有变更</translation></message>
   <message><source>All clusters</source>
     <translation>所有集群</translation></message>
   <message><source>Any time</source>
     <translation>任何时间</translation></message>
-  <message><source>Audit log</source>
-    <translation>审计日志</translation></message>
   <message><source>CSV</source>
     <translation>CSV</translation></message>
-  <message><source>Change</source>
-    <translation>变更</translation></message>
   <message><source>Changes</source>
     <translation>变更</translation></message>
   <message><source>Cluster</source>
@@ -22097,10 +22676,12 @@
     <translation>正在连接 %1。连接后请再次选择“撤销”。</translation></message>
   <message><source>Copy command</source>
     <translation>复制命令</translation></message>
+  <message><source>Copy the command that makes the same change</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Each change that Samsa makes is listed here, with the values before and after.</source>
     <translation>Samsa 所做的每项变更都会列在这里，并附有变更前后的值。</translation></message>
-  <message><source>Export the audit log</source>
-    <translation>导出审计日志</translation></message>
+  <message><source>Export the history</source>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>Exported %n change(s) to %1</source>
     <translation><numerusform>已将 %n 项变更导出到 %1</numerusform></translation></message>
   <message><source>Export…</source>
@@ -22127,10 +22708,14 @@
     <translation>还没有变更</translation></message>
   <message><source>No results</source>
     <translation>无结果</translation></message>
-  <message><source>Read the audit log again</source>
-    <translation>重新读取审计日志</translation></message>
-  <message><source>Reading the audit log</source>
-    <translation>正在读取审计日志</translation></message>
+  <message><source>Only the entries that match the filters are counted.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Only the newest %L1 entries are listed and counted.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Read the history again</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reading the history</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
   <message><source>Samsa's database cannot be used, so nothing can be recorded or changed.</source>
@@ -22139,16 +22724,18 @@
     <translation>将列表中的变更连同所有值和命令保存为 CSV 或 JSON</translation></message>
   <message><source>Select a change first</source>
     <translation>请先选择变更</translation></message>
-  <message><source>Shows what would be restored, if nobody has changed it since</source>
-    <translation>显示将恢复的内容（前提是此后无人更改）</translation></message>
-  <message><source>The audit log cannot be read</source>
-    <translation>无法读取审计日志</translation></message>
-  <message><source>The audit log could not be written to %1: %2. Choose another folder.</source>
-    <translation>无法将审计日志写入 %1：%2。请选择其他文件夹。</translation></message>
-  <message><source>The command line that makes the same change</source>
-    <translation>执行相同变更的命令行</translation></message>
-  <message><source>There is no audit log</source>
-    <translation>没有审计日志</translation></message>
+  <message><source>Selected change</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Show what an undo would restore</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Summary</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The history cannot be read</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The history could not be written to %1: %2. Choose another folder.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>There is no history</source>
+    <translation type="unfinished"></translation></message>
   <message><source>There is nothing to export</source>
     <translation>没有可导出的内容</translation></message>
   <message><source>This change has no command-line equivalent</source>
@@ -22161,67 +22748,192 @@
     <translation>撤销…</translation></message>
   <message><source>the command</source>
     <translation>命令</translation></message>
-  <message numerus="yes"><source>the newest %n change(s)</source>
-    <translation><numerusform>最新的 %n 项变更</numerusform></translation></message>
 </context>
 <context>
   <name>ui::audit::EntryView</name>
-  <message><source>%1 by %2</source><comment>time, user</comment>
-    <translation>%1，操作者 %2</translation></message>
-  <message><source>, </source><comment>between the parts of a list</comment>
-    <translation>，</translation></message>
-  <message><source>After</source>
-    <translation>之后</translation></message>
-  <message><source>Attempted %1, but failed: %2</source>
-    <translation>已尝试（%1），但失败：%2</translation></message>
-  <message><source>Attempted %1, but refused: %2</source>
-    <translation>已尝试（%1），但被拒绝：%2</translation></message>
-  <message><source>Before</source>
-    <translation>之前</translation></message>
-  <message><source>Can be undone unless it has been changed since.</source>
-    <translation>只要此后未被更改，就可以撤销。</translation></message>
-  <message><source>Command-line equivalent</source>
-    <translation>等效命令</translation></message>
-  <message><source>Done %1.</source>
-    <translation>已完成（%1）。</translation></message>
-  <message><source>Done %1: %2</source>
-    <translation>已完成（%1）：%2</translation></message>
-  <message><source>Entry %1</source>
-    <translation>条目 %1</translation></message>
-  <message><source>Kafka principal: %1</source>
-    <translation>Kafka 主体：%1</translation></message>
-  <message><source>Planned</source>
-    <translation>计划值</translation></message>
+  <message><source>%1 → %2</source><comment>before, after</comment>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1: %2</source><comment>name, value</comment>
+    <translation type="unfinished"></translation></message>
+  <message><source>Copy the record</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Show the message</source>
     <translation>显示消息</translation></message>
   <message><source>Show the original</source>
     <translation>显示原消息</translation></message>
-  <message><source>Started %1. It is unknown whether the cluster applied it.</source>
-    <translation>已开始（%1）。集群是否已应用该变更未知。</translation></message>
-  <message><source>Started %1. Not finished.</source>
-    <translation>已开始（%1）。未完成。</translation></message>
-  <message><source>Started %1: %2</source>
-    <translation>已开始（%1）：%2</translation></message>
-  <message><source>What</source>
-    <translation>项目</translation></message>
-  <message><source>With Kafka's tools</source>
-    <translation>使用 Kafka 的工具</translation></message>
-  <message><source>With kubectl</source>
-    <translation>使用 kubectl</translation></message>
-  <message><source>With the samsa command</source>
-    <translation>使用 samsa 命令</translation></message>
+  <message><source>Stored record</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The same on the command line</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The same with Kafka's tools</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The same with kubectl</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The same with samsa</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>What changed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>What was planned</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>You can undo it, unless the same thing has been changed again.</source>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
-  <message><source>command line</source><comment>where a change was made</comment>
-    <translation>命令行</translation></message>
-  <message><source>made from: %1</source>
-    <translation>来源：%1</translation></message>
   <message><source>removed</source>
     <translation>已移除</translation></message>
-  <message><source>undo of entry %1</source>
-    <translation>撤销条目 %1</translation></message>
-  <message><source>window</source><comment>where a change was made</comment>
-    <translation>窗口</translation></message>
+</context>
+<context>
+  <name>ui::audit::Wording</name>
+  <message><source>%1 (default)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1: %2</source><comment>Delete topic: orders</comment>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>%L1 of %Ln change(s) were applied</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln change(s) failed.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln change(s) have not finished.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln change(s) were applied</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln entry(s) record an unlock or a read of messages.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>Aborted a hanging transaction: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Added connection %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Added masking rules to %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Added partitions to %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Changed the offsets of connector %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Changed the quota of %1</source>
+    <translation>已更改 %1 的配额</translation></message>
+  <message><source>Changed the settings of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Changed the settings of cluster %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Changed user %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Copied messages from %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Created connector %1</source>
+    <translation>已创建连接器 %1</translation></message>
+  <message><source>Created group %1</source>
+    <translation>已创建组 %1</translation></message>
+  <message><source>Created topic %1</source>
+    <translation>已创建主题 %1</translation></message>
+  <message><source>Deleted cluster %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Deleted connector %1</source>
+    <translation>已删除连接器 %1</translation></message>
+  <message><source>Deleted group %1</source>
+    <translation>已删除组 %1</translation></message>
+  <message><source>Deleted messages from %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Deleted schemas of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Deleted topic %1</source>
+    <translation>已删除主题 %1</translation></message>
+  <message><source>Deleted user %1</source>
+    <translation>已删除用户 %1</translation></message>
+  <message><source>Edited connection %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Edited connector %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Elected leaders for %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Exported messages from %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Gave access to %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>History lists only what was done with Samsa on this computer.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It failed.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It failed: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It has not finished yet.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It is not known whether the cluster applied it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It succeeded.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Killed broker %1</source>
+    <translation>已强制终止 Broker %1</translation></message>
+  <message><source>Latest entry</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Nothing was changed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Paused broker %1</source>
+    <translation>已暂停 Broker %1</translation></message>
+  <message><source>Paused connector %1</source>
+    <translation>已暂停连接器 %1</translation></message>
+  <message><source>Registered a schema under %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Removed a member from group %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Removed connection %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Removed masking rules from %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Requested by %1 in the window on %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Requested by %1 on %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Requested by %1 on the command line on %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Requested by %1 through an assistant on %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Requested on %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reset application %1</source>
+    <translation>重置应用 %1</translation></message>
+  <message><source>Reset cluster %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reset the offsets of %1</source>
+    <translation>重置 %1 的偏移量</translation></message>
+  <message><source>Restarted broker %1</source>
+    <translation>已重启 Broker %1</translation></message>
+  <message><source>Restarted connector %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Resumed broker %1</source>
+    <translation>已恢复 Broker %1</translation></message>
+  <message><source>Resumed connector %1</source>
+    <translation>已恢复连接器 %1</translation></message>
+  <message numerus="yes"><source>Samsa refused %Ln change(s).</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>Samsa refused it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa refused it: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Sent a message to %1</source>
+    <translation>已发送一条消息到 %1</translation></message>
+  <message><source>Set %1 of %2 to %3</source><comment>setting, topic, value</comment>
+    <translation type="unfinished"></translation></message>
+  <message><source>Started broker %1</source>
+    <translation>已启动 Broker %1</translation></message>
+  <message><source>Stopped connector %1</source>
+    <translation>已停止连接器 %1</translation></message>
+  <message><source>The cluster accepted it, and continued the work in the background.</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>The outcome of %Ln change(s) is unknown.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>Undo is available</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Undo: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Unlocked %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Unregistered %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Viewed the masked fields of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>by %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>unless changed again</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::backups::CopiesCard</name>
@@ -22566,6 +23278,8 @@
     <translation>无法读取历史</translation></message>
   <message><source>Image</source>
     <translation>图片</translation></message>
+  <message><source>Loading earlier activity…</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Loading history…</source>
     <translation>正在加载历史…</translation></message>
   <message><source>Loading…</source>
@@ -22582,14 +23296,12 @@
     <translation>暂停或恢复实时视图</translation></message>
   <message><source>Prometheus gave no values for this time.</source>
     <translation>Prometheus 未返回这段时间的值。</translation></message>
-  <message><source>Reading the past…</source>
-    <translation>正在读取过往数据…</translation></message>
   <message><source>Samsa could not read its history.</source>
     <translation>Samsa 无法读取历史数据。</translation></message>
   <message><source>Samsa is reading its history.</source>
     <translation>Samsa 正在读取历史数据。</translation></message>
-  <message><source>Samsa is reading this time from the cluster.</source>
-    <translation>Samsa 正在从集群读取这段时间的数据。</translation></message>
+  <message><source>Samsa is reading this period from the cluster.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Samsa was not watching this, and has no values for it.</source>
     <translation>Samsa 当时未观察此项，因此没有相应的值。</translation></message>
   <message><source>Samsa watched the cluster, but got no values for this chart.</source>
@@ -22623,8 +23335,8 @@
     <translation>%2 上的 %1，分区 %3，偏移量 %4</translation></message>
   <message><source>%1, partition %2, offset %3</source>
     <translation>%1，分区 %2，偏移量 %3</translation></message>
-  <message><source>Allow a value of zero bytes. For a tombstone, choose Null as the value's format.</source>
-    <translation>允许零字节的值。如需墓碑消息，请将值的格式选为 Null。</translation></message>
+  <message><source>Allow a value of zero bytes. To send a null value, choose Tombstone.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Begin again with the seed's first message</source>
     <translation>从该种子的第一条消息重新开始</translation></message>
   <message><source>Choose a subject first.</source>
@@ -22633,8 +23345,8 @@
     <translation>为随机值换一个种子</translation></message>
   <message><source>Choose the topic to send to.</source>
     <translation>请选择要发送到的主题。</translation></message>
-  <message><source>Clear</source>
-    <translation>清空</translation></message>
+  <message><source>Clear the draft</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Clear the history…</source>
     <translation>清空历史…</translation></message>
   <message><source>Cleared the draft</source>
@@ -22655,6 +23367,8 @@
     <translation>草稿已于 %1 保存，退出后仍会保留。</translation></message>
   <message><source>Fill from the schema</source>
     <translation>按 Schema 填充</translation></message>
+  <message><source>Fill the key from its schema</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Fix header %1 to send.</source>
     <translation>修正消息头 %1 后才能发送。</translation></message>
   <message><source>Fix line %1 to send.</source>
@@ -22701,8 +23415,6 @@
     <translation>未撤销，因为该主题已有新草稿。</translation></message>
   <message><source>Only JSON can be formatted.</source>
     <translation>只有 JSON 可以格式化。</translation></message>
-  <message><source>Open a file…</source>
-    <translation>打开文件…</translation></message>
   <message><source>Open a key</source>
     <translation>打开键</translation></message>
   <message><source>Open a template first.</source>
@@ -22731,18 +23443,20 @@
     <translation>发送</translation></message>
   <message><source>Send %1 to %2</source>
     <translation>发送 %1 到 %2</translation></message>
+  <message><source>Send 1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Send all</source>
     <translation>全部发送</translation></message>
   <message><source>Send as many messages as Count says</source>
     <translation>按“数量”发送相应条数的消息</translation></message>
   <message><source>Send from the command line</source>
     <translation>从命令行发送</translation></message>
-  <message><source>Send message</source>
-    <translation>发送消息</translation></message>
   <message><source>Send the next message to the topic</source>
     <translation>向主题发送下一条消息</translation></message>
   <message><source>Send to %1</source>
     <translation>发送到 %1</translation></message>
+  <message><source>Send tombstone</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Send…</source>
     <translation>发送…</translation></message>
   <message><source>Sent %1</source>
@@ -22757,8 +23471,12 @@
     <translation>重新开始</translation></message>
   <message><source>Stop sending</source>
     <translation>停止发送</translation></message>
-  <message><source>Take the value or key from a file</source>
-    <translation>从文件读取值或键</translation></message>
+  <message><source>Take the key from a file…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Take the value from a file…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Templates</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The command is known once the topic and its schema are loaded.</source>
     <translation>主题及其 Schema 加载后才能确定命令。</translation></message>
   <message><source>The command is too long to show here, but you can copy it.</source>
@@ -22793,6 +23511,8 @@
     <translation>此命令发送相同的消息。</translation></message>
   <message><source>Try again</source>
     <translation>重试</translation></message>
+  <message><source>Type a key to send.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Undo</source>
     <translation>撤销</translation></message>
   <message><source>Write a value to send.</source>
@@ -22812,57 +23532,119 @@
     <translation>请重新输入时间戳。</translation></message>
 </context>
 <context>
-  <name>ui::compose::DraftCard</name>
-  <message><source>As it was</source>
-    <translation>保持原样</translation></message>
-  <message><source>Base64</source>
-    <translation>Base64</translation></message>
+  <name>ui::compose::ContentForm</name>
   <message><source>Changes to the message</source>
     <translation>对消息的更改</translation></message>
-  <message><source>Draft</source>
-    <translation>草稿</translation></message>
-  <message><source>Headers</source>
-    <translation>消息头</translation></message>
-  <message><source>Key</source>
-    <translation>键</translation></message>
-  <message><source>Key format</source>
-    <translation>键格式</translation></message>
+  <message><source>JSON, %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Loading…</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No changes yet</source>
     <translation>还没有变更</translation></message>
-  <message><source>Null</source>
-    <translation>Null</translation></message>
-  <message><source>Options</source>
-    <translation>选项</translation></message>
-  <message><source>Parts of the message</source>
-    <translation>消息的组成部分</translation></message>
-  <message><source>Placeholders</source>
-    <translation>占位符</translation></message>
-  <message><source>Schema</source>
-    <translation>Schema</translation></message>
-  <message><source>Source of the key</source>
-    <translation>键的来源</translation></message>
-  <message><source>Take from</source>
-    <translation>取自</translation></message>
-  <message><source>Templates</source>
-    <translation>模板</translation></message>
-  <message><source>Text</source>
-    <translation>文本</translation></message>
-  <message><source>The text below</source>
-    <translation>下方的文本</translation></message>
+  <message><source>Not checked: the registry could not be read.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Tombstone</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Type its key first.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Value</source>
-    <translation>值</translation></message>
-  <message><source>Value format</source>
-    <translation>值格式</translation></message>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
-  <message><source>null</source>
-    <translation>null</translation></message>
-  <message><source>timestamp</source>
-    <translation>时间戳</translation></message>
-  <message><source>tombstone</source>
-    <translation>墓碑消息</translation></message>
-  <message><source>type {{ to insert one</source>
-    <translation>输入 {{ 即可插入</translation></message>
+</context>
+<context>
+  <name>ui::compose::DraftCard</name>
+  <message><source>%1 messages to %2 on %3</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>1 message to %1 on %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Content</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Deletes messages after %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Draft</source>
+    <translation>草稿</translation></message>
+  <message><source>Generate many</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Headers</source>
+    <translation>消息头</translation></message>
+  <message><source>Keeps the latest value of each key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Key</source>
+    <translation>键</translation></message>
+  <message><source>Options</source>
+    <translation>选项</translation></message>
+  <message><source>Stop</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topic</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>count, rate and placeholders</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>timestamp and partitioner</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::compose::Fold</name>
+  <message><source>Collapsed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Expanded</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::compose::FormatChoice</name>
+  <message><source>%1, version %2</source>
+    <translation>%1，版本 %2</translation></message>
+  <message><source>As the original</source>
+    <translation>与原消息相同</translation></message>
+  <message><source>Base64</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Key format</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Message type</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Message type of the key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Text</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The topic’s schema</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Value format</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::compose::GeneratorForm</name>
+  <message><source>%1 messages</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 messages at %2 per second, which takes %3</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Count</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Insert a placeholder</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>More</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Next messages</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Rate</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Seed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The messages appear here once the draft can be read.</source>
+    <translation>草稿可以解析后，消息会显示在这里。</translation></message>
+  <message><source>The same seed gives the same messages.</source>
+    <translation>相同的种子生成相同的消息。</translation></message>
+  <message><source>continuing after %1</source>
+    <translation>从第 %1 条之后继续</translation></message>
+  <message><source>no limit</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>out of date</source>
+    <translation>已过时</translation></message>
+  <message><source>per second</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the first %1 of %2</source>
+    <translation>前 %1 条，共 %2 条</translation></message>
 </context>
 <context>
   <name>ui::compose::HeadersForm</name>
@@ -22870,8 +23652,8 @@
     <translation>4 字节整数</translation></message>
   <message><source>8-byte integer</source>
     <translation>8 字节整数</translation></message>
-  <message><source>Add header</source>
-    <translation>添加消息头</translation></message>
+  <message><source>Add a header</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Base64</source>
     <translation>Base64</translation></message>
   <message><source>Enter a whole number that fits this size.</source>
@@ -22884,77 +23666,167 @@
     <translation>消息头值的格式</translation></message>
   <message><source>Null</source>
     <translation>Null</translation></message>
-  <message><source>Remove</source>
-    <translation>移除</translation></message>
+  <message><source>Remove the header</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Text</source>
     <translation>文本</translation></message>
   <message><source>Too long to edit here. It is sent unchanged.</source>
     <translation>过长，无法在此编辑。将原样发送。</translation></message>
   <message><source>name</source>
     <translation>名称</translation></message>
+  <message><source>value</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
-  <name>ui::compose::LibraryPanel</name>
-  <message><source>%1 to %2</source>
-    <translation>%1 至 %2</translation></message>
+  <name>ui::compose::KeyForm</name>
+  <message><source>Differs from %1 in the value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>From a field</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Matches %1 in the value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Take the key of each message from a field of its value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The next key is %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This topic needs a key</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::compose::KeyPastCard</name>
+  <message><source>Compaction will keep only the newest value.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Compaction will remove these values.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Edit the latest</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Look further</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Newer values may be missing. Samsa could not read all of the topic: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>None was found, but there may be some.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Not known yet.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Offset</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Partition</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Read at %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Read up to 512 MB of the topic, for at most 15 seconds</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reading the topic…</source>
+    <translation>正在读取主题…</translation></message>
+  <message><source>Samsa does not look for generated keys.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Start from the value that the key has now</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The key is masked, so its values are not listed.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The topic has no message with this key.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>These are the newest %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This key so far</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Time</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Type a key to see what it has held.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Values of this key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>next</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>this draft</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>today %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>tombstone</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::compose::KeyWatch</name>
+  <message><source>Not known yet</source>
+    <translation>尚不清楚</translation></message>
+</context>
+<context>
+  <name>ui::compose::LastSentCard</name>
+  <message><source>Clear the history…</source>
+    <translation>清空历史…</translation></message>
+  <message><source>Click one to use it as a draft.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Last sent</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Message</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Offset</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Open</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Open the message</source>
+    <translation>打开消息</translation></message>
+  <message><source>Partition</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa's database could not be opened, so nothing is saved.</source>
+    <translation>无法打开 Samsa 的数据库，因此不会保存任何内容。</translation></message>
+  <message><source>Show fewer</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Show more</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Time</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topic</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Use as a draft</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Value</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>What you send is listed here.</source>
+    <translation>发送过的内容会列在这里。</translation></message>
+  <message><source>masked</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::compose::Library</name>
+  <message><source>%1 (edited)</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Another template has this name.</source>
     <translation>已有同名模板。</translation></message>
   <message><source>Cancel</source>
-    <translation>取消</translation></message>
+    <translation type="unfinished"></translation></message>
   <message><source>Clear history</source>
-    <translation>清空历史</translation></message>
+    <translation type="unfinished"></translation></message>
   <message><source>Clear the history of this cluster?</source>
     <translation>清空此集群的历史？</translation></message>
-  <message><source>Clear the history…</source>
-    <translation>清空历史…</translation></message>
+  <message><source>Delete</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Delete template</source>
-    <translation>删除模板</translation></message>
+    <translation type="unfinished"></translation></message>
   <message><source>Delete the template “%1”?</source>
     <translation>删除模板“%1”？</translation></message>
-  <message><source>Delete…</source>
-    <translation>删除…</translation></message>
-  <message><source>Failed after %1 of %2: %3</source>
-    <translation>发送 %1 条（共 %2 条）后失败：%3</translation></message>
-  <message><source>History</source>
-    <translation>历史</translation></message>
-  <message><source>New</source>
-    <translation>新建</translation></message>
+  <message><source>No templates yet</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Paid order</source>
-    <translation>已支付订单</translation></message>
+    <translation type="unfinished"></translation></message>
+  <message><source>Rename</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Rename template</source>
-    <translation>重命名模板</translation></message>
-  <message><source>Rename…</source>
-    <translation>重命名…</translation></message>
-  <message><source>Samsa's database could not be opened, so nothing is saved.</source>
-    <translation>无法打开 Samsa 的数据库，因此不会保存任何内容。</translation></message>
+    <translation type="unfinished"></translation></message>
   <message><source>Save</source>
-    <translation>保存</translation></message>
-  <message><source>Save a draft to use it again.</source>
-    <translation>保存草稿以便再次使用。</translation></message>
+    <translation type="unfinished"></translation></message>
   <message><source>Save template</source>
-    <translation>保存模板</translation></message>
+    <translation type="unfinished"></translation></message>
   <message><source>Saved the template “%1”</source>
     <translation>已保存模板“%1”</translation></message>
-  <message><source>Stopped after %1 of %2</source>
-    <translation>发送 %1 条（共 %2 条）后停止</translation></message>
   <message><source>Template name</source>
-    <translation>模板名称</translation></message>
-  <message><source>Templates</source>
-    <translation>模板</translation></message>
+    <translation type="unfinished"></translation></message>
   <message><source>This cannot be undone. Messages that were sent stay.</source>
     <translation>此操作无法撤销。已发送的消息仍会保留。</translation></message>
-  <message><source>Today</source>
-    <translation>今天</translation></message>
-  <message><source>Tombstone</source>
-    <translation>墓碑消息</translation></message>
-  <message><source>What you send is listed here.</source>
-    <translation>发送过的内容会列在这里。</translation></message>
-  <message><source>Yesterday</source>
-    <translation>昨天</translation></message>
-  <message><source>click to reopen</source>
-    <translation>点击重新打开</translation></message>
-  <message><source>edited</source>
-    <translation>已编辑</translation></message>
 </context>
 <context>
   <name>ui::compose::NumberField</name>
@@ -22977,17 +23849,21 @@
     <translation>时间戳</translation></message>
   <message><source>now</source>
     <translation>现在</translation></message>
+  <message><source>partitioner %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>timestamp %1</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::compose::PartEditor</name>
+  <message><source>An empty key</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Key</source>
     <translation>键</translation></message>
-  <message><source>The key is %1 of each message. Type to write it yourself.</source>
-    <translation>键取自每条消息的 %1。输入内容即可自行填写。</translation></message>
-  <message><source>The key is null. Type to give the message a key.</source>
-    <translation>键为 null。输入内容即可为消息指定键。</translation></message>
-  <message><source>The value is null, so the message is a tombstone. Type to give it a value.</source>
-    <translation>值为 null，因此这是一条墓碑消息。输入内容即可指定值。</translation></message>
+  <message><source>Type a key</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Type a key, or keep %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Use the schema</source>
     <translation>使用 Schema</translation></message>
   <message><source>Value</source>
@@ -22996,70 +23872,48 @@
     <translation>编写文本或 JSON。输入 {{ 可插入占位符。</translation></message>
 </context>
 <context>
-  <name>ui::compose::PreviewCard</name>
-  <message><source>Count</source>
-    <translation>数量</translation></message>
-  <message><source>Next messages</source>
-    <translation>接下来的消息</translation></message>
-  <message><source>Rate</source>
-    <translation>速率</translation></message>
-  <message><source>Seed</source>
-    <translation>种子</translation></message>
-  <message><source>Send 1</source>
-    <translation>发送 1 条</translation></message>
-  <message><source>Stop</source>
-    <translation>停止</translation></message>
-  <message><source>Takes %1</source>
-    <translation>需要 %1</translation></message>
-  <message><source>The messages appear here once the draft can be read.</source>
-    <translation>草稿可以解析后，消息会显示在这里。</translation></message>
-  <message><source>The same seed gives the same messages.</source>
-    <translation>相同的种子生成相同的消息。</translation></message>
-  <message><source>continuing after %1</source>
-    <translation>从第 %1 条之后继续</translation></message>
-  <message><source>no limit</source>
-    <translation>不限</translation></message>
-  <message><source>out of date</source>
-    <translation>已过时</translation></message>
-  <message><source>per second</source>
-    <translation>条/秒</translation></message>
-  <message><source>the first %1 of %2</source>
-    <translation>前 %1 条，共 %2 条</translation></message>
+  <name>ui::compose::ReadersCard</name>
+  <message><source>%1 groups</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>1 group</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>At least %1</source>
+    <translation>至少 %1</translation></message>
+  <message><source>For this topic only</source>
+    <translation>仅针对此主题</translation></message>
+  <message><source>Group</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Groups that read this topic</source>
+    <translation>读取此主题的组</translation></message>
+  <message><source>Lag</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No group reads this topic.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>None is known, but there may be some.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>State</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster has not listed its groups yet.</source>
+    <translation>集群尚未列出其组。</translation></message>
+  <message><source>There may be more, because %1.</source>
+    <translation>可能还有更多，原因：%1。</translation></message>
+  <message><source>Unread messages in this topic</source>
+    <translation>此主题中的未读消息</translation></message>
+  <message><source>Who reads it</source>
+    <translation>谁在读取</translation></message>
 </context>
 <context>
-  <name>ui::compose::TargetBar</name>
-  <message><source>%1, latest</source>
-    <translation>%1，最新</translation></message>
-  <message><source>As the original</source>
-    <translation>与原消息相同</translation></message>
+  <name>ui::compose::RouteView</name>
   <message><source>By key</source>
-    <translation>按消息键</translation></message>
-  <message><source>JSON, %1</source>
-    <translation>JSON，%1</translation></message>
-  <message><source>Key subject</source>
-    <translation>键的 Subject</translation></message>
-  <message><source>Latest</source>
-    <translation>最新</translation></message>
-  <message><source>Loading…</source>
-    <translation>正在加载…</translation></message>
-  <message><source>Message type</source>
-    <translation>消息类型</translation></message>
-  <message><source>None</source>
-    <translation>无</translation></message>
+    <translation type="unfinished"></translation></message>
+  <message><source>Click a partition to send there, and again to let the key decide.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Partition</source>
-    <translation>分区</translation></message>
-  <message><source>Subject</source>
-    <translation>Subject</translation></message>
-  <message><source>The topic's</source>
-    <translation>主题默认</translation></message>
-  <message><source>Topic</source>
-    <translation>主题</translation></message>
-  <message><source>Type</source>
-    <translation>类型</translation></message>
-  <message><source>Value check</source>
-    <translation>值校验</translation></message>
-  <message><source>Version</source>
-    <translation>版本</translation></message>
+    <translation type="unfinished"></translation></message>
+  <message><source>Partition %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Where it goes</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::connect::ConfigForm</name>
@@ -24074,16 +24928,16 @@
     <translation>15 分钟</translation></message>
   <message><source>5 minutes</source>
     <translation>5 分钟</translation></message>
-  <message><source>Audit log</source>
-    <translation>审计日志</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
+  <message><source>History</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
-  <message><source>This connection is read-only. Until it locks again, you can make changes. Each change shows a plan first and is recorded in the audit log.</source>
-    <translation>此连接为只读。重新锁定之前可以进行变更。每项变更都会先显示计划，并记入审计日志。</translation></message>
-  <message><source>This is a production cluster. Until it locks again, you can make changes. Each change shows a plan first and is recorded in the audit log.</source>
-    <translation>这是生产环境集群。重新锁定之前可以进行变更。每项变更都会先显示计划，并记入审计日志。</translation></message>
+  <message><source>This connection is read-only. Until it locks again, you can make changes. Each change shows a plan first and is recorded in History.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This is a production cluster. Until it locks again, you can make changes. Each change shows a plan first and is recorded in History.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Type “%1” to unlock it.</source>
     <translation>输入“%1”以解锁。</translation></message>
   <message><source>Unlock</source>
@@ -24172,12 +25026,10 @@
     <translation>失败的消息</translation></message>
   <message><source>Filter by key, value or error</source>
     <translation>按键、值或错误筛选</translation></message>
-  <message><source>It sees only the start of long values.</source>
-    <translation>对于较长的值，筛选只匹配开头部分。</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
     <translation>从名称判断，其失败的消息会进入 %1。</translation></message>
-  <message><source>Long values of which only the start is listed and filtered: %1</source>
-    <translation>仅列出并筛选开头部分的长值：%1</translation></message>
+  <message><source>Long values that are cut short in the list and for the filter: %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
     <translation>在此主题的所有消息中查找死信</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
@@ -24194,16 +25046,18 @@
     <translation>%1 中没有消息带有 Spring、Quarkus、Kafka Connect、Kafka Streams 或共享组的错误消息头。</translation></message>
   <message><source>No recent dead letters in %1</source>
     <translation>%1 中最近没有死信</translation></message>
-  <message><source>No topic is named as this topic's dead-letter topic</source>
-    <translation>没有从名称看属于此主题的死信主题</translation></message>
+  <message><source>No topic has a name that marks it as this topic's dead-letter topic</source>
+    <translation type="unfinished"></translation></message>
   <message><source>None of its newest %1 messages has the error headers of a dead letter. Older ones were not read.</source>
     <translation>最新的 %1 条消息都没有死信的错误消息头。更早的消息未读取。</translation></message>
+  <message><source>Only the start of long values is searched.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Open %1</source>
     <translation>打开 %1</translation></message>
   <message><source>Open a dead-letter topic</source>
     <translation>打开死信主题</translation></message>
-  <message><source>Open a topic that is named as this topic's dead-letter or retry topic</source>
-    <translation>打开从名称看属于此主题的死信主题或重试主题</translation></message>
+  <message><source>Open a topic whose name marks it as this topic's dead-letter or retry topic</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Open in Messages</source>
     <translation>在“消息”中打开</translation></message>
   <message><source>Read the dead letters in %1</source>
@@ -24224,18 +25078,16 @@
     <translation>重新发送…</translation></message>
   <message><source>Send the selected messages to their original topic and partition again, unchanged or edited</source>
     <translation>将所选消息原样或编辑后重新发送到其原主题和分区</translation></message>
-  <message><source>Show message</source>
-    <translation>显示消息</translation></message>
   <message><source>Show the message with all its fields, and compare it with others</source>
     <translation>显示消息的所有字段，并与其他消息比较</translation></message>
   <message><source>The dead letters are withheld</source>
     <translation>死信已被隐藏</translation></message>
-  <message><source>The filter sees only the substitutes of masked fields.</source>
-    <translation>对于已脱敏的字段，筛选只匹配替代值。</translation></message>
+  <message><source>The filter cannot see the original values of masked fields.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The first %1 are listed.</source>
     <translation>仅列出前 %1 条。</translation></message>
-  <message><source>The whole topic is already covered</source>
-    <translation>已覆盖整个主题</translation></message>
+  <message><source>The whole topic has been read</source>
+    <translation type="unfinished"></translation></message>
   <message><source>There are no messages to send again</source>
     <translation>没有可重新发送的消息</translation></message>
   <message><source>There is no stack trace</source>
@@ -24386,18 +25238,16 @@
     <translation>未设置筛选条件。</translation></message>
   <message><source>No problems found</source>
     <translation>未发现问题</translation></message>
-  <message><source>No problems found so far</source>
-    <translation>目前未发现问题</translation></message>
   <message><source>No topic, group, application or connector matches the filter.</source>
     <translation>没有符合筛选条件的主题、组、应用或连接器。</translation></message>
-  <message><source>Nothing flows yet</source>
-    <translation>还没有数据流动</translation></message>
+  <message><source>No topics yet</source>
+    <translation>还没有主题</translation></message>
+  <message><source>Not everything could be checked</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Nothing matches</source>
     <translation>没有匹配项</translation></message>
-  <message><source>Once this cluster has topics, you see here who writes and reads them.</source>
-    <translation>此集群有主题后，可在这里看到谁在写入和读取它们。</translation></message>
-  <message><source>Only that is shown already.</source>
-    <translation>当前已只显示这些内容。</translation></message>
+  <message><source>Once this cluster has topics, this page shows what writes to them and what reads them.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Open</source>
     <translation>打开</translation></message>
   <message><source>Open in a new tab</source>
@@ -24428,10 +25278,14 @@
     <translation>只显示相连的内容</translation></message>
   <message><source>Show what is upstream and downstream of the selection</source>
     <translation>显示所选项的上游和下游</translation></message>
-  <message><source>Some parts of the flow have not been read, so there may be problems in them.</source>
-    <translation>数据流的某些部分尚未读取，其中可能存在问题。</translation></message>
+  <message><source>Some parts of the flow have not been read, so Samsa cannot tell whether they have problems.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Still checking for problems…</source>
+    <translation>仍在检查问题…</translation></message>
   <message><source>Still reading: %1</source>
     <translation>仍在读取：%1</translation></message>
+  <message><source>The map already shows only what is connected to it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The map is empty.</source>
     <translation>关系图为空。</translation></message>
   <message><source>The map is filtered.</source>
@@ -24605,10 +25459,10 @@
     <translation><numerusform>%Ln 个成员</numerusform></translation></message>
   <message><source>A share group skips a message by itself, at its delivery limit</source>
     <translation>共享组在达到投递次数上限时会自行跳过消息</translation></message>
+  <message><source>First open a group that is stuck on a message</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Hand its partitions to the other members without waiting for its session to time out</source>
     <translation>将其分区交给其他成员，不等待其会话超时</translation></message>
-  <message><source>In use without members: its consumers commit without joining, as those of Flink do.</source>
-    <translation>正在使用但没有成员：其消费者只提交而不加入组，Flink 的消费者就是如此。</translation></message>
   <message><source>It may have been deleted, or has no members yet.</source>
     <translation>它可能已被删除，或还没有成员。</translation></message>
   <message><source>It may still exist, because %1.</source>
@@ -24633,8 +25487,6 @@
     <translation>没有可显示的分区</translation></message>
   <message><source>Open a group and select a partition first</source>
     <translation>请先打开组并选择分区</translation></message>
-  <message><source>Open a group that waits at a message first</source>
-    <translation>请先打开一个停在某条消息处的组</translation></message>
   <message><source>Open the first unread message</source>
     <translation>打开第一条未读消息</translation></message>
   <message><source>Open the messages behind the lag</source>
@@ -24647,8 +25499,8 @@
     <translation>移除成员</translation></message>
   <message><source>Select a single member</source>
     <translation>请只选择一个成员</translation></message>
-  <message><source>Show the message that the group waits at, or its hot partition</source>
-    <translation>显示该组停留处的消息，或其热点分区</translation></message>
+  <message><source>Show the message that the group is stuck on, or its hot partition</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Show the selected partition from where the group continues reading</source>
     <translation>从该组继续读取的位置显示所选分区</translation></message>
   <message><source>Skip the message</source>
@@ -24657,12 +25509,14 @@
     <translation>第一条未读消息</translation></message>
   <message><source>The group %1 was not found</source>
     <translation>未找到组 %1</translation></message>
-  <message><source>The keys that fill it</source>
-    <translation>占比最高的键</translation></message>
+  <message><source>The group is in use but has no members. Its consumers commit without joining, as Flink does.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The members could not be read: %1</source>
     <translation>无法读取成员：%1</translation></message>
   <message><source>The message it is stuck on</source>
     <translation>使组卡住的消息</translation></message>
+  <message><source>The most frequent keys</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The offsets could not be read</source>
     <translation>无法读取偏移量</translation></message>
   <message><source>There is no group %1</source>
@@ -24678,8 +25532,6 @@
     <translation>%1 组</translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>所有组共落后 %1 条消息</numerusform></translation></message>
-  <message><source>%1, %2</source>
-    <translation>%1 %2</translation></message>
   <message numerus="yes"><source>%Ln behind</source>
     <translation><numerusform>%Ln 个落后</numerusform></translation></message>
   <message numerus="yes"><source>%Ln group(s)</source>
@@ -24712,8 +25564,6 @@
     <translation>积压告警</translation></message>
   <message><source>Loading the groups of %1</source>
     <translation>正在加载 %1 的组</translation></message>
-  <message><source>More</source>
-    <translation>更多</translation></message>
   <message><source>No consumer groups found</source>
     <translation>未找到消费者组</translation></message>
   <message><source>No consumer groups yet</source>
@@ -24767,14 +25617,14 @@
 </context>
 <context>
   <name>ui::groups::HappenedList</name>
-  <message><source>Samsa found no changes and no problems in this period.</source>
-    <translation>Samsa 在此时间段内未发现变更或问题。</translation></message>
-  <message><source>Samsa is still reading the past.</source>
-    <translation>Samsa 仍在读取过往数据。</translation></message>
-  <message><source>Samsa knows only a part of this period, and found no changes and no problems there.</source>
-    <translation>Samsa 只了解此时间段的一部分，其中未发现变更或问题。</translation></message>
-  <message><source>Samsa knows only a part of this period, so more may have happened.</source>
-    <translation>Samsa 只了解此时间段的一部分，因此可能还发生过其他事件。</translation></message>
+  <message><source>Samsa found no changes or problems in this period.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa has data for only a part of this period, and found no changes or problems in it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa has data for only a part of this period, so more may have happened.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa is still loading earlier events.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Show %1 more</source>
     <translation>再显示 %1 个</translation></message>
   <message><source>Show fewer</source>
@@ -24904,8 +25754,8 @@
     <translation>%2 上的 %1</translation></message>
   <message><source>%1 will continue after offset %2 in partition %3 of %4. The message stays in the topic.</source>
     <translation>%1 将从 %4 的分区 %3 中偏移量 %2 之后继续。该消息仍保留在主题中。</translation></message>
-  <message><source>Copy it first, so that it can be sent back</source>
-    <translation>先拷贝，以便之后发回</translation></message>
+  <message><source>Copy it first, so that it can be sent again</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Dead-letter topic</source>
     <translation>死信主题</translation></message>
   <message><source>Enter the name of a dead-letter topic, or skip the message without a copy.</source>
@@ -24916,8 +25766,8 @@
     <translation>跳过消息</translation></message>
   <message><source>Stop the group's consumers first, because Kafka moves an offset only while the group has no members. Still running: %1.</source>
     <translation>请先停止该组的消费者，因为 Kafka 只在组没有成员时才移动偏移量。仍在运行：%1。</translation></message>
-  <message><source>The group still has members. A consumer that was killed stays one until its session times out.</source>
-    <translation>该组仍有成员。被强制终止的消费者在会话超时前仍是成员。</translation></message>
+  <message><source>The group still has members. A consumer that was killed remains a member until its session times out.</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::groups::TimelineCard</name>
@@ -25051,8 +25901,8 @@
     <translation>已停止</translation></message>
   <message><source>Terminate query…</source>
     <translation>终止查询…</translation></message>
-  <message><source>The cluster has masking rules, but a query can rename and combine fields. The audit log records that you saw the originals.</source>
-    <translation>集群有脱敏规则，但查询可以重命名和组合字段。审计日志会记录您查看过原始内容。</translation></message>
+  <message><source>The cluster has masking rules, but a query can rename and combine fields. History records that you saw the originals.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The cluster has no ksqlDB server</source>
     <translation>集群没有 ksqlDB 服务器</translation></message>
   <message><source>The cluster's masking rules have changed.</source>
@@ -25639,32 +26489,48 @@
 </context>
 <context>
   <name>ui::lab::MetadataLogPage</name>
-  <message><source>Any broker's</source>
-    <translation>任一 Broker</translation></message>
+  <message numerus="yes"><source>%1 and %Ln more</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>Any broker's copy</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Broker %1's copy</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Copy of the log</source>
     <translation>日志的副本</translation></message>
-  <message><source>Filter by type, topic or broker</source>
-    <translation>按类型、主题或 Broker 筛选</translation></message>
-  <message><source>Filter records</source>
-    <translation>筛选记录</translation></message>
-  <message><source>Loading…</source>
-    <translation>正在加载…</translation></message>
+  <message><source>Each broker has a copy of the log. Its newest records may not be committed yet.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Events</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Filter events</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Finds topics, partitions, brokers and types of records.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Metadata log</source>
     <translation>元数据日志</translation></message>
-  <message><source>No record matches.</source>
-    <translation>没有匹配的记录。</translation></message>
+  <message><source>No event matches the filter.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No events have been read.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Offset</source>
     <translation>偏移量</translation></message>
-  <message><source>Record</source>
-    <translation>记录</translation></message>
+  <message><source>Reading the metadata log…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Records</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Records of the event</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Summary</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The metadata log cannot be read</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
   <message><source>Type</source>
     <translation>类型</translation></message>
-  <message><source>newest first; the newest may not be committed yet</source>
-    <translation>最新的在前；最新记录可能尚未提交</translation></message>
-  <message><source>the newest %L1 records</source>
-    <translation>最新的 %L1 条记录</translation></message>
+  <message><source>What happened</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the first %L1 of %L2</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::lab::ScriptsPage</name>
@@ -26221,6 +27087,10 @@
     <translation><numerusform>%Ln 个 Leader 非首选</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) moving</source>
     <translation><numerusform>%Ln 个分区迁移中</numerusform></translation></message>
+  <message><source>All brokers have the same settings. Secrets, IDs, racks, listeners and directories are not compared.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>All preferred replicas that are in sync are already leaders</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Balance by size</source>
     <translation>按大小均衡</translation></message>
   <message><source>Bring offline partitions back with replicas that are out of sync. Messages may be lost.</source>
@@ -26231,8 +27101,8 @@
     <translation>取消所有迁移</translation></message>
   <message><source>Cancel selected moves</source>
     <translation>取消所选迁移</translation></message>
-  <message><source>Choose the brokers of partitions by hand</source>
-    <translation>手动选择分区所在的 Broker</translation></message>
+  <message><source>Choose which brokers hold each partition</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Cluster</source>
     <translation>集群</translation></message>
   <message><source>Controllers</source>
@@ -26243,10 +27113,8 @@
     <translation>选举首选 Leader</translation></message>
   <message><source>Elect unclean leaders</source>
     <translation>选举未同步的 Leader</translation></message>
-  <message><source>Even out the bytes that the brokers hold</source>
-    <translation>均衡各 Broker 的数据量</translation></message>
-  <message><source>Every preferred replica that is in sync already leads</source>
-    <translation>所有已同步的首选副本都已是 Leader</translation></message>
+  <message><source>Even out the amount of data on the brokers</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Features</source>
     <translation>特性</translation></message>
   <message><source>It slows down replicas that need to catch up.</source>
@@ -26261,14 +27129,16 @@
     <translation>日志目录</translation></message>
   <message><source>Move partitions</source>
     <translation>迁移分区</translation></message>
-  <message><source>Move partitions as a file of kafka-reassign-partitions.sh says</source>
-    <translation>按 kafka-reassign-partitions.sh 的文件迁移分区</translation></message>
+  <message><source>Move partitions according to a file for kafka-reassign-partitions.sh</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Move replicas</source>
     <translation>迁移副本</translation></message>
   <message><source>Move replicas to another log directory of the same broker</source>
     <translation>将副本迁移到同一 Broker 的另一个日志目录</translation></message>
   <message><source>Moves</source>
     <translation>迁移</translation></message>
+  <message><source>No difference was found, but these brokers could not be read: %1.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No partition is offline</source>
     <translation>没有离线分区</translation></message>
   <message><source>No partitions are moving</source>
@@ -26285,8 +27155,8 @@
     <translation>按文件重分配</translation></message>
   <message><source>Reassign partitions off a broker, or onto a new one</source>
     <translation>将分区迁出某个 Broker，或迁入新的 Broker</translation></message>
-  <message><source>Remove a broker that is down for good from the cluster</source>
-    <translation>从集群中移除永久宕机的 Broker</translation></message>
+  <message><source>Remove a broker that will not come back from the cluster</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Remove the replication throttle from all brokers and topics</source>
     <translation>移除所有 Broker 和主题的复制限流</translation></message>
   <message><source>Remove throttle</source>
@@ -26301,8 +27171,14 @@
     <translation>请先选择一项迁移</translation></message>
   <message><source>Set throttle</source>
     <translation>设置限流</translation></message>
+  <message><source>Settings that differ</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Summary</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The brokers report no feature levels.</source>
     <translation>Broker 未报告特性级别。</translation></message>
+  <message><source>The brokers' settings could not be read.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The cluster has no quorum</source>
     <translation>集群没有形成仲裁</translation></message>
   <message><source>The quorum is unknown because %1.</source>
@@ -26409,6 +27285,51 @@
     <translation>read_committed 消费者会等待这些事务</translation></message>
 </context>
 <context>
+  <name>ui::manual::ContentsList</name>
+  <message numerus="yes"><source>%Ln section(s) found</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>All pages</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Contents</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No section contains all of these words.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The best %1 of %2 sections</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::manual::ManualPage</name>
+  <message><source>Copy the first example in view</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Install Samsa again to get it back.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Manual</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No browser could be opened for %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No example is in view.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Search the manual</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Show or hide the contents</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The manual cannot be shown</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The manual has no page named %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The manual is available in English only.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>the example</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::manual::PageView</name>
+  <message><source>Copy this example</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Text of the manual</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
   <name>ui::messages::DecoderChoice</name>
   <message><source>%1 ▾</source><comment>a format, with a menu of others</comment>
     <translation>%1 ▾</translation></message>
@@ -26438,8 +27359,8 @@
     <translation>用于 %1 的键的程序</translation></message>
   <message><source>Program for the values of %1</source>
     <translation>用于 %1 的值的程序</translation></message>
-  <message><source>Samsa runs this command on your computer, and gives it the topic's messages to decrypt or convert. The manual has the protocol and an example. Clear the command to stop using it.</source>
-    <translation>Samsa 会在你的计算机上运行此命令，并把该主题的消息交给它解密或转换。协议和示例见手册。清空命令即可停止使用。</translation></message>
+  <message><source>Samsa runs this command on your computer, and gives it the topic's messages to decrypt or convert. Help has the protocol and an example. Clear the command to stop using it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Save</source>
     <translation>保存</translation></message>
   <message><source>Schema registry</source>
@@ -26523,8 +27444,8 @@
     <translation><numerusform>%Ln 个字段</numerusform></translation></message>
   <message numerus="yes"><source>%Ln item(s)</source>
     <translation><numerusform>%Ln 项</numerusform></translation></message>
-  <message><source>The message holds this JSON inside a text, or as bytes.</source>
-    <translation>此 JSON 位于消息的文本或字节之中。</translation></message>
+  <message><source>The message holds this JSON inside a string, or as bytes.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>bytes</source>
     <translation>字节</translation></message>
   <message><source>more fields: see JSON</source>
@@ -26599,8 +27520,8 @@
     <translation>更多</translation></message>
   <message><source>No message selected</source>
     <translation>未选择消息</translation></message>
-  <message><source>Only a text or a number can be traced.</source>
-    <translation>只能追踪文本或数字。</translation></message>
+  <message><source>Only strings and numbers can be traced.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Partition %1, offset %2, %3</source>
     <translation>分区 %1，偏移量 %2，%3</translation></message>
   <message><source>Record</source>
@@ -26731,8 +27652,6 @@
     <translation><numerusform>%Ln 条所选消息</numerusform></translation></message>
   <message numerus="yes"><source>%n field(s) masked</source>
     <translation><numerusform>%n 个字段已脱敏</numerusform></translation></message>
-  <message><source>A link that opens the topic at this message; it can be pasted into the palette</source>
-    <translation>在此消息处打开主题的链接，可粘贴到命令面板中</translation></message>
   <message><source>A search has no start position. Clear the search first, or use a time range.</source>
     <translation>搜索没有起始位置。请先清除搜索，或改用时间范围。</translation></message>
   <message><source>Add a column for the selected field or header, or remove it</source>
@@ -26777,6 +27696,8 @@
     <translation>从搜索停止处继续，或搜索此后到达的消息</translation></message>
   <message><source>Copy %1 to a cluster…</source>
     <translation>将 %1 条复制到集群…</translation></message>
+  <message><source>Copy a link to this message, which you can paste into Find anything</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Copy link</source>
     <translation>复制链接</translation></message>
   <message><source>Copy link to message</source>
@@ -26825,6 +27746,8 @@
     <translation>%1 中的键历史</translation></message>
   <message><source>Keys</source>
     <translation>键</translation></message>
+  <message><source>Latest %1 messages</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Leave out %1</source>
     <translation>排除 %1</translation></message>
   <message><source>Limit the time or the partitions, choose where to start, or add topics</source>
@@ -26955,12 +27878,12 @@
     <translation>重新发送 %1 条…</translation></message>
   <message><source>Send a message</source>
     <translation>发送消息</translation></message>
+  <message><source>Send again only the message that the inspector shows</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Send again…</source>
     <translation>重新发送…</translation></message>
   <message><source>Send all %1 results again…</source>
     <translation>重新发送全部 %1 条结果…</translation></message>
-  <message><source>Send only the message that the inspector shows again</source>
-    <translation>只重新发送检查器中显示的消息</translation></message>
   <message><source>Send the selected messages, or all search results, to any topic, unchanged or edited</source>
     <translation>将所选消息或全部搜索结果原样或修改后发送到任意主题</translation></message>
   <message><source>Send this message again…</source>
@@ -26975,8 +27898,8 @@
     <translation>仅显示此分区</translation></message>
   <message><source>Show originals</source>
     <translation>显示原始值</translation></message>
-  <message><source>Show the masked fields of this topic until you leave it or this tab. The audit log records it.</source>
-    <translation>显示此主题的脱敏字段，直到离开此主题或此标签页。审计日志会记录此操作。</translation></message>
+  <message><source>Show the masked fields of this topic until you leave it or this tab. This is recorded in History.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Show two selected messages side by side, or compare this one with the next you pick, in any topic or cluster</source>
     <translation>并排显示两条所选消息，或将此消息与接下来在任意主题或集群中选择的消息比较</translation></message>
   <message><source>Show why these messages failed, repair them and send them again</source>
@@ -26989,8 +27912,8 @@
     <translation>跳过已被分层存储移出 Broker 的消息</translation></message>
   <message><source>Sort by…</source>
     <translation>排序依据…</translation></message>
-  <message><source>Sort the list by a column; the same column again reverses it</source>
-    <translation>按某列排序；再次选择同一列则反向排序</translation></message>
+  <message><source>Sort the list by a column. Choose it again to reverse the order.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Sorting…</source>
     <translation>正在排序…</translation></message>
   <message><source>Stop</source>
@@ -27011,8 +27934,8 @@
     <translation>搜索失败</translation></message>
   <message><source>The search is running</source>
     <translation>正在搜索</translation></message>
-  <message><source>The topic was deleted, or this login may no longer see it.</source>
-    <translation>主题已被删除，或此登录身份已无权查看。</translation></message>
+  <message><source>The topic was deleted, or this login is no longer allowed to see it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>There are no messages</source>
     <translation>没有消息</translation></message>
   <message><source>There is no search to continue</source>
@@ -27055,8 +27978,8 @@
     <translation>按时间</translation></message>
   <message><source>by time, but some timestamps are out of order</source>
     <translation>按时间，但部分时间戳乱序</translation></message>
-  <message><source>loaded of up to %1, sorted %2.</source>
-    <translation>已加载，总共最多 %1，排序：%2。</translation></message>
+  <message><source>of up to %1, sorted %2.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>reading…</source>
     <translation>正在读取…</translation></message>
   <message><source>searching</source>
@@ -27086,8 +28009,8 @@
     <translation>消息的时间分布</translation></message>
   <message><source>Most frequent values</source>
     <translation>最常见的值</translation></message>
-  <message><source>No message was read.</source>
-    <translation>未读取到任何消息。</translation></message>
+  <message><source>No messages were read.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Nothing has been read yet</source>
     <translation>尚未读取任何内容</translation></message>
   <message><source>Nothing is being read</source>
@@ -27102,8 +28025,8 @@
     <translation>正在读取 %1</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
-  <message><source>Select a field that holds texts or numbers.</source>
-    <translation>请选择一个包含文本或数字的字段。</translation></message>
+  <message><source>Select a field that holds strings or numbers.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Show what has been counted so far</source>
     <translation>显示目前的统计结果</translation></message>
   <message><source>Stop</source>
@@ -27322,8 +28245,6 @@
     <translation><numerusform>%Ln 个问题</numerusform></translation></message>
   <message><source>All known problems are muted</source>
     <translation>所有已知问题均已屏蔽</translation></message>
-  <message><source>Each until it changes</source>
-    <translation>直到各自发生变化</translation></message>
   <message><source>For a day</source>
     <translation>1 天</translation></message>
   <message><source>For an hour</source>
@@ -27332,10 +28253,10 @@
     <translation>屏蔽</translation></message>
   <message><source>Needs attention</source>
     <translation>需要关注</translation></message>
-  <message><source>No problems found so far</source>
-    <translation>目前未发现问题</translation></message>
   <message><source>Not checked: %1</source>
     <translation>未检查：%1</translation></message>
+  <message><source>Not everything could be checked</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Nothing needs attention</source>
     <translation>没有需要关注的问题</translation></message>
   <message><source>Show all %1</source>
@@ -27346,6 +28267,8 @@
     <translation>仍在检查问题…</translation></message>
   <message><source>Unmute</source>
     <translation>取消屏蔽</translation></message>
+  <message><source>Until each one changes</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Until it changes</source>
     <translation>直到发生变化</translation></message>
   <message><source>since %1</source>
@@ -27635,8 +28558,8 @@
     <translation>本机已没有该名称的集群。</translation></message>
   <message><source>and %1 more</source>
     <translation>另有 %1 个</translation></message>
-  <message><source>cluster id %1</source>
-    <translation>集群 ID %1</translation></message>
+  <message><source>cluster ID %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>connecting</source>
     <translation>连接中</translation></message>
   <message><source>data in %1</source>
@@ -27823,8 +28746,6 @@
   <name>ui::replay::CopyPage</name>
   <message><source>A selection of messages cannot be saved</source>
     <translation>无法保存对消息的选择</translation></message>
-  <message><source>Back to the original topics</source>
-    <translation>发回原主题</translation></message>
   <message><source>Changes</source>
     <translation>修改</translation></message>
   <message><source>Changes to production or masked messages are not kept for another target. Enter them again.</source>
@@ -27879,6 +28800,8 @@
     <translation>此模板已损坏，无法打开。</translation></message>
   <message><source>To cluster</source>
     <translation>目标集群</translation></message>
+  <message><source>To the original topics</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::replay::CopySource</name>
@@ -27904,20 +28827,20 @@
     <translation>请选择要复制的主题。</translation></message>
   <message><source>Connecting to %1…</source>
     <translation>正在连接到 %1…</translation></message>
+  <message><source>Continue without it</source>
+    <translation type="unfinished"></translation></message>
   <message><source>From cluster</source>
     <translation>源集群</translation></message>
   <message><source>From topic</source>
     <translation>源主题</translation></message>
-  <message><source>Go without it</source>
-    <translation>不使用条件</translation></message>
   <message><source>Leave out %1</source>
     <translation>排除 %1</translation></message>
   <message><source>Leave out duplicates by</source>
     <translation>去重字段</translation></message>
+  <message><source>Leave out duplicates…</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Name a field, such as value.orderId. Of the messages with the same value in it, only the oldest is sent.</source>
     <translation>请指定一个字段，例如 value.orderId。该字段值相同的消息中，只发送最早的一条。</translation></message>
-  <message><source>No duplicates of a field…</source>
-    <translation>按字段去重…</translation></message>
   <message><source>Production</source>
     <translation>生产环境</translation></message>
   <message><source>Production, stays locked</source>
@@ -27961,8 +28884,8 @@
     <translation>计算</translation></message>
   <message><source>Discard</source>
     <translation>放弃</translation></message>
-  <message><source>Enter a value for %1. An empty text is written as "".</source>
-    <translation>请为 %1 输入值。空文本写作 ""。</translation></message>
+  <message><source>Enter a value for %1. For an empty string, enter "".</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Enter the path to change, for example value.amount.</source>
     <translation>请输入要修改的路径，例如 value.amount。</translation></message>
   <message><source>Field</source>
@@ -28174,12 +29097,12 @@
   <name>ui::replay::PartitionerField</name>
   <message><source>/s</source>
     <translation>/秒</translation></message>
-  <message><source>As the keys show</source>
-    <translation>根据键推断</translation></message>
+  <message><source>Detect from keys</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Detected %1</source>
     <translation>检测到 %1</translation></message>
-  <message><source>Each topic is looked at separately.</source>
-    <translation>每个主题分别判断。</translation></message>
+  <message><source>It is detected for each topic separately.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Keep partitions</source>
     <translation>保留分区</translation></message>
   <message><source>Messages per second</source>
@@ -28188,8 +29111,8 @@
     <translation>不限速</translation></message>
   <message><source>Partitioner</source>
     <translation>分区器</translation></message>
-  <message><source>The most messages to send per second. You can change it during the run.</source>
-    <translation>每秒最多发送的消息数。可在运行期间更改。</translation></message>
+  <message><source>The maximum number of messages to send per second. You can change it while they are being sent.</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::replay::PlanCard</name>
@@ -28228,8 +29151,6 @@
     <translation>导入</translation></message>
   <message><source>Import %1</source>
     <translation>导入 %1</translation></message>
-  <message><source>It has begun already</source>
-    <translation>已经开始</translation></message>
   <message><source>It is running</source>
     <translation>正在运行</translation></message>
   <message><source>It keeps running if you close this tab.</source>
@@ -28238,6 +29159,8 @@
     <translation>上次运行</translation></message>
   <message><source>Make the plan again, with the messages that have arrived since</source>
     <translation>重新生成计划，纳入此后到达的消息</translation></message>
+  <message><source>Make the same plan again. Nothing is sent yet.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Open the topic</source>
     <translation>打开主题</translation></message>
   <message><source>Open the topic where the messages arrived</source>
@@ -28250,8 +29173,6 @@
     <translation>计划已是最新。</translation></message>
   <message><source>Plan is up to date. Nothing has been written yet.</source>
     <translation>计划已是最新。尚未写入任何内容。</translation></message>
-  <message><source>Plan the same once more. Nothing is sent yet.</source>
-    <translation>再次生成同样的计划。暂不发送任何消息。</translation></message>
   <message><source>Plan without transactions. No message is lost, but after a crash some may arrive twice.</source>
     <translation>不使用事务制定计划。不会丢失消息，但崩溃后部分消息可能重复送达。</translation></message>
   <message><source>Progress</source>
@@ -28278,6 +29199,8 @@
     <translation>仅发送每个主题最前面的消息。之后发送其余消息时不会重复发送它们。</translation></message>
   <message><source>Send without transactions</source>
     <translation>不使用事务发送</translation></message>
+  <message><source>Sending has already started</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Show as a command</source>
     <translation>显示为命令</translation></message>
   <message><source>Show the first message</source>
@@ -28286,8 +29209,8 @@
     <translation>显示消息</translation></message>
   <message><source>Stop</source>
     <translation>停止</translation></message>
-  <message><source>Stop after the current batch. The same form continues from there.</source>
-    <translation>在当前批次后停止。同一表单可从该处继续。</translation></message>
+  <message><source>Stop after the current batch. You can continue from there with the same form.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The command reads the selected offsets from a file.</source>
     <translation>该命令从文件读取所选的偏移量。</translation></message>
   <message><source>The form has changed since this plan was made.</source>
@@ -28360,15 +29283,148 @@
     <translation>目标主题</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
-  <message><source>Topics of the same names</source>
-    <translation>同名主题</translation></message>
+  <message><source>Topics with the same names</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::schemas::CellTable</name>
+  <message><source>Copy row</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Export all rows…</source>
+    <translation>导出所有行…</translation></message>
+</context>
+<context>
+  <name>ui::schemas::ChangesView</name>
+  <message><source>Advice</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Backward compatibility, which this subject has, checks this direction.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Change</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Changes</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Consumers</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Field</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Forward compatibility, which this subject has, checks this direction.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No field changed.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Readers on v%1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The registry does not check this direction.</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>This change may break %n consumer group(s).</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>What</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::schemas::DifferenceCard</name>
+  <message><source>Changes</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Difference</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Find messages</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Find messages with %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>From version %1 to %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Source</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version %1 · ID %2</source>
+    <translation>版本 %1 · ID %2</translation></message>
+  <message><source>View of the difference</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::schemas::FieldsCard</name>
+  <message><source>%1 (version %2)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Default</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Description</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Example</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Field</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Fields</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa cannot parse this version: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa has no example that fits this schema.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Schema</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Source</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Table</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The values are made up.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This schema has no fields.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Type</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Uses %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version %1 (deleted)</source>
+    <translation>版本 %1（已删除）</translation></message>
+  <message><source>View of the schema</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>added in %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>changed in %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>optional</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>required</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>since %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>since %1 or earlier</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::schemas::HeadingCard</name>
+  <message><source>Change…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Compatibility</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Compatibility, by default</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Latest</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>deleted, schema ID %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>schema ID %1</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::schemas::SchemaDialog</name>
   <message><source>%1 cannot be read: %2</source>
     <translation>无法读取 %1：%2</translation></message>
+  <message><source>%1 has no default.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>%1 is larger than 1 MB, too large for a registry.</source>
     <translation>%1 大于 1 MB，对 Registry 来说过大。</translation></message>
+  <message><source>Add</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Add a field or edit the schema. This card then shows what the change does to readers, and which consumer groups it may break.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Adds an optional field to the schema below</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
   <message><source>Checking…</source>
@@ -28383,20 +29439,36 @@
     <translation>请输入或打开 Schema。</translation></message>
   <message><source>For the values of the topic orders, serializers look for orders-value; for its keys, orders-key.</source>
     <translation>对于主题 orders 的值，序列化器查找 orders-value；对于其键，则查找 orders-key。</translation></message>
+  <message><source>Format</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>From version %1 to %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>It has not been registered.</source>
     <translation>它尚未注册。</translation></message>
   <message><source>Keep editing</source>
     <translation>继续编辑</translation></message>
+  <message><source>Make it optional</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Name of the new field</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>New field</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>New subject</source>
+    <translation type="unfinished"></translation></message>
   <message><source>New version of %1</source>
     <translation>%1 的新版本</translation></message>
+  <message><source>Older messages lack it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Open a file…</source>
     <translation>打开文件…</translation></message>
   <message><source>Open a schema</source>
     <translation>打开 Schema</translation></message>
   <message><source>References</source>
     <translation>引用</translation></message>
-  <message><source>Register a schema</source>
-    <translation>注册 Schema</translation></message>
+  <message><source>Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Schema</source>
     <translation>Schema</translation></message>
   <message><source>Schemas (*.avsc *.proto *.json);;All files (*)</source>
@@ -28411,35 +29483,29 @@
     <translation>Registry 会随输入检查 Schema。目前尚未注册任何内容。</translation></message>
   <message><source>The registry would accept it.</source>
     <translation>Registry 会接受此 Schema。</translation></message>
+  <message><source>The registry would refuse it: %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This is not valid JSON:</source>
     <translation>这不是有效的 JSON：</translation></message>
-  <message><source>Type</source>
-    <translation>类型</translation></message>
+  <message><source>Type of the new field</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::schemas::SchemasPage</name>
-  <message><source>%1 (default)</source>
-    <translation>%1（默认）</translation></message>
-  <message><source>%1 (version %2 of %3)</source>
-    <translation>%1（%3 的版本 %2）</translation></message>
-  <message numerus="yes"><source>%n difference(s)</source>
-    <translation><numerusform>%n 处差异</numerusform></translation></message>
   <message numerus="yes"><source>%n subject(s)</source>
     <translation><numerusform>%n 个 Subject</numerusform></translation></message>
+  <message><source>Add or change a field, and see which consumers that would break</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>All names were searched, but fields only in the %1 of %2 subjects that are loaded.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
   <message><source>Check its address in the connection, and that it is running.</source>
     <translation>请检查连接中它的地址，并确认它正在运行。</translation></message>
   <message><source>Check its user and password in the connection; they usually differ from the cluster's.</source>
     <translation>请检查连接中它的用户和密码；它们通常与集群的不同。</translation></message>
-  <message><source>Compare with</source>
-    <translation>比较对象</translation></message>
-  <message><source>Compare with…</source>
-    <translation>比较对象…</translation></message>
   <message><source>Compatibility</source>
     <translation>兼容性</translation></message>
-  <message><source>Compatibility of subjects without a level of their own: %1</source>
-    <translation>没有单独设置级别的 Subject 的兼容性：%1</translation></message>
   <message><source>Compatibility…</source>
     <translation>兼容性…</translation></message>
   <message><source>Compose a message from a sample of this schema</source>
@@ -28458,14 +29524,10 @@
     <translation>删除…</translation></message>
   <message><source>Enter the registry's address in the connection settings to see its schemas here.</source>
     <translation>在连接配置中输入 Registry 的地址，即可在此查看其 Schema。</translation></message>
-  <message><source>Filter subjects</source>
-    <translation>筛选 Subject</translation></message>
   <message><source>Filter the list</source>
     <translation>筛选列表</translation></message>
   <message><source>For %1.</source>
     <translation>用于 %1。</translation></message>
-  <message><source>For a subject that has none yet</source>
-    <translation>用于还没有 Schema 的 Subject</translation></message>
   <message><source>For all subjects without a level of their own.</source>
     <translation>用于所有没有单独设置级别的 Subject。</translation></message>
   <message><source>For subjects that have no level of their own</source>
@@ -28476,10 +29538,10 @@
     <translation>级别</translation></message>
   <message><source>List subjects that were deleted and can be restored</source>
     <translation>列出已删除且可恢复的 Subject</translation></message>
-  <message><source>Loading…</source>
-    <translation>正在加载…</translation></message>
   <message><source>Messages written with this schema will no longer be readable</source>
     <translation>用此 Schema 写入的消息将无法再读取</translation></message>
+  <message><source>New subject…</source>
+    <translation type="unfinished"></translation></message>
   <message><source>New version…</source>
     <translation>新版本…</translation></message>
   <message><source>No results</source>
@@ -28488,8 +29550,6 @@
     <translation>没有 Schema Registry</translation></message>
   <message><source>No schemas yet</source>
     <translation>还没有 Schema</translation></message>
-  <message><source>No subject matches the filter.</source>
-    <translation>没有符合筛选条件的 Subject。</translation></message>
   <message><source>No topic matches this subject</source>
     <translation>没有与此 Subject 对应的主题</translation></message>
   <message><source>None of its versions is deleted</source>
@@ -28502,16 +29562,16 @@
     <translation>生产者会在发送第一条消息时注册 Schema。也可以在此处注册。</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
-  <message><source>Register schema…</source>
-    <translation>注册 Schema…</translation></message>
+  <message><source>Register the first schema of a subject</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Registers a deleted schema again, with its ID</source>
     <translation>以原 ID 重新注册已删除的 Schema</translation></message>
   <message><source>Reload the schemas</source>
     <translation>重新加载 Schema</translation></message>
   <message><source>Restore…</source>
     <translation>恢复…</translation></message>
-  <message><source>Schema</source>
-    <translation>Schema</translation></message>
+  <message><source>Samsa searches the names of subjects, schema IDs, and the fields of each latest version.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Schemas</source>
     <translation>Schema</translation></message>
   <message><source>Select a subject first</source>
@@ -28526,12 +29586,10 @@
     <translation>显示计划</translation></message>
   <message><source>Start one for this cluster to store your producers' Avro, Protobuf and JSON schemas.</source>
     <translation>为此集群启动一个，用于存储生产者的 Avro、Protobuf 和 JSON Schema。</translation></message>
-  <message><source>Starts from the version shown; the registry checks it before anything changes</source>
-    <translation>以显示的版本为基础；Registry 会在更改前进行检查</translation></message>
-  <message><source>Subjects</source>
-    <translation>Subject</translation></message>
-  <message><source>The registry may have more subjects than it lists. For Apicurio, raise apicurio.ccompat.max-subjects.</source>
-    <translation>Registry 中的 Subject 可能多于所列出的。如使用 Apicurio，请调高 apicurio.ccompat.max-subjects。</translation></message>
+  <message><source>The registry has not said whether an earlier version has this ID.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The schema has not been loaded</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The schema registry is not responding</source>
     <translation>Schema Registry 无响应</translation></message>
   <message><source>The schema registry refused the login</source>
@@ -28542,29 +29600,140 @@
     <translation>显示的版本，与 Registry 中存储的一致</translation></message>
   <message><source>There is no schema registry to change</source>
     <translation>没有可更改的 Schema Registry</translation></message>
-  <message><source>Version</source>
-    <translation>版本</translation></message>
-  <message><source>Version %1</source>
-    <translation>版本 %1</translation></message>
-  <message><source>Version %1 (deleted)</source>
-    <translation>版本 %1（已删除）</translation></message>
-  <message><source>Version %1 · ID %2</source>
-    <translation>版本 %1 · ID %2</translation></message>
   <message><source>What a new version of this subject must be able to read</source>
     <translation>此 Subject 的新版本必须能够读取哪些数据</translation></message>
-  <message><source>no differences</source>
-    <translation>无差异</translation></message>
+  <message><source>the registry limits its list of subjects (for Apicurio, raise apicurio.ccompat.max-subjects)</source>
+    <translation type="unfinished"></translation></message>
   <message><source>the schema</source>
     <translation>Schema</translation></message>
-  <message><source>uses %1</source>
-    <translation>使用 %1</translation></message>
+</context>
+<context>
+  <name>ui::schemas::SubjectPicker</name>
+  <message><source>%1  v%2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Copy the list</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Copy the name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Deleted</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No use found</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Subject</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Subject, field or ID</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Subjects</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Use unknown until Kafka answers</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Used by other schemas</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Used by topics</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::schemas::SubjectUse</name>
+  <message><source>Consumer groups of %1: %2.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No consumer group reads %1. Samsa cannot see consumers without a group.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa cannot see which version a group's code uses.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa cannot tell which consumer groups read %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa found no topic that uses this subject, so it cannot name its consumers.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Samsa has not seen all consumer groups, so there may be others.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Those that move to version %1 are at risk with older messages.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Those that use version %1 are at risk once producers switch.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Those that use version %1 keep working.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Update those that use version %1 before producers switch.</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::schemas::SubjectView</name>
+  <message><source>Loading…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>This subject cannot be loaded: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Tick another version to compare it with version %1.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version %1 cannot be loaded: %2</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::schemas::UsedByCard</name>
+  <message><source>%1 %2</source><comment>versions, and where they were found</comment>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1; not all versions were looked for</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1; some could not be read</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>It has no messages.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Its latest version refers to it</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Its messages cannot be read: %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Its messages were not read.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Name</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No use found. Samsa looks for a topic with the subject's name, and for schemas that refer to it.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Not found</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reading its latest messages…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Reads %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The cluster's topics are not known, because Kafka has not answered.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Through another schema</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Use</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Used by</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>in its latest %Ln message(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
 </context>
 <context>
   <name>ui::schemas::VersionView</name>
   <message><source>Earlier version</source>
     <translation>较早版本</translation></message>
-  <message><source>Schema</source>
-    <translation>Schema</translation></message>
+  <message><source>Later version</source>
+    <translation type="unfinished"></translation></message>
+</context>
+<context>
+  <name>ui::schemas::VersionsCard</name>
+  <message><source>Cannot be loaded</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Changes</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>ID</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>In %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>In its topic</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>The share of the topic's latest 1,000 messages</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Tick two to compare them.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Version</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Versions</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>deleted</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>none</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::settings::SettingsPage</name>
@@ -28923,6 +30092,8 @@
     <translation>没有已关闭的标签页</translation></message>
   <message><source>Open a topic first</source>
     <translation>请先打开一个主题</translation></message>
+  <message><source>Open the manual at what this page shows</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Open this page in a new tab</source>
     <translation>在新标签页中打开此页面</translation></message>
   <message><source>Pin</source>
@@ -28971,8 +30142,6 @@
     <translation>未找到此标签页的集群</translation></message>
   <message><source>Time zone, text size, theme and language</source>
     <translation>时区、文字大小、外观和语言</translation></message>
-  <message><source>Topic</source>
-    <translation>主题</translation></message>
   <message><source>Try it with sample data</source>
     <translation>用示例数据试用</translation></message>
   <message><source>Unknown cluster</source>
@@ -28981,8 +30150,8 @@
     <translation>取消固定</translation></message>
   <message><source>a link to this page</source>
     <translation>此页面的链接</translation></message>
-  <message><source>limited access: this login may not see everything</source>
-    <translation>访问受限：此登录身份可能看不到全部内容</translation></message>
+  <message><source>limited access: some things may be hidden from this login</source>
+    <translation type="unfinished"></translation></message>
   <message><source>“%1” has work in progress (%2), which may be lost.</source>
     <translation>“%1”中有未完成的工作（%2），可能会丢失。</translation></message>
 </context>
@@ -29037,8 +30206,8 @@
     <translation>跟随系统</translation></message>
   <message><source>Text size</source>
     <translation>文字大小</translation></message>
-  <message><source>The language changes when Samsa starts again. German and Chinese were translated by a language model; translations/README.md in the source says how to correct them.</source>
-    <translation>语言将在 Samsa 下次启动时更改。德语和中文由语言模型翻译，修正方法见源代码中的 translations/README.md。</translation></message>
+  <message><source>The language changes when Samsa starts again. German and Chinese were translated by a language model, and no native speaker has reviewed them.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Theme</source>
     <translation>外观</translation></message>
   <message><source>Time zone</source>
@@ -29421,38 +30590,50 @@
   <name>ui::state::CompareView</name>
   <message><source>%1 cannot be read: %2</source>
     <translation>无法读取 %1：%2</translation></message>
+  <message><source>%1 has mistakes</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Choose a state file first.</source>
     <translation>请先选择状态文件。</translation></message>
-  <message><source>Choose a state file or drop one here to see how the cluster differs from it. Nothing changes until you apply it.</source>
-    <translation>选择状态文件或将其拖到此处，查看集群与它的差异。应用之前不会有任何更改。</translation></message>
-  <message><source>Compare %1 with a file</source>
-    <translation>将 %1 与文件比较</translation></message>
+  <message><source>Choose a state file, or drop one here.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cluster: %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Comparing %1 with the file</source>
     <translation>正在将 %1 与文件比较</translation></message>
+  <message><source>Correct the mistakes in the file, and then reload it.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Delete what the file does not list</source>
     <translation>删除文件中未列出的内容</translation></message>
   <message><source>Drift</source>
     <translation>漂移</translation></message>
-  <message><source>It affects only the kinds and prefixes that the file and the scope cover.</source>
-    <translation>只影响文件和范围所涵盖的类型和前缀。</translation></message>
+  <message><source>File: %1</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Mistakes in the file</source>
     <translation>文件中的错误</translation></message>
-  <message><source>No drift</source>
-    <translation>无漂移</translation></message>
-  <message><source>No drift was found</source>
-    <translation>未发现漂移</translation></message>
-  <message numerus="yes"><source>Nothing can be applied, because %n difference(s) cannot be compared or removed.</source>
-    <translation><numerusform>有 %n 处差异无法比较或消除，因此无法应用任何内容。</numerusform></translation></message>
+  <message><source>No differences</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No differences were found</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No file is chosen</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Nothing changes until you apply the file and confirm the plan.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Selected difference</source>
+    <translation type="unfinished"></translation></message>
   <message><source>The comparison is not ready yet.</source>
     <translation>比较尚未完成。</translation></message>
+  <message numerus="yes"><source>The file cannot be applied until %n difference(s) are resolved.</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
   <message><source>The file could not be compared</source>
     <translation>无法比较该文件</translation></message>
   <message><source>The file could not be compared.</source>
     <translation>无法比较该文件。</translation></message>
-  <message><source>The file has mistakes. Correct them, and then reload it.</source>
-    <translation>文件有错误。请更正后重新加载。</translation></message>
   <message><source>There is nothing to apply.</source>
     <translation>没有可应用的内容。</translation></message>
+  <message><source>This affects only the kinds and names that both the file and your selection cover.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Whatever the file does not list is kept.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>it is not a regular file, or it is too large</source>
     <translation>不是普通文件，或文件过大</translation></message>
 </context>
@@ -29464,14 +30645,16 @@
     <translation>环境 ID</translation></message>
   <message><source>Format</source>
     <translation>格式</translation></message>
-  <message><source>If this is empty, the export takes what the connection knows.</source>
-    <translation>留空时，导出将使用连接中已有的信息。</translation></message>
   <message><source>Kafka resource</source>
     <translation>Kafka 资源</translation></message>
+  <message><source>Leave this empty to use the value from the connection.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Namespace</source>
     <translation>命名空间</translation></message>
   <message><source>Option of the format</source>
     <translation>格式选项</translation></message>
+  <message><source>Preview</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Preview of the export</source>
     <translation>导出预览</translation></message>
   <message><source>Project</source>
@@ -29498,8 +30681,6 @@
     <translation>Terraform（任意 Kafka）</translation></message>
   <message numerus="yes"><source>The comments at the top have %n note(s) on what is left out or needs your attention.</source>
     <translation><numerusform>顶部的注释中有 %n 条说明，涉及未包含或需要注意的内容。</numerusform></translation></message>
-  <message><source>The export is incomplete.</source>
-    <translation>导出不完整。</translation></message>
   <message><source>The state could not be exported</source>
     <translation>无法导出状态</translation></message>
   <message><source>the export</source>
@@ -29507,12 +30688,115 @@
 </context>
 <context>
   <name>ui::state::ScopeFields</name>
+  <message><source>Included</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Only names that start with…</source>
     <translation>仅限以此开头的名称…</translation></message>
   <message><source>Prefixes</source>
     <translation>前缀</translation></message>
   <message><source>Separate several prefixes with commas.</source>
     <translation>多个前缀用英文逗号分隔。</translation></message>
+</context>
+<context>
+  <name>ui::state::Wording</name>
+  <message><source>%1 and %2</source>
+    <translation>%1 和 %2</translation></message>
+  <message numerus="yes"><source>%1 and %Ln more</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>%1 could not be compared completely with %2</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>%1 differs from %2 in %Ln place(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%1 differs from %2 in at least %Ln place(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>%1 has %2 to export</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 has nothing to export yet</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 matches %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, %2</source><comment>topic, setting</comment>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1, but some could not be read</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1: %2 in the cluster, %3 in the file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1: cannot be made to match the file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1: could not be compared</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1: differs from the file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1: only in the cluster</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1: only in the cluster (%2)</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1: only in the file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1: only in the file (%2)</source>
+    <translation type="unfinished"></translation></message>
+  <message numerus="yes"><source>%Ln ACL(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln broker setting(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln connector(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln difference(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln quota(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln subject(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message numerus="yes"><source>%Ln topic(s)</source>
+    <translation type="unfinished"><numerusform></numerusform></translation></message>
+  <message><source>A comparison shows how the cluster differs from a state file. Nothing changes until you apply the file.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>ACL %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Cannot be applied</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Connector %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Does %1 match %2?</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Does %1 match your file?</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Keep the setup of %1 in a file</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>No difference was found between %1 and %2</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Not in the file</source>
+    <translation>不在文件中</translation></message>
+  <message><source>Only a part of %1 can be exported</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Quota of %1</source>
+    <translation>%1 的配额</translation></message>
+  <message><source>Save the export in Git. Later, compare a cluster with the file to see what has changed, or apply the file to set up another cluster. An export contains no messages and no passwords.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Schemas of %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Settings of %1</source>
+    <translation>%1 的配置</translation></message>
+  <message><source>To create</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>To delete</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>To update</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Topic %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Your selection has %1</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Your selection is empty</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>could not be read</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>could not be read completely</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>left out by the prefix</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>none</source>
+    <translation type="unfinished"></translation></message>
 </context>
 <context>
   <name>ui::topics</name>
@@ -29599,10 +30883,14 @@
     <translation>清除选择</translation></message>
   <message><source>Counted from offsets, by message timestamp</source>
     <translation>根据偏移量按消息时间戳统计</translation></message>
-  <message><source>Describe the whole period again</source>
-    <translation>重新显示整个时间段的情况</translation></message>
   <message><source>Drag over the bars to select a period</source>
     <translation>在柱形上拖动以选择时间段</translation></message>
+  <message><source>Earlier activity could not be loaded.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Earlier activity has not been loaded yet</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Earlier activity is unknown until the cluster answers.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>In this period</source>
     <translation>此时间段内</translation></message>
   <message><source>Last 15 minutes</source>
@@ -29619,6 +30907,10 @@
     <translation>列出所选柱形或整个时间段的消息</translation></message>
   <message><source>List the number of messages for each bar</source>
     <translation>列出每个柱形的消息数</translation></message>
+  <message><source>Loading earlier activity was cancelled.</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Loading earlier activity…</source>
+    <translation type="unfinished"></translation></message>
   <message><source>No partition gets far more than its share</source>
     <translation>没有分区收到远超其份额的消息</translation></message>
   <message><source>Not read yet</source>
@@ -29631,26 +30923,18 @@
     <translation>打开这些消息</translation></message>
   <message><source>Prepare to send the messages of the selected bars, or of the whole period, to any topic</source>
     <translation>准备将所选柱形或整个时间段的消息发送到任意主题</translation></message>
-  <message><source>Reading the topic's past was cancelled.</source>
-    <translation>已取消读取主题的过往数据。</translation></message>
-  <message><source>Reading the topic's past…</source>
-    <translation>正在读取主题的过往数据…</translation></message>
   <message><source>Select a group first</source>
     <translation>请先选择组</translation></message>
   <message><source>Send again…</source>
     <translation>重新发送…</translation></message>
   <message><source>Show as table</source>
     <translation>以表格显示</translation></message>
+  <message><source>Show the figures for the whole period again</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Show the group's diagnosis, partitions and members</source>
     <translation>显示该组的诊断、分区和成员</translation></message>
   <message><source>Show the keys of the busiest partition</source>
     <translation>显示最繁忙分区的键</translation></message>
-  <message><source>The topic's past could not be read.</source>
-    <translation>无法读取主题的过往数据。</translation></message>
-  <message><source>The topic's past has not been read yet</source>
-    <translation>尚未读取主题的过往数据</translation></message>
-  <message><source>The topic's past is unknown until the cluster answers.</source>
-    <translation>在集群响应之前，主题的过往情况未知。</translation></message>
   <message><source>There are no messages in this period</source>
     <translation>此时间段内没有消息</translation></message>
   <message><source>Updated at %1</source>
@@ -29691,10 +30975,10 @@
 </context>
 <context>
   <name>ui::topics::CleanupEffect</name>
-  <message><source>%1 are freed</source>
-    <translation>释放 %1</translation></message>
-  <message><source>%1 stay</source>
-    <translation>保留 %1</translation></message>
+  <message><source>%1 freed</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>%1 kept</source>
+    <translation type="unfinished"></translation></message>
   <message numerus="yes"><source>%Ln message(s) read for the preview at %1</source>
     <translation><numerusform>已于 %1 读取 %Ln 条消息用于预览</numerusform></translation></message>
   <message><source>Apply or discard the edited settings first</source>
@@ -29756,6 +31040,10 @@
     <translation>取消</translation></message>
   <message><source>Cleanup</source>
     <translation>清理</translation></message>
+  <message><source>Create and send…</source>
+    <translation type="unfinished"></translation></message>
+  <message><source>Create the topic, and then write its first message</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Create topic</source>
     <translation>创建主题</translation></message>
   <message><source>Delete old messages</source>
@@ -29944,8 +31232,8 @@
     <translation>这些组已提交的偏移量越过了这些消息。</translation></message>
   <message><source>These groups have not committed past all of the messages: %1</source>
     <translation>这些组的提交尚未越过全部消息：%1</translation></message>
-  <message><source>This counts arrivals. The list of messages goes by timestamp, and may have fewer.</source>
-    <translation>此处按到达时间计数。消息列表按时间戳筛选，数量可能更少。</translation></message>
+  <message><source>This counts messages by when they arrived. The list selects them by timestamp, so it may show fewer.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This partition got the most messages.</source>
     <translation>此分区收到的消息最多。</translation></message>
   <message><source>Whole period</source>
@@ -30089,8 +31377,8 @@
     <translation>活动</translation></message>
   <message><source>Add partitions</source>
     <translation>添加分区</translation></message>
-  <message><source>Browse the topics by how their names begin</source>
-    <translation>按名称的开头浏览主题</translation></message>
+  <message><source>Browse the topics by the prefixes of their names</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Change a setting</source>
     <translation>更改配置</translation></message>
   <message><source>Choose between retention and compaction, and see what each removes</source>
@@ -30121,8 +31409,6 @@
     <translation>隐藏其内部主题</translation></message>
   <message><source>Internal topics</source>
     <translation>内部主题</translation></message>
-  <message><source>Keep the selected topics in the sidebar, or stop doing so</source>
-    <translation>将所选主题固定到侧边栏，或取消固定</translation></message>
   <message><source>Loading the topics of %1</source>
     <translation>正在加载 %1 的主题</translation></message>
   <message><source>Messages</source>
@@ -30143,6 +31429,8 @@
     <translation>分区</translation></message>
   <message><source>Pin</source>
     <translation>固定</translation></message>
+  <message><source>Pin the selected topics to the sidebar, or unpin them</source>
+    <translation type="unfinished"></translation></message>
   <message><source>Prefixes</source>
     <translation>前缀</translation></message>
   <message><source>Purge all messages</source>
@@ -30314,8 +31602,8 @@
 </context>
 <context>
   <name>widgets::PlanDialog</name>
-  <message><source>The change will be recorded in the audit log, under History.</source>
-    <translation>此更改将记入“历史”中的审计日志。</translation></message>
+  <message><source>The change will be recorded in History.</source>
+    <translation type="unfinished"></translation></message>
   <message><source>This is a preview: %1 is read-only until you unlock it.</source>
     <translation>这只是预览：解锁之前 %1 为只读。</translation></message>
 </context>
