@@ -25,7 +25,11 @@ if(SAMSA_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
 endif()
 find_program(SAMSA_MOLD mold)
 if(SAMSA_MOLD AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
-  add_link_options(-fuse-ld=mold)
+  include(CheckLinkerFlag) # mold 2.40 cannot read a linker script of GCC 16.
+  check_linker_flag(CXX -fuse-ld=mold SAMSA_MOLD_LINKS)
+  if(SAMSA_MOLD_LINKS)
+    add_link_options(-fuse-ld=mold)
+  endif()
 endif()
 
 # ---------------------------------------------------------------------------------------------------------------------
