@@ -406,7 +406,7 @@
   <message><source>There are none.</source>
     <translation>无。</translation></message>
   <message><source>There is no topic %1, or this login is not allowed to describe it. The ACLs will not let %2 create it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %1 不存在，或此登录身份无权查看其信息。这些 ACL 不允许 %2 创建该主题。</translation></message>
   <message><source>They lose access to %1.</source>
     <translation>它们将失去对 %1 的访问权限。</translation></message>
   <message><source>This is the first ACL for %1. If the brokers run with allow.everyone.if.no.acl.found=true, everyone else loses access.</source>
@@ -840,7 +840,7 @@
   <message><source>This took %1 of at most %2 requests, and %3 of at most %4.</source>
     <translation>本次用了 %1 个请求（上限 %2）和 %3（上限 %4）。</translation></message>
   <message><source>Unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知</translation></message>
   <message><source>Waiting for a broker since %1</source>
     <translation>自 %1 起等待 Broker</translation></message>
   <message><source>Waiting for an open transaction since %1</source>
@@ -1047,7 +1047,7 @@
   <message><source>Disk nearly full</source>
     <translation>磁盘将满</translation></message>
   <message><source>During a silence, events are only recorded. When it ends, you are notified of each alert whose status has changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>静默期间只记录事件。静默结束时，会就每个状态有变化的告警发出通知。</translation></message>
   <message><source>End silence</source>
     <translation>结束静默</translation></message>
   <message><source>End the silence now.</source>
@@ -1125,7 +1125,7 @@
   <message><source>No connector task has failed</source>
     <translation>没有失败的连接器任务</translation></message>
   <message><source>No events were recorded.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有记录到事件。</translation></message>
   <message><source>No group is behind</source>
     <translation>没有落后的组</translation></message>
   <message><source>No group is stalled</source>
@@ -1157,7 +1157,7 @@
   <message><source>Only muted problems are open</source>
     <translation>未解决的问题均已屏蔽</translation></message>
   <message><source>Options that you leave out keep their values, or get their defaults in a new rule.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未指定的选项保持原值；如果是新规则，则取默认值。</translation></message>
   <message><source>Partitions under min ISR</source>
     <translation>低于最小 ISR 的分区</translation></message>
   <message><source>Pause the notifications of one alert rule, or of all</source>
@@ -2602,13 +2602,13 @@
   <message numerus="yes"><source>%Ln message(s) arrived in %1.</source>
     <translation><numerusform>%Ln 条消息已到达 %1。</numerusform></translation></message>
   <message><source>A group counts as having read a message once it has committed an offset past it. Processing may still have failed again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组提交的偏移量越过某条消息后，即视为已读取该消息，但处理仍可能再次失败。</translation></message>
   <message><source>No group reads %1.</source>
     <translation>没有组读取 %1。</translation></message>
   <message><source>Nothing can be sent with these settings.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按当前设置无法发送任何消息。</translation></message>
   <message><source>Samsa did not record their offsets, so it cannot say which groups have read them. The topic's Activity tab shows each group's progress.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 未记录这些消息的偏移量，因此无法判断哪些组已读取。主题的“活动”标签页会显示每个组的进度。</translation></message>
   <message><source>Samsa does not know yet which groups have read this topic.</source>
     <translation>Samsa 尚不知道哪些组读取过此主题。</translation></message>
   <message><source>Some groups may be missing, because %1.</source>
@@ -2757,7 +2757,7 @@
   <message><source>Undo entry %1 of %2 instead.</source>
     <translation>请改为撤销 %2 的条目 %1。</translation></message>
   <message><source>Undo reverses every step, but some of them only in part.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销会还原每个步骤，但有些步骤只能部分还原。</translation></message>
   <message><source>Undo “%1”: %2</source>
     <translation>撤销“%1”：%2</translation></message>
   <message><source>Undo: %1</source>
@@ -2823,7 +2823,7 @@
   <message><source>the connection no longer leads to %1</source>
     <translation>该连接不再指向 %1</translation></message>
   <message><source>the coordinator of some groups is unavailable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分组的协调器不可用</translation></message>
   <message><source>the entry cannot be read: %1</source>
     <translation>无法读取该条目：%1</translation></message>
   <message><source>the entry was written by a newer Samsa</source>
@@ -2841,7 +2841,7 @@
   <message numerus="yes"><source>this login cannot see %Ln topic(s)</source>
     <translation><numerusform>此登录身份看不到 %Ln 个主题</numerusform></translation></message>
   <message><source>this login is not allowed to describe the cluster, so topics may be hidden from it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份无权查看集群信息，因此可能看不到某些主题</translation></message>
   <message><source>through %1: %2</source>
     <translation>通过 %1：%2</translation></message>
   <message><source>undo</source>
@@ -2886,11 +2886,11 @@
   <message><source>Include tiered storage</source>
     <translation>包含分层存储</translation></message>
   <message><source>Loading earlier activity from the cluster…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在从集群加载早先的活动…</translation></message>
   <message><source>Loading earlier activity took %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>加载早先的活动用时 %1。</translation></message>
   <message><source>Loading earlier activity was cancelled.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已取消加载早先的活动。</translation></message>
   <message><source>No data for this period.</source>
     <translation>此时段没有数据。</translation></message>
   <message><source>Partly approximate:</source>
@@ -2900,7 +2900,7 @@
   <message><source>Reconstructed by message timestamp.</source>
     <translation>按消息时间戳重建。</translation></message>
   <message><source>Samsa could not load earlier activity, and will try again. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 未能加载早先的活动，稍后将重试。%1</translation></message>
   <message><source>Samsa stopped reading at its limit of %1.</source>
     <translation>Samsa 已达到限额（%1），停止了读取。</translation></message>
   <message><source>Save chart as CSV</source>
@@ -3254,13 +3254,13 @@
 <context>
   <name>CompareView</name>
   <message><source>Action</source>
-    <translation type="unfinished"></translation></message>
+    <translation>操作</translation></message>
   <message><source>Difference</source>
-    <translation type="unfinished"></translation></message>
+    <translation>差异</translation></message>
   <message><source>Keep</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保留</translation></message>
   <message><source>Line</source>
-    <translation type="unfinished"></translation></message>
+    <translation>行</translation></message>
   <message><source>Mistake</source>
     <translation>错误</translation></message>
 </context>
@@ -3370,7 +3370,7 @@
   <message><source>%1 or %2</source>
     <translation>%1 或 %2</translation></message>
   <message><source>%1 values</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个值</translation></message>
   <message><source>%1, from message %2</source>
     <translation>%1，从第 %2 条消息起</translation></message>
   <message><source>%1, which takes %2</source>
@@ -3402,7 +3402,7 @@
   <message><source>--skip passes over all of the input, so there is nothing to send</source>
     <translation>--skip 跳过了全部输入，没有可发送的内容</translation></message>
   <message><source>1 value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 个值</translation></message>
   <message><source>1000, 1001, 1002 and so on</source>
     <translation>1000、1001、1002，依此类推</translation></message>
   <message><source>A city</source>
@@ -3466,7 +3466,7 @@
   <message><source>A timestamp of 0 cannot be sent. Choose a later time.</source>
     <translation>无法发送为 0 的时间戳。请选择更晚的时间。</translation></message>
   <message><source>A tombstone goes to each partition in which its key has a value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该键有值的每个分区都会收到一条墓碑消息。</translation></message>
   <message><source>A valid IBAN at no real bank</source>
     <translation>不属于真实银行的有效 IBAN</translation></message>
   <message><source>A whole number in the range</source>
@@ -3484,7 +3484,7 @@
   <message><source>An address at example.com</source>
     <translation>example.com 的邮箱地址</translation></message>
   <message><source>Any partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任意分区</translation></message>
   <message><source>Any value the schema allows</source>
     <translation>Schema 允许的任意值</translation></message>
   <message><source>At least %1</source>
@@ -3492,7 +3492,7 @@
   <message><source>At least %1 of %2 arrived.</source>
     <translation>%2 中至少有 %1 已送达。</translation></message>
   <message><source>At least %1, still counting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>至少 %1，仍在统计</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>无法撤销。</translation></message>
   <message><source>Cannot use the schema. %1</source>
@@ -3502,17 +3502,17 @@
   <message><source>Choose the subject %1.</source>
     <translation>请选择 Subject %1。</translation></message>
   <message><source>Deletes nothing, because the key %1 has no value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不会删除任何内容，因为键 %1 没有值。</translation></message>
   <message><source>Deletes nothing, because the key’s value is in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不会删除任何内容，因为该键的值在%1 中。</translation></message>
   <message><source>Deletes the key %1, if it has a value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除键 %1（如果它有值）。</translation></message>
   <message><source>Deletes the key %1: %2 in %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除键 %1：%3 中的 %2。</translation></message>
   <message><source>Deletes the key only if the topic is compacted, which Samsa cannot tell.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅当主题启用了压实才会删除该键，而 Samsa 无法判断是否已启用。</translation></message>
   <message><source>Deletes the key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除该键。</translation></message>
   <message><source>How a key decides. Without it, as the keys in the topic show.</source>
     <translation>键决定分区的方式。未指定时根据主题中现有的键推断。</translation></message>
   <message><source>How the value is written. Without it, with a schema if the topic has one, and else as text.</source>
@@ -3530,35 +3530,35 @@
   <message><source>Line %1 seems to begin JSON over several lines, but each line is sent as a message of its own.</source>
     <translation>第 %1 行似乎是多行 JSON 的开头，但每一行都会作为单独的消息发送。</translation></message>
   <message><source>Looking for the key…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在查找该键…</translation></message>
   <message><source>Messages may have arrived anyway.</source>
     <translation>消息仍有可能已送达。</translation></message>
   <message><source>No values</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有值</translation></message>
   <message><source>Not known yet</source>
     <translation>尚不清楚</translation></message>
   <message><source>One of the listed values</source>
     <translation>所列值之一</translation></message>
   <message><source>Partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1</translation></message>
   <message><source>Partitions %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1</translation></message>
   <message><source>Pass over this many messages of the seed or the input, to continue an earlier run.</source>
     <translation>跳过种子或输入中指定数量的消息，以继续之前的运行。</translation></message>
   <message><source>Samsa cannot make up a value that meets this rule. Write that field yourself.</source>
     <translation>Samsa 无法生成符合此规则的值。请自行填写该字段。</translation></message>
   <message><source>Samsa has not read all of the topic, so the key may have values in another partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 未读完整个主题，因此该键在其他分区中可能也有值。</translation></message>
   <message><source>Samsa hashes the key with %1, as you have chosen.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 按您的选择，用 %1 计算键的哈希。</translation></message>
   <message><source>Samsa hashes the key with %1, but this topic’s producers use %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 用 %1 计算键的哈希，但此主题的生产者使用 %2。</translation></message>
   <message><source>Samsa hashes the key with %1, like Java’s producer. It has seen too few keys to tell what this topic’s producers use.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 用 %1 计算键的哈希，与 Java 生产者相同。已见到的键太少，无法判断此主题的生产者使用哪一种。</translation></message>
   <message><source>Samsa hashes the key with %1, like this topic’s producers. It checked %2 of their keys.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 用 %1 计算键的哈希，与此主题的生产者相同。已核对其中 %2 个键。</translation></message>
   <message><source>Samsa hashes the key with %1. No known partitioner explains the %2 keys that it checked.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 用 %1 计算键的哈希。已核对的 %2 个键不符合任何已知的分区器。</translation></message>
   <message><source>Send %1</source>
     <translation>发送 %1</translation></message>
   <message><source>Send %1 to %2</source>
@@ -3592,7 +3592,7 @@
   <message><source>Sending to %1</source>
     <translation>正在发送到 %1</translation></message>
   <message><source>Sends a null value. Nothing is deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送 null 值，不会删除任何内容。</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>已发送一条消息到 %1</translation></message>
   <message><source>Sent to %1</source>
@@ -3622,19 +3622,19 @@
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
     <translation>键和值按原样发送。如需按 Schema 编码或生成测试数据，请使用 samsa send。如需逐行发送或发送文件，请使用 samsa produce 或 samsa import。</translation></message>
   <message><source>The key depends on the time of sending.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键取决于发送时间。</translation></message>
   <message><source>The key has been deleted. This message gives it a value again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该键已被删除。此消息会重新为它赋值。</translation></message>
   <message><source>The key has earlier values in %1. Consumers may read this message before them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该键在%1 中有旧值。消费者可能先读到此消息，再读到旧值。</translation></message>
   <message><source>The key has earlier values in %1. This message will not replace them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该键在%1 中有旧值。此消息不会取代这些旧值。</translation></message>
   <message><source>The key has no earlier values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该键没有旧值。</translation></message>
   <message><source>The key is taken from %1, but the value has no such field.</source>
     <translation>键取自 %1，但值中没有该字段。</translation></message>
   <message><source>The key keeps its value in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该键在%1 中的值仍会保留。</translation></message>
   <message><source>The key's value will be deleted from %1.</source>
     <translation>该键的值将从 %1 中删除。</translation></message>
   <message><source>The key, as text. Without one, the key is null.</source>
@@ -3644,11 +3644,11 @@
   <message><source>The keys of %1 have a schema, so its consumers may fail on plain text.</source>
     <translation>%1 的键有 Schema，因此其消费者遇到纯文本可能会失败。</translation></message>
   <message><source>The key’s %1 earlier values are there too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该键的 %1 个旧值也在那里。</translation></message>
   <message><source>The key’s current value is there too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该键的当前值也在那里。</translation></message>
   <message><source>The key’s earlier value is there too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该键的旧值也在那里。</translation></message>
   <message><source>The listed values in turn</source>
     <translation>依次取所列的值</translation></message>
   <message><source>The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
@@ -3660,13 +3660,13 @@
   <message><source>The output of samsa consume can differ from run to run. If it does no harm to send lines twice, as with tombstones, leave out --only-lines. Otherwise compare the input with the topic. Next time, save the input to a file first, or use 'samsa import -', which keeps a pipe's input.</source>
     <translation>samsa consume 每次运行的输出可能不同。如果重复发送各行没有影响（例如墓碑消息），请去掉 --only-lines；否则请将输入与主题进行比对。下次请先将输入保存到文件，或使用会保存管道输入的“samsa import -”。</translation></message>
   <message><source>The partition depends on the key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区取决于键。</translation></message>
   <message><source>The partition. Without it, the key decides.</source>
     <translation>分区。未指定时由键决定。</translation></message>
   <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
     <translation>占位符合计超过 100 MB。请减小占位符。</translation></message>
   <message><source>The producer chooses the partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>由生产者选择分区。</translation></message>
   <message><source>The rate cannot be negative.</source>
     <translation>速率不能为负。</translation></message>
   <message><source>The schema is not loaded yet.</source>
@@ -3676,7 +3676,7 @@
   <message><source>The text is empty, but it must be JSON.</source>
     <translation>文本为空，但必须是 JSON。</translation></message>
   <message><source>The topic has only one partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该主题只有一个分区。</translation></message>
   <message><source>The topic.</source>
     <translation>主题。</translation></message>
   <message><source>The topic. A template has its own.</source>
@@ -3696,9 +3696,9 @@
   <message><source>This is not valid base64.</source>
     <translation>这不是有效的 base64。</translation></message>
   <message><source>This is the first of %1 messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这是 %1 条消息中的第一条。</translation></message>
   <message><source>This partition is chosen, so Samsa does not hash the key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已指定此分区，因此 Samsa 不计算键的哈希。</translation></message>
   <message><source>This placeholder does not end with }}.</source>
     <translation>此占位符未以 }} 结尾。</translation></message>
   <message><source>To send two braces, write {{{{.</source>
@@ -3712,13 +3712,13 @@
   <message><source>When the message is sent</source>
     <translation>消息的发送时间</translation></message>
   <message><source>Where the key is stored</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键的存储位置</translation></message>
   <message><source>Where the schema's ID goes. Without it, as in the topic's newest messages.</source>
     <translation>Schema ID 的存放位置。未指定时与主题的最新消息一致。</translation></message>
   <message><source>With the field's decimal places</source>
     <translation>采用字段的小数位数</translation></message>
   <message><source>Without a key, the producer chooses the partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有键时，由生产者选择分区。</translation></message>
   <message><source>Write it like %1.</source>
     <translation>请写成 %1 的形式。</translation></message>
   <message><source>a command cannot take the key from an edited message; save a template and use samsa send --template</source>
@@ -3812,11 +3812,11 @@
   <message><source>partition</source>
     <translation>分区</translation></message>
   <message><source>partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1</translation></message>
   <message><source>partition %1, offset %2</source>
     <translation>分区 %1，偏移量 %2</translation></message>
   <message><source>partitions %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1</translation></message>
   <message><source>rate</source>
     <translation>速率</translation></message>
   <message><source>read the original message</source>
@@ -3876,7 +3876,7 @@
   <message><source>where the key is stored</source>
     <translation>键所在的分区</translation></message>
   <message><source>withheld</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不予显示</translation></message>
   <message><source>write each header as NAME=VALUE</source>
     <translation>请将每个消息头写成 NAME=VALUE</translation></message>
   <message><source>{{%1}} is not valid.</source>
@@ -5546,7 +5546,7 @@
   <message><source>partition %1 of %2 could not be read (%3)</source>
     <translation>无法读取 %2 的分区 %1（%3）</translation></message>
   <message><source>partition %1 of %2 could not be read from offset %3 onward (%4)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %2 的分区 %1 从偏移量 %3 起的内容（%4）</translation></message>
   <message><source>partition %1 of %2 could not be read from offset %3 to %4 (%5)</source>
     <translation>无法读取 %2 的分区 %1 中偏移量 %3 至 %4 的消息（%5）</translation></message>
   <message><source>the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow and may be billed)</source>
@@ -5559,7 +5559,7 @@
   <message><source>The message has no value.</source>
     <translation>该消息没有值。</translation></message>
   <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing here to send again. Send the original instead: %1, partition %2, offset %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>共享组未复制该消息（errors.deadletterqueue.copy.record.enable），因此这里没有可重新发送的内容。请改为发送原始消息：%1，分区 %2，偏移量 %3。</translation></message>
   <message><source>it has no leader</source>
     <translation>该分区没有 Leader</translation></message>
   <message><source>masked</source>
@@ -5704,7 +5704,7 @@
   <message><source>%1 has caught up after waves of about this size before.</source>
     <translation>%1 此前曾在类似规模的波峰之后追上。</translation></message>
   <message><source>%1 holds %2 of the lag. It reads %3, while producers write %4.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 占积压的 %2。其读取速率为 %3，而生产者的写入速率为 %4。</translation></message>
   <message><source>%1 is slower than the other members.</source>
     <translation>%1 比其他成员慢。</translation></message>
   <message><source>%1 may also be slower than the other members.</source>
@@ -5716,17 +5716,17 @@
   <message><source>%1 on %2</source><comment>a member and its host</comment>
     <translation>%2 上的 %1</translation></message>
   <message><source>%1 on %2 reads %3, while producers write %4 to its partitions.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 上的 %1 读取速率为 %3，而生产者向其分区写入的速率为 %4。</translation></message>
   <message><source>%1 reads %2, as fast as messages arrive. It may be at its limit, or delay messages on purpose.</source>
     <translation>%1 的读取速率为 %2，与消息到达的速率相同。它可能已达到极限，也可能在有意延迟处理消息。</translation></message>
   <message><source>%1 reads %2, while producers write %3. It kept up before, so this may be a passing wave.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的读取速率为 %2，而生产者的写入速率为 %3。此前一直跟得上，因此这可能只是暂时的波峰。</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1：%2</translation></message>
   <message><source>A consumer joins but makes no progress in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>有消费者加入，但在 %1 中毫无进展。</translation></message>
   <message><source>A consumer that crashes as soon as it joins would look the same.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消费者一加入就崩溃时，也会是这种表现。</translation></message>
   <message><source>A member joins about every %1, reads what is waiting, and leaves.</source>
     <translation>约每 %1 有一个成员加入，读完等待中的消息后离开。</translation></message>
   <message><source>A member may be stuck in %1.</source>
@@ -5750,11 +5750,11 @@
   <message><source>Add a third consumer.</source>
     <translation>请添加第三个消费者。</translation></message>
   <message><source>After %1, it is not yet clear whether the lag of %2 is growing or shrinking. That takes at least 30 s and three commits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已观察 %1，尚不清楚 %2 的积压是在增长还是减少。这至少需要 30 秒和三次提交。</translation></message>
   <message><source>All members are stuck in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有成员都卡在 %1 中。</translation></message>
   <message><source>An open transaction is blocking the group in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>一个未结束的事务在 %1 中阻塞了该组。</translation></message>
   <message><source>An open transaction would look the same, and this login cannot show one.</source>
     <translation>未结束的事务也会有同样的表现，而当前登录身份无法查看事务。</translation></message>
   <message><source>At %1, a consumer joined and left at once without committing. Samsa sees only some of these brief attempts.</source>
@@ -5766,31 +5766,31 @@
   <message numerus="yes"><source>At least %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>至少 %Ln 条消息在该组读取前已被删除。</numerusform></translation></message>
   <message><source>At the moment, messages arrive faster than the group reads them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>目前消息到达的速度快于该组的读取速度。</translation></message>
   <message><source>Broker %1 holds %2 of unread messages, and producers write %3 to it. The consumers commit too rarely for Samsa to measure their rate, which is typical of throttling.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 上有 %2 未读消息，生产者向其写入的速率为 %3。消费者提交过少，Samsa 无法测量其速率，这是限流的典型表现。</translation></message>
   <message><source>By default, Kafka then forgets the group's offsets.</source>
     <translation>默认情况下，Kafka 届时会清除该组的偏移量。</translation></message>
   <message><source>Check that member's host and log.</source>
     <translation>请检查该成员的主机和日志。</translation></message>
   <message><source>Check the brokers. The group resumes by itself once they are back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请检查 Broker。Broker 恢复后，该组会自行继续。</translation></message>
   <message><source>Check the consumer's log for work that takes longer than max.poll.interval.ms.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请查看消费者的日志，确认是否有耗时超过 max.poll.interval.ms 的处理。</translation></message>
   <message><source>Check the consumer's log to see why it exits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请查看消费者的日志，了解其退出原因。</translation></message>
   <message><source>Check the job's schedule and its log.</source>
     <translation>请检查该作业的调度计划和日志。</translation></message>
   <message><source>Check the member's log for the failure that makes it seek back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请查看该成员的日志，找出导致其回退偏移量的故障。</translation></message>
   <message><source>Check the member's log to see what it is waiting for.</source>
     <translation>请查看该成员的日志，了解它在等待什么。</translation></message>
   <message><source>Check the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请查看成员的日志，确认是否有崩溃，或耗时超过 max.poll.interval.ms 的处理。</translation></message>
   <message><source>Check the members' logs to see what they are waiting for.</source>
     <translation>请查看各成员的日志，了解它们在等待什么。</translation></message>
   <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are just leftovers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请检查成员订阅了什么。如果已不再需要该主题，这些偏移量只是遗留数据。</translation></message>
   <message><source>Check whether its process is running.</source>
     <translation>请检查其进程是否在运行。</translation></message>
   <message><source>Check which offset the consumers commit.</source>
@@ -5798,21 +5798,21 @@
   <message><source>Exactly one message stays uncommitted in %1.</source>
     <translation>%1 中始终恰好有一条消息未提交。</translation></message>
   <message><source>Find the keys that fill the partition, and spread them out. More members would not help, because only one can read a partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请找出挤满该分区的键，并将其打散。增加成员没有帮助，因为一个分区只能由一个成员读取。</translation></message>
   <message><source>Find the transaction's producer.</source>
     <translation>请找到该事务的生产者。</translation></message>
   <message><source>If it is meant to keep running, check its log to see why it exits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如果它本应持续运行，请查看其日志，了解退出原因。</translation></message>
   <message><source>If that does not change, Samsa can tell in about %1.</source>
     <translation>如果情况不变，Samsa 约 %1 后即可判断。</translation></message>
   <message><source>In %1, the committed offset is before the oldest remaining message.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在 %1 中，已提交的偏移量早于现存最早的消息。</translation></message>
   <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
     <translation><numerusform>在此期间有成员离开至少 %Ln 次，最近看到的是 %2 上的 %1，时间为 %3。</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
     <translation><numerusform>最近 %1 内，有 %Ln 个成员加入后不久就离开，约每 %2 一个：%3。</numerusform></translation></message>
   <message><source>In those partitions, producers write %1 and consumers read %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在这些分区中，生产者的写入速率为 %1，消费者的读取速率为 %2。</translation></message>
   <message><source>It applies only if the members log in as %1.</source>
     <translation>仅当成员以 %1 登录时，该配额才适用。</translation></message>
   <message><source>It begins at offset %1 of %2, and read_committed consumers cannot get past it.</source>
@@ -5828,7 +5828,7 @@
   <message><source>It has not answered for at least %1, so members can neither join nor commit.</source>
     <translation>它已至少 %1 没有响应，因此成员既无法加入，也无法提交。</translation></message>
   <message><source>It has not reached %1 yet, so Samsa cannot tell whether it will get stuck there.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它尚未读到 %1，因此 Samsa 无法判断它是否会卡在那里。</translation></message>
   <message><source>It has not seen the group yet.</source>
     <translation>Samsa 尚未观察到该组。</translation></message>
   <message><source>It holds %1 of the lag.</source>
@@ -5836,7 +5836,7 @@
   <message><source>It holds the position of a replay that is running or was interrupted.</source>
     <translation>它保存着一次正在运行或已中断的重放的位置。</translation></message>
   <message><source>It is not assigned to any member, but a consumer may be restarting, or may commit without joining.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它未分配给任何成员，但可能有消费者正在重启，或不加入组就直接提交。</translation></message>
   <message><source>It keeps up</source>
     <translation>跟得上</translation></message>
   <message><source>It usually pauses for about %1.</source>
@@ -5850,7 +5850,7 @@
   <message numerus="yes"><source>Its committed offset has gone back %Ln time(s), most recently by %1.</source>
     <translation><numerusform>其已提交的偏移量已回退 %Ln 次，最近一次回退了 %1。</numerusform></translation></message>
   <message><source>Its coordinator has no record of it, so it will never end by itself.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>协调器中没有该事务的记录，因此它永远不会自行结束。</translation></message>
   <message><source>Its member is %1 on %2.</source>
     <translation>负责的成员是 %2 上的 %1。</translation></message>
   <message><source>Its member is busy with a hot partition of another topic.</source>
@@ -5876,7 +5876,7 @@
   <message><source>Kafka then forgets the group's offsets.</source>
     <translation>Kafka 届时会清除该组的偏移量。</translation></message>
   <message><source>Keep watching to see whether it commits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请继续观察，看它是否提交。</translation></message>
   <message><source>Keep watching.</source>
     <translation>请继续观察。</translation></message>
   <message><source>Let its producer finish, or abort the transaction.</source>
@@ -5890,7 +5890,7 @@
   <message><source>Never</source>
     <translation>永不</translation></message>
   <message><source>No consumer is committing offsets for this group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有消费者为此组提交偏移量。</translation></message>
   <message><source>No consumer of this group is running.</source>
     <translation>此组没有正在运行的消费者。</translation></message>
   <message><source>No member reads %1.</source>
@@ -5924,7 +5924,7 @@
   <message><source>Run %1 consumers instead of %2.</source>
     <translation>请运行 %1 个消费者，而不是 %2 个。</translation></message>
   <message><source>Samsa cannot tell whether this group is keeping up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法判断此组是否跟得上。</translation></message>
   <message><source>Samsa could not check whether a quota throttles them.</source>
     <translation>Samsa 无法检查它们是否被配额限流。</translation></message>
   <message><source>Samsa has not yet seen how often this group commits.</source>
@@ -5938,19 +5938,19 @@
   <message numerus="yes"><source>Samsa saw %Ln message(s) expire before the group read them.</source>
     <translation><numerusform>Samsa 发现 %Ln 条消息在该组读取前已过期。</numerusform></translation></message>
   <message><source>Samsa sees progress only through commits. The consumers may have started at the end, or may store their offsets elsewhere.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 只能通过提交了解进度。消费者可能是从末尾开始读取的，也可能把偏移量保存在别处。</translation></message>
   <message><source>Since about %1, they have been writing %2, up from %3 in the previous %4.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>大约从 %1 起，写入速率升至 %2，而此前 %4 内为 %3。</translation></message>
   <message><source>Skip the message if the consumer's log names it.</source>
     <translation>如果消费者的日志提到了该消息，请将其跳过。</translation></message>
   <message><source>Some already have</source>
     <translation>部分已过期</translation></message>
   <message><source>Start its consumers, or check their logs if they should be running.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请启动其消费者；如果它们本应在运行，请查看其日志。</translation></message>
   <message><source>That delay does not grow. The consumers of a retry topic wait like this on purpose.</source>
     <translation>该延迟没有增长。重试主题的消费者会有意这样等待。</translation></message>
   <message><source>The cause is still unclear. Check the members' logs.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>原因尚不明确。请查看成员的日志。</translation></message>
   <message><source>The cluster does not list the group. Either it does not exist, or this login lacks the Describe permission on it.</source>
     <translation>集群未列出该组。可能是该组不存在，也可能是此登录身份没有该组的 Describe 权限。</translation></message>
   <message><source>The committed offset has not moved for %1, while the group kept rebalancing.</source>
@@ -5960,11 +5960,11 @@
   <message><source>The consumer may also be waiting for more messages before it commits.</source>
     <translation>消费者也可能在等待更多消息，然后才提交。</translation></message>
   <message><source>The consumer may be waiting for something else, such as a database, or may be blocked on a message.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消费者可能在等待数据库等外部资源，也可能被某条消息阻塞。</translation></message>
   <message><source>The consumers probably commit the offset of their last message instead of the next one, which is harmless. They may also be stuck on that message.</source>
     <translation>消费者提交的很可能是最后一条消息的偏移量，而不是下一条的，这并无害处。但它们也可能卡在了这条消息上。</translation></message>
   <message><source>The consumers read about %1 from broker %2, while producers write %3 to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消费者从 Broker %2 读取的速率约为 %1，而生产者向其写入的速率为 %3。</translation></message>
   <message><source>The group cannot read %1, because broker %2 is unavailable.</source>
     <translation>由于 Broker %2 不可用，该组无法读取 %1。</translation></message>
   <message><source>The group cannot read %1, because brokers %2 are unavailable.</source>
@@ -5980,7 +5980,7 @@
   <message><source>The group is catching up.</source>
     <translation>该组正在追赶。</translation></message>
   <message><source>The group is keeping up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组跟得上。</translation></message>
   <message><source>The group is not behind, but it has skipped messages.</source>
     <translation>该组没有落后，但跳过了一些消息。</translation></message>
   <message><source>The group is stuck in %1, and a member has left.</source>
@@ -5988,19 +5988,19 @@
   <message><source>The group is stuck in %1.</source>
     <translation>该组卡在 %1。</translation></message>
   <message><source>The group is stuck in a rebalance.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组卡在再均衡中。</translation></message>
   <message><source>The group keeps rebalancing.</source>
     <translation>该组在反复再均衡。</translation></message>
   <message><source>The group keeps rereading the same messages in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组在 %1 中反复读取相同的消息。</translation></message>
   <message><source>The group may also commit less often than every %1.</source>
     <translation>该组的提交间隔也可能超过 %1。</translation></message>
   <message><source>The group may be stuck in %1.</source>
     <translation>该组可能卡在 %1。</translation></message>
   <message><source>The group only appears to be behind, because it commits in large batches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组只是看起来落后，因为它攒够一大批才提交。</translation></message>
   <message><source>The group only appears to be behind, because it commits rarely.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组只是看起来落后，因为它很少提交。</translation></message>
   <message><source>The group reads %1, which was enough before.</source>
     <translation>该组的读取速率为 %1，之前是足够的。</translation></message>
   <message><source>The group reads %1, which would not have been enough before either.</source>
@@ -6024,17 +6024,17 @@
   <message><source>The group's next run is overdue.</source>
     <translation>该组的下一次运行已逾期。</translation></message>
   <message><source>The group's offsets were reset, so it is reading messages again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组的偏移量已被重置，因此正在重新读取消息。</translation></message>
   <message><source>The hot partition gets %1, and a typical one gets %2. Its member, %3, reads %4 in total.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>热点分区的写入速率为 %1，普通分区为 %2。负责它的成员 %3 总读取速率为 %4。</translation></message>
   <message><source>The lag comes in waves, and the group catches up between them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压呈波浪式出现，该组在两次波峰之间能够追上。</translation></message>
   <message><source>The lag is unknown because %1.</source>
     <translation>积压未知。原因：%1。</translation></message>
   <message><source>The lag may be higher because %1.</source>
     <translation>积压可能更高。原因：%1。</translation></message>
   <message><source>The lag of %1 is neither growing nor shrinking.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压为 %1，既未增长也未减少。</translation></message>
   <message><source>The lag of %1 is not known.</source>
     <translation>%1 的积压未知。</translation></message>
   <message><source>The last member has just left, and may be restarting.</source>
@@ -6044,15 +6044,15 @@
   <message><source>The last member that Samsa saw, %1 on %2, left before %3.</source>
     <translation>Samsa 看到的最后一个成员（%2 上的 %1）在 %3 之前已离开。</translation></message>
   <message><source>The leader has not responded for at least %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader 已至少 %1 没有响应。</translation></message>
   <message><source>The leaders have not responded for at least %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些 Leader 已至少 %1 没有响应。</translation></message>
   <message><source>The member has committed nothing for %1, but Kafka still counts it as alive.</source>
     <translation>该成员已有 %1 没有任何提交，但 Kafka 仍认为它存活。</translation></message>
   <message><source>The offset has not moved for %1, while the same member keeps up in other partitions.</source>
     <translation>偏移量已有 %1 未移动，而同一成员在其他分区中跟得上。</translation></message>
   <message><source>The offset has not moved for %1. The same member is still working through other partitions, which could explain it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量已有 %1 没有变化。同一成员仍在处理其他分区，这可能就是原因。</translation></message>
   <message><source>The oldest uncommitted message is at offset %1 of %2.</source>
     <translation>最早的未提交消息位于 %2 的偏移量 %1。</translation></message>
   <message><source>The other members commit regularly, but Samsa has not yet seen this one do so.</source>
@@ -6072,19 +6072,19 @@
   <message><source>They hold %1 of the lag.</source>
     <translation>这些成员占积压的 %1。</translation></message>
   <message><source>They used to read %1, so something has slowed them down.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此前的读取速率为 %1，可见有某种因素拖慢了它们。</translation></message>
   <message><source>This is not urgent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此事并不紧急。</translation></message>
   <message><source>Unread messages in %1 are past the retention limit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中的未读消息已超出保留限制。</translation></message>
   <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>最多有 %Ln 条消息在该组读取前已被删除。</numerusform></translation></message>
   <message><source>at least %1</source>
     <translation>至少 %1</translation></message>
   <message><source>at the current rates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按当前速率</translation></message>
   <message><source>at the earliest, in %1, at the current rates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按当前速率，最早发生在 %1</translation></message>
   <message><source>behind a hot partition</source>
     <translation>受热点分区拖累</translation></message>
   <message><source>cannot commit</source>
@@ -6128,7 +6128,7 @@
   <message><source>not known yet</source>
     <translation>尚不清楚</translation></message>
   <message><source>not urgent</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不紧急</translation></message>
   <message><source>nothing committed</source>
     <translation>无提交</translation></message>
   <message><source>one message left</source>
@@ -8327,11 +8327,11 @@
   <message><source>Select at least one column.</source>
     <translation>请至少选择一列。</translation></message>
   <message><source>The file holds one object for each message, with exact values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文件中每条消息对应一个对象，值保持精确。</translation></message>
   <message><source>The file holds the decoded columns. An apostrophe keeps formulas, long numbers and leading zeros as text.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文件包含解码后的各列。公式、长数字和带前导零的值会加上撇号，以保持为文本。</translation></message>
   <message><source>The file holds whole messages with all their fields, and Import can read it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文件包含完整的消息及其所有字段，可通过“导入”读取。</translation></message>
 </context>
 <context>
   <name>ExportTask</name>
@@ -8352,7 +8352,7 @@
   <message numerus="yes"><source>Saved %1 message(s) to %2</source>
     <translation><numerusform>已将 %1 条消息保存到 %2</numerusform></translation></message>
   <message><source>The export could not be recorded in History: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法将此次导出记入“历史”：%1</translation></message>
   <message numerus="yes"><source>Withheld the contents of %Ln message(s) that could not be masked</source>
     <translation><numerusform>已隐藏 %Ln 条无法脱敏的消息的内容</numerusform></translation></message>
 </context>
@@ -8938,15 +8938,15 @@
 <context>
   <name>GeneratorForm</name>
   <message><source>Key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键</translation></message>
   <message><source>No.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>序号</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值</translation></message>
   <message><source>any</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任意</translation></message>
   <message><source>where the key is</source>
     <translation>键所在的分区</translation></message>
 </context>
@@ -9069,19 +9069,19 @@
   <message><source>Hands the member's partitions to the others without waiting for its session to time out.</source>
     <translation>将该成员的分区交给其他成员，而不等待其会话超时。</translation></message>
   <message><source>If consumers join this group again, %1 decides where they start.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如果消费者再次加入此组，将由 %1 决定从何处开始读取。</translation></message>
   <message><source>If the consumer is still running, it joins again by itself.</source>
     <translation>如果消费者仍在运行，它会自行重新加入。</translation></message>
   <message><source>If the group does not exist, create it as a share group.</source>
     <translation>如果该组不存在，则将其创建为共享组。</translation></message>
   <message><source>Its committed offsets will be deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其已提交的偏移量将被删除。</translation></message>
   <message><source>Its consumers will start at these offsets.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其消费者将从这些偏移量开始读取。</translation></message>
   <message><source>Its members may pause while the group rebalances.</source>
     <translation>组再均衡期间，其成员可能会暂停。</translation></message>
   <message><source>Its start offsets, acknowledgements and delivery counts will be deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其起始偏移量、确认记录和投递次数将被删除。</translation></message>
   <message><source>Kafka cannot remove members of a %1 group; stop the client instead</source>
     <translation>Kafka 无法移除 %1 组的成员；请改为停止客户端</translation></message>
   <message><source>Kafka records a delivery only when it ends. The login needs Read on __share_group_state.</source>
@@ -9105,7 +9105,7 @@
   <message numerus="yes"><source>No change for %n partition(s).</source>
     <translation><numerusform>%n 个分区没有变化。</numerusform></translation></message>
   <message><source>No groups were found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到组。</translation></message>
   <message><source>No message is waiting to be delivered again.</source>
     <translation>没有等待再次投递的消息。</translation></message>
   <message><source>Offsets</source>
@@ -9153,7 +9153,7 @@
   <message><source>Skip all unread messages.</source>
     <translation>跳过所有未读消息。</translation></message>
   <message><source>Some of the group's offsets may be hidden from this login.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份可能看不到该组的部分偏移量。</translation></message>
   <message><source>State</source>
     <translation>状态</translation></message>
   <message><source>Status</source>
@@ -9173,9 +9173,9 @@
   <message><source>The group %1 will be created.</source>
     <translation>将创建组 %1。</translation></message>
   <message><source>The group %1 will be deleted, along with its offsets in every topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将删除组 %1 及其在所有主题中的偏移量。</translation></message>
   <message><source>The group does not exist yet, and will be created.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组尚不存在，将会创建。</translation></message>
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
     <translation>该组会忘记其投递次数，以及之后哪些消息已被确认。</translation></message>
   <message><source>The group gets no offset in %1, so auto.offset.reset decides where consumers start there.</source>
@@ -9197,7 +9197,7 @@
   <message><source>The group seems to be recovering.</source>
     <translation>该组似乎正在恢复。</translation></message>
   <message><source>The group starts at the current end of this topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组从此主题当前的末尾开始读取。</translation></message>
   <message><source>The group.</source>
     <translation>组。</translation></message>
   <message><source>The group. If it does not exist, it is created with offsets in the topics that you name.</source>
@@ -9221,17 +9221,17 @@
   <message><source>The share group.</source>
     <translation>共享组。</translation></message>
   <message><source>These offsets are out of range, so the nearest valid ones are used: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>以下偏移量超出范围，因此改用最接近的有效值：%1。</translation></message>
   <message><source>These offsets could not be read, so undo cannot restore them: %1.</source>
     <translation>无法读取这些偏移量，因此撤销无法恢复它们：%1。</translation></message>
   <message><source>These offsets no longer exist, so auto.offset.reset decides where consumers start: %1.</source>
     <translation>这些偏移量已不存在，因此由 auto.offset.reset 决定消费者从何处开始：%1。</translation></message>
   <message><source>These partitions have no committed offset to shift, and stay unchanged: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>以下分区没有可移动的已提交偏移量，将保持不变：%1。</translation></message>
   <message><source>This login sees all of the group's offsets.</source>
     <translation>此登录身份可以看到该组的所有偏移量。</translation></message>
   <message><source>To find out whether the lag is growing or a consumer is stalled, run `samsa group diagnose`.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如需了解积压是否在增长、消费者是否停滞，请运行 `samsa group diagnose`。</translation></message>
   <message><source>To undo it, delete the group.</source>
     <translation>如需撤销，请删除该组。</translation></message>
   <message><source>Topics</source>
@@ -9371,7 +9371,7 @@
   <message><source>there is no such group</source>
     <translation>该组不存在</translation></message>
   <message><source>there is no such group, or it has no offsets that this login is allowed to see</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组不存在，或没有此登录身份有权查看的偏移量</translation></message>
   <message><source>there is no such group; choose a topic to create the group with offsets for that topic</source>
     <translation>该组不存在；请选择一个主题，以创建带有该主题偏移量的组</translation></message>
   <message><source>there is no topic %1</source>
@@ -9400,7 +9400,7 @@
   <message><source>this cluster does not report a KRaft quorum</source>
     <translation>此集群未报告 KRaft 仲裁</translation></message>
   <message><source>this login is not allowed to describe the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份无权查看集群信息</translation></message>
 </context>
 <context>
   <name>Help</name>
@@ -9605,7 +9605,7 @@
   <message><source>the connection names no ksqlDB server. Add ksql.url to its settings</source>
     <translation>该连接未指定 ksqlDB 服务器。请在其配置中添加 ksql.url</translation></message>
   <message><source>the login is not allowed to do this</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该登录身份无权执行此操作</translation></message>
   <message><source>the quote %1 is not closed</source>
     <translation>引号 %1 未闭合</translation></message>
   <message><source>the response is not that of a ksqlDB server</source>
@@ -9807,7 +9807,7 @@
   <message><source>The connection reaches brokers and services through port-forwards of your kubectl. The CA and the user's login are copied from the cluster.</source>
     <translation>该连接通过您的 kubectl 的端口转发访问 Broker 和服务。CA 和用户的登录身份从集群中复制。</translation></message>
   <message><source>The list is partial: your role is not allowed to list all namespaces, so only these were searched: %1. Name another namespace to search it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列表不完整：您的角色无权列出所有命名空间，因此只搜索了：%1。如需搜索其他命名空间，请指定其名称。</translation></message>
   <message><source>The listener %1 has no address yet. Wait until the cluster is ready, or choose an internal listener.</source>
     <translation>监听器 %1 还没有地址。请等待集群就绪，或选择内部监听器。</translation></message>
   <message><source>The listener %1 needs a login (%2). Add one to the connection.</source>
@@ -9878,9 +9878,9 @@
   <message><source>%1, taken %2</source>
     <translation>%1，创建于 %2</translation></message>
   <message numerus="yes"><source>%Ln partition(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个分区</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) of %1</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 的 %Ln 个分区</numerusform></translation></message>
   <message><source>'%1' is not a whole number</source>
     <translation>“%1”不是整数</translation></message>
   <message><source>--limit was reached</source>
@@ -9890,9 +9890,9 @@
   <message><source>A deleted snapshot cannot be restored.</source>
     <translation>已删除的快照无法恢复。</translation></message>
   <message><source>A password of user %1 was removed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除了用户 %1 的一个密码</translation></message>
   <message><source>A password was set for user %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>为用户 %1 设置了密码</translation></message>
   <message><source>A topic whose cleanup.policy has compact.</source>
     <translation>cleanup.policy 包含 compact 的主题。</translation></message>
   <message><source>Add fault</source>
@@ -9914,11 +9914,11 @@
   <message><source>All faults will end.</source>
     <translation>所有故障都将结束。</translation></message>
   <message><source>An ACL was added: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加了 ACL：%1</translation></message>
   <message><source>An ACL was deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除了一条 ACL</translation></message>
   <message><source>An ACL was deleted: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除了 ACL：%1</translation></message>
   <message><source>At most this many.</source>
     <translation>最多显示的数量。</translation></message>
   <message><source>Batches</source>
@@ -9926,25 +9926,25 @@
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1 became the leader of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 成为 %2 的 Leader</translation></message>
   <message><source>Broker %1 began a controlled shutdown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 开始受控关闭</translation></message>
   <message><source>Broker %1 joined the in-sync replicas of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 加入了 %2 的 ISR</translation></message>
   <message><source>Broker %1 left the in-sync replicas of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 退出了 %2 的 ISR</translation></message>
   <message><source>Broker %1 registered with the controller</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 已向控制器注册</translation></message>
   <message><source>Broker %1 reserved a block of producer IDs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 预留了一段生产者 ID</translation></message>
   <message><source>Broker %1 was removed from the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 已从集群中移除</translation></message>
   <message><source>Broker %1 was taken out of service (fenced)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 已停止服务（已隔离）</translation></message>
   <message><source>Broker %1 went into service (unfenced)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 已投入服务（解除隔离）</translation></message>
   <message><source>Brokers fenced</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 隔离</translation></message>
   <message><source>Capture keys, values and headers too.</source>
     <translation>同时捕获键、值和消息头。</translation></message>
   <message><source>Capture the requests of a local cluster's clients</source>
@@ -9976,7 +9976,7 @@
   <message><source>Connections</source>
     <translation>连接</translation></message>
   <message><source>Controller elections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>控制器选举</translation></message>
   <message><source>Data aged by</source>
     <translation>数据已老化</translation></message>
   <message><source>Delete a snapshot</source>
@@ -10064,9 +10064,9 @@
   <message><source>Latency</source>
     <translation>延迟</translation></message>
   <message><source>Latest: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最新：%1</translation></message>
   <message><source>Leader changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader 变更</translation></message>
   <message><source>Leader epoch</source>
     <translation>Leader 纪元</translation></message>
   <message><source>Level</source>
@@ -10100,7 +10100,7 @@
   <message><source>No client is connected.</source>
     <translation>没有已连接的客户端。</translation></message>
   <message><source>No leader was left for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 已没有 Leader</translation></message>
   <message><source>No request was captured.</source>
     <translation>未捕获到请求。</translation></message>
   <message><source>None was captured.</source>
@@ -10184,7 +10184,7 @@
   <message><source>Snapshots</source>
     <translation>快照</translation></message>
   <message><source>Some records are no longer in the log, so the counts may be too low.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分记录已不在日志中，因此计数可能偏低。</translation></message>
   <message><source>Start a new cluster from a snapshot</source>
     <translation>从快照启动新集群</translation></message>
   <message><source>Started chaos</source>
@@ -10246,27 +10246,27 @@
   <message><source>The cluster will treat its data as %1 older.</source>
     <translation>集群将视其数据已老化 %1。</translation></message>
   <message><source>The controller added %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>控制器添加了 %1</translation></message>
   <message><source>The controller records each change of brokers, topics and settings here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>控制器在这里记录 Broker、主题和配置的每次变更。</translation></message>
   <message><source>The controller updated %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>控制器更新了 %1</translation></message>
   <message numerus="yes"><source>The controller wrote %Ln no-op record(s), which change nothing</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>控制器写入了 %Ln 条空操作记录，不产生任何变更</numerusform></translation></message>
   <message><source>The fault, as 'samsa cluster faults' lists it.</source>
     <translation>故障，与“samsa cluster faults”列出的一致。</translation></message>
   <message><source>The feature %1 was set to level %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>特性 %1 的级别已设为 %2</translation></message>
   <message><source>The first offset to show.</source>
     <translation>要显示的第一个偏移量。</translation></message>
   <message><source>The fork gets ports of its own, and runs until it is stopped.</source>
     <translation>分叉会获得自己的端口，并一直运行到被停止。</translation></message>
   <message><source>The in-sync replicas of %2 changed to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 的 ISR 变为 %1</translation></message>
   <message><source>The list starts at offset %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>列表从偏移量 %1 开始。</translation></message>
   <message><source>The metadata log is empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>元数据日志为空</translation></message>
   <message><source>The name of the new cluster.</source>
     <translation>新集群的名称。</translation></message>
   <message><source>The new cluster %1 will start from the snapshot %2.</source>
@@ -10274,15 +10274,15 @@
   <message><source>The partition.</source>
     <translation>分区。</translation></message>
   <message><source>The quorum elected a controller</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仲裁选出了控制器</translation></message>
   <message><source>The quota %1 of %2 was removed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除了 %2 的配额 %1</translation></message>
   <message><source>The quota %1 of %2 was set to %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 的配额 %1 已设为 %3</translation></message>
   <message><source>The registration of broker %1 changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 的注册信息已更改</translation></message>
   <message><source>The replicas of %2 were assigned to brokers %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 的副本已分配给 Broker %1</translation></message>
   <message><source>The running script stops.</source>
     <translation>正在运行的脚本将停止。</translation></message>
   <message><source>The same seed gives the same schedule.</source>
@@ -10292,13 +10292,13 @@
   <message><source>The segments have no batches.</source>
     <translation>这些日志段中没有批次。</translation></message>
   <message><source>The setting %1 changed for all brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有 Broker 的配置 %1 已更改</translation></message>
   <message><source>The setting %1 of broker %2 changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %2 的配置 %1 已更改</translation></message>
   <message><source>The setting %1 of group %2 changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组 %2 的配置 %1 已更改</translation></message>
   <message><source>The setting %1 of topic %2 changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %2 的配置 %1 已更改</translation></message>
   <message><source>The snapshot %1 will be permanently deleted.</source>
     <translation>快照 %1 将被永久删除。</translation></message>
   <message><source>The snapshot's name.</source>
@@ -10328,11 +10328,11 @@
   <message><source>Took the snapshot %1</source>
     <translation>已创建快照 %1</translation></message>
   <message><source>Topic %1 was created</source>
-    <translation type="unfinished"></translation></message>
+    <translation>创建了主题 %1</translation></message>
   <message numerus="yes"><source>Topic %1 was created with %Ln partition(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>创建了主题 %1，含 %Ln 个分区</numerusform></translation></message>
   <message><source>Topic %1 was deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除了主题 %1</translation></message>
   <message><source>Transactional</source>
     <translation>事务性</translation></message>
   <message><source>Type</source>
@@ -10462,9 +10462,9 @@
   <message><source>the committed offset of %1 could not be read</source>
     <translation>无法读取 %1 的已提交偏移量</translation></message>
   <message><source>the committed offset of %1 is past the end of the partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的已提交偏移量超出了分区末尾</translation></message>
   <message><source>the coordinator of some groups is unavailable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分组的协调器不可用</translation></message>
   <message><source>the group has no committed offset in %1, so its lag is counted from the first message</source>
     <translation>该组在 %1 中没有已提交的偏移量，因此积压从第一条消息算起</translation></message>
   <message><source>the group has no committed offset in %1, which it may also read</source>
@@ -10488,11 +10488,11 @@
   <message><source>the topic %1 is not visible to this login, or does not exist</source>
     <translation>主题 %1 对此登录身份不可见，或不存在</translation></message>
   <message><source>this login is no longer allowed to see the group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份已无权查看该组</translation></message>
   <message><source>this login is not allowed to read %1, so its offsets are counted instead of its messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份无权读取 %1，因此统计的是偏移量而不是消息数</translation></message>
   <message><source>this login is not allowed to see everything that the group reads</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份无权查看该组读取的全部内容</translation></message>
 </context>
 <context>
   <name>LagEvidence</name>
@@ -10518,15 +10518,15 @@
 <context>
   <name>LastSentCard</name>
   <message><source>%1 messages: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 条消息：%2</translation></message>
   <message><source>Failed after %1 of %2: %3</source>
     <translation>发送 %1 条（共 %2 条）后失败：%3</translation></message>
   <message><source>Stopped after %1 of %2</source>
     <translation>发送 %1 条（共 %2 条）后停止</translation></message>
   <message><source>tombstone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>墓碑消息</translation></message>
   <message><source>too large to keep</source>
-    <translation type="unfinished"></translation></message>
+    <translation>过大，未保存</translation></message>
 </context>
 <context>
   <name>LocalCluster</name>
@@ -10703,7 +10703,7 @@
   <message><source>%1 cannot go to broker %2, which is down or does not exist</source>
     <translation>%1 无法迁到 Broker %2，它已宕机或不存在</translation></message>
   <message><source>%1 free on broker %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %2 剩余 %1</translation></message>
   <message><source>%1 has no leader to copy from; start one of its brokers first</source>
     <translation>%1 没有可供复制的 Leader；请先启动它的一个 Broker</translation></message>
   <message><source>%1 has only %2 free.</source>
@@ -10733,9 +10733,9 @@
   <message><source>%1 to %2</source>
     <translation>%1 至 %2</translation></message>
   <message><source>%1 to %2 leaders per broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个 Broker %1 至 %2 个 Leader</translation></message>
   <message><source>%1 to %2 per broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个 Broker %1 至 %2</translation></message>
   <message><source>%1 will span fewer racks.</source>
     <translation>%1 跨越的机架将减少。</translation></message>
   <message><source>%1, from offset %2</source>
@@ -10745,7 +10745,7 @@
   <message><source>%1; overrides %2 for %3</source>
     <translation>%1；覆盖了 %3 的 %2</translation></message>
   <message><source>%1; some disks are unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1；部分磁盘情况未知</translation></message>
   <message><source>%1; use a login that may describe all topics, or name the topics to move</source>
     <translation>%1；请使用对所有主题都有 Describe 权限的登录身份，或指定要迁移的主题</translation></message>
   <message numerus="yes"><source>%Ln move(s) not started</source>
@@ -10755,19 +10755,19 @@
   <message numerus="yes"><source>%Ln replica(s)</source>
     <translation><numerusform>%Ln 个副本</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s) are out of sync.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个副本未同步。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s) will move to another log directory of broker %1.</source>
     <translation><numerusform>%Ln 个副本将迁移到 Broker %1 的另一个日志目录。</numerusform></translation></message>
   <message numerus="yes"><source>%n broker(s) answer, but the controller does not</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个 Broker 有响应，但控制器没有响应</numerusform></translation></message>
   <message numerus="yes"><source>%n broker(s) could not be read</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个 Broker 无法读取</numerusform></translation></message>
   <message numerus="yes"><source>%n log directory(s) are offline.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n 个日志目录离线。</numerusform></translation></message>
   <message numerus="yes"><source>%n new leader(s)</source>
     <translation><numerusform>%n 个新 Leader</numerusform></translation></message>
   <message numerus="yes"><source>%n of %1 brokers are up</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 个 Broker 中有 %n 个在线</numerusform></translation></message>
   <message numerus="yes"><source>%n quota(s) will change.</source>
     <translation><numerusform>将更改 %n 项配额。</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s)</source>
@@ -10807,7 +10807,7 @@
   <message><source>Age</source>
     <translation>时长</translation></message>
   <message><source>All %1 brokers are up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个 Broker 全部在线</translation></message>
   <message><source>Also list the producers that the partitions remember.</source>
     <translation>同时列出分区记住的生产者。</translation></message>
   <message><source>Also list the replicas in each directory, largest first.</source>
@@ -10821,7 +10821,7 @@
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>Broker %1 already has a lower throttle of %2.</source>
     <translation>Broker %1 已有更低的限流 %2。</translation></message>
   <message><source>Broker %1 already has a throttle and does not reveal its rate.</source>
@@ -10835,7 +10835,7 @@
   <message><source>Broker %1 is down.</source>
     <translation>Broker %1 已宕机。</translation></message>
   <message><source>Broker %1 is not responding.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 没有响应。</translation></message>
   <message><source>Broker %1 needs %2 but has only %3 free.</source>
     <translation>Broker %1 需要 %2，但只有 %3 可用。</translation></message>
   <message><source>Brokers</source>
@@ -10843,11 +10843,11 @@
   <message><source>Brokers %1 are down.</source>
     <translation>Broker %1 已宕机。</translation></message>
   <message><source>Brokers %1 are not responding.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 没有响应。</translation></message>
   <message><source>Brokers down</source>
     <translation>宕机的 Broker</translation></message>
   <message><source>Brokers known to be up: %1 of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已知在线的 Broker：%1 个，共 %2 个</translation></message>
   <message><source>Brokers slow these clients down when they exceed a limit.</source>
     <translation>这些客户端超出限额时，Broker 会对其限流。</translation></message>
   <message><source>Brokers that are down keep their throttle until it is removed again.</source>
@@ -10885,7 +10885,7 @@
   <message><source>Check the cluster's health</source>
     <translation>检查集群的健康状况</translation></message>
   <message><source>Checks that every broker answers and serves its groups and transactions, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login is not allowed to see every topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>检查每个 Broker 是否有响应并为其组和事务提供服务、仲裁是否有 Leader，以及所有副本是否已同步。如果无法查明（例如登录身份无权查看所有主题），检查同样不通过。</translation></message>
   <message><source>Choose the brokers of partitions</source>
     <translation>为分区选择 Broker</translation></message>
   <message><source>Cluster</source>
@@ -10895,7 +10895,7 @@
   <message><source>Consumers with read_committed never get its messages, and can read what follows them.</source>
     <translation>使用 read_committed 的消费者永远不会收到其消息，并可以读取其后的消息。</translation></message>
   <message><source>Controller</source>
-    <translation type="unfinished"></translation></message>
+    <translation>控制器</translation></message>
   <message><source>Controllers</source>
     <translation>控制器</translation></message>
   <message><source>Copied</source>
@@ -10941,7 +10941,7 @@
   <message><source>Epoch</source>
     <translation>纪元</translation></message>
   <message><source>Even</source>
-    <translation type="unfinished"></translation></message>
+    <translation>均衡</translation></message>
   <message><source>Every throttle on replication will be removed.</source>
     <translation>将移除所有复制限流。</translation></message>
   <message><source>Feature</source>
@@ -10961,7 +10961,7 @@
   <message><source>From the progress of the last minute, or else from the throttle</source>
     <translation>根据最近一分钟的进度估算，否则根据限流估算</translation></message>
   <message><source>Fullest disk</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最满的磁盘</translation></message>
   <message><source>Give a broker its share of the replicas</source>
     <translation>为 Broker 分配其应承担的副本</translation></message>
   <message><source>Give either a name after --%1, or --default-%1.</source>
@@ -10999,7 +10999,7 @@
   <message><source>Kafka keeps a throttle after the moves end. Samsa's window removes Samsa's own; a script runs "samsa partition moves --wait" and then this command with --remove.</source>
     <translation>迁移结束后 Kafka 仍会保留限流。Samsa 的窗口会移除 Samsa 自己的限流；脚本则应运行“samsa partition moves --wait”，再带 --remove 运行此命令。</translation></message>
   <message><source>Kafka leaves out the transactional IDs that the login is not allowed to describe.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 不会列出该登录身份无权查看的事务 ID。</translation></message>
   <message><source>Lag</source>
     <translation>积压</translation></message>
   <message><source>Last fetch</source>
@@ -11033,7 +11033,7 @@
   <message><source>Listeners</source>
     <translation>监听器</translation></message>
   <message><source>Load</source>
-    <translation type="unfinished"></translation></message>
+    <translation>负载</translation></message>
   <message><source>Log directories</source>
     <translation>日志目录</translation></message>
   <message><source>Make sure this login may describe all transactional IDs. Otherwise a live transaction can look like a hanging one.</source>
@@ -11097,17 +11097,17 @@
   <message><source>No quotas are set.</source>
     <translation>未设置配额。</translation></message>
   <message><source>No replica is out of sync.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有未同步的副本。</translation></message>
   <message><source>Nobody else changes the throttles of these brokers.</source>
     <translation>没有其他人更改这些 Broker 的限流。</translation></message>
   <message><source>Node</source>
     <translation>节点</translation></message>
   <message><source>Node %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>节点 %1</translation></message>
   <message><source>None</source><comment>no controller</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>无</translation></message>
   <message><source>None</source><comment>no settings differ</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>无</translation></message>
   <message><source>None was found, but the list may be incomplete.</source>
     <translation>未找到，但列表可能不完整。</translation></message>
   <message><source>Note</source>
@@ -11123,7 +11123,7 @@
   <message><source>Only partitions whose first replica could lead but does not.</source>
     <translation>仅限第一个副本可以担任却未担任 Leader 的分区。</translation></message>
   <message><source>Only partitions whose leader is missing or not responding.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仅限没有 Leader 或 Leader 没有响应的分区。</translation></message>
   <message><source>Only partitions with a replica on this broker.</source>
     <translation>仅限在此 Broker 上有副本的分区。</translation></message>
   <message><source>Only partitions with a replica that is out of sync.</source>
@@ -11237,7 +11237,7 @@
   <message><source>Setting</source>
     <translation>配置</translation></message>
   <message><source>Settings that differ</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不一致的配置</translation></message>
   <message><source>Show one broker and its log directories</source>
     <translation>显示一个 Broker 及其日志目录</translation></message>
   <message><source>Show the controller quorum</source>
@@ -11251,7 +11251,7 @@
   <message><source>Size</source>
     <translation>大小</translation></message>
   <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would lose a rack, or are not allowed to move.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分 Broker 与平均值的偏差仍超过 %1 %。其余副本或是太大，或是迁移后会少一个机架，或是不允许迁移。</translation></message>
   <message><source>Some sizes are not known, so the duration and the disk space needed cannot be estimated.</source>
     <translation>部分大小未知，因此无法估算所需的时间和磁盘空间。</translation></message>
   <message numerus="yes"><source>Started %Ln move(s)</source>
@@ -11273,7 +11273,7 @@
   <message><source>The Kafka release that matches the newest metadata.version the broker supports</source>
     <translation>与该 Broker 支持的最新 metadata.version 对应的 Kafka 版本</translation></message>
   <message><source>The broker is up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 在线</translation></message>
   <message><source>The broker registers again when it is started.</source>
     <translation>该 Broker 启动时会重新注册。</translation></message>
   <message><source>The broker that holds the replicas.</source>
@@ -11293,7 +11293,7 @@
   <message><source>The client's user. The default is ANONYMOUS.</source>
     <translation>客户端的用户。默认为 ANONYMOUS。</translation></message>
   <message><source>The cluster lists no brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群未列出任何 Broker</translation></message>
   <message><source>The cluster will forget broker %1.</source>
     <translation>集群将注销 Broker %1。</translation></message>
   <message><source>The counts of leaders and replicas may be too low because %1.</source>
@@ -11343,13 +11343,13 @@
   <message numerus="yes"><source>The replicas of %Ln partition(s) will move.</source>
     <translation><numerusform>将迁移 %Ln 个分区的副本。</numerusform></translation></message>
   <message><source>The replicas that this login can see are in sync.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份能看到的副本均已同步。</translation></message>
   <message><source>The state of broker %1 is unknown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 的状态未知。</translation></message>
   <message><source>The state of brokers %1 is unknown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 的状态未知。</translation></message>
   <message><source>The state of the brokers is unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker 状态未知</translation></message>
   <message><source>The throttle does not limit copies between the directories of one broker.</source>
     <translation>限流不限制同一 Broker 的目录之间的复制。</translation></message>
   <message><source>The throttle that Samsa set will be removed.</source>
@@ -11419,9 +11419,9 @@
   <message><source>Undo starts the moves again.</source>
     <translation>撤销会重新开始迁移。</translation></message>
   <message><source>Uneven</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不均衡</translation></message>
   <message><source>Unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知</translation></message>
   <message><source>Unregister %1</source>
     <translation>注销 %1</translation></message>
   <message><source>Unregister broker</source>
@@ -11449,7 +11449,7 @@
   <message><source>With several filters, it lists the partitions that match any of them.</source>
     <translation>有多个筛选条件时，列出符合其中任一条件的分区。</translation></message>
   <message><source>Without a controller, no leader can be elected and no topic can change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有控制器，就无法选举 Leader，也无法更改主题。</translation></message>
   <message><source>Without a throttle, copying may slow down producers and consumers.</source>
     <translation>不限流时，复制可能会拖慢生产者和消费者。</translation></message>
   <message><source>You can also remove it yourself (samsa partition throttle --remove).</source>
@@ -11509,7 +11509,7 @@
   <message><source>broker %1 is up but has fallen behind</source>
     <translation>Broker %1 在线但已落后</translation></message>
   <message><source>by leaders and by size</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按 Leader 数和数据量</translation></message>
   <message><source>can be upgraded</source>
     <translation>可升级</translation></message>
   <message><source>client</source>
@@ -11531,7 +11531,7 @@
   <message><source>each %1</source>
     <translation>每个%1</translation></message>
   <message><source>empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>空</translation></message>
   <message><source>entry %1</source>
     <translation>条目 %1</translation></message>
   <message><source>every other broker that is up already has a replica of some of its partitions; add a broker, or lower their replication factor first</source>
@@ -11549,7 +11549,7 @@
   <message><source>healthy</source>
     <translation>健康</translation></message>
   <message numerus="yes"><source>in a quorum of %n voter(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>仲裁共有 %n 个投票者</numerusform></translation></message>
   <message><source>in sync</source>
     <translation>已同步</translation></message>
   <message><source>it already has these limits</source>
@@ -11581,7 +11581,7 @@
   <message><source>leader</source>
     <translation>Leader</translation></message>
   <message><source>leaders are even, but sizes are missing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader 分布均衡，但缺少数据量信息</translation></message>
   <message><source>line %1 is not valid JSON (%2)</source>
     <translation>第 %1 行不是有效的 JSON（%2）</translation></message>
   <message><source>list partitions</source>
@@ -11599,9 +11599,9 @@
   <message><source>moving to %1</source>
     <translation>正在迁移到 %1</translation></message>
   <message><source>no broker reports its disks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有 Broker 报告磁盘信息</translation></message>
   <message><source>no controller answers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有控制器响应</translation></message>
   <message><source>no leader</source>
     <translation>无 Leader</translation></message>
   <message><source>no offline partition has a replica on a broker that is up</source>
@@ -11635,13 +11635,13 @@
   <message><source>not known: the login needs Describe on the cluster</source>
     <translation>未知：登录身份需要集群的 Describe 权限</translation></message>
   <message><source>not reported</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未报告</translation></message>
   <message><source>not reported to this login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未向此登录身份报告</translation></message>
   <message><source>not responding</source>
     <translation>无响应</translation></message>
   <message><source>not set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未设置</translation></message>
   <message><source>not visible</source>
     <translation>不可见</translation></message>
   <message><source>observer</source>
@@ -11653,7 +11653,7 @@
   <message><source>open from offset %1</source>
     <translation>自偏移量 %1 起未结束</translation></message>
   <message><source>partitions on the only broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>个分区，都在唯一的 Broker 上</translation></message>
   <message><source>possibly hanging</source>
     <translation>可能悬挂</translation></message>
   <message><source>producer %1</source>
@@ -11663,7 +11663,7 @@
   <message><source>read the throttle of broker %1</source>
     <translation>读取 Broker %1 的限流</translation></message>
   <message><source>secrets are not compared</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不比较机密</translation></message>
   <message><source>set for %1</source>
     <translation>为 %1 设置</translation></message>
   <message><source>some moves have not started</source>
@@ -11671,11 +11671,11 @@
   <message><source>some replicas may be hidden because %1</source>
     <translation>部分副本可能被隐藏，原因：%1</translation></message>
   <message><source>some topics may be hidden from this login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份可能看不到某些主题</translation></message>
   <message><source>somebody else changed the throttle of broker %1</source>
     <translation>其他人更改了 Broker %1 的限流</translation></message>
   <message><source>such as %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>例如 %1</translation></message>
   <message><source>the broker is down or does not exist</source>
     <translation>该 Broker 已宕机或不存在</translation></message>
   <message><source>the brokers hold %1, and no replica that may move would even that out</source>
@@ -11691,19 +11691,19 @@
   <message numerus="yes"><source>the log directories hold %Ln replica(s) of topics that this login cannot see</source>
     <translation><numerusform>日志目录中有 %Ln 个副本属于此登录身份看不到的主题</numerusform></translation></message>
   <message><source>the metadata is out of date</source>
-    <translation type="unfinished"></translation></message>
+    <translation>元数据已过时</translation></message>
   <message><source>the moves have already finished, or never started</source>
     <translation>迁移已经完成，或从未开始</translation></message>
   <message><source>the partition is listed twice</source>
     <translation>该分区被列出了两次</translation></message>
   <message><source>the quorum is lost</source>
-    <translation type="unfinished"></translation></message>
+    <translation>仲裁已失效</translation></message>
   <message><source>the replicas are already there</source>
     <translation>副本已在该位置</translation></message>
   <message><source>the replication factor must be between 1 and %1, the number of brokers that are up</source>
     <translation>副本因子必须介于 1 和 %1（在线 Broker 的数量）之间</translation></message>
   <message><source>the settings could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取配置</translation></message>
   <message><source>the stored goal is unknown</source>
     <translation>存储的目标未知</translation></message>
   <message><source>there are several; choose one (--start-offset)</source>
@@ -11721,9 +11721,9 @@
   <message><source>this cluster does not accept a throttle (%1)</source>
     <translation>此集群不接受限流（%1）</translation></message>
   <message><source>this login is not allowed to read the brokers' settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份无权读取 Broker 的配置</translation></message>
   <message><source>this login may not see all topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份可能看不到全部主题</translation></message>
   <message><source>throttle</source>
     <translation>限流</translation></message>
   <message><source>throttle of broker %1</source>
@@ -11819,23 +11819,23 @@
 <context>
   <name>Manual</name>
   <message><source>The manual was not installed with the programs in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>手册未随 %1 中的程序一起安装。</translation></message>
   <message><source>The manual's file %1 cannot be read (%2).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取手册文件 %1（%2）。</translation></message>
 </context>
 <context>
   <name>ManualLink</name>
   <message><source>Help</source>
-    <translation type="unfinished"></translation></message>
+    <translation>帮助</translation></message>
   <message><source>Return</source>
-    <translation type="unfinished"></translation></message>
+    <translation>返回</translation></message>
   <message><source>“%1” is waiting in its tab.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“%1”仍在原标签页中等待处理。</translation></message>
 </context>
 <context>
   <name>ManualPlaces</name>
   <message><source>Manual</source>
-    <translation type="unfinished"></translation></message>
+    <translation>手册</translation></message>
 </context>
 <context>
   <name>MaskDialog</name>
@@ -12212,7 +12212,7 @@
   <message><source>%1 read again</source>
     <translation>重新读取 %1</translation></message>
   <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login is not allowed to see them, or it is not the source.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 上没有该组在 %2 中的偏移量，因此那里的检查点可能已过时。可能是偏移量已被删除、此登录身份无权查看，或该集群并非源集群。</translation></message>
   <message><source>%1 will be able to continue on %2.</source>
     <translation>%1 将可以在 %2 上继续。</translation></message>
   <message><source>%1 will continue on %2, after what it has read on the standby.</source>
@@ -12817,7 +12817,7 @@
   <message><source>%1 %2</source>
     <translation>%2%1</translation></message>
   <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1目前看来已正常，Samsa 正在确认能否保持。</translation></message>
   <message><source>%1 It usually gets about %2.</source>
     <translation>%1通常的写入速率约为 %2。</translation></message>
   <message><source>%1 Samsa last saw this at %2.</source>
@@ -12839,7 +12839,7 @@
   <message><source>%1 failed</source>
     <translation>%1 个失败</translation></message>
   <message><source>%1 groups are falling behind, and %2 is furthest behind.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个组越落越远，其中 %2 落后最多。</translation></message>
   <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
     <translation>%1 个组已停滞，其中 %2 落后最多。</translation></message>
   <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
@@ -12897,7 +12897,7 @@
   <message><source>Broker %1 is down.</source>
     <translation>Broker %1 已宕机。</translation></message>
   <message><source>Broker %1 is not responding.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 没有响应。</translation></message>
   <message><source>Broker %1 is paused.</source>
     <translation>Broker %1 已暂停。</translation></message>
   <message><source>Broker %1 reports lost messages: %2</source>
@@ -12909,7 +12909,7 @@
   <message><source>Brokers %1 are down.</source>
     <translation>Broker %1 已宕机。</translation></message>
   <message><source>Brokers %1 are not responding.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 没有响应。</translation></message>
   <message><source>Brokers %1 are paused.</source>
     <translation>Broker %1 已暂停。</translation></message>
   <message><source>Close</source>
@@ -12951,7 +12951,7 @@
   <message><source>No problem ended in this period.</source>
     <translation>此时间段内没有问题结束。</translation></message>
   <message><source>No problem has ended since Samsa started watching at %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自 Samsa 于 %1 开始观察以来，还没有问题结束。</translation></message>
   <message numerus="yes"><source>No problems in the last %n day(s).</source>
     <translation><numerusform>最近 %n 天没有问题。</numerusform></translation></message>
   <message numerus="yes"><source>No problems in the last %n hour(s).</source>
@@ -12963,7 +12963,7 @@
   <message><source>No problems in this period.</source>
     <translation>此时间段内没有问题。</translation></message>
   <message><source>No problems since Samsa started watching at %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自 Samsa 于 %1 开始观察以来，没有出现问题。</translation></message>
   <message><source>No quorum</source>
     <translation>无仲裁</translation></message>
   <message><source>No topics are visible to this login.</source>
@@ -12991,7 +12991,7 @@
   <message><source>Production, needs attention</source>
     <translation>生产环境，需要关注</translation></message>
   <message><source>Recovering</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复中</translation></message>
   <message><source>Registry down</source>
     <translation>Registry 宕机</translation></message>
   <message numerus="yes"><source>Replicas are out of sync in %1 partition(s).</source>
@@ -13001,13 +13001,13 @@
   <message><source>Samsa did not watch all of it.</source>
     <translation>Samsa 未全程观察。</translation></message>
   <message><source>Samsa has been watching since %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 从 %1 起一直在观察。</translation></message>
   <message><source>Samsa has not seen enough commits</source>
     <translation>Samsa 观察到的提交还不够多</translation></message>
   <message><source>Samsa has not watched the cluster in this period.</source>
     <translation>Samsa 在此时间段内未观察该集群。</translation></message>
   <message><source>Samsa has paused the cluster for a snapshot or a rewind.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 已暂停集群，以便创建快照或回退。</translation></message>
   <message><source>Samsa watched for only %1 of this period, and saw no problem end.</source>
     <translation>Samsa 在此时间段内只观察了 %1，未发现有问题结束。</translation></message>
   <message><source>See activity</source>
@@ -13055,13 +13055,13 @@
   <message><source>The cluster is being rewound.</source>
     <translation>集群正在回退。</translation></message>
   <message><source>The cluster is not responding, so what you see may be out of date.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群没有响应，因此显示的内容可能已过时。</translation></message>
   <message><source>The cluster is paused while Samsa takes a snapshot.</source>
     <translation>Samsa 正在创建快照，集群已暂停。</translation></message>
   <message><source>The connector %1 has failed.</source>
     <translation>连接器 %1 已失败。</translation></message>
   <message><source>The connector %1 is running only %2 of its %3 tasks.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器 %1 的 %3 个任务中只有 %2 个在运行。</translation></message>
   <message><source>The first is unmuted at %1.</source>
     <translation>最早的一个将于 %1 重新显示。</translation></message>
   <message><source>The last backup to %1 failed.</source>
@@ -13073,7 +13073,7 @@
   <message><source>The quorum is not checked because %1.</source>
     <translation>未检查仲裁，原因：%1。</translation></message>
   <message><source>The schema registry is down and will restart automatically. Its log is in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema Registry 已宕机，将自动重启。其日志位于 %1。</translation></message>
   <message><source>The topics that this login can see have no traffic at the moment.</source>
     <translation>当前登录身份可见的主题目前没有流量。</translation></message>
   <message><source>They are muted until %1.</source>
@@ -13103,7 +13103,7 @@
   <message><source>consumer groups</source>
     <translation>消费者组</translation></message>
   <message><source>crashed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已崩溃</translation></message>
   <message><source>dead letters</source>
     <translation>死信</translation></message>
   <message><source>down</source>
@@ -13145,7 +13145,7 @@
   <message><source>under 1 min</source>
     <translation>不到 1 分钟</translation></message>
   <message><source>unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知</translation></message>
   <message><source>up</source>
     <translation>在线</translation></message>
   <message><source>up for %1</source>
@@ -13507,7 +13507,7 @@
   <message><source>Size</source>
     <translation>大小</translation></message>
   <message><source>Stop after this many seconds.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>经过这么多秒后停止。</translation></message>
   <message><source>The topic to read.</source>
     <translation>要读取的主题。</translation></message>
   <message><source>The values are masked.</source>
@@ -13672,7 +13672,7 @@
   <message><source>the answer has too many series; set a narrower selector</source>
     <translation>响应中的时间序列过多；请设置更精确的选择器</translation></message>
   <message><source>the login is not allowed to read metrics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该登录身份无权读取指标</translation></message>
   <message><source>the metrics are of several clusters, since they have several active controllers; set the connection's Prometheus selector to this cluster's brokers, such as instance=~"a.*"</source>
     <translation>这些指标有多个活动控制器，因此来自多个集群；请将连接的 Prometheus 选择器设为本集群的 Broker，例如 instance=~"a.*"</translation></message>
   <message><source>the metrics are of several clusters; set the connection's Prometheus selector to one of: %1</source>
@@ -14117,13 +14117,13 @@
   <message><source>%1 and %2 more</source>
     <translation>%1 及另外 %2 个</translation></message>
   <message><source>%1 changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 处变更</translation></message>
   <message><source>%1 has no schema %2. It was permanently deleted, or the message was written with another schema registry: use that one, or a schema file.</source>
     <translation>%1 中没有 Schema %2。它已被永久删除，或该消息是用另一个 Schema Registry 写入的：请使用那个 Schema Registry 或 Schema 文件。</translation></message>
   <message><source>%1 has version %2</source>
     <translation>%1 有版本 %2</translation></message>
   <message><source>%1 is %2: %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 %2：%3。</translation></message>
   <message><source>%1 is not a schema registry (HTTP %2). Check the address, including its path.</source>
     <translation>%1 不是 Schema Registry（HTTP %2）。请检查地址，包括路径。</translation></message>
   <message><source>%1 of %2</source>
@@ -14139,13 +14139,13 @@
   <message><source>%1, %2</source>
     <translation>%1，%2</translation></message>
   <message><source>%1, default %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，默认值 %2</translation></message>
   <message><source>%1, number %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，编号 %2</translation></message>
   <message><source>%1, optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，可选</translation></message>
   <message><source>%1, required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，必填</translation></message>
   <message><source>%1: deleted version %2</source>
     <translation>%1：已删除版本 %2</translation></message>
   <message><source>%1: version %2</source>
@@ -14161,21 +14161,21 @@
   <message><source>--reference takes NAME=SUBJECT:VERSION, but got '%1'</source>
     <translation>--reference 应为 NAME=SUBJECT:VERSION，但得到的是 '%1'</translation></message>
   <message><source>A message type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息类型</translation></message>
   <message><source>A new name changes the JSON form of %1, and any query that uses it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>改名会改变 %1 的 JSON 形式，并影响用到它的所有查询。</translation></message>
   <message><source>A schema to compare as the next version. It keeps the references.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>作为下一版本参与比较的 Schema，沿用原有的引用。</translation></message>
   <message><source>Add “reserved %1;”, so that the number is never used again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请添加“reserved %1;”，以免该编号被再次使用。</translation></message>
   <message><source>Added %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加了 %1</translation></message>
   <message><source>Adds a version to a subject, or creates the subject. The plan fails if the registry finds the schema incompatible.</source>
     <translation>为 Subject 添加版本，或创建该 Subject。如果 Schema Registry 认为 Schema 不兼容，计划将失败。</translation></message>
   <message><source>Another description</source>
-    <translation type="unfinished"></translation></message>
+    <translation>说明已更改</translation></message>
   <message><source>Another schema language</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema 语言已更改</translation></message>
   <message><source>Another schema that it uses, as NAME=SUBJECT:VERSION.</source>
     <translation>它引用的另一个 Schema，格式为 NAME=SUBJECT:VERSION。</translation></message>
   <message><source>Any schema will be accepted, even one that cannot read existing messages.</source>
@@ -14189,7 +14189,7 @@
   <message><source>Cannot use schema %1 from %2: %3. Use a schema file.</source>
     <translation>无法使用来自 %2 的 Schema %1：%3。请使用 Schema 文件。</translation></message>
   <message><source>Changed %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改了 %1</translation></message>
   <message><source>Compatibility</source>
     <translation>兼容性</translation></message>
   <message><source>Delete schemas</source>
@@ -14203,25 +14203,25 @@
   <message><source>Deleted %1, version %2</source>
     <translation>已删除 %1，版本 %2</translation></message>
   <message><source>Enter a name of letters, digits and _ that does not begin with a digit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入由字母、数字和 _ 组成且不以数字开头的名称。</translation></message>
   <message><source>Give %1 a default. If it has only been renamed, list the old name in its aliases.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请为 %1 设置默认值。如果只是重命名，请把旧名称列入其别名。</translation></message>
   <message><source>Give the enum a default, so that its readers accept unknown symbols.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请为枚举设置默认值，使读取方能接受未知的枚举值。</translation></message>
   <message><source>Had %1, now has %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>原有 %1，现为 %2</translation></message>
   <message><source>Had the number %1, now has %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编号原为 %1，现为 %2</translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
   <message><source>ID %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ID %1</translation></message>
   <message><source>Include deleted subjects, which can be restored.</source>
     <translation>包括可恢复的已删除 Subject。</translation></message>
   <message><source>It is not compatible with the previous version.</source>
     <translation>与上一个版本不兼容。</translation></message>
   <message><source>It judges both directions, whatever the subject's compatibility level is.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无论 Subject 的兼容性级别如何，都会评估两个方向。</translation></message>
   <message><source>It uses no other schema.</source>
     <translation>未引用其他 Schema。</translation></message>
   <message><source>Its metadata and ruleSet, as a JSON object.</source>
@@ -14229,13 +14229,13 @@
   <message><source>Kafka did not answer, so it is not known which topic uses this schema.</source>
     <translation>Kafka 没有响应，因此不知道哪个主题使用此 Schema。</translation></message>
   <message><source>Leave %1 out of “required”, because older messages lack it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请勿将 %1 列入“required”，因为旧消息中没有它。</translation></message>
   <message><source>List only the subjects that match. * stands for any text.</source>
     <translation>只列出匹配的 Subject。* 代表任意文本。</translation></message>
   <message><source>List the subjects of the schema registry</source>
     <translation>列出 Schema Registry 中的 Subject</translation></message>
   <message><source>Make %1 optional.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请将 %1 设为可选。</translation></message>
   <message><source>Messages in the topic %1 use this schema.</source>
     <translation>主题 %1 中的消息使用此 Schema。</translation></message>
   <message><source>Messages that were written with a deleted schema can still be read, and the schema can be restored, unless it is deleted permanently.</source>
@@ -14249,39 +14249,39 @@
   <message><source>New versions are checked against this level. Existing versions are not affected.</source>
     <translation>新版本将按此级别检查。现有版本不受影响。</translation></message>
   <message><source>No field changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有字段变更</translation></message>
   <message><source>No longer %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不再包含 %1</translation></message>
   <message><source>No longer allows other properties</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不再允许其他属性</translation></message>
   <message><source>No longer has %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不再有 %1</translation></message>
   <message><source>No longer has a default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不再有默认值</translation></message>
   <message><source>No longer in a oneof</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不再属于 oneof</translation></message>
   <message><source>No longer limited to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不再限于 %1</translation></message>
   <message><source>No longer required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不再必填</translation></message>
   <message><source>No secure connection to the schema registry %1: %2. Check the certificates.</source>
     <translation>无法与 Schema Registry %1 建立安全连接：%2。请检查证书。</translation></message>
   <message><source>No subject was found.</source>
     <translation>未找到 Subject。</translation></message>
   <message><source>Now allows other properties</source>
-    <translation type="unfinished"></translation></message>
+    <translation>现在允许其他属性</translation></message>
   <message><source>Now also %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新增 %1</translation></message>
   <message><source>Now also %1, and no longer %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新增 %1，不再包含 %2</translation></message>
   <message><source>Now has %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>现在有 %1</translation></message>
   <message><source>Now in the oneof %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>现在属于 oneof %1</translation></message>
   <message><source>Now only %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>现在仅限 %1</translation></message>
   <message><source>Now required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>现为必填</translation></message>
   <message><source>Open schema</source>
     <translation>打开 Schema</translation></message>
   <message><source>Permanently delete</source>
@@ -14303,7 +14303,7 @@
   <message><source>Registers them again as new versions. They keep their IDs.</source>
     <translation>将它们重新注册为新版本，ID 保持不变。</translation></message>
   <message><source>Removed %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除了 %1</translation></message>
   <message><source>Restore deleted schemas</source>
     <translation>恢复已删除的 Schema</translation></message>
   <message><source>Restore schemas</source>
@@ -14313,9 +14313,9 @@
   <message><source>Restored %1 as version %2</source>
     <translation>已将 %1 恢复为版本 %2</translation></message>
   <message><source>Samsa cannot tell whether version %1 can read every message written with version %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法判断版本 %1 能否读取用版本 %2 写入的所有消息。</translation></message>
   <message><source>Samsa could not compare it with version %1, so it cannot tell which readers it breaks.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 未能将其与版本 %1 比较，因此无法判断会影响哪些读取方。</translation></message>
   <message><source>Schema</source>
     <translation>Schema</translation></message>
   <message><source>Set compatibility</source>
@@ -14335,9 +14335,9 @@
   <message><source>Show a subject's schema and versions</source>
     <translation>显示 Subject 的 Schema 和版本</translation></message>
   <message><source>Show what changed between two versions, and which readers it breaks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示两个版本之间的变更，以及会导致哪些读取方出错</translation></message>
   <message><source>Something changed within or beside %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的内部或同级内容有变更</translation></message>
   <message><source>Subject</source>
     <translation>Subject</translation></message>
   <message><source>Subjects</source>
@@ -14347,11 +14347,11 @@
   <message><source>The compatibility of %1 will be %2.</source>
     <translation>%1 的兼容性将设为 %2。</translation></message>
   <message><source>The default is now %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>默认值现为 %1</translation></message>
   <message><source>The earlier version allows other properties, so its messages may hold anything under a new name. Registries therefore accept a new property only if the compatibility is Forward or None.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>较早的版本允许其他属性，因此其消息中新名称下可能是任意内容。所以只有兼容性为“向前兼容”或“无”时，Registry 才接受新属性。</translation></message>
   <message><source>The enum no longer has a default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>枚举不再有默认值</translation></message>
   <message><source>The file with the schema.</source>
     <translation>包含 Schema 的文件。</translation></message>
   <message><source>The level says which earlier versions a new version must be compatible with.</source>
@@ -14359,11 +14359,11 @@
   <message><source>The new level. With DEFAULT, a subject follows the global level.</source>
     <translation>新的级别。设为 DEFAULT 时，Subject 遵循全局级别。</translation></message>
   <message><source>The number %1 was reserved. Choose one that was never used.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编号 %1 已被保留。请选择从未用过的编号。</translation></message>
   <message><source>The package was “%1”, and is now “%2”</source>
-    <translation type="unfinished"></translation></message>
+    <translation>包名原为“%1”，现为“%2”</translation></message>
   <message><source>The registry accepts the schema. Producers that use the latest version will switch to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Registry 接受此 Schema。使用最新版本的生产者将改用它。</translation></message>
   <message><source>The registry's address must start with https:// or http://</source>
     <translation>Schema Registry 的地址必须以 https:// 或 http:// 开头</translation></message>
   <message><source>The request was cancelled.</source>
@@ -14371,15 +14371,15 @@
   <message><source>The same schemas are registered again with their previous IDs.</source>
     <translation>相同的 Schema 将以原来的 ID 重新注册。</translation></message>
   <message><source>The schema already has a field %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该 Schema 已有字段 %1。</translation></message>
   <message><source>The schema itself, instead of a file.</source>
     <translation>Schema 文本，用于代替文件。</translation></message>
   <message><source>The schema must be a valid object with “properties”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema 必须是含有“properties”的有效对象。</translation></message>
   <message><source>The schema must be a valid record with “fields”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema 必须是含有“fields”的有效 record。</translation></message>
   <message><source>The schema must have a complete message.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema 必须含有完整的 message 定义。</translation></message>
   <message><source>The schema registry %1 denied access (%2, HTTP 403). Ask its administrator for permission, or add a login to the connection.</source>
     <translation>Schema Registry %1 拒绝访问（%2，HTTP 403）。请向其管理员申请权限，或在连接中添加登录身份。</translation></message>
   <message><source>The schema registry %1 denied this login access (%2, HTTP 403). Ask its administrator for permission.</source>
@@ -14403,27 +14403,27 @@
   <message><source>The schema's format. By default it is recognized from the text.</source>
     <translation>Schema 的格式。默认根据文本识别。</translation></message>
   <message><source>The schemas differ too much to be compared in full.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema 差异过大，无法完整比较。</translation></message>
   <message><source>The subject is not named after a topic that this login can see, so any topic may use it.</source>
     <translation>该 Subject 并非以此登录身份可见的主题命名，因此任何主题都可能使用它。</translation></message>
   <message><source>The subject whose level is set.</source>
     <translation>要设置级别的 Subject。</translation></message>
   <message><source>The values have other numbers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>枚举值的编号已更改</translation></message>
   <message><source>The version to show. By default, the latest.</source>
     <translation>要显示的版本。默认为最新版本。</translation></message>
   <message><source>The versions to compare. By default, the latest two; a single one is compared with the latest.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>要比较的版本。默认为最新的两个；只指定一个时，与最新版本比较。</translation></message>
   <message><source>The versions to delete. By default, all of them.</source>
     <translation>要删除的版本。默认为全部。</translation></message>
   <message><source>The versions to restore. By default, all deleted ones.</source>
     <translation>要恢复的版本。默认为所有已删除的版本。</translation></message>
   <message><source>This concerns %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>涉及 %1。</translation></message>
   <message><source>To undo it, delete the version.</source>
     <translation>如需撤销，请删除该版本。</translation></message>
   <message><source>Too many changes to count</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更过多，无法计数</translation></message>
   <message><source>Type</source>
     <translation>类型</translation></message>
   <message><source>Undo deletes them again.</source>
@@ -14433,45 +14433,45 @@
   <message><source>Undo restores the previous level.</source>
     <translation>撤销会恢复之前的级别。</translation></message>
   <message><source>Unknown symbols become %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知的枚举值按 %1 处理</translation></message>
   <message><source>Version</source>
     <translation>版本</translation></message>
   <message><source>Version %1 can read every message written with version %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本 %1 能读取用版本 %2 写入的所有消息。</translation></message>
   <message><source>Version %1 cannot read some messages written with version %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本 %1 无法读取用版本 %2 写入的部分消息。</translation></message>
   <message><source>Version %1 gets wrong values from messages written with version %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本 %1 读取用版本 %2 写入的消息时会得到错误的值。</translation></message>
   <message><source>Version %1 may lose values of messages written with version %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本 %1 读取用版本 %2 写入的消息时可能丢失值。</translation></message>
   <message><source>Versions</source>
     <translation>版本</translation></message>
   <message><source>Was %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>原为 %1</translation></message>
   <message><source>Was %1, is now %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>原为 %1，现为 %2</translation></message>
   <message><source>a subject needs a name</source>
     <translation>Subject 需要名称</translation></message>
   <message><source>add a field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加字段</translation></message>
   <message><source>added</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已添加</translation></message>
   <message><source>all subjects</source>
     <translation>所有 Subject</translation></message>
   <message><source>alternative %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>备选项 %1</translation></message>
   <message><source>any type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任意类型</translation></message>
   <message><source>are not affected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不受影响</translation></message>
   <message><source>assume %1 if it is unset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未设置时视为 %1</translation></message>
   <message><source>changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已更改</translation></message>
   <message><source>choose either --subject or --global</source>
     <translation>请在 --subject 和 --global 中选择一个</translation></message>
   <message><source>compare versions of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>比较 %1 的版本</translation></message>
   <message><source>compatibility</source>
     <translation>兼容性</translation></message>
   <message><source>compatibility level</source>
@@ -14485,91 +14485,91 @@
   <message><source>describe subject %1</source>
     <translation>查看 Subject %1</translation></message>
   <message><source>do not get its value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读不到其值</translation></message>
   <message><source>do not know numbers outside the enum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法识别枚举之外的编号</translation></message>
   <message><source>do not read it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不读取它</translation></message>
   <message><source>fail if a message uses this name for something else</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息将此名称另作他用时失败</translation></message>
   <message><source>fail if it is missing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>缺少它时失败</translation></message>
   <message><source>fail if producers send this type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>生产者发送此类型时失败</translation></message>
   <message><source>fail if they look the type up by its name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按名称查找类型时失败</translation></message>
   <message><source>fail on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>遇到 %1 时失败</translation></message>
   <message><source>fail on every message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取任何消息都失败</translation></message>
   <message><source>fail on other properties</source>
-    <translation type="unfinished"></translation></message>
+    <translation>遇到其他属性时失败</translation></message>
   <message><source>fail on other values</source>
-    <translation type="unfinished"></translation></message>
+    <translation>遇到其他值时失败</translation></message>
   <message><source>fail on values that violate %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>遇到违反 %1 的值时失败</translation></message>
   <message><source>fail unless the bytes are UTF-8</source>
-    <translation type="unfinished"></translation></message>
+    <translation>字节不是 UTF-8 时失败</translation></message>
   <message><source>fail unless the bytes are such a message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>字节不是此类消息时失败</translation></message>
   <message><source>fail without it, unless they fill in defaults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>缺少它时失败，除非会填入默认值</translation></message>
   <message><source>fail, because it has no default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>失败，因为没有默认值</translation></message>
   <message><source>fail, because it is required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>失败，因为它是必填的</translation></message>
   <message><source>fail, because they do not allow it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>失败，因为不允许它出现</translation></message>
   <message><source>fail, or get no value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>失败，或读不到值</translation></message>
   <message><source>fields</source>
-    <translation type="unfinished"></translation></message>
+    <translation>字段</translation></message>
   <message><source>fields encrypted with key %1</source>
     <translation>用密钥 %1 加密的字段</translation></message>
   <message><source>find %1 unset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读到的 %1 为未设置</translation></message>
   <message><source>find it by its alias</source>
-    <translation type="unfinished"></translation></message>
+    <translation>通过别名找到它</translation></message>
   <message><source>find it by its number</source>
-    <translation type="unfinished"></translation></message>
+    <translation>通过编号找到它</translation></message>
   <message><source>find it unset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读到的是未设置</translation></message>
   <message><source>find it unset for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>遇到 %1 时读为未设置</translation></message>
   <message><source>garble bytes that are not UTF-8</source>
-    <translation type="unfinished"></translation></message>
+    <translation>非 UTF-8 字节会变成乱码</translation></message>
   <message><source>get %1 instead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>改为读到 %1</translation></message>
   <message><source>get a plain %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读到普通的 %1</translation></message>
   <message><source>get a wrong value, or none</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读到错误的值，或读不到值</translation></message>
   <message><source>get its default, %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读到默认值 %1</translation></message>
   <message><source>get none of the values</source>
-    <translation type="unfinished"></translation></message>
+    <translation>一个值也读不到</translation></message>
   <message><source>get only a number for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>遇到 %1 时只能读到编号</translation></message>
   <message><source>get only one value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只能读到一个值</translation></message>
   <message><source>get the encoded message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读到编码后的消息</translation></message>
   <message><source>get wrong numbers beyond the range of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>超出 %1 的范围时读到错误的数值</translation></message>
   <message><source>give the schema either as a file or with --text</source>
     <translation>请通过文件或 --text 之一提供 Schema</translation></message>
   <message><source>have no type for these messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有这些消息对应的类型</translation></message>
   <message><source>ignore it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>忽略它</translation></message>
   <message><source>in use</source>
     <translation>使用中</translation></message>
   <message><source>it has more than %1 references</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其引用超过 %1 个</translation></message>
   <message><source>it has no level of its own</source>
     <translation>它没有单独设置的级别</translation></message>
   <message><source>it has only one version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它只有一个版本</translation></message>
   <message><source>it is already %1</source>
     <translation>已经是 %1</translation></message>
   <message><source>it is already registered as version %1</source>
@@ -14577,11 +14577,11 @@
   <message><source>it refers to %1 (subject %2, version %3), which is missing</source>
     <translation>它引用的 %1（Subject %2，版本 %3）不存在</translation></message>
   <message><source>its reference %1 cannot be read (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取其引用 %1（%2）</translation></message>
   <message><source>its type is %1</source>
     <translation>其类型为 %1</translation></message>
   <message><source>keep only one of %1 and %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只保留 %1 和 %2 中的一个</translation></message>
   <message><source>latest version</source>
     <translation>最新版本</translation></message>
   <message><source>list schemas</source>
@@ -14589,39 +14589,39 @@
   <message><source>list subjects</source>
     <translation>列出 Subject</translation></message>
   <message><source>may fail, depending on their library</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可能失败，取决于所用的库</translation></message>
   <message><source>may fail; Samsa cannot tell</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可能失败；Samsa 无法判断</translation></message>
   <message><source>may get a removed field's value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可能读到已移除字段的值</translation></message>
   <message><source>mistake %1 for another value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>把 %1 误读为其他值</translation></message>
   <message><source>mistake it for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>误读为 %1</translation></message>
   <message><source>name at most two versions, or one version and a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最多指定两个版本，或一个版本和一个文件</translation></message>
   <message><source>none of its versions is deleted</source>
     <translation>它没有已删除的版本</translation></message>
   <message><source>nothing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无</translation></message>
   <message><source>number %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编号 %1</translation></message>
   <message><source>read %1 as %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>把 %1 读作 %2</translation></message>
   <message><source>read it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可正常读取</translation></message>
   <message><source>register a schema for %1</source>
     <translation>为 %1 注册 Schema</translation></message>
   <message><source>removed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已移除</translation></message>
   <message><source>renamed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已重命名</translation></message>
   <message><source>restore schemas of %1</source>
     <translation>恢复 %1 的 Schema</translation></message>
   <message><source>restored as version %1</source>
     <translation>恢复为版本 %1</translation></message>
   <message><source>round large numbers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>大数值会被舍入</translation></message>
   <message><source>schema</source>
     <translation>Schema</translation></message>
   <message><source>schema %1</source>
@@ -14629,11 +14629,11 @@
   <message><source>set compatibility</source>
     <translation>设置兼容性</translation></message>
   <message><source>stored as %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>存储为 %1</translation></message>
   <message><source>subject %1</source>
     <translation>Subject %1</translation></message>
   <message><source>take any value for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>把任何值都当作 %1</translation></message>
   <message><source>the connection has no schema registry</source>
     <translation>此连接没有 Schema Registry</translation></message>
   <message><source>the list names no subjects</source>
@@ -14653,7 +14653,7 @@
   <message><source>the stored change names no version</source>
     <translation>已保存的变更未指定版本</translation></message>
   <message><source>the whole message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>整条消息</translation></message>
   <message><source>there is no such subject</source>
     <translation>没有此 Subject</translation></message>
   <message><source>there is no version %1</source>
@@ -14663,13 +14663,13 @@
   <message><source>version %1</source>
     <translation>版本 %1</translation></message>
   <message><source>version %1 cannot be parsed: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法解析版本 %1：%2</translation></message>
   <message><source>version %1 does not exist, or was permanently deleted</source>
     <translation>版本 %1 不存在或已被永久删除</translation></message>
   <message><source>version %1 is not deleted</source>
     <translation>版本 %1 未被删除</translation></message>
   <message><source>with %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>含 %1</translation></message>
 </context>
 <context>
   <name>Replay</name>
@@ -14826,7 +14826,7 @@
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>有单元格以引号开头却未以引号结尾。请给整个单元格加引号，并将其中的引号写两次。</translation></message>
   <message><source>A dead letter counts as sent again only if Samsa sent it from this computer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只有 Samsa 从本机发送过的死信才算作已重新发送。</translation></message>
   <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
     <translation>死信主题，或您要查看其死信的主题。</translation></message>
   <message><source>A header has no “key”.</source>
@@ -14896,7 +14896,7 @@
   <message><source>Dead letters by cause</source>
     <translation>按原因分类的死信</translation></message>
   <message><source>Dead letters whose original was already sent again are left out (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已排除原始消息已重新发送过的死信（%1）。</translation></message>
   <message><source>Dead-letter topics</source>
     <translation>死信主题</translation></message>
   <message><source>Each original is sent once. Dead letters that repeat the original of another are left out (%1).</source>
@@ -14972,15 +14972,15 @@
   <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or read the whole object as a value (--values).</source>
     <translation>这看起来像导出的消息，但 Samsa 不认识其字段“%1”。请删除该字段，或将整个对象按值读取（--values）。</translation></message>
   <message><source>It reads %1, so it will get the message a second time.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它读取 %1，因此会再次收到该消息。</translation></message>
   <message><source>It reads %1, so it will get the messages a second time.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它读取 %1，因此会再次收到这些消息。</translation></message>
   <message><source>It reads %1, so it will get these messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它读取 %1，因此会收到这些消息。</translation></message>
   <message><source>It reads %1, so it will get this message.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它读取 %1，因此会收到此消息。</translation></message>
   <message><source>It shows how many dead letters each cause has, and how many of them are open, which means not yet sent again. Without a topic, it lists the dead-letter topics.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示每种原因有多少条死信，以及其中有多少条待处理（即尚未重新发送）。不指定主题时，列出死信主题。</translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
     <translation>此前曾中断：最多 %1 条消息可能送达了两次。</translation></message>
   <message><source>It was interrupted before: up to %1 messages may have arrived twice.</source>
@@ -15034,7 +15034,7 @@
   <message><source>Messages</source>
     <translation>消息</translation></message>
   <message><source>Messages in %1 that have no failure headers: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中没有失败信息消息头的消息：%2 条。</translation></message>
   <message><source>Messages of aborted transactions are left out (%1).</source>
     <translation>已排除已中止事务的消息（%1）。</translation></message>
   <message><source>Messages that arrived before that: %1.</source>
@@ -15050,7 +15050,7 @@
   <message><source>Messages without the field “%1” are sent without a key. Check its spelling.</source>
     <translation>没有字段“%1”的消息将不带键发送。请检查拼写。</translation></message>
   <message><source>No dead letters were found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到死信。</translation></message>
   <message><source>No group reads %1.</source>
     <translation>没有组读取 %1。</translation></message>
   <message><source>No known partitioner explains the %1 sampled keys; %2 matches %3.</source>
@@ -15062,7 +15062,7 @@
   <message><source>No tombstone was sent, so no key was deleted.</source>
     <translation>未发送墓碑消息，因此没有删除任何键。</translation></message>
   <message><source>No topic has a name like %1.DLT or %1-dlq. If the dead letters go to another topic, name that one instead.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有名称类似 %1.DLT 或 %1-dlq 的主题。如果死信发往其他主题，请改为指定那个主题。</translation></message>
   <message><source>No topic has a name like orders.DLT or orders-dlq.</source>
     <translation>从名称看，没有主题是死信主题。</translation></message>
   <message><source>None of the messages has %1.</source>
@@ -15140,9 +15140,9 @@
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
     <translation>Samsa 无法读取 %1 的最新消息（%2），因此假定其 Schema ID 位于数据之前。</translation></message>
   <message><source>Samsa knows only what it has sent again from this computer. Dead letters that a colleague or another tool has sent still count as open.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 只知道自己从本机重新发送过的消息。同事或其他工具发送过的死信仍算作待处理。</translation></message>
   <message><source>Samsa sends in transactions, so consumers with isolation.level=read_committed get each message once, even if Samsa is killed. After an interruption, other consumers may get some twice.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 使用事务发送，因此即使 Samsa 被强制终止，isolation.level=read_committed 的消费者对每条消息也只会收到一次。中断后，其他消费者可能会重复收到部分消息。</translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
     <translation>请勾选“Include raw data”，重新将消息保存为 JSON。</translation></message>
   <message><source>Schema ID %1 (%2) has a different definition in the target's registry than in the source's. IDs are sent unchanged, so its consumers may misread these messages.</source>
@@ -15178,7 +15178,7 @@
   <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
     <translation>发送曾被中断。使用 isolation.level=read_uncommitted（Java 客户端的默认值）的消费者也会读取已中止的事务，因此可能重复看到部分消息。</translation></message>
   <message><source>Sent again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已重新发送</translation></message>
   <message><source>Sent messages from %1 again</source>
     <translation>已重新发送 %1 中的消息</translation></message>
   <message><source>Sent messages from %1 again, to %2</source>
@@ -15288,7 +15288,7 @@
   <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
     <translation>%1 中最新的值是二进制的：数字，或带 Schema 的短值。文本与它们不匹配，请为值选择 Subject 或 base64。</translation></message>
   <message><source>The originals of some dead letters (%1) were already sent again through other dead letters: they will be duplicated.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分死信（%1）的原始消息已通过其他死信重新发送过，将会出现重复。</translation></message>
   <message><source>The others did not.</source>
     <translation>其余的未送达。</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
@@ -15340,7 +15340,7 @@
   <message><source>There may be more, because %1.</source>
     <translation>可能还有更多，原因：%1。</translation></message>
   <message><source>These messages include dead letters of %1. Sent this way, they keep their failure headers and stay open, so they may be sent a second time. To send them to their original topic, use samsa replay --to-original.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些消息中含有 %1 的死信。以这种方式发送时，死信会保留失败信息消息头并仍算作待处理，因此可能被再次发送。如需发送到其原始主题，请使用 samsa replay --to-original。</translation></message>
   <message><source>This input repeats messages that have already arrived (%1).</source>
     <translation>此输入包含已送达的消息（%1）。</translation></message>
   <message><source>This input starts a new import, which may repeat messages of an earlier one.</source>
@@ -15348,7 +15348,7 @@
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>这既不是偏移量也不是时间。%1</translation></message>
   <message><source>This login is not allowed to use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份无权使用事务：崩溃后最多可能有 %1 条消息重复送达，但不会丢失。如需使用事务，须有权访问以 %2 开头的事务 ID 和组。</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>此消息因脱敏而被隐去，文件中没有其内容。</translation></message>
   <message><source>Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).</source>
@@ -15370,7 +15370,7 @@
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>如仍要使用这些 ID 发送消息，请保留 ID（--keep-schema-ids）。</translation></message>
   <message><source>To send the open ones again (--cause TEXT chooses one cause): %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新发送待处理的死信（--cause TEXT 可指定一种原因）：%1</translation></message>
   <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
     <translation>墓碑消息将删除 %2 中的 %1 个值（分区：%3）。</translation></message>
   <message><source>Tombstones delete their keys in %1, which cannot be undone. Samsa looks for those keys while it sends, and then says what it has found.</source>
@@ -15614,7 +15614,7 @@
   <message><source>on this %1 plan, the target has to be called %2</source>
     <translation>在此 %1 套餐中，目标必须命名为 %2</translation></message>
   <message><source>only the first %1 dead letters of %2 were compared with those that were sent again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只将 %2 的前 %1 条死信与已重新发送的消息作了比较</translation></message>
   <message><source>original</source>
     <translation>原始消息</translation></message>
   <message><source>partition %1 at offset %2: %3. Messages that the source has since deleted cannot be sent.</source>
@@ -15640,7 +15640,7 @@
   <message><source>reading it takes too long</source>
     <translation>读取耗时过长</translation></message>
   <message><source>reading it was cancelled</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取已取消</translation></message>
   <message><source>register</source>
     <translation>注册</translation></message>
   <message><source>register a schema under %1</source>
@@ -15734,7 +15734,7 @@
   <message><source>there is no such topic</source>
     <translation>没有此主题</translation></message>
   <message><source>there is no such topic, or this login is not allowed to describe it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该主题不存在，或此登录身份无权查看其信息</translation></message>
   <message><source>this is %1</source>
     <translation>这是 %1</translation></message>
   <message><source>this is Redpanda Console's CSV, which has no headers and changes commas in values to semicolons. Save the messages as JSON with “Include raw data” instead</source>
@@ -15859,7 +15859,7 @@
   <message><source>Messages</source>
     <translation>消息</translation></message>
   <message><source>Nothing changes on the source. The copy will be recorded in the History of both clusters.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>源集群不会有任何变化。此次复制将记入两个集群的“历史”。</translation></message>
   <message><source>Only committed messages are read, and no group's offsets move.</source>
     <translation>只读取已提交的消息，任何组的偏移量都不会移动。</translation></message>
   <message><source>Partitions: %1.</source>
@@ -15867,7 +15867,7 @@
   <message><source>Schema IDs are rewritten.</source>
     <translation>Schema ID 将被改写。</translation></message>
   <message><source>The change will be recorded in History.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此变更将记入“历史”。</translation></message>
   <message><source>The messages that you tried are left out.</source>
     <translation>不包含已试发的消息。</translation></message>
   <message><source>The messages will be encoded: %1</source>
@@ -15955,7 +15955,7 @@
   <message><source>Each arrived once, for consumers with isolation.level=read_committed.</source>
     <translation>对于使用 isolation.level=read_committed 的消费者，每条消息只送达一次。</translation></message>
   <message><source>None is missing, and none was sent twice.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有遗漏，也没有重复发送。</translation></message>
   <message><source>None is missing. Up to %1 may have arrived twice.</source>
     <translation>没有遗漏。最多 %1 条可能送达了两次。</translation></message>
   <message numerus="yes"><source>Paused after %1 message(s), %2.</source>
@@ -16069,13 +16069,13 @@
   <message><source>Spring type %1</source>
     <translation>Spring 类型 %1</translation></message>
   <message><source>a JSON Schema must be an object, true or false</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON Schema 必须是对象、true 或 false</translation></message>
   <message><source>a name in the schema is longer than %1 characters</source>
     <translation>Schema 中有名称超过 %1 个字符</translation></message>
   <message><source>a type is missing from the schema</source>
     <translation>Schema 缺少某个类型</translation></message>
   <message><source>a union contains another union</source>
-    <translation type="unfinished"></translation></message>
+    <translation>union 中嵌套了另一个 union</translation></message>
   <message><source>invalid format: create one with protoc --include_imports --descriptor_set_out</source>
     <translation>格式无效：请使用 protoc --include_imports --descriptor_set_out 生成</translation></message>
   <message><source>it declares entities</source>
@@ -16103,7 +16103,7 @@
   <message><source>the message type must be one of %1, not %2</source>
     <translation>消息类型必须是 %1 之一，而不是 %2</translation></message>
   <message><source>the record %1 has no fields</source>
-    <translation type="unfinished"></translation></message>
+    <translation>record %1 没有字段</translation></message>
   <message><source>the schema has no message types</source>
     <translation>Schema 没有消息类型</translation></message>
   <message><source>the schema has too many types</source>
@@ -16134,19 +16134,19 @@
   <message><source>Any schema is accepted.</source>
     <translation>接受任何 Schema。</translation></message>
   <message><source>Backward</source>
-    <translation type="unfinished"></translation></message>
+    <translation>向后兼容</translation></message>
   <message><source>Backward transitive</source>
-    <translation type="unfinished"></translation></message>
+    <translation>向后传递兼容</translation></message>
   <message><source>Forward</source>
-    <translation type="unfinished"></translation></message>
+    <translation>向前兼容</translation></message>
   <message><source>Forward transitive</source>
-    <translation type="unfinished"></translation></message>
+    <translation>向前传递兼容</translation></message>
   <message><source>Full</source>
-    <translation type="unfinished"></translation></message>
+    <translation>完全兼容</translation></message>
   <message><source>Full transitive</source>
-    <translation type="unfinished"></translation></message>
+    <translation>完全传递兼容</translation></message>
   <message><source>None</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无</translation></message>
   <message><source>The new and previous versions can read each other's messages.</source>
     <translation>新版本和上一版本可以互相读取消息。</translation></message>
   <message><source>The new version and all earlier ones can read each other's messages.</source>
@@ -16178,7 +16178,7 @@
   <message><source>Leave out aborted and open transactions.</source>
     <translation>略过已中止和未结束的事务。</translation></message>
   <message><source>Long texts are shortened; `samsa search` prints them in full.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>长文本已截短；`samsa search` 会输出全文。</translation></message>
   <message><source>Masked</source>
     <translation>已脱敏</translation></message>
   <message><source>Messages</source>
@@ -16186,7 +16186,7 @@
   <message><source>Messages searched: %1.</source>
     <translation>已搜索的消息：%1。</translation></message>
   <message><source>None of the searched messages matches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>搜索过的消息均不匹配。</translation></message>
   <message><source>Offset</source>
     <translation>偏移量</translation></message>
   <message><source>Only timestamps before this one match.</source>
@@ -16196,7 +16196,7 @@
   <message><source>Problem</source>
     <translation>问题</translation></message>
   <message><source>Read only this many of the topic's newest messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只读取主题中最新的这么多条消息。</translation></message>
   <message><source>Read only this partition.</source>
     <translation>只读取此分区。</translation></message>
   <message><source>Show a few matching messages, decoded</source>
@@ -16204,9 +16204,9 @@
   <message><source>Show masked fields as they are. The audit log records this.</source>
     <translation>显示已脱敏字段的原始值。审计日志会记录此操作。</translation></message>
   <message><source>Stop after this many matches. The default is 10, or all messages of the tail if there is one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>找到这么多条匹配后停止。默认为 10；如果指定了 tail，则为其中的全部消息。</translation></message>
   <message><source>Stop after this many seconds.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>经过这么多秒后停止。</translation></message>
   <message><source>The earliest timestamp, such as "2 h ago".</source>
     <translation>最早的时间戳，例如“2 小时前”。</translation></message>
   <message><source>The topic to read.</source>
@@ -17234,9 +17234,9 @@
   <message><source>Show originals?</source>
     <translation>显示原始值？</translation></message>
   <message><source>The masked fields of %1 (%2) will be visible. History will record that you saw them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的脱敏字段（%2）将可见。“历史”会记录您查看过这些字段。</translation></message>
   <message><source>The originals stay hidden, because this cannot be recorded in History: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>原始值仍保持隐藏，因为无法将此操作记入“历史”：%1。</translation></message>
   <message><source>all messages</source>
     <translation>所有消息</translation></message>
   <message><source>partition %1, offset %2</source>
@@ -17276,7 +17276,7 @@
   <message><source>A copy is already in %1, so the message is not copied again.</source>
     <translation>%1 中已有拷贝，因此不再重复拷贝该消息。</translation></message>
   <message><source>Copy the message to this topic first, so that it can be sent again. A missing topic is created.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>先将消息复制到此主题，以便重新发送。主题不存在时会自动创建。</translation></message>
   <message><source>If the message was copied before, it will be in %1 twice. Samsa could not check that: %2</source>
     <translation>如果该消息之前已被拷贝，它将在 %1 中出现两次。Samsa 无法检查这一点：%2</translation></message>
   <message><source>Kafka moves an offset only while the group has no members. Stop its consumers (%1), skip the message, and start them again. A consumer that was killed stays a member until its session times out</source>
@@ -17294,7 +17294,7 @@
   <message><source>Skipped a message for %1</source>
     <translation>已为 %1 跳过一条消息</translation></message>
   <message><source>The aborted messages from offset %1 onward are skipped too. A consumer with read_uncommitted, which is Java's default, receives them, and may be stuck on offset %1 instead.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从偏移量 %1 起的已中止消息也会被跳过。使用 read_uncommitted（Java 的默认值）的消费者会收到这些消息，因此实际可能卡在偏移量 %1。</translation></message>
   <message><source>The copy stays in %1.</source>
     <translation>拷贝仍保留在 %1 中。</translation></message>
   <message><source>The group has no offset in this partition yet. It will read every later message, whatever its auto.offset.reset says.</source>
@@ -17304,13 +17304,13 @@
   <message><source>The message belongs to an aborted or open transaction, so only a consumer with read_uncommitted can be stuck on it.</source>
     <translation>该消息属于已中止或未结束的事务，因此只有使用 read_uncommitted 的消费者才会卡在这条消息上。</translation></message>
   <message><source>The message is copied to %1 first, so that it can be sent again later.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息会先复制到 %1，以便日后重新发送。</translation></message>
   <message><source>The message stays in %1, and other groups still read it.</source>
     <translation>该消息仍保留在 %1 中，其他组仍会读取它。</translation></message>
   <message><source>The offset of the message. Nothing happens unless it is the group's next one, so a repeated command skips no second message.</source>
     <translation>消息的偏移量。只有它是该组的下一条消息时才会执行，因此重复运行命令不会再跳过另一条消息。</translation></message>
   <message><source>The offsets from %1 up to the message hold no committed message, and are skipped too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从 %1 到该消息之间的偏移量上没有已提交的消息，也会被跳过。</translation></message>
   <message><source>The partition of the message.</source>
     <translation>消息所在的分区。</translation></message>
   <message><source>The topic %1 will be created, with the cluster's default retention.</source>
@@ -17344,7 +17344,7 @@
   <message><source>the group has already passed offset %1 of %2, and is at %3</source>
     <translation>该组已越过 %2 的偏移量 %1，目前位于 %3</translation></message>
   <message><source>the group has no unread message in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组在 %1 中没有未读消息</translation></message>
   <message><source>the group would get stuck on the copy; choose another topic, such as %1.DLT</source>
     <translation>该组会卡在拷贝上；请选择其他主题，例如 %1.DLT</translation></message>
   <message><source>the group's next message in %1 is at offset %2, or at offset %3 if it reads only committed messages</source>
@@ -17479,7 +17479,7 @@
   <message><source>Stop after so many rows.</source>
     <translation>达到此行数后停止。</translation></message>
   <message><source>Stop after this many seconds.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>经过这么多秒后停止。</translation></message>
   <message><source>The dialect is SQLite's. A topic is a table of its committed messages, with the columns partition, offset, timestamp (in milliseconds; compare it with moment('2 h ago')), key, value and headers, and one for each top-level field. value-&gt;&gt;'$.customer.id' reads a field of any format. latest('topic') has the newest value of each key. The tables topics, partitions, groups and acls describe the cluster. Masks apply first. `samsa sql` prints all rows.</source>
     <translation>使用 SQLite 方言。每个主题是一张由已提交消息组成的表，包含 partition、offset、timestamp（毫秒；可与 moment('2 h ago') 比较）、key、value 和 headers 列，每个顶层字段也是一列。value-&gt;&gt;'$.customer.id' 可读取任意格式的字段。latest('topic') 包含每个键的最新值。topics、partitions、groups 和 acls 表描述集群。脱敏先于查询生效。`samsa sql` 会输出所有行。</translation></message>
   <message><source>The difference of two times is in milliseconds.</source>
@@ -17599,7 +17599,7 @@
   <message><source>there is no time zone '%1'. Write a name such as 'Europe/Berlin'</source>
     <translation>没有时区 '%1'。时区名称的写法如 'Europe/Berlin'</translation></message>
   <message><source>there is no topic %1, or this login is not allowed to see it. Besides topics, there are the tables %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %1 不存在，或此登录身份无权查看。除主题外，还有这些表：%2</translation></message>
   <message><source>there is no type %1. Cast to INTEGER, DECIMAL, DOUBLE, TEXT, BOOLEAN, DATE or TIMESTAMP</source>
     <translation>没有类型 %1。请转换为 INTEGER、DECIMAL、DOUBLE、TEXT、BOOLEAN、DATE 或 TIMESTAMP</translation></message>
   <message><source>there is no type for the time of day. Write to_char(created, 'HH24:MI')</source>
@@ -17925,7 +17925,7 @@
   <message><source>This is outside the file's prefixes (%1).</source>
     <translation>此项不在文件的前缀范围内（%1）。</translation></message>
   <message><source>This login is not allowed to describe the topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份无权查看该主题的信息。</translation></message>
   <message><source>This name differs from the connector's key, %1.</source>
     <translation>此名称与连接器的键 %1 不一致。</translation></message>
   <message><source>This setting cannot be changed while brokers run.</source>
@@ -18162,7 +18162,7 @@
   <message><source>Copy</source>
     <translation>复制</translation></message>
   <message><source>Copy the export to the clipboard</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将导出内容复制到剪贴板</translation></message>
   <message><source>Export</source>
     <translation>导出</translation></message>
   <message><source>Export the cluster's state</source>
@@ -18170,37 +18170,37 @@
   <message><source>Only the kinds and prefixes that you chose on the page are copied.</source>
     <translation>只复制在页面上选择的类别和前缀。</translation></message>
   <message><source>Read the cluster and the file again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新读取集群和文件</translation></message>
   <message><source>Reading the state of %1…</source>
     <translation>正在读取 %1 的状态…</translation></message>
   <message><source>Reload</source>
     <translation>重新加载</translation></message>
   <message><source>Save the export to a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将导出内容保存到文件</translation></message>
   <message><source>Save…</source>
     <translation>保存…</translation></message>
   <message><source>Show how the cluster differs from a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示集群与文件的差异</translation></message>
   <message><source>Show the export first.</source>
     <translation>请先显示导出内容。</translation></message>
   <message><source>Show the plan that makes the cluster match the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示使集群与文件一致的计划</translation></message>
   <message><source>Show the state as YAML, or for Strimzi or Terraform</source>
-    <translation type="unfinished"></translation></message>
+    <translation>以 YAML、Strimzi 或 Terraform 格式显示状态</translation></message>
   <message><source>Start a local cluster like this one…</source>
     <translation>启动与此相同的本地集群…</translation></message>
   <message><source>State as code</source>
     <translation>状态文件</translation></message>
   <message><source>Summary</source>
-    <translation type="unfinished"></translation></message>
+    <translation>摘要</translation></message>
   <message><source>The cluster's state is being read.</source>
     <translation>正在读取集群状态。</translation></message>
   <message><source>The export is not ready.</source>
     <translation>导出尚未就绪。</translation></message>
   <message><source>The new cluster gets the topics, settings, ACLs, quotas and schemas of %1, but no messages and no passwords.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新集群将获得 %1 的主题、配置、ACL、配额和 Schema，但不含消息和密码。</translation></message>
   <message><source>The new cluster gets the topics, settings, ACLs, quotas and schemas, but no messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新集群将获得主题、配置、ACL、配额和 Schema，但不含消息</translation></message>
   <message><source>The state cannot be read now</source>
     <translation>目前无法读取状态</translation></message>
   <message><source>What to do</source>
@@ -18267,11 +18267,11 @@
 <context>
   <name>SubjectReport</name>
   <message><source>Cannot be parsed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法解析</translation></message>
   <message><source>First version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>首个版本</translation></message>
   <message><source>Oldest version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最早的版本</translation></message>
 </context>
 <context>
   <name>Task</name>
@@ -18309,7 +18309,7 @@
   <message><source>%1 contains no messages.</source>
     <translation>%1 不含消息。</translation></message>
   <message><source>%1 does not grow beyond %2 messages in the meantime.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在此期间，%1 的消息不超过 %2 条。</translation></message>
   <message><source>%1 has grown from %2 to more than %3 messages</source>
     <translation>%1 已从 %2 条增长到超过 %3 条消息</translation></message>
   <message><source>%1 is no longer empty</source>
@@ -18321,9 +18321,9 @@
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>已屏蔽 %Ln 个问题：%1。</numerusform></translation></message>
   <message><source>'samsa --help' lists the commands, and 'samsa help manual' the pages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“samsa --help”可列出命令，“samsa help manual”可列出手册页面</translation></message>
   <message><source>'samsa --help' lists the commands. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“samsa --help”可列出命令。%1</translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>（%Ln 个内部主题）</numerusform></translation></message>
   <message><source>; did you mean %1?</source>
@@ -18377,7 +18377,7 @@
   <message><source>Catches up</source>
     <translation>预计追上</translation></message>
   <message><source>Change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更</translation></message>
   <message><source>Changed</source>
     <translation>更改时间</translation></message>
   <message><source>Class</source>
@@ -18401,7 +18401,7 @@
   <message><source>Difference</source>
     <translation>差异</translation></message>
   <message><source>Direction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>方向</translation></message>
   <message><source>Drift</source>
     <translation>漂移</translation></message>
   <message><source>End</source>
@@ -18419,7 +18419,7 @@
   <message><source>Exact</source>
     <translation>精确</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>字段</translation></message>
   <message><source>File</source>
     <translation>文件</translation></message>
   <message><source>First offset</source>
@@ -18427,7 +18427,7 @@
   <message><source>Freezes the process until it is resumed.</source>
     <translation>冻结进程，直到恢复为止。</translation></message>
   <message><source>From version %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从版本 %1 到 %2</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
   <message><source>Host</source>
@@ -18499,7 +18499,7 @@
   <message><source>Name</source>
     <translation>名称</translation></message>
   <message><source>New readers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新读取方</translation></message>
   <message><source>Next offset</source>
     <translation>下一偏移量</translation></message>
   <message><source>No change of members, reset or problem was found in this period.</source>
@@ -18513,7 +18513,7 @@
   <message><source>No event was found in the part of this period that is known.</source>
     <translation>此时间段的已知部分未发现事件。</translation></message>
   <message><source>No field changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有字段变更。</translation></message>
   <message><source>No group has offsets in this topic.</source>
     <translation>没有组在此主题中有偏移量。</translation></message>
   <message><source>No offsets were found.</source>
@@ -18535,7 +18535,7 @@
   <message><source>Offsets</source>
     <translation>偏移量</translation></message>
   <message><source>Old readers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>旧读取方</translation></message>
   <message><source>Open group</source>
     <translation>打开组</translation></message>
   <message><source>Open topic</source>
@@ -18543,7 +18543,7 @@
   <message><source>Out of sync</source>
     <translation>未同步</translation></message>
   <message><source>Outcome</source>
-    <translation type="unfinished"></translation></message>
+    <translation>结果</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
   <message><source>Partitions</source>
@@ -18563,7 +18563,7 @@
   <message><source>Read-only</source>
     <translation>只读</translation></message>
   <message><source>Readers on version %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本 %1 的读取方</translation></message>
   <message><source>Reads</source>
     <translation>读取</translation></message>
   <message><source>Reason</source>
@@ -18673,9 +18673,9 @@
   <message><source>Value</source>
     <translation>值</translation></message>
   <message><source>Verdict</source>
-    <translation type="unfinished"></translation></message>
+    <translation>判定</translation></message>
   <message><source>Verdicts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>判定</translation></message>
   <message><source>Version</source>
     <translation>版本</translation></message>
   <message><source>Warning</source>
@@ -18725,13 +18725,13 @@
   <message><source>the default, which the broker does not reveal</source>
     <translation>默认值（Broker 未公开）</translation></message>
   <message><source>the schemas differ too much to be compared in full</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema 差异过大，无法完整比较</translation></message>
   <message><source>there is no topic %1, or this login is not allowed to see it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %1 不存在，或此登录身份无权查看</translation></message>
   <message><source>this is a production cluster, and it is read-only</source>
     <translation>这是生产环境集群，且为只读</translation></message>
   <message><source>unknown command or page '%1'</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未知的命令或页面“%1”</translation></message>
 </context>
 <context>
   <name>TimePlaces</name>
@@ -18837,9 +18837,9 @@
   <message><source>%1 of %2, during the purge</source>
     <translation>清除消息期间 %2 的 %1</translation></message>
   <message><source>%1 partitions as planned</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个分区符合计划</translation></message>
   <message><source>%1 replicas need %1 brokers, but the cluster has only %2 running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个副本需要 %1 个 Broker，但集群中只有 %2 个在运行</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 至 %2</translation></message>
   <message><source>%1 unset</source>
@@ -18849,13 +18849,13 @@
   <message><source>%1 will be permanently deleted.</source>
     <translation>%1 将被永久删除。</translation></message>
   <message><source>%1 will have %2. The number cannot be reduced later.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 将有 %2。分区数以后无法减少。</translation></message>
   <message><source>%1, and %2</source>
     <translation>%1，并且%2</translation></message>
   <message><source>%1, first offset</source>
     <translation>%1，首个偏移量</translation></message>
   <message><source>%1; the topic's settings were restored</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1；主题的配置已恢复</translation></message>
   <message numerus="yes"><source>%n group(s)</source>
     <translation><numerusform>%n 个组</numerusform></translation></message>
   <message numerus="yes"><source>%n setting(s) of %1 will change.</source>
@@ -18957,7 +18957,7 @@
   <message><source>Durations and sizes take units: 7d, 12h, 30min, 10s, 1GiB, 500MB, or none for no limit. A number without a unit is in Kafka's unit, usually milliseconds or bytes.</source>
     <translation>时长和大小可带单位：7d、12h、30min、10s、1GiB、500MB，none 表示不限。不带单位的数字使用 Kafka 的单位，通常是毫秒或字节。</translation></message>
   <message><source>Everything from the first message at or after %1 is kept.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从 %1 或之后的第一条消息起，所有消息都会保留。</translation></message>
   <message><source>First local offset</source>
     <translation>首个本地偏移量</translation></message>
   <message><source>Groups have settings since Kafka 4.0.</source>
@@ -18979,21 +18979,21 @@
   <message><source>It has read everything.</source>
     <translation>已读完所有消息。</translation></message>
   <message><source>It has received messages in the last ten minutes, so a producer may still be writing to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>它在最近十分钟内收到过消息，因此可能仍有生产者在写入。</translation></message>
   <message><source>It has up to %1 left to read.</source>
     <translation>最多还有 %1未读取。</translation></message>
   <message><source>It will miss any removed messages that it has not read yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>被移除的消息中尚未读取的部分，它将无法再读到。</translation></message>
   <message><source>Kafka deletes whole segments, so a message stays until the rest of its segment is beyond the limit, too.</source>
     <translation>Kafka 按整个日志段删除，因此消息会保留到所在日志段的其余部分也超出限制为止。</translation></message>
   <message><source>Kafka does not purge a topic that is only compacted, so Samsa changes its policy temporarily and then restores it. Retention deletes nothing in the meantime.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 不能清除仅启用压实的主题中的消息，因此 Samsa 会临时更改其策略，随后恢复。在此期间，保留策略不会删除任何消息。</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka 在此主题中保存自身的状态</translation></message>
   <message><source>Kafka keeps its own state in this topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 在此主题中保存自身的状态。</translation></message>
   <message><source>Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot safely change that temporarily on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 只能清除 cleanup.policy 包含 delete 的主题中的消息，而 Samsa 无法安全地临时更改 %1 的这项配置</translation></message>
   <message><source>Kafka refuses this unless remote.log.delete.on.disable is true, which deletes the remote messages. To keep them, set remote.log.copy.disable instead.</source>
     <translation>除非 remote.log.delete.on.disable 为 true（这会删除远程消息），否则 Kafka 会拒绝。要保留这些消息，请改为设置 remote.log.copy.disable。</translation></message>
   <message><source>Kafka refuses this: %1 must not exceed %2.</source>
@@ -19111,7 +19111,7 @@
   <message><source>Retention has no effect, because cleanup.policy does not include delete.</source>
     <translation>cleanup.policy 不包含 delete，因此保留配置不起作用。</translation></message>
   <message><source>Samsa could not find out whether they are still writing to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法确定它们是否仍在写入。</translation></message>
   <message><source>Settings as NAME=VALUE.</source>
     <translation>NAME=VALUE 形式的配置。</translation></message>
   <message><source>Settings that differ between the brokers have no value here, or are left out. Name a broker to see them.</source>
@@ -19129,7 +19129,7 @@
   <message><source>Sizes count only the brokers' disks. Kafka does not report remote sizes.</source>
     <translation>大小只统计 Broker 的磁盘。Kafka 不报告远程存储的大小。</translation></message>
   <message><source>Some groups may be hidden from this login.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此登录身份可能看不到某些组。</translation></message>
   <message><source>Some offsets are unknown because %1.</source>
     <translation>部分偏移量未知，原因：%1。</translation></message>
   <message><source>Take the partition count, replication factor and settings from this topic, unless they are given.</source>
@@ -19141,7 +19141,7 @@
   <message><source>The cleanup.policy of %1 is compact.</source>
     <translation>%1 的 cleanup.policy 为 compact。</translation></message>
   <message><source>The default of %1 could not be read. If it retains less, messages will be permanently deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 %1 的默认值。如果默认值保留得更少，消息将被永久删除。</translation></message>
   <message><source>The empty topic %1 will be created.</source>
     <translation>将创建空主题 %1。</translation></message>
   <message><source>The group.</source>
@@ -19357,7 +19357,7 @@
   <message><source>the cleanup.policy of %1 has changed</source>
     <translation>%1 的 cleanup.policy 已更改</translation></message>
   <message><source>the entry does not say which topic, broker or group it is for</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该条目未指明针对哪个主题、Broker 或组</translation></message>
   <message><source>the messages in %1 can be counted now</source>
     <translation>%1 中的消息现在可以统计了</translation></message>
   <message><source>the messages were deleted, but %1</source>
@@ -19379,7 +19379,7 @@
   <message><source>there is no such topic</source>
     <translation>没有此主题</translation></message>
   <message><source>there is no such topic, or this login is not allowed to describe it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该主题不存在，或此登录身份无权查看其信息</translation></message>
   <message><source>this value is a secret, so it cannot be an argument: write %1=VALUE into a file and pass it with --secrets-file</source>
     <translation>此值是机密，不能作为参数：请将 %1=VALUE 写入文件，并用 --secrets-file 传入</translation></message>
   <message><source>unknown</source>
@@ -19427,9 +19427,9 @@
   <message><source>%1, %2 failed again</source>
     <translation>%1，%2 条再次失败</translation></message>
   <message><source>%1, %2 were sent again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，%2 条已重新发送</translation></message>
   <message><source>%1, 1 was sent again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，1 条已重新发送</translation></message>
   <message><source>%1, also failed in %2</source>
     <translation>%1，在 %2 中也失败了</translation></message>
   <message><source>%1, but the search is incomplete.</source>
@@ -19443,7 +19443,7 @@
   <message><source>%1, read by %2</source>
     <translation>%1，已由 %2 读取</translation></message>
   <message><source>%1, sent again %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，已于 %2 重新发送</translation></message>
   <message><source>%1.</source><comment>the end of a sentence</comment>
     <translation>%1。</translation></message>
   <message><source>%1; a message in %2 is not yet read by %3</source>
@@ -19523,7 +19523,7 @@
   <message><source>Tombstone</source>
     <translation>墓碑消息</translation></message>
   <message><source>What was sent again is not among them. It may be outside the chosen topics or times, lack this ID, or have been deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新发送的消息不在其中。它可能不在所选的主题或时间范围内、不含此 ID，或已被删除。</translation></message>
   <message><source>Withheld</source>
     <translation>不予显示</translation></message>
   <message><source>a consumer of %1</source>
@@ -19719,9 +19719,9 @@
 <context>
   <name>VisibilityTracker</name>
   <message><source>%1: it was deleted, or this login is no longer allowed to describe it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：已被删除，或此登录身份已无权查看其信息</translation></message>
   <message><source>%1: this login is no longer allowed to describe it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：此登录身份已无权查看其信息</translation></message>
   <message><source>group no longer visible</source>
     <translation>组不再可见</translation></message>
   <message><source>group removed</source>
@@ -20156,7 +20156,7 @@
   <message><source>Turn on compaction</source>
     <translation>启用压实</translation></message>
   <message><source>While it is paused, the shop writes nothing, and the stalled consumer stops</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂停期间，商店不再写入，停滞的消费者也会停止</translation></message>
   <message><source>and see everywhere it went</source>
     <translation>并查看它经过的所有地方</translation></message>
   <message><source>and see first what it removes</source>
@@ -21229,7 +21229,7 @@
   <message><source>the connection was idle for too long</source>
     <translation>连接空闲时间过长</translation></message>
   <message><source>the coordinator of some groups is unavailable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分组的协调器不可用</translation></message>
   <message><source>the credentials do not name their account; set google.principal to its email address</source>
     <translation>凭据未指明所属账号；请将 google.principal 设为该账号的电子邮件地址</translation></message>
   <message><source>the environment has no AWS_ACCESS_KEY_ID, and %1 has no profile %2</source>
@@ -21589,11 +21589,11 @@
   <message><source>After</source>
     <translation>更改后</translation></message>
   <message><source>An undo is refused if the same thing has been changed again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>如果同一对象之后又被更改过，撤销会被拒绝</translation></message>
   <message><source>Before</source>
     <translation>更改前</translation></message>
   <message><source>Change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更</translation></message>
   <message><source>Cluster</source>
     <translation>集群</translation></message>
   <message><source>Details</source>
@@ -21617,13 +21617,13 @@
   <message><source>Time</source>
     <translation>时间</translation></message>
   <message><source>Undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销</translation></message>
   <message><source>User</source>
     <translation>用户</translation></message>
   <message><source>available</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可用</translation></message>
   <message><source>unavailable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不可用</translation></message>
 </context>
 <context>
   <name>models::client::ForeignAnswer</name>
@@ -21933,9 +21933,9 @@
   <message><source>Giving %1 the state of %2</source>
     <translation>正在将 %2 的状态应用到 %1</translation></message>
   <message><source>Metadata log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>元数据日志</translation></message>
   <message><source>Segments</source>
-    <translation type="unfinished"></translation></message>
+    <translation>日志段</translation></message>
 </context>
 <context>
   <name>ui::access::AccessPage</name>
@@ -21962,7 +21962,7 @@
   <message><source>Check this access</source>
     <translation>检查此访问权限</translation></message>
   <message><source>Check what a principal is allowed to do</source>
-    <translation type="unfinished"></translation></message>
+    <translation>检查主体有权执行哪些操作</translation></message>
   <message><source>Copy the broker settings</source>
     <translation>复制 Broker 配置</translation></message>
   <message><source>Delete ACL</source>
@@ -22022,7 +22022,7 @@
   <message><source>Show all ACLs</source>
     <translation>显示所有 ACL</translation></message>
   <message><source>Show what this principal is allowed to do with this resource, and which ACL decides</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示此主体有权对此资源执行哪些操作，以及由哪条 ACL 决定</translation></message>
   <message><source>The cluster has no authorizer</source>
     <translation>集群没有授权器</translation></message>
   <message><source>The cluster's ACLs are not known</source>
@@ -22061,7 +22061,7 @@
   <message><source>Checking…</source>
     <translation>正在检查…</translation></message>
   <message><source>Choose a user or type a new name, and choose a topic. Samsa then shows what is missing. Nothing is changed until you confirm.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选择用户或输入新名称，再选择主题，Samsa 就会显示还缺少什么。确认之前不会做任何更改。</translation></message>
   <message><source>Create login and give access</source>
     <translation>创建登录身份并授权</translation></message>
   <message><source>Give access</source>
@@ -22139,13 +22139,13 @@
 <context>
   <name>ui::access::QuestionPanel</name>
   <message><source>%1 is a super user and is allowed to do everything. The results above reflect only the ACLs.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 是超级用户，有权执行所有操作。以上结果只反映 ACL。</translation></message>
   <message><source>As</source>
     <translation>身份</translation></message>
   <message><source>Check access</source>
     <translation>检查访问权限</translation></message>
   <message><source>Enter a resource to see who is allowed to use it. Add a principal to see which ACL decides.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>输入资源即可查看谁有权使用。再加上主体，可查看由哪条 ACL 决定。</translation></message>
   <message><source>Host</source>
     <translation>主机</translation></message>
   <message><source>Name of the resource</source>
@@ -22169,7 +22169,7 @@
   <message><source>to a topic</source>
     <translation>访问主题</translation></message>
   <message><source>to a transactional ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>访问事务 ID</translation></message>
   <message><source>to a user</source>
     <translation>访问用户</translation></message>
   <message><source>to the cluster</source>
@@ -22320,7 +22320,7 @@
   <message><source>Show the settings with which this user's clients log in</source>
     <translation>显示此用户的客户端登录所用的配置</translation></message>
   <message><source>Show this user's ACLs, and check what they allow</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示此用户的 ACL，并检查它们允许哪些操作</translation></message>
   <message><source>The cluster's users are not known</source>
     <translation>集群的用户未知</translation></message>
   <message><source>There is nothing to export</source>
@@ -22634,7 +22634,7 @@
   <message><source>Rewind its inputs and delete its internal topics, so that it starts over</source>
     <translation>回退其输入并删除其内部主题，使其从头开始</translation></message>
   <message><source>Samsa cannot tell whether these topics belong to %1. Select those that do. The others are left alone.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法判断这些主题是否属于 %1。请选中属于它的主题，其余主题不受影响。</translation></message>
   <message><source>Select an application first</source>
     <translation>请先选择应用</translation></message>
   <message><source>Show its members, offsets and lag</source>
@@ -22677,11 +22677,11 @@
   <message><source>Copy command</source>
     <translation>复制命令</translation></message>
   <message><source>Copy the command that makes the same change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制可执行相同变更的命令</translation></message>
   <message><source>Each change that Samsa makes is listed here, with the values before and after.</source>
     <translation>Samsa 所做的每项变更都会列在这里，并附有变更前后的值。</translation></message>
   <message><source>Export the history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>导出历史</translation></message>
   <message numerus="yes"><source>Exported %n change(s) to %1</source>
     <translation><numerusform>已将 %n 项变更导出到 %1</numerusform></translation></message>
   <message><source>Export…</source>
@@ -22709,13 +22709,13 @@
   <message><source>No results</source>
     <translation>无结果</translation></message>
   <message><source>Only the entries that match the filters are counted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只统计符合筛选条件的条目。</translation></message>
   <message><source>Only the newest %L1 entries are listed and counted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只列出并统计最新的 %L1 个条目。</translation></message>
   <message><source>Read the history again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新读取历史</translation></message>
   <message><source>Reading the history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在读取历史</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
   <message><source>Samsa's database cannot be used, so nothing can be recorded or changed.</source>
@@ -22725,17 +22725,17 @@
   <message><source>Select a change first</source>
     <translation>请先选择变更</translation></message>
   <message><source>Selected change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所选变更</translation></message>
   <message><source>Show what an undo would restore</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示撤销将恢复的内容</translation></message>
   <message><source>Summary</source>
-    <translation type="unfinished"></translation></message>
+    <translation>摘要</translation></message>
   <message><source>The history cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取历史</translation></message>
   <message><source>The history could not be written to %1: %2. Choose another folder.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法将历史写入 %1：%2。请选择其他文件夹。</translation></message>
   <message><source>There is no history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂无历史</translation></message>
   <message><source>There is nothing to export</source>
     <translation>没有可导出的内容</translation></message>
   <message><source>This change has no command-line equivalent</source>
@@ -22752,31 +22752,31 @@
 <context>
   <name>ui::audit::EntryView</name>
   <message><source>%1 → %2</source><comment>before, after</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 → %2</translation></message>
   <message><source>%1: %2</source><comment>name, value</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：%2</translation></message>
   <message><source>Copy the record</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制记录</translation></message>
   <message><source>Show the message</source>
     <translation>显示消息</translation></message>
   <message><source>Show the original</source>
     <translation>显示原消息</translation></message>
   <message><source>Stored record</source>
-    <translation type="unfinished"></translation></message>
+    <translation>存储的记录</translation></message>
   <message><source>The same on the command line</source>
-    <translation type="unfinished"></translation></message>
+    <translation>等效的命令行</translation></message>
   <message><source>The same with Kafka's tools</source>
-    <translation type="unfinished"></translation></message>
+    <translation>等效的 Kafka 工具命令</translation></message>
   <message><source>The same with kubectl</source>
-    <translation type="unfinished"></translation></message>
+    <translation>等效的 kubectl 命令</translation></message>
   <message><source>The same with samsa</source>
-    <translation type="unfinished"></translation></message>
+    <translation>等效的 samsa 命令</translation></message>
   <message><source>What changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更内容</translation></message>
   <message><source>What was planned</source>
-    <translation type="unfinished"></translation></message>
+    <translation>计划内容</translation></message>
   <message><source>You can undo it, unless the same thing has been changed again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只要同一对象之后未再更改，就可以撤销。</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
   <message><source>removed</source>
@@ -22785,39 +22785,39 @@
 <context>
   <name>ui::audit::Wording</name>
   <message><source>%1 (default)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1（默认）</translation></message>
   <message><source>%1: %2</source><comment>Delete topic: orders</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：%2</translation></message>
   <message numerus="yes"><source>%L1 of %Ln change(s) were applied</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 项变更中已应用 %L1 项</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) failed.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 项变更失败。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) have not finished.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 项变更尚未完成。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) were applied</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>已应用 %Ln 项变更</numerusform></translation></message>
   <message numerus="yes"><source>%Ln entry(s) record an unlock or a read of messages.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个条目记录的是解锁或读取消息。</numerusform></translation></message>
   <message><source>Aborted a hanging transaction: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已中止悬挂事务：%1</translation></message>
   <message><source>Added connection %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已添加连接 %1</translation></message>
   <message><source>Added masking rules to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已为 %1 添加脱敏规则</translation></message>
   <message><source>Added partitions to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已为 %1 增加分区</translation></message>
   <message><source>Changed the offsets of connector %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已更改连接器 %1 的偏移量</translation></message>
   <message><source>Changed the quota of %1</source>
     <translation>已更改 %1 的配额</translation></message>
   <message><source>Changed the settings of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已更改 %1 的配置</translation></message>
   <message><source>Changed the settings of cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已更改集群 %1 的配置</translation></message>
   <message><source>Changed user %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已更改用户 %1</translation></message>
   <message><source>Copied messages from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已从 %1 复制消息</translation></message>
   <message><source>Created connector %1</source>
     <translation>已创建连接器 %1</translation></message>
   <message><source>Created group %1</source>
@@ -22825,115 +22825,115 @@
   <message><source>Created topic %1</source>
     <translation>已创建主题 %1</translation></message>
   <message><source>Deleted cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已删除集群 %1</translation></message>
   <message><source>Deleted connector %1</source>
     <translation>已删除连接器 %1</translation></message>
   <message><source>Deleted group %1</source>
     <translation>已删除组 %1</translation></message>
   <message><source>Deleted messages from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已从 %1 删除消息</translation></message>
   <message><source>Deleted schemas of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已删除 %1 的 Schema</translation></message>
   <message><source>Deleted topic %1</source>
     <translation>已删除主题 %1</translation></message>
   <message><source>Deleted user %1</source>
     <translation>已删除用户 %1</translation></message>
   <message><source>Edited connection %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已编辑连接 %1</translation></message>
   <message><source>Edited connector %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已编辑连接器 %1</translation></message>
   <message><source>Elected leaders for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已为 %1 选举 Leader</translation></message>
   <message><source>Exported messages from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已从 %1 导出消息</translation></message>
   <message><source>Gave access to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已为 %1 授权</translation></message>
   <message><source>History lists only what was done with Samsa on this computer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>“历史”只列出在本机上通过 Samsa 执行的操作。</translation></message>
   <message><source>It failed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>执行失败。</translation></message>
   <message><source>It failed: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>执行失败：%1</translation></message>
   <message><source>It has not finished yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>尚未完成。</translation></message>
   <message><source>It is not known whether the cluster applied it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法确定集群是否已应用此变更。</translation></message>
   <message><source>It succeeded.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>执行成功。</translation></message>
   <message><source>Killed broker %1</source>
     <translation>已强制终止 Broker %1</translation></message>
   <message><source>Latest entry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最新条目</translation></message>
   <message><source>Nothing was changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未做任何更改</translation></message>
   <message><source>Paused broker %1</source>
     <translation>已暂停 Broker %1</translation></message>
   <message><source>Paused connector %1</source>
     <translation>已暂停连接器 %1</translation></message>
   <message><source>Registered a schema under %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已在 %1 下注册 Schema</translation></message>
   <message><source>Removed a member from group %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已从组 %1 移除成员</translation></message>
   <message><source>Removed connection %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已移除连接 %1</translation></message>
   <message><source>Removed masking rules from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已移除 %1 的脱敏规则</translation></message>
   <message><source>Requested by %1 in the window on %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>由 %1 于 %2 在窗口中发起。</translation></message>
   <message><source>Requested by %1 on %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>由 %1 于 %2 发起。</translation></message>
   <message><source>Requested by %1 on the command line on %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>由 %1 于 %2 通过命令行发起。</translation></message>
   <message><source>Requested by %1 through an assistant on %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>由 %1 于 %2 通过助手发起。</translation></message>
   <message><source>Requested on %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>于 %1 发起。</translation></message>
   <message><source>Reset application %1</source>
     <translation>重置应用 %1</translation></message>
   <message><source>Reset cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已重置集群 %1</translation></message>
   <message><source>Reset the offsets of %1</source>
     <translation>重置 %1 的偏移量</translation></message>
   <message><source>Restarted broker %1</source>
     <translation>已重启 Broker %1</translation></message>
   <message><source>Restarted connector %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已重启连接器 %1</translation></message>
   <message><source>Resumed broker %1</source>
     <translation>已恢复 Broker %1</translation></message>
   <message><source>Resumed connector %1</source>
     <translation>已恢复连接器 %1</translation></message>
   <message numerus="yes"><source>Samsa refused %Ln change(s).</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>Samsa 拒绝了 %Ln 项变更。</numerusform></translation></message>
   <message><source>Samsa refused it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 已拒绝执行。</translation></message>
   <message><source>Samsa refused it: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 已拒绝执行：%1</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>已发送一条消息到 %1</translation></message>
   <message><source>Set %1 of %2 to %3</source><comment>setting, topic, value</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>已将 %2 的 %1 设为 %3</translation></message>
   <message><source>Started broker %1</source>
     <translation>已启动 Broker %1</translation></message>
   <message><source>Stopped connector %1</source>
     <translation>已停止连接器 %1</translation></message>
   <message><source>The cluster accepted it, and continued the work in the background.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群已接受，并转入后台继续执行。</translation></message>
   <message numerus="yes"><source>The outcome of %Ln change(s) is unknown.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 项变更的结果未知。</numerusform></translation></message>
   <message><source>Undo is available</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可撤销</translation></message>
   <message><source>Undo: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>撤销：%1</translation></message>
   <message><source>Unlocked %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已解锁 %1</translation></message>
   <message><source>Unregistered %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已注销 %1</translation></message>
   <message><source>Viewed the masked fields of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已查看 %1 的脱敏字段</translation></message>
   <message><source>by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>操作者：%1</translation></message>
   <message><source>unless changed again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>前提是未再更改</translation></message>
 </context>
 <context>
   <name>ui::backups::CopiesCard</name>
@@ -23279,7 +23279,7 @@
   <message><source>Image</source>
     <translation>图片</translation></message>
   <message><source>Loading earlier activity…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载早先的活动…</translation></message>
   <message><source>Loading history…</source>
     <translation>正在加载历史…</translation></message>
   <message><source>Loading…</source>
@@ -23301,7 +23301,7 @@
   <message><source>Samsa is reading its history.</source>
     <translation>Samsa 正在读取历史数据。</translation></message>
   <message><source>Samsa is reading this period from the cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 正在从集群读取此时间段的数据。</translation></message>
   <message><source>Samsa was not watching this, and has no values for it.</source>
     <translation>Samsa 当时未观察此项，因此没有相应的值。</translation></message>
   <message><source>Samsa watched the cluster, but got no values for this chart.</source>
@@ -23336,7 +23336,7 @@
   <message><source>%1, partition %2, offset %3</source>
     <translation>%1，分区 %2，偏移量 %3</translation></message>
   <message><source>Allow a value of zero bytes. To send a null value, choose Tombstone.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>允许值为零字节。如需发送 null 值，请选择“墓碑消息”。</translation></message>
   <message><source>Begin again with the seed's first message</source>
     <translation>从该种子的第一条消息重新开始</translation></message>
   <message><source>Choose a subject first.</source>
@@ -23346,7 +23346,7 @@
   <message><source>Choose the topic to send to.</source>
     <translation>请选择要发送到的主题。</translation></message>
   <message><source>Clear the draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清空草稿</translation></message>
   <message><source>Clear the history…</source>
     <translation>清空历史…</translation></message>
   <message><source>Cleared the draft</source>
@@ -23368,7 +23368,7 @@
   <message><source>Fill from the schema</source>
     <translation>按 Schema 填充</translation></message>
   <message><source>Fill the key from its schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按 Schema 填充键</translation></message>
   <message><source>Fix header %1 to send.</source>
     <translation>修正消息头 %1 后才能发送。</translation></message>
   <message><source>Fix line %1 to send.</source>
@@ -23444,7 +23444,7 @@
   <message><source>Send %1 to %2</source>
     <translation>发送 %1 到 %2</translation></message>
   <message><source>Send 1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送 1 条</translation></message>
   <message><source>Send all</source>
     <translation>全部发送</translation></message>
   <message><source>Send as many messages as Count says</source>
@@ -23456,7 +23456,7 @@
   <message><source>Send to %1</source>
     <translation>发送到 %1</translation></message>
   <message><source>Send tombstone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送墓碑消息</translation></message>
   <message><source>Send…</source>
     <translation>发送…</translation></message>
   <message><source>Sent %1</source>
@@ -23472,11 +23472,11 @@
   <message><source>Stop sending</source>
     <translation>停止发送</translation></message>
   <message><source>Take the key from a file…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从文件读取键…</translation></message>
   <message><source>Take the value from a file…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从文件读取值…</translation></message>
   <message><source>Templates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>模板</translation></message>
   <message><source>The command is known once the topic and its schema are loaded.</source>
     <translation>主题及其 Schema 加载后才能确定命令。</translation></message>
   <message><source>The command is too long to show here, but you can copy it.</source>
@@ -23512,7 +23512,7 @@
   <message><source>Try again</source>
     <translation>重试</translation></message>
   <message><source>Type a key to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入键后再发送。</translation></message>
   <message><source>Undo</source>
     <translation>撤销</translation></message>
   <message><source>Write a value to send.</source>
@@ -23536,59 +23536,59 @@
   <message><source>Changes to the message</source>
     <translation>对消息的更改</translation></message>
   <message><source>JSON, %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON，%1</translation></message>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载…</translation></message>
   <message><source>No changes yet</source>
     <translation>还没有变更</translation></message>
   <message><source>Not checked: the registry could not be read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未校验：无法读取 Registry。</translation></message>
   <message><source>Tombstone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>墓碑消息</translation></message>
   <message><source>Type its key first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先输入键。</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>及另外 %n 个</numerusform></translation></message>
 </context>
 <context>
   <name>ui::compose::DraftCard</name>
   <message><source>%1 messages to %2 on %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>向 %3 上的 %2 发送 %1 条消息</translation></message>
   <message><source>1 message to %1 on %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>向 %2 上的 %1 发送 1 条消息</translation></message>
   <message><source>Content</source>
-    <translation type="unfinished"></translation></message>
+    <translation>内容</translation></message>
   <message><source>Deletes messages after %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息在 %1 后删除</translation></message>
   <message><source>Draft</source>
     <translation>草稿</translation></message>
   <message><source>Generate many</source>
-    <translation type="unfinished"></translation></message>
+    <translation>批量生成</translation></message>
   <message><source>Headers</source>
     <translation>消息头</translation></message>
   <message><source>Keeps the latest value of each key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保留每个键的最新值</translation></message>
   <message><source>Key</source>
     <translation>键</translation></message>
   <message><source>Options</source>
     <translation>选项</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>停止</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>count, rate and placeholders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数量、速率和占位符</translation></message>
   <message><source>timestamp and partitioner</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间戳和分区器</translation></message>
 </context>
 <context>
   <name>ui::compose::Fold</name>
   <message><source>Collapsed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已折叠</translation></message>
   <message><source>Expanded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已展开</translation></message>
 </context>
 <context>
   <name>ui::compose::FormatChoice</name>
@@ -23597,40 +23597,40 @@
   <message><source>As the original</source>
     <translation>与原消息相同</translation></message>
   <message><source>Base64</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Base64</translation></message>
   <message><source>Key format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键格式</translation></message>
   <message><source>Message type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息类型</translation></message>
   <message><source>Message type of the key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键的消息类型</translation></message>
   <message><source>No key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无键</translation></message>
   <message><source>Text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文本</translation></message>
   <message><source>The topic’s schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题的 Schema</translation></message>
   <message><source>Value format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值格式</translation></message>
 </context>
 <context>
   <name>ui::compose::GeneratorForm</name>
   <message><source>%1 messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 条消息</translation></message>
   <message><source>%1 messages at %2 per second, which takes %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 条消息，每秒 %2 条，需要 %3</translation></message>
   <message><source>Count</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数量</translation></message>
   <message><source>Insert a placeholder</source>
-    <translation type="unfinished"></translation></message>
+    <translation>插入占位符</translation></message>
   <message><source>More</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更多</translation></message>
   <message><source>Next messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>接下来的消息</translation></message>
   <message><source>Rate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>速率</translation></message>
   <message><source>Seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>种子</translation></message>
   <message><source>The messages appear here once the draft can be read.</source>
     <translation>草稿可以解析后，消息会显示在这里。</translation></message>
   <message><source>The same seed gives the same messages.</source>
@@ -23638,11 +23638,11 @@
   <message><source>continuing after %1</source>
     <translation>从第 %1 条之后继续</translation></message>
   <message><source>no limit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不限</translation></message>
   <message><source>out of date</source>
     <translation>已过时</translation></message>
   <message><source>per second</source>
-    <translation type="unfinished"></translation></message>
+    <translation>条/秒</translation></message>
   <message><source>the first %1 of %2</source>
     <translation>前 %1 条，共 %2 条</translation></message>
 </context>
@@ -23653,7 +23653,7 @@
   <message><source>8-byte integer</source>
     <translation>8 字节整数</translation></message>
   <message><source>Add a header</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加消息头</translation></message>
   <message><source>Base64</source>
     <translation>Base64</translation></message>
   <message><source>Enter a whole number that fits this size.</source>
@@ -23667,7 +23667,7 @@
   <message><source>Null</source>
     <translation>Null</translation></message>
   <message><source>Remove the header</source>
-    <translation type="unfinished"></translation></message>
+    <translation>移除消息头</translation></message>
   <message><source>Text</source>
     <translation>文本</translation></message>
   <message><source>Too long to edit here. It is sent unchanged.</source>
@@ -23675,77 +23675,77 @@
   <message><source>name</source>
     <translation>名称</translation></message>
   <message><source>value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值</translation></message>
 </context>
 <context>
   <name>ui::compose::KeyForm</name>
   <message><source>Differs from %1 in the value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>与值中的 %1 不一致</translation></message>
   <message><source>From a field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取自字段</translation></message>
   <message><source>Matches %1 in the value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>与值中的 %1 一致</translation></message>
   <message><source>Take the key of each message from a field of its value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从每条消息的值中取一个字段作为键</translation></message>
   <message><source>The next key is %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>下一个键是 %1</translation></message>
   <message><source>This topic needs a key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此主题的消息必须有键</translation></message>
 </context>
 <context>
   <name>ui::compose::KeyPastCard</name>
   <message><source>Compaction will keep only the newest value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>压实后只会保留最新的值。</translation></message>
   <message><source>Compaction will remove these values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>压实会移除这些值。</translation></message>
   <message><source>Edit the latest</source>
-    <translation type="unfinished"></translation></message>
+    <translation>编辑最新值</translation></message>
   <message><source>Look further</source>
-    <translation type="unfinished"></translation></message>
+    <translation>继续查找</translation></message>
   <message><source>Newer values may be missing. Samsa could not read all of the topic: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可能缺少较新的值。Samsa 未能读完整个主题：%1</translation></message>
   <message><source>None was found, but there may be some.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到，但仍可能存在。</translation></message>
   <message><source>Not known yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>尚不清楚。</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区</translation></message>
   <message><source>Read at %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取于 %1。</translation></message>
   <message><source>Read up to 512 MB of the topic, for at most 15 seconds</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最多读取该主题 512 MB 的数据，用时不超过 15 秒</translation></message>
   <message><source>Reading the topic…</source>
     <translation>正在读取主题…</translation></message>
   <message><source>Samsa does not look for generated keys.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 不会查找生成的键。</translation></message>
   <message><source>Start from the value that the key has now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>以该键的当前值为基础编辑</translation></message>
   <message><source>The key is masked, so its values are not listed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该键已脱敏，因此不列出其值。</translation></message>
   <message><source>The topic has no message with this key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该主题中没有使用此键的消息。</translation></message>
   <message><source>These are the newest %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>以上是最新的 %1 条。</translation></message>
   <message><source>This key so far</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此键的过往值</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间</translation></message>
   <message><source>Type a key to see what it has held.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>输入键即可查看它有过哪些值。</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值</translation></message>
   <message><source>Values of this key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此键的值</translation></message>
   <message><source>next</source>
-    <translation type="unfinished"></translation></message>
+    <translation>下一条</translation></message>
   <message><source>this draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此草稿</translation></message>
   <message><source>today %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>今天 %1</translation></message>
   <message><source>tombstone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>墓碑消息</translation></message>
 </context>
 <context>
   <name>ui::compose::KeyWatch</name>
@@ -23757,74 +23757,74 @@
   <message><source>Clear the history…</source>
     <translation>清空历史…</translation></message>
   <message><source>Click one to use it as a draft.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>点击一条即可用作草稿。</translation></message>
   <message><source>Key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>键</translation></message>
   <message><source>Last sent</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最近发送</translation></message>
   <message><source>Message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消息</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>偏移量</translation></message>
   <message><source>Open</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开</translation></message>
   <message><source>Open the message</source>
     <translation>打开消息</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区</translation></message>
   <message><source>Samsa's database could not be opened, so nothing is saved.</source>
     <translation>无法打开 Samsa 的数据库，因此不会保存任何内容。</translation></message>
   <message><source>Show fewer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>收起</translation></message>
   <message><source>Show more</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示更多</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题</translation></message>
   <message><source>Use as a draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>用作草稿</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>值</translation></message>
   <message><source>What you send is listed here.</source>
     <translation>发送过的内容会列在这里。</translation></message>
   <message><source>masked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已脱敏</translation></message>
 </context>
 <context>
   <name>ui::compose::Library</name>
   <message><source>%1 (edited)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1（已编辑）</translation></message>
   <message><source>Another template has this name.</source>
     <translation>已有同名模板。</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>取消</translation></message>
   <message><source>Clear history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>清空历史</translation></message>
   <message><source>Clear the history of this cluster?</source>
     <translation>清空此集群的历史？</translation></message>
   <message><source>Delete</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除</translation></message>
   <message><source>Delete template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>删除模板</translation></message>
   <message><source>Delete the template “%1”?</source>
     <translation>删除模板“%1”？</translation></message>
   <message><source>No templates yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>暂无模板</translation></message>
   <message><source>Paid order</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已支付订单</translation></message>
   <message><source>Rename</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重命名</translation></message>
   <message><source>Rename template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重命名模板</translation></message>
   <message><source>Save</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存</translation></message>
   <message><source>Save template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保存模板</translation></message>
   <message><source>Saved the template “%1”</source>
     <translation>已保存模板“%1”</translation></message>
   <message><source>Template name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>模板名称</translation></message>
   <message><source>This cannot be undone. Messages that were sent stay.</source>
     <translation>此操作无法撤销。已发送的消息仍会保留。</translation></message>
 </context>
@@ -23850,20 +23850,20 @@
   <message><source>now</source>
     <translation>现在</translation></message>
   <message><source>partitioner %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区器 %1</translation></message>
   <message><source>timestamp %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>时间戳 %1</translation></message>
 </context>
 <context>
   <name>ui::compose::PartEditor</name>
   <message><source>An empty key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>空键</translation></message>
   <message><source>Key</source>
     <translation>键</translation></message>
   <message><source>Type a key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>输入键</translation></message>
   <message><source>Type a key, or keep %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>输入键，或沿用 %1</translation></message>
   <message><source>Use the schema</source>
     <translation>使用 Schema</translation></message>
   <message><source>Value</source>
@@ -23874,25 +23874,25 @@
 <context>
   <name>ui::compose::ReadersCard</name>
   <message><source>%1 groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 个组</translation></message>
   <message><source>1 group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 个组</translation></message>
   <message><source>At least %1</source>
     <translation>至少 %1</translation></message>
   <message><source>For this topic only</source>
     <translation>仅针对此主题</translation></message>
   <message><source>Group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>组</translation></message>
   <message><source>Groups that read this topic</source>
     <translation>读取此主题的组</translation></message>
   <message><source>Lag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>积压</translation></message>
   <message><source>No group reads this topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有组读取此主题。</translation></message>
   <message><source>None is known, but there may be some.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未发现，但仍可能存在。</translation></message>
   <message><source>State</source>
-    <translation type="unfinished"></translation></message>
+    <translation>状态</translation></message>
   <message><source>The cluster has not listed its groups yet.</source>
     <translation>集群尚未列出其组。</translation></message>
   <message><source>There may be more, because %1.</source>
@@ -23905,15 +23905,15 @@
 <context>
   <name>ui::compose::RouteView</name>
   <message><source>By key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按消息键</translation></message>
   <message><source>Click a partition to send there, and again to let the key decide.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>点击分区即可发往该分区，再次点击则改由键决定。</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区</translation></message>
   <message><source>Partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>分区 %1</translation></message>
   <message><source>Where it goes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发往何处</translation></message>
 </context>
 <context>
   <name>ui::connect::ConfigForm</name>
@@ -24931,13 +24931,13 @@
   <message><source>Cancel</source>
     <translation>取消</translation></message>
   <message><source>History</source>
-    <translation type="unfinished"></translation></message>
+    <translation>历史</translation></message>
   <message><source>Name</source>
     <translation>名称</translation></message>
   <message><source>This connection is read-only. Until it locks again, you can make changes. Each change shows a plan first and is recorded in History.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此连接为只读。在再次锁定之前，您可以进行更改。每项变更都会先显示计划，并记入“历史”。</translation></message>
   <message><source>This is a production cluster. Until it locks again, you can make changes. Each change shows a plan first and is recorded in History.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这是生产环境集群。在再次锁定之前，您可以进行更改。每项变更都会先显示计划，并记入“历史”。</translation></message>
   <message><source>Type “%1” to unlock it.</source>
     <translation>输入“%1”以解锁。</translation></message>
   <message><source>Unlock</source>
@@ -25029,7 +25029,7 @@
   <message><source>Judging by the names, its failed messages go to %1.</source>
     <translation>从名称判断，其失败的消息会进入 %1。</translation></message>
   <message><source>Long values that are cut short in the list and for the filter: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在列表和筛选中被截短的长值：%1 个</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
     <translation>在此主题的所有消息中查找死信</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
@@ -25047,17 +25047,17 @@
   <message><source>No recent dead letters in %1</source>
     <translation>%1 中最近没有死信</translation></message>
   <message><source>No topic has a name that marks it as this topic's dead-letter topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从名称看，没有哪个主题是此主题的死信主题</translation></message>
   <message><source>None of its newest %1 messages has the error headers of a dead letter. Older ones were not read.</source>
     <translation>最新的 %1 条消息都没有死信的错误消息头。更早的消息未读取。</translation></message>
   <message><source>Only the start of long values is searched.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>对于长值，只搜索开头部分。</translation></message>
   <message><source>Open %1</source>
     <translation>打开 %1</translation></message>
   <message><source>Open a dead-letter topic</source>
     <translation>打开死信主题</translation></message>
   <message><source>Open a topic whose name marks it as this topic's dead-letter or retry topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开按名称判断属于此主题的死信主题或重试主题</translation></message>
   <message><source>Open in Messages</source>
     <translation>在“消息”中打开</translation></message>
   <message><source>Read the dead letters in %1</source>
@@ -25083,11 +25083,11 @@
   <message><source>The dead letters are withheld</source>
     <translation>死信已被隐藏</translation></message>
   <message><source>The filter cannot see the original values of masked fields.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选无法匹配脱敏字段的原始值。</translation></message>
   <message><source>The first %1 are listed.</source>
     <translation>仅列出前 %1 条。</translation></message>
   <message><source>The whole topic has been read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已读完整个主题</translation></message>
   <message><source>There are no messages to send again</source>
     <translation>没有可重新发送的消息</translation></message>
   <message><source>There is no stack trace</source>
@@ -25243,11 +25243,11 @@
   <message><source>No topics yet</source>
     <translation>还没有主题</translation></message>
   <message><source>Not everything could be checked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分内容未能检查</translation></message>
   <message><source>Nothing matches</source>
     <translation>没有匹配项</translation></message>
   <message><source>Once this cluster has topics, this page shows what writes to them and what reads them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此集群有主题后，本页会显示谁在写入、谁在读取。</translation></message>
   <message><source>Open</source>
     <translation>打开</translation></message>
   <message><source>Open in a new tab</source>
@@ -25279,13 +25279,13 @@
   <message><source>Show what is upstream and downstream of the selection</source>
     <translation>显示所选项的上游和下游</translation></message>
   <message><source>Some parts of the flow have not been read, so Samsa cannot tell whether they have problems.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>数据流的部分内容尚未读取，因此 Samsa 无法判断其中是否有问题。</translation></message>
   <message><source>Still checking for problems…</source>
     <translation>仍在检查问题…</translation></message>
   <message><source>Still reading: %1</source>
     <translation>仍在读取：%1</translation></message>
   <message><source>The map already shows only what is connected to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>图中已经只显示与它相连的内容。</translation></message>
   <message><source>The map is empty.</source>
     <translation>关系图为空。</translation></message>
   <message><source>The map is filtered.</source>
@@ -25460,7 +25460,7 @@
   <message><source>A share group skips a message by itself, at its delivery limit</source>
     <translation>共享组在达到投递次数上限时会自行跳过消息</translation></message>
   <message><source>First open a group that is stuck on a message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请先打开一个卡在某条消息上的组</translation></message>
   <message><source>Hand its partitions to the other members without waiting for its session to time out</source>
     <translation>将其分区交给其他成员，不等待其会话超时</translation></message>
   <message><source>It may have been deleted, or has no members yet.</source>
@@ -25500,7 +25500,7 @@
   <message><source>Select a single member</source>
     <translation>请只选择一个成员</translation></message>
   <message><source>Show the message that the group is stuck on, or its hot partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示卡住该组的消息，或其热点分区</translation></message>
   <message><source>Show the selected partition from where the group continues reading</source>
     <translation>从该组继续读取的位置显示所选分区</translation></message>
   <message><source>Skip the message</source>
@@ -25510,13 +25510,13 @@
   <message><source>The group %1 was not found</source>
     <translation>未找到组 %1</translation></message>
   <message><source>The group is in use but has no members. Its consumers commit without joining, as Flink does.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组正在使用，但没有成员。其消费者不加入组就直接提交，Flink 就是如此。</translation></message>
   <message><source>The members could not be read: %1</source>
     <translation>无法读取成员：%1</translation></message>
   <message><source>The message it is stuck on</source>
     <translation>使组卡住的消息</translation></message>
   <message><source>The most frequent keys</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最常见的键</translation></message>
   <message><source>The offsets could not be read</source>
     <translation>无法读取偏移量</translation></message>
   <message><source>There is no group %1</source>
@@ -25618,13 +25618,13 @@
 <context>
   <name>ui::groups::HappenedList</name>
   <message><source>Samsa found no changes or problems in this period.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 在此时间段内未发现变更或问题。</translation></message>
   <message><source>Samsa has data for only a part of this period, and found no changes or problems in it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 只有此时间段的部分数据，其中未发现变更或问题。</translation></message>
   <message><source>Samsa has data for only a part of this period, so more may have happened.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 只有此时间段的部分数据，因此可能还发生过其他事件。</translation></message>
   <message><source>Samsa is still loading earlier events.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 仍在加载早先的事件。</translation></message>
   <message><source>Show %1 more</source>
     <translation>再显示 %1 个</translation></message>
   <message><source>Show fewer</source>
@@ -25755,7 +25755,7 @@
   <message><source>%1 will continue after offset %2 in partition %3 of %4. The message stays in the topic.</source>
     <translation>%1 将从 %4 的分区 %3 中偏移量 %2 之后继续。该消息仍保留在主题中。</translation></message>
   <message><source>Copy it first, so that it can be sent again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>先复制，以便重新发送</translation></message>
   <message><source>Dead-letter topic</source>
     <translation>死信主题</translation></message>
   <message><source>Enter the name of a dead-letter topic, or skip the message without a copy.</source>
@@ -25767,7 +25767,7 @@
   <message><source>Stop the group's consumers first, because Kafka moves an offset only while the group has no members. Still running: %1.</source>
     <translation>请先停止该组的消费者，因为 Kafka 只在组没有成员时才移动偏移量。仍在运行：%1。</translation></message>
   <message><source>The group still has members. A consumer that was killed remains a member until its session times out.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该组仍有成员。被强制终止的消费者在会话超时之前仍是成员。</translation></message>
 </context>
 <context>
   <name>ui::groups::TimelineCard</name>
@@ -25902,7 +25902,7 @@
   <message><source>Terminate query…</source>
     <translation>终止查询…</translation></message>
   <message><source>The cluster has masking rules, but a query can rename and combine fields. History records that you saw the originals.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该集群有脱敏规则，但查询可以重命名和组合字段。“历史”会记录您查看过原始值。</translation></message>
   <message><source>The cluster has no ksqlDB server</source>
     <translation>集群没有 ksqlDB 服务器</translation></message>
   <message><source>The cluster's masking rules have changed.</source>
@@ -26490,47 +26490,47 @@
 <context>
   <name>ui::lab::MetadataLogPage</name>
   <message numerus="yes"><source>%1 and %Ln more</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 及另外 %Ln 个</numerusform></translation></message>
   <message><source>Any broker's copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>任一 Broker 上的副本</translation></message>
   <message><source>Broker %1's copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 上的副本</translation></message>
   <message><source>Copy of the log</source>
     <translation>日志的副本</translation></message>
   <message><source>Each broker has a copy of the log. Its newest records may not be committed yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个 Broker 都有一份日志副本，其中最新的记录可能尚未提交。</translation></message>
   <message><source>Events</source>
-    <translation type="unfinished"></translation></message>
+    <translation>事件</translation></message>
   <message><source>Filter events</source>
-    <translation type="unfinished"></translation></message>
+    <translation>筛选事件</translation></message>
   <message><source>Finds topics, partitions, brokers and types of records.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可查找主题、分区、Broker 和记录类型。</translation></message>
   <message><source>Metadata log</source>
     <translation>元数据日志</translation></message>
   <message><source>No event matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有符合筛选条件的事件。</translation></message>
   <message><source>No events have been read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>尚未读取到事件。</translation></message>
   <message><source>Offset</source>
     <translation>偏移量</translation></message>
   <message><source>Reading the metadata log…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在读取元数据日志…</translation></message>
   <message><source>Records</source>
-    <translation type="unfinished"></translation></message>
+    <translation>记录</translation></message>
   <message><source>Records of the event</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该事件的记录</translation></message>
   <message><source>Summary</source>
-    <translation type="unfinished"></translation></message>
+    <translation>摘要</translation></message>
   <message><source>The metadata log cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取元数据日志</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
   <message><source>Type</source>
     <translation>类型</translation></message>
   <message><source>What happened</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发生了什么</translation></message>
   <message><source>the first %L1 of %L2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>前 %L1 条，共 %L2 条</translation></message>
 </context>
 <context>
   <name>ui::lab::ScriptsPage</name>
@@ -27088,9 +27088,9 @@
   <message numerus="yes"><source>%Ln partition(s) moving</source>
     <translation><numerusform>%Ln 个分区迁移中</numerusform></translation></message>
   <message><source>All brokers have the same settings. Secrets, IDs, racks, listeners and directories are not compared.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有 Broker 的配置都相同。不比较机密、ID、机架、监听器和目录。</translation></message>
   <message><source>All preferred replicas that are in sync are already leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有已同步的首选副本都已是 Leader</translation></message>
   <message><source>Balance by size</source>
     <translation>按大小均衡</translation></message>
   <message><source>Bring offline partitions back with replicas that are out of sync. Messages may be lost.</source>
@@ -27102,7 +27102,7 @@
   <message><source>Cancel selected moves</source>
     <translation>取消所选迁移</translation></message>
   <message><source>Choose which brokers hold each partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选择每个分区存放在哪些 Broker 上</translation></message>
   <message><source>Cluster</source>
     <translation>集群</translation></message>
   <message><source>Controllers</source>
@@ -27114,7 +27114,7 @@
   <message><source>Elect unclean leaders</source>
     <translation>选举未同步的 Leader</translation></message>
   <message><source>Even out the amount of data on the brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>均衡各 Broker 的数据量</translation></message>
   <message><source>Features</source>
     <translation>特性</translation></message>
   <message><source>It slows down replicas that need to catch up.</source>
@@ -27130,7 +27130,7 @@
   <message><source>Move partitions</source>
     <translation>迁移分区</translation></message>
   <message><source>Move partitions according to a file for kafka-reassign-partitions.sh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按 kafka-reassign-partitions.sh 格式的文件迁移分区</translation></message>
   <message><source>Move replicas</source>
     <translation>迁移副本</translation></message>
   <message><source>Move replicas to another log directory of the same broker</source>
@@ -27138,7 +27138,7 @@
   <message><source>Moves</source>
     <translation>迁移</translation></message>
   <message><source>No difference was found, but these brokers could not be read: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未发现差异，但无法读取以下 Broker：%1。</translation></message>
   <message><source>No partition is offline</source>
     <translation>没有离线分区</translation></message>
   <message><source>No partitions are moving</source>
@@ -27156,7 +27156,7 @@
   <message><source>Reassign partitions off a broker, or onto a new one</source>
     <translation>将分区迁出某个 Broker，或迁入新的 Broker</translation></message>
   <message><source>Remove a broker that will not come back from the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从集群中移除不会再恢复的 Broker</translation></message>
   <message><source>Remove the replication throttle from all brokers and topics</source>
     <translation>移除所有 Broker 和主题的复制限流</translation></message>
   <message><source>Remove throttle</source>
@@ -27172,13 +27172,13 @@
   <message><source>Set throttle</source>
     <translation>设置限流</translation></message>
   <message><source>Settings that differ</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不一致的配置</translation></message>
   <message><source>Summary</source>
-    <translation type="unfinished"></translation></message>
+    <translation>摘要</translation></message>
   <message><source>The brokers report no feature levels.</source>
     <translation>Broker 未报告特性级别。</translation></message>
   <message><source>The brokers' settings could not be read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取 Broker 的配置。</translation></message>
   <message><source>The cluster has no quorum</source>
     <translation>集群没有形成仲裁</translation></message>
   <message><source>The quorum is unknown because %1.</source>
@@ -27287,47 +27287,47 @@
 <context>
   <name>ui::manual::ContentsList</name>
   <message numerus="yes"><source>%Ln section(s) found</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>找到 %Ln 个章节</numerusform></translation></message>
   <message><source>All pages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所有页面</translation></message>
   <message><source>Contents</source>
-    <translation type="unfinished"></translation></message>
+    <translation>目录</translation></message>
   <message><source>No section contains all of these words.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有同时包含这些词的章节。</translation></message>
   <message><source>The best %1 of %2 sections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%2 个章节中最相关的 %1 个</translation></message>
 </context>
 <context>
   <name>ui::manual::ManualPage</name>
   <message><source>Copy the first example in view</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制当前可见的第一个示例</translation></message>
   <message><source>Install Samsa again to get it back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新安装 Samsa 即可恢复。</translation></message>
   <message><source>Manual</source>
-    <translation type="unfinished"></translation></message>
+    <translation>手册</translation></message>
   <message><source>No browser could be opened for %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法用浏览器打开 %1。</translation></message>
   <message><source>No example is in view.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>当前没有可见的示例。</translation></message>
   <message><source>Search the manual</source>
-    <translation type="unfinished"></translation></message>
+    <translation>搜索手册</translation></message>
   <message><source>Show or hide the contents</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示或隐藏目录</translation></message>
   <message><source>The manual cannot be shown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法显示手册</translation></message>
   <message><source>The manual has no page named %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>手册中没有名为 %1 的页面。</translation></message>
   <message><source>The manual is available in English only.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>手册仅提供英文版。</translation></message>
   <message><source>the example</source>
-    <translation type="unfinished"></translation></message>
+    <translation>示例</translation></message>
 </context>
 <context>
   <name>ui::manual::PageView</name>
   <message><source>Copy this example</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制此示例</translation></message>
   <message><source>Text of the manual</source>
-    <translation type="unfinished"></translation></message>
+    <translation>手册正文</translation></message>
 </context>
 <context>
   <name>ui::messages::DecoderChoice</name>
@@ -27360,7 +27360,7 @@
   <message><source>Program for the values of %1</source>
     <translation>用于 %1 的值的程序</translation></message>
   <message><source>Samsa runs this command on your computer, and gives it the topic's messages to decrypt or convert. Help has the protocol and an example. Clear the command to stop using it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 会在您的计算机上运行此命令，并把该主题的消息交给它解密或转换。协议和示例见“帮助”。清空命令即可停止使用。</translation></message>
   <message><source>Save</source>
     <translation>保存</translation></message>
   <message><source>Schema registry</source>
@@ -27445,7 +27445,7 @@
   <message numerus="yes"><source>%Ln item(s)</source>
     <translation><numerusform>%Ln 项</numerusform></translation></message>
   <message><source>The message holds this JSON inside a string, or as bytes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此 JSON 在消息中以字符串或字节的形式存放。</translation></message>
   <message><source>bytes</source>
     <translation>字节</translation></message>
   <message><source>more fields: see JSON</source>
@@ -27521,7 +27521,7 @@
   <message><source>No message selected</source>
     <translation>未选择消息</translation></message>
   <message><source>Only strings and numbers can be traced.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只能追踪字符串和数字。</translation></message>
   <message><source>Partition %1, offset %2, %3</source>
     <translation>分区 %1，偏移量 %2，%3</translation></message>
   <message><source>Record</source>
@@ -27697,7 +27697,7 @@
   <message><source>Copy %1 to a cluster…</source>
     <translation>将 %1 条复制到集群…</translation></message>
   <message><source>Copy a link to this message, which you can paste into Find anything</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制此消息的链接，可粘贴到“全局查找”中</translation></message>
   <message><source>Copy link</source>
     <translation>复制链接</translation></message>
   <message><source>Copy link to message</source>
@@ -27747,7 +27747,7 @@
   <message><source>Keys</source>
     <translation>键</translation></message>
   <message><source>Latest %1 messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最新的 %1 条消息</translation></message>
   <message><source>Leave out %1</source>
     <translation>排除 %1</translation></message>
   <message><source>Limit the time or the partitions, choose where to start, or add topics</source>
@@ -27879,7 +27879,7 @@
   <message><source>Send a message</source>
     <translation>发送消息</translation></message>
   <message><source>Send again only the message that the inspector shows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只重新发送检查器中显示的消息</translation></message>
   <message><source>Send again…</source>
     <translation>重新发送…</translation></message>
   <message><source>Send all %1 results again…</source>
@@ -27899,7 +27899,7 @@
   <message><source>Show originals</source>
     <translation>显示原始值</translation></message>
   <message><source>Show the masked fields of this topic until you leave it or this tab. This is recorded in History.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>显示此主题的脱敏字段，直到离开此主题或此标签页。此操作会记入“历史”。</translation></message>
   <message><source>Show two selected messages side by side, or compare this one with the next you pick, in any topic or cluster</source>
     <translation>并排显示两条所选消息，或将此消息与接下来在任意主题或集群中选择的消息比较</translation></message>
   <message><source>Show why these messages failed, repair them and send them again</source>
@@ -27913,7 +27913,7 @@
   <message><source>Sort by…</source>
     <translation>排序依据…</translation></message>
   <message><source>Sort the list by a column. Choose it again to reverse the order.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按某一列对列表排序。再次选择可反转顺序。</translation></message>
   <message><source>Sorting…</source>
     <translation>正在排序…</translation></message>
   <message><source>Stop</source>
@@ -27935,7 +27935,7 @@
   <message><source>The search is running</source>
     <translation>正在搜索</translation></message>
   <message><source>The topic was deleted, or this login is no longer allowed to see it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>该主题已被删除，或此登录身份已无权查看。</translation></message>
   <message><source>There are no messages</source>
     <translation>没有消息</translation></message>
   <message><source>There is no search to continue</source>
@@ -27979,7 +27979,7 @@
   <message><source>by time, but some timestamps are out of order</source>
     <translation>按时间，但部分时间戳乱序</translation></message>
   <message><source>of up to %1, sorted %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>总计最多 %1 条，排序：%2。</translation></message>
   <message><source>reading…</source>
     <translation>正在读取…</translation></message>
   <message><source>searching</source>
@@ -28010,7 +28010,7 @@
   <message><source>Most frequent values</source>
     <translation>最常见的值</translation></message>
   <message><source>No messages were read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未读取到消息。</translation></message>
   <message><source>Nothing has been read yet</source>
     <translation>尚未读取任何内容</translation></message>
   <message><source>Nothing is being read</source>
@@ -28026,7 +28026,7 @@
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
   <message><source>Select a field that holds strings or numbers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请选择包含字符串或数字的字段。</translation></message>
   <message><source>Show what has been counted so far</source>
     <translation>显示目前的统计结果</translation></message>
   <message><source>Stop</source>
@@ -28256,7 +28256,7 @@
   <message><source>Not checked: %1</source>
     <translation>未检查：%1</translation></message>
   <message><source>Not everything could be checked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>部分内容未能检查</translation></message>
   <message><source>Nothing needs attention</source>
     <translation>没有需要关注的问题</translation></message>
   <message><source>Show all %1</source>
@@ -28268,7 +28268,7 @@
   <message><source>Unmute</source>
     <translation>取消屏蔽</translation></message>
   <message><source>Until each one changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>直到各自发生变化</translation></message>
   <message><source>Until it changes</source>
     <translation>直到发生变化</translation></message>
   <message><source>since %1</source>
@@ -28559,7 +28559,7 @@
   <message><source>and %1 more</source>
     <translation>另有 %1 个</translation></message>
   <message><source>cluster ID %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群 ID %1</translation></message>
   <message><source>connecting</source>
     <translation>连接中</translation></message>
   <message><source>data in %1</source>
@@ -28801,7 +28801,7 @@
   <message><source>To cluster</source>
     <translation>目标集群</translation></message>
   <message><source>To the original topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发往原始主题</translation></message>
 </context>
 <context>
   <name>ui::replay::CopySource</name>
@@ -28828,7 +28828,7 @@
   <message><source>Connecting to %1…</source>
     <translation>正在连接到 %1…</translation></message>
   <message><source>Continue without it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>不带条件继续</translation></message>
   <message><source>From cluster</source>
     <translation>源集群</translation></message>
   <message><source>From topic</source>
@@ -28838,7 +28838,7 @@
   <message><source>Leave out duplicates by</source>
     <translation>去重字段</translation></message>
   <message><source>Leave out duplicates…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>排除重复项…</translation></message>
   <message><source>Name a field, such as value.orderId. Of the messages with the same value in it, only the oldest is sent.</source>
     <translation>请指定一个字段，例如 value.orderId。该字段值相同的消息中，只发送最早的一条。</translation></message>
   <message><source>Production</source>
@@ -28885,7 +28885,7 @@
   <message><source>Discard</source>
     <translation>放弃</translation></message>
   <message><source>Enter a value for %1. For an empty string, enter "".</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请输入 %1 的值。如需空字符串，请输入 ""。</translation></message>
   <message><source>Enter the path to change, for example value.amount.</source>
     <translation>请输入要修改的路径，例如 value.amount。</translation></message>
   <message><source>Field</source>
@@ -29098,11 +29098,11 @@
   <message><source>/s</source>
     <translation>/秒</translation></message>
   <message><source>Detect from keys</source>
-    <translation type="unfinished"></translation></message>
+    <translation>根据键检测</translation></message>
   <message><source>Detected %1</source>
     <translation>检测到 %1</translation></message>
   <message><source>It is detected for each topic separately.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每个主题单独检测。</translation></message>
   <message><source>Keep partitions</source>
     <translation>保留分区</translation></message>
   <message><source>Messages per second</source>
@@ -29112,7 +29112,7 @@
   <message><source>Partitioner</source>
     <translation>分区器</translation></message>
   <message><source>The maximum number of messages to send per second. You can change it while they are being sent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>每秒最多发送的消息数。发送过程中也可以更改。</translation></message>
 </context>
 <context>
   <name>ui::replay::PlanCard</name>
@@ -29160,7 +29160,7 @@
   <message><source>Make the plan again, with the messages that have arrived since</source>
     <translation>重新生成计划，纳入此后到达的消息</translation></message>
   <message><source>Make the same plan again. Nothing is sent yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>重新生成相同的计划，暂不发送任何消息。</translation></message>
   <message><source>Open the topic</source>
     <translation>打开主题</translation></message>
   <message><source>Open the topic where the messages arrived</source>
@@ -29200,7 +29200,7 @@
   <message><source>Send without transactions</source>
     <translation>不使用事务发送</translation></message>
   <message><source>Sending has already started</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发送已经开始</translation></message>
   <message><source>Show as a command</source>
     <translation>显示为命令</translation></message>
   <message><source>Show the first message</source>
@@ -29210,7 +29210,7 @@
   <message><source>Stop</source>
     <translation>停止</translation></message>
   <message><source>Stop after the current batch. You can continue from there with the same form.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>发完当前批次后停止。之后可用同一表单从该处继续。</translation></message>
   <message><source>The command reads the selected offsets from a file.</source>
     <translation>该命令从文件读取所选的偏移量。</translation></message>
   <message><source>The form has changed since this plan was made.</source>
@@ -29284,147 +29284,147 @@
   <message><source>Topic</source>
     <translation>主题</translation></message>
   <message><source>Topics with the same names</source>
-    <translation type="unfinished"></translation></message>
+    <translation>同名主题</translation></message>
 </context>
 <context>
   <name>ui::schemas::CellTable</name>
   <message><source>Copy row</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制行</translation></message>
   <message><source>Export all rows…</source>
     <translation>导出所有行…</translation></message>
 </context>
 <context>
   <name>ui::schemas::ChangesView</name>
   <message><source>Advice</source>
-    <translation type="unfinished"></translation></message>
+    <translation>建议</translation></message>
   <message><source>Backward compatibility, which this subject has, checks this direction.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此 Subject 采用向后兼容，会检查这个方向。</translation></message>
   <message><source>Change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更</translation></message>
   <message><source>Changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更</translation></message>
   <message><source>Consumers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>消费者</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>字段</translation></message>
   <message><source>Forward compatibility, which this subject has, checks this direction.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此 Subject 采用向前兼容，会检查这个方向。</translation></message>
   <message><source>No field changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有字段变更。</translation></message>
   <message><source>Readers on v%1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>v%1 的读取方</translation></message>
   <message><source>The registry does not check this direction.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Registry 不检查这个方向。</translation></message>
   <message numerus="yes"><source>This change may break %n consumer group(s).</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>此变更可能导致 %n 个消费者组出错。</numerusform></translation></message>
   <message><source>What</source>
-    <translation type="unfinished"></translation></message>
+    <translation>内容</translation></message>
 </context>
 <context>
   <name>ui::schemas::DifferenceCard</name>
   <message><source>Changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更</translation></message>
   <message><source>Difference</source>
-    <translation type="unfinished"></translation></message>
+    <translation>差异</translation></message>
   <message><source>Find messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查找消息</translation></message>
   <message><source>Find messages with %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>查找含 %1 的消息</translation></message>
   <message><source>From version %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从版本 %1 到 %2</translation></message>
   <message><source>Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法解析版本 %1，因此无法判断这会导致哪些读取方出错：%2</translation></message>
   <message><source>Source</source>
-    <translation type="unfinished"></translation></message>
+    <translation>源码</translation></message>
   <message><source>Version %1 · ID %2</source>
     <translation>版本 %1 · ID %2</translation></message>
   <message><source>View of the difference</source>
-    <translation type="unfinished"></translation></message>
+    <translation>差异视图</translation></message>
 </context>
 <context>
   <name>ui::schemas::FieldsCard</name>
   <message><source>%1 (version %2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1（版本 %2）</translation></message>
   <message><source>Default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>默认值</translation></message>
   <message><source>Description</source>
-    <translation type="unfinished"></translation></message>
+    <translation>说明</translation></message>
   <message><source>Example</source>
-    <translation type="unfinished"></translation></message>
+    <translation>示例</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>字段</translation></message>
   <message><source>Fields</source>
-    <translation type="unfinished"></translation></message>
+    <translation>字段</translation></message>
   <message><source>Samsa cannot parse this version: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法解析此版本：%1</translation></message>
   <message><source>Samsa has no example that fits this schema.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 没有符合此 Schema 的示例。</translation></message>
   <message><source>Schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema</translation></message>
   <message><source>Source</source>
-    <translation type="unfinished"></translation></message>
+    <translation>源码</translation></message>
   <message><source>Table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>表格</translation></message>
   <message><source>The values are made up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这些值是虚构的。</translation></message>
   <message><source>This schema has no fields.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此 Schema 没有字段。</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>类型</translation></message>
   <message><source>Uses %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>引用 %1</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本</translation></message>
   <message><source>Version %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本 %1</translation></message>
   <message><source>Version %1 (deleted)</source>
     <translation>版本 %1（已删除）</translation></message>
   <message><source>View of the schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema 视图</translation></message>
   <message><source>added in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本 %1 新增</translation></message>
   <message><source>changed in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本 %1 更改</translation></message>
   <message><source>optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>可选</translation></message>
   <message><source>required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>必填</translation></message>
   <message><source>since %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自版本 %1 起</translation></message>
   <message><source>since %1 or earlier</source>
-    <translation type="unfinished"></translation></message>
+    <translation>自版本 %1 或更早起</translation></message>
 </context>
 <context>
   <name>ui::schemas::HeadingCard</name>
   <message><source>Change…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>更改…</translation></message>
   <message><source>Compatibility</source>
-    <translation type="unfinished"></translation></message>
+    <translation>兼容性</translation></message>
   <message><source>Compatibility, by default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>兼容性（默认）</translation></message>
   <message><source>Latest</source>
-    <translation type="unfinished"></translation></message>
+    <translation>最新</translation></message>
   <message><source>Version %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本 %1</translation></message>
   <message><source>deleted, schema ID %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已删除，Schema ID %1</translation></message>
   <message><source>schema ID %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema ID %1</translation></message>
 </context>
 <context>
   <name>ui::schemas::SchemaDialog</name>
   <message><source>%1 cannot be read: %2</source>
     <translation>无法读取 %1：%2</translation></message>
   <message><source>%1 has no default.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 没有默认值。</translation></message>
   <message><source>%1 is larger than 1 MB, too large for a registry.</source>
     <translation>%1 大于 1 MB，对 Registry 来说过大。</translation></message>
   <message><source>Add</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加</translation></message>
   <message><source>Add a field or edit the schema. This card then shows what the change does to readers, and which consumer groups it may break.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加字段或编辑 Schema 后，此卡片会显示变更对读取方的影响，以及可能导致哪些消费者组出错。</translation></message>
   <message><source>Adds an optional field to the schema below</source>
-    <translation type="unfinished"></translation></message>
+    <translation>向下方的 Schema 添加可选字段</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
   <message><source>Checking…</source>
@@ -29440,27 +29440,27 @@
   <message><source>For the values of the topic orders, serializers look for orders-value; for its keys, orders-key.</source>
     <translation>对于主题 orders 的值，序列化器查找 orders-value；对于其键，则查找 orders-key。</translation></message>
   <message><source>Format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>格式</translation></message>
   <message><source>From version %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>从版本 %1 到 %2</translation></message>
   <message><source>It has not been registered.</source>
     <translation>它尚未注册。</translation></message>
   <message><source>Keep editing</source>
     <translation>继续编辑</translation></message>
   <message><source>Make it optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>设为可选</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称</translation></message>
   <message><source>Name of the new field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新字段的名称</translation></message>
   <message><source>New field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新字段</translation></message>
   <message><source>New subject</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新建 Subject</translation></message>
   <message><source>New version of %1</source>
     <translation>%1 的新版本</translation></message>
   <message><source>Older messages lack it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>旧消息中没有此字段。</translation></message>
   <message><source>Open a file…</source>
     <translation>打开文件…</translation></message>
   <message><source>Open a schema</source>
@@ -29468,7 +29468,7 @@
   <message><source>References</source>
     <translation>引用</translation></message>
   <message><source>Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法解析版本 %1，因此无法判断这会导致哪些读取方出错：%2</translation></message>
   <message><source>Schema</source>
     <translation>Schema</translation></message>
   <message><source>Schemas (*.avsc *.proto *.json);;All files (*)</source>
@@ -29484,20 +29484,20 @@
   <message><source>The registry would accept it.</source>
     <translation>Registry 会接受此 Schema。</translation></message>
   <message><source>The registry would refuse it: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Registry 会拒绝此 Schema：%1</translation></message>
   <message><source>This is not valid JSON:</source>
     <translation>这不是有效的 JSON：</translation></message>
   <message><source>Type of the new field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新字段的类型</translation></message>
 </context>
 <context>
   <name>ui::schemas::SchemasPage</name>
   <message numerus="yes"><source>%n subject(s)</source>
     <translation><numerusform>%n 个 Subject</numerusform></translation></message>
   <message><source>Add or change a field, and see which consumers that would break</source>
-    <translation type="unfinished"></translation></message>
+    <translation>添加或更改字段，并查看会导致哪些消费者出错</translation></message>
   <message><source>All names were searched, but fields only in the %1 of %2 subjects that are loaded.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已搜索所有名称，但字段只在已加载的 %1 个 Subject（共 %2 个）中搜索。</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
   <message><source>Check its address in the connection, and that it is running.</source>
@@ -29541,7 +29541,7 @@
   <message><source>Messages written with this schema will no longer be readable</source>
     <translation>用此 Schema 写入的消息将无法再读取</translation></message>
   <message><source>New subject…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>新建 Subject…</translation></message>
   <message><source>New version…</source>
     <translation>新版本…</translation></message>
   <message><source>No results</source>
@@ -29563,7 +29563,7 @@
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
   <message><source>Register the first schema of a subject</source>
-    <translation type="unfinished"></translation></message>
+    <translation>注册 Subject 的第一个 Schema</translation></message>
   <message><source>Registers a deleted schema again, with its ID</source>
     <translation>以原 ID 重新注册已删除的 Schema</translation></message>
   <message><source>Reload the schemas</source>
@@ -29571,7 +29571,7 @@
   <message><source>Restore…</source>
     <translation>恢复…</translation></message>
   <message><source>Samsa searches the names of subjects, schema IDs, and the fields of each latest version.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 会搜索 Subject 名称、Schema ID 和各最新版本的字段。</translation></message>
   <message><source>Schemas</source>
     <translation>Schema</translation></message>
   <message><source>Select a subject first</source>
@@ -29587,9 +29587,9 @@
   <message><source>Start one for this cluster to store your producers' Avro, Protobuf and JSON schemas.</source>
     <translation>为此集群启动一个，用于存储生产者的 Avro、Protobuf 和 JSON Schema。</translation></message>
   <message><source>The registry has not said whether an earlier version has this ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Registry 未说明是否有较早的版本使用此 ID。</translation></message>
   <message><source>The schema has not been loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema 尚未加载</translation></message>
   <message><source>The schema registry is not responding</source>
     <translation>Schema Registry 无响应</translation></message>
   <message><source>The schema registry refused the login</source>
@@ -29603,137 +29603,137 @@
   <message><source>What a new version of this subject must be able to read</source>
     <translation>此 Subject 的新版本必须能够读取哪些数据</translation></message>
   <message><source>the registry limits its list of subjects (for Apicurio, raise apicurio.ccompat.max-subjects)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Registry 限制了 Subject 列表的长度（Apicurio 可调高 apicurio.ccompat.max-subjects）</translation></message>
   <message><source>the schema</source>
     <translation>Schema</translation></message>
 </context>
 <context>
   <name>ui::schemas::SubjectPicker</name>
   <message><source>%1  v%2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1  v%2</translation></message>
   <message><source>Copy the list</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制列表</translation></message>
   <message><source>Copy the name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>复制名称</translation></message>
   <message><source>Deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已删除</translation></message>
   <message><source>No use found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未发现使用方</translation></message>
   <message><source>Subject</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Subject</translation></message>
   <message><source>Subject, field or ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Subject、字段或 ID</translation></message>
   <message><source>Subjects</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Subject</translation></message>
   <message><source>Use unknown until Kafka answers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 响应前使用情况未知</translation></message>
   <message><source>Used by other schemas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>被其他 Schema 使用</translation></message>
   <message><source>Used by topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>被主题使用</translation></message>
 </context>
 <context>
   <name>ui::schemas::SubjectUse</name>
   <message><source>Consumer groups of %1: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的消费者组：%2。</translation></message>
   <message><source>No consumer group reads %1. Samsa cannot see consumers without a group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有消费者组读取 %1。Samsa 看不到不属于任何组的消费者。</translation></message>
   <message><source>Samsa cannot see which version a group's code uses.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 看不到各组的代码使用哪个版本。</translation></message>
   <message><source>Samsa cannot tell which consumer groups read %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 无法判断哪些消费者组读取 %1。</translation></message>
   <message><source>Samsa found no topic that uses this subject, so it cannot name its consumers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 未找到使用此 Subject 的主题，因此无法列出其消费者。</translation></message>
   <message><source>Samsa has not seen all consumer groups, so there may be others.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa 未看到全部消费者组，因此可能还有其他组。</translation></message>
   <message><source>Those that move to version %1 are at risk with older messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>升级到版本 %1 的组在读取旧消息时有风险。</translation></message>
   <message><source>Those that use version %1 are at risk once producers switch.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>生产者切换后，使用版本 %1 的组会有风险。</translation></message>
   <message><source>Those that use version %1 keep working.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用版本 %1 的组可继续正常工作。</translation></message>
   <message><source>Update those that use version %1 before producers switch.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请在生产者切换之前，升级使用版本 %1 的组。</translation></message>
 </context>
 <context>
   <name>ui::schemas::SubjectView</name>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载…</translation></message>
   <message><source>This subject cannot be loaded: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法加载此 Subject：%1</translation></message>
   <message><source>Tick another version to compare it with version %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>勾选另一个版本，即可与版本 %1 比较。</translation></message>
   <message><source>Version %1 cannot be loaded: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法加载版本 %1：%2</translation></message>
 </context>
 <context>
   <name>ui::schemas::UsedByCard</name>
   <message><source>%1 %2</source><comment>versions, and where they were found</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%2：%1</translation></message>
   <message><source>%1; not all versions were looked for</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1；未查找全部版本</translation></message>
   <message><source>%1; some could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1；部分无法读取</translation></message>
   <message><source>It has no messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其中没有消息。</translation></message>
   <message><source>Its latest version refers to it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>其最新版本引用了此 Subject</translation></message>
   <message><source>Its messages cannot be read: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取其消息：%1</translation></message>
   <message><source>Its messages were not read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未读取其消息。</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>名称</translation></message>
   <message><source>No use found. Samsa looks for a topic with the subject's name, and for schemas that refer to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未发现使用方。Samsa 会查找与 Subject 名称对应的主题，以及引用它的 Schema。</translation></message>
   <message><source>Not found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未找到</translation></message>
   <message><source>Reading its latest messages…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在读取其最新消息…</translation></message>
   <message><source>Reads %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>读取 %1</translation></message>
   <message><source>The cluster's topics are not known, because Kafka has not answered.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka 尚未响应，因此不清楚集群有哪些主题。</translation></message>
   <message><source>Through another schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>通过其他 Schema</translation></message>
   <message><source>Use</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用情况</translation></message>
   <message><source>Used by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>使用方</translation></message>
   <message numerus="yes"><source>in its latest %Ln message(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>最新 %Ln 条消息中</numerusform></translation></message>
 </context>
 <context>
   <name>ui::schemas::VersionView</name>
   <message><source>Earlier version</source>
     <translation>较早版本</translation></message>
   <message><source>Later version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>较新版本</translation></message>
 </context>
 <context>
   <name>ui::schemas::VersionsCard</name>
   <message><source>Cannot be loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法加载</translation></message>
   <message><source>Changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>变更</translation></message>
   <message><source>ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ID</translation></message>
   <message><source>In %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 中的占比</translation></message>
   <message><source>In its topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题中的占比</translation></message>
   <message><source>The share of the topic's latest 1,000 messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>在主题最新 1,000 条消息中的占比</translation></message>
   <message><source>Tick two to compare them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>勾选两个即可比较。</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本</translation></message>
   <message><source>Versions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>版本</translation></message>
   <message><source>deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已删除</translation></message>
   <message><source>none</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无</translation></message>
 </context>
 <context>
   <name>ui::settings::SettingsPage</name>
@@ -30093,7 +30093,7 @@
   <message><source>Open a topic first</source>
     <translation>请先打开一个主题</translation></message>
   <message><source>Open the manual at what this page shows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>打开手册中与本页相关的内容</translation></message>
   <message><source>Open this page in a new tab</source>
     <translation>在新标签页中打开此页面</translation></message>
   <message><source>Pin</source>
@@ -30151,7 +30151,7 @@
   <message><source>a link to this page</source>
     <translation>此页面的链接</translation></message>
   <message><source>limited access: some things may be hidden from this login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>访问受限：此登录身份可能看不到某些内容</translation></message>
   <message><source>“%1” has work in progress (%2), which may be lost.</source>
     <translation>“%1”中有未完成的工作（%2），可能会丢失。</translation></message>
 </context>
@@ -30207,7 +30207,7 @@
   <message><source>Text size</source>
     <translation>文字大小</translation></message>
   <message><source>The language changes when Samsa starts again. German and Chinese were translated by a language model, and no native speaker has reviewed them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>语言将在 Samsa 重新启动后切换。德语和中文由语言模型翻译，未经母语者审校。</translation></message>
   <message><source>Theme</source>
     <translation>外观</translation></message>
   <message><source>Time zone</source>
@@ -30591,39 +30591,39 @@
   <message><source>%1 cannot be read: %2</source>
     <translation>无法读取 %1：%2</translation></message>
   <message><source>%1 has mistakes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 有错误</translation></message>
   <message><source>Choose a state file first.</source>
     <translation>请先选择状态文件。</translation></message>
   <message><source>Choose a state file, or drop one here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>选择状态文件，或将其拖放到这里。</translation></message>
   <message><source>Cluster: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群：%1</translation></message>
   <message><source>Comparing %1 with the file</source>
     <translation>正在将 %1 与文件比较</translation></message>
   <message><source>Correct the mistakes in the file, and then reload it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>请更正文件中的错误，然后重新加载。</translation></message>
   <message><source>Delete what the file does not list</source>
     <translation>删除文件中未列出的内容</translation></message>
   <message><source>Drift</source>
     <translation>漂移</translation></message>
   <message><source>File: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文件：%1</translation></message>
   <message><source>Mistakes in the file</source>
     <translation>文件中的错误</translation></message>
   <message><source>No differences</source>
-    <translation type="unfinished"></translation></message>
+    <translation>没有差异</translation></message>
   <message><source>No differences were found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未发现差异</translation></message>
   <message><source>No file is chosen</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未选择文件</translation></message>
   <message><source>Nothing changes until you apply the file and confirm the plan.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>应用文件并确认计划之前，不会做任何更改。</translation></message>
   <message><source>Selected difference</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所选差异</translation></message>
   <message><source>The comparison is not ready yet.</source>
     <translation>比较尚未完成。</translation></message>
   <message numerus="yes"><source>The file cannot be applied until %n difference(s) are resolved.</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>须先解决 %n 处差异，才能应用该文件。</numerusform></translation></message>
   <message><source>The file could not be compared</source>
     <translation>无法比较该文件</translation></message>
   <message><source>The file could not be compared.</source>
@@ -30631,9 +30631,9 @@
   <message><source>There is nothing to apply.</source>
     <translation>没有可应用的内容。</translation></message>
   <message><source>This affects only the kinds and names that both the file and your selection cover.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>只影响文件和所选范围都涵盖的类别和名称。</translation></message>
   <message><source>Whatever the file does not list is kept.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>文件中未列出的内容将保留。</translation></message>
   <message><source>it is not a regular file, or it is too large</source>
     <translation>不是普通文件，或文件过大</translation></message>
 </context>
@@ -30648,13 +30648,13 @@
   <message><source>Kafka resource</source>
     <translation>Kafka 资源</translation></message>
   <message><source>Leave this empty to use the value from the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>留空则使用连接中的值。</translation></message>
   <message><source>Namespace</source>
     <translation>命名空间</translation></message>
   <message><source>Option of the format</source>
     <translation>格式选项</translation></message>
   <message><source>Preview</source>
-    <translation type="unfinished"></translation></message>
+    <translation>预览</translation></message>
   <message><source>Preview of the export</source>
     <translation>导出预览</translation></message>
   <message><source>Project</source>
@@ -30689,7 +30689,7 @@
 <context>
   <name>ui::state::ScopeFields</name>
   <message><source>Included</source>
-    <translation type="unfinished"></translation></message>
+    <translation>包含范围</translation></message>
   <message><source>Only names that start with…</source>
     <translation>仅限以此开头的名称…</translation></message>
   <message><source>Prefixes</source>
@@ -30702,101 +30702,101 @@
   <message><source>%1 and %2</source>
     <translation>%1 和 %2</translation></message>
   <message numerus="yes"><source>%1 and %Ln more</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 及另外 %Ln 个</numerusform></translation></message>
   <message><source>%1 could not be compared completely with %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未能完整比较 %1 与 %2</translation></message>
   <message numerus="yes"><source>%1 differs from %2 in %Ln place(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 与 %2 有 %Ln 处差异</numerusform></translation></message>
   <message numerus="yes"><source>%1 differs from %2 in at least %Ln place(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 与 %2 至少有 %Ln 处差异</numerusform></translation></message>
   <message><source>%1 has %2 to export</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 有 %2 可导出</translation></message>
   <message><source>%1 has nothing to export yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 暂无可导出的内容</translation></message>
   <message><source>%1 matches %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 与 %2 一致</translation></message>
   <message><source>%1, %2</source><comment>topic, setting</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，%2</translation></message>
   <message><source>%1, but some could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1，但部分无法读取</translation></message>
   <message><source>%1: %2 in the cluster, %3 in the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：集群中为 %2，文件中为 %3</translation></message>
   <message><source>%1: cannot be made to match the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：无法改为与文件一致</translation></message>
   <message><source>%1: could not be compared</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：无法比较</translation></message>
   <message><source>%1: differs from the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：与文件不一致</translation></message>
   <message><source>%1: only in the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：仅在集群中</translation></message>
   <message><source>%1: only in the cluster (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：仅在集群中（%2）</translation></message>
   <message><source>%1: only in the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：仅在文件中</translation></message>
   <message><source>%1: only in the file (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1：仅在文件中（%2）</translation></message>
   <message numerus="yes"><source>%Ln ACL(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 条 ACL</numerusform></translation></message>
   <message numerus="yes"><source>%Ln broker setting(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 项 Broker 配置</numerusform></translation></message>
   <message numerus="yes"><source>%Ln connector(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个连接器</numerusform></translation></message>
   <message numerus="yes"><source>%Ln difference(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 处差异</numerusform></translation></message>
   <message numerus="yes"><source>%Ln quota(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个配额</numerusform></translation></message>
   <message numerus="yes"><source>%Ln subject(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个 Subject</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s)</source>
-    <translation type="unfinished"><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln 个主题</numerusform></translation></message>
   <message><source>A comparison shows how the cluster differs from a state file. Nothing changes until you apply the file.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>比较会显示集群与状态文件的差异。应用文件之前不会做任何更改。</translation></message>
   <message><source>ACL %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ACL %1</translation></message>
   <message><source>Cannot be applied</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法应用</translation></message>
   <message><source>Connector %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>连接器 %1</translation></message>
   <message><source>Does %1 match %2?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 与 %2 一致吗？</translation></message>
   <message><source>Does %1 match your file?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 与您的文件一致吗？</translation></message>
   <message><source>Keep the setup of %1 in a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将 %1 的配置保存在文件中</translation></message>
   <message><source>No difference was found between %1 and %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>未发现 %1 与 %2 有差异</translation></message>
   <message><source>Not in the file</source>
     <translation>不在文件中</translation></message>
   <message><source>Only a part of %1 can be exported</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 只能部分导出</translation></message>
   <message><source>Quota of %1</source>
     <translation>%1 的配额</translation></message>
   <message><source>Save the export in Git. Later, compare a cluster with the file to see what has changed, or apply the file to set up another cluster. An export contains no messages and no passwords.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将导出内容保存到 Git。之后可将集群与该文件比较，查看有何变化，也可应用该文件来搭建另一个集群。导出内容不含消息和密码。</translation></message>
   <message><source>Schemas of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 的 Schema</translation></message>
   <message><source>Settings of %1</source>
     <translation>%1 的配置</translation></message>
   <message><source>To create</source>
-    <translation type="unfinished"></translation></message>
+    <translation>待创建</translation></message>
   <message><source>To delete</source>
-    <translation type="unfinished"></translation></message>
+    <translation>待删除</translation></message>
   <message><source>To update</source>
-    <translation type="unfinished"></translation></message>
+    <translation>待更新</translation></message>
   <message><source>Topic %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>主题 %1</translation></message>
   <message><source>Your selection has %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所选范围包含 %1</translation></message>
   <message><source>Your selection is empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>所选范围为空</translation></message>
   <message><source>could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法读取</translation></message>
   <message><source>could not be read completely</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法完整读取</translation></message>
   <message><source>left out by the prefix</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已按前缀排除</translation></message>
   <message><source>none</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无</translation></message>
 </context>
 <context>
   <name>ui::topics</name>
@@ -30886,11 +30886,11 @@
   <message><source>Drag over the bars to select a period</source>
     <translation>在柱形上拖动以选择时间段</translation></message>
   <message><source>Earlier activity could not be loaded.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>无法加载早先的活动。</translation></message>
   <message><source>Earlier activity has not been loaded yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>早先的活动尚未加载</translation></message>
   <message><source>Earlier activity is unknown until the cluster answers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>集群响应之前，早先的活动未知。</translation></message>
   <message><source>In this period</source>
     <translation>此时间段内</translation></message>
   <message><source>Last 15 minutes</source>
@@ -30908,9 +30908,9 @@
   <message><source>List the number of messages for each bar</source>
     <translation>列出每个柱形的消息数</translation></message>
   <message><source>Loading earlier activity was cancelled.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已取消加载早先的活动。</translation></message>
   <message><source>Loading earlier activity…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>正在加载早先的活动…</translation></message>
   <message><source>No partition gets far more than its share</source>
     <translation>没有分区收到远超其份额的消息</translation></message>
   <message><source>Not read yet</source>
@@ -30930,7 +30930,7 @@
   <message><source>Show as table</source>
     <translation>以表格显示</translation></message>
   <message><source>Show the figures for the whole period again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>恢复显示整个时间段的数据</translation></message>
   <message><source>Show the group's diagnosis, partitions and members</source>
     <translation>显示该组的诊断、分区和成员</translation></message>
   <message><source>Show the keys of the busiest partition</source>
@@ -30976,9 +30976,9 @@
 <context>
   <name>ui::topics::CleanupEffect</name>
   <message><source>%1 freed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>已释放 %1</translation></message>
   <message><source>%1 kept</source>
-    <translation type="unfinished"></translation></message>
+    <translation>保留 %1</translation></message>
   <message numerus="yes"><source>%Ln message(s) read for the preview at %1</source>
     <translation><numerusform>已于 %1 读取 %Ln 条消息用于预览</numerusform></translation></message>
   <message><source>Apply or discard the edited settings first</source>
@@ -31041,9 +31041,9 @@
   <message><source>Cleanup</source>
     <translation>清理</translation></message>
   <message><source>Create and send…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>创建并发送…</translation></message>
   <message><source>Create the topic, and then write its first message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>创建主题，然后编写第一条消息</translation></message>
   <message><source>Create topic</source>
     <translation>创建主题</translation></message>
   <message><source>Delete old messages</source>
@@ -31233,7 +31233,7 @@
   <message><source>These groups have not committed past all of the messages: %1</source>
     <translation>这些组的提交尚未越过全部消息：%1</translation></message>
   <message><source>This counts messages by when they arrived. The list selects them by timestamp, so it may show fewer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>这里按到达时间统计消息，而列表按时间戳选取，因此列表中显示的可能更少。</translation></message>
   <message><source>This partition got the most messages.</source>
     <translation>此分区收到的消息最多。</translation></message>
   <message><source>Whole period</source>
@@ -31378,7 +31378,7 @@
   <message><source>Add partitions</source>
     <translation>添加分区</translation></message>
   <message><source>Browse the topics by the prefixes of their names</source>
-    <translation type="unfinished"></translation></message>
+    <translation>按名称前缀浏览主题</translation></message>
   <message><source>Change a setting</source>
     <translation>更改配置</translation></message>
   <message><source>Choose between retention and compaction, and see what each removes</source>
@@ -31430,7 +31430,7 @@
   <message><source>Pin</source>
     <translation>固定</translation></message>
   <message><source>Pin the selected topics to the sidebar, or unpin them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>将所选主题固定到侧边栏，或取消固定</translation></message>
   <message><source>Prefixes</source>
     <translation>前缀</translation></message>
   <message><source>Purge all messages</source>
@@ -31603,7 +31603,7 @@
 <context>
   <name>widgets::PlanDialog</name>
   <message><source>The change will be recorded in History.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>此变更将记入“历史”。</translation></message>
   <message><source>This is a preview: %1 is read-only until you unlock it.</source>
     <translation>这只是预览：解锁之前 %1 为只读。</translation></message>
 </context>
