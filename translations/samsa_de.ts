@@ -406,7 +406,7 @@
   <message><source>There are none.</source>
     <translation>Es gibt keine.</translation></message>
   <message><source>There is no topic %1, or this login is not allowed to describe it. The ACLs will not let %2 create it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt kein Topic %1, oder diese Anmeldung darf es nicht beschreiben. Die ACLs erlauben %2 nicht, es zu erstellen.</translation></message>
   <message><source>They lose access to %1.</source>
     <translation>Sie verlieren den Zugriff auf %1.</translation></message>
   <message><source>This is the first ACL for %1. If the brokers run with allow.everyone.if.no.acl.found=true, everyone else loses access.</source>
@@ -840,7 +840,7 @@
   <message><source>This took %1 of at most %2 requests, and %3 of at most %4.</source>
     <translation>Das kostete %1 von höchstens %2 Anfragen und %3 von höchstens %4.</translation></message>
   <message><source>Unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unbekannt</translation></message>
   <message><source>Waiting for a broker since %1</source>
     <translation>Wartet auf einen Broker seit %1</translation></message>
   <message><source>Waiting for an open transaction since %1</source>
@@ -1047,7 +1047,7 @@
   <message><source>Disk nearly full</source>
     <translation>Datenträger fast voll</translation></message>
   <message><source>During a silence, events are only recorded. When it ends, you are notified of each alert whose status has changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Während einer Stummschaltung werden Ereignisse nur aufgezeichnet. Danach werden Sie über jeden Alarm benachrichtigt, dessen Status sich geändert hat.</translation></message>
   <message><source>End silence</source>
     <translation>Stummschaltung beenden</translation></message>
   <message><source>End the silence now.</source>
@@ -1125,7 +1125,7 @@
   <message><source>No connector task has failed</source>
     <translation>Kein Connector-Task ist fehlgeschlagen</translation></message>
   <message><source>No events were recorded.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurden keine Ereignisse aufgezeichnet.</translation></message>
   <message><source>No group is behind</source>
     <translation>Keine Gruppe ist im Rückstand</translation></message>
   <message><source>No group is stalled</source>
@@ -1157,7 +1157,7 @@
   <message><source>Only muted problems are open</source>
     <translation>Nur stummgeschaltete Probleme sind offen</translation></message>
   <message><source>Options that you leave out keep their values, or get their defaults in a new rule.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weggelassene Optionen behalten ihre Werte. In einer neuen Regel erhalten sie ihre Standardwerte.</translation></message>
   <message><source>Partitions under min ISR</source>
     <translation>Partitionen unter Min-ISR</translation></message>
   <message><source>Pause the notifications of one alert rule, or of all</source>
@@ -2602,13 +2602,13 @@
   <message numerus="yes"><source>%Ln message(s) arrived in %1.</source>
     <translation><numerusform>%Ln Nachricht ist in %1 angekommen.</numerusform><numerusform>%Ln Nachrichten sind in %1 angekommen.</numerusform></translation></message>
   <message><source>A group counts as having read a message once it has committed an offset past it. Processing may still have failed again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine Nachricht gilt als gelesen, sobald die Gruppe einen Offset dahinter committet hat. Die Verarbeitung kann trotzdem erneut fehlgeschlagen sein.</translation></message>
   <message><source>No group reads %1.</source>
     <translation>Keine Gruppe liest %1.</translation></message>
   <message><source>Nothing can be sent with these settings.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mit diesen Einstellungen lässt sich nichts senden.</translation></message>
   <message><source>Samsa did not record their offsets, so it cannot say which groups have read them. The topic's Activity tab shows each group's progress.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat ihre Offsets nicht festgehalten und kann daher nicht sagen, welche Gruppen sie gelesen haben. Der Tab „Aktivität“ des Topics zeigt, wie weit jede Gruppe ist.</translation></message>
   <message><source>Samsa does not know yet which groups have read this topic.</source>
     <translation>Samsa weiß noch nicht, welche Gruppen dieses Topic gelesen haben.</translation></message>
   <message><source>Some groups may be missing, because %1.</source>
@@ -2757,7 +2757,7 @@
   <message><source>Undo entry %1 of %2 instead.</source>
     <translation>Machen Sie stattdessen Eintrag %1 von %2 rückgängig.</translation></message>
   <message><source>Undo reverses every step, but some of them only in part.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jeder Schritt lässt sich rückgängig machen, manche aber nur teilweise.</translation></message>
   <message><source>Undo “%1”: %2</source>
     <translation>„%1“ rückgängig machen: %2</translation></message>
   <message><source>Undo: %1</source>
@@ -2823,7 +2823,7 @@
   <message><source>the connection no longer leads to %1</source>
     <translation>die Verbindung führt nicht mehr zu %1</translation></message>
   <message><source>the coordinator of some groups is unavailable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Koordinator einiger Gruppen ist nicht verfügbar</translation></message>
   <message><source>the entry cannot be read: %1</source>
     <translation>der Eintrag kann nicht gelesen werden: %1</translation></message>
   <message><source>the entry was written by a newer Samsa</source>
@@ -2841,7 +2841,7 @@
   <message numerus="yes"><source>this login cannot see %Ln topic(s)</source>
     <translation><numerusform>diese Anmeldung kann %Ln Topic nicht sehen</numerusform><numerusform>diese Anmeldung kann %Ln Topics nicht sehen</numerusform></translation></message>
   <message><source>this login is not allowed to describe the cluster, so topics may be hidden from it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung darf den Cluster nicht beschreiben, daher können ihr Topics verborgen sein</translation></message>
   <message><source>through %1: %2</source>
     <translation>über %1: %2</translation></message>
   <message><source>undo</source>
@@ -2886,11 +2886,11 @@
   <message><source>Include tiered storage</source>
     <translation>Tiered Storage einbeziehen</translation></message>
   <message><source>Loading earlier activity from the cluster…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Frühere Aktivität wird aus dem Cluster geladen…</translation></message>
   <message><source>Loading earlier activity took %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Laden der früheren Aktivität dauerte %1.</translation></message>
   <message><source>Loading earlier activity was cancelled.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Laden der früheren Aktivität wurde abgebrochen.</translation></message>
   <message><source>No data for this period.</source>
     <translation>Keine Daten für diesen Zeitraum.</translation></message>
   <message><source>Partly approximate:</source>
@@ -2900,7 +2900,7 @@
   <message><source>Reconstructed by message timestamp.</source>
     <translation>Nach dem Zeitstempel der Nachrichten rekonstruiert.</translation></message>
   <message><source>Samsa could not load earlier activity, and will try again. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa konnte die frühere Aktivität nicht laden und versucht es erneut. %1</translation></message>
   <message><source>Samsa stopped reading at its limit of %1.</source>
     <translation>Samsa hat das Lesen beim Limit von %1 beendet.</translation></message>
   <message><source>Save chart as CSV</source>
@@ -3254,13 +3254,13 @@
 <context>
   <name>CompareView</name>
   <message><source>Action</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktion</translation></message>
   <message><source>Difference</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unterschied</translation></message>
   <message><source>Keep</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Behalten</translation></message>
   <message><source>Line</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeile</translation></message>
   <message><source>Mistake</source>
     <translation>Fehler</translation></message>
 </context>
@@ -3370,7 +3370,7 @@
   <message><source>%1 or %2</source>
     <translation>%1 oder %2</translation></message>
   <message><source>%1 values</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Werte</translation></message>
   <message><source>%1, from message %2</source>
     <translation>%1, ab Nachricht %2</translation></message>
   <message><source>%1, which takes %2</source>
@@ -3402,7 +3402,7 @@
   <message><source>--skip passes over all of the input, so there is nothing to send</source>
     <translation>--skip überspringt die ganze Eingabe, daher gibt es nichts zu senden</translation></message>
   <message><source>1 value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 Wert</translation></message>
   <message><source>1000, 1001, 1002 and so on</source>
     <translation>1000, 1001, 1002 und so weiter</translation></message>
   <message><source>A city</source>
@@ -3466,7 +3466,7 @@
   <message><source>A timestamp of 0 cannot be sent. Choose a later time.</source>
     <translation>Der Zeitstempel 0 kann nicht gesendet werden. Wählen Sie eine spätere Zeit.</translation></message>
   <message><source>A tombstone goes to each partition in which its key has a value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Tombstone geht an jede Partition, in der sein Key einen Wert hat.</translation></message>
   <message><source>A valid IBAN at no real bank</source>
     <translation>Eine gültige IBAN bei keiner echten Bank</translation></message>
   <message><source>A whole number in the range</source>
@@ -3484,7 +3484,7 @@
   <message><source>An address at example.com</source>
     <translation>Eine Adresse bei example.com</translation></message>
   <message><source>Any partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beliebige Partition</translation></message>
   <message><source>Any value the schema allows</source>
     <translation>Ein beliebiger Wert, den das Schema erlaubt</translation></message>
   <message><source>At least %1</source>
@@ -3492,7 +3492,7 @@
   <message><source>At least %1 of %2 arrived.</source>
     <translation>Mindestens %1 von %2 angekommen.</translation></message>
   <message><source>At least %1, still counting</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mindestens %1, Zählung läuft</translation></message>
   <message><source>Cannot be undone.</source>
     <translation>Kann nicht rückgängig gemacht werden.</translation></message>
   <message><source>Cannot use the schema. %1</source>
@@ -3502,17 +3502,17 @@
   <message><source>Choose the subject %1.</source>
     <translation>Wählen Sie das Subject %1.</translation></message>
   <message><source>Deletes nothing, because the key %1 has no value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löscht nichts, weil der Key %1 keinen Wert hat.</translation></message>
   <message><source>Deletes nothing, because the key’s value is in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löscht nichts, weil der Wert des Keys in %1 liegt.</translation></message>
   <message><source>Deletes the key %1, if it has a value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löscht den Key %1, falls er einen Wert hat.</translation></message>
   <message><source>Deletes the key %1: %2 in %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löscht den Key %1: %2 in %3.</translation></message>
   <message><source>Deletes the key only if the topic is compacted, which Samsa cannot tell.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löscht den Key nur, wenn das Topic Compaction verwendet. Das kann Samsa nicht feststellen.</translation></message>
   <message><source>Deletes the key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löscht den Key.</translation></message>
   <message><source>How a key decides. Without it, as the keys in the topic show.</source>
     <translation>Wie ein Key entscheidet. Ohne Angabe so, wie es die Keys im Topic zeigen.</translation></message>
   <message><source>How the value is written. Without it, with a schema if the topic has one, and else as text.</source>
@@ -3530,35 +3530,35 @@
   <message><source>Line %1 seems to begin JSON over several lines, but each line is sent as a message of its own.</source>
     <translation>In Zeile %1 scheint mehrzeiliges JSON zu beginnen, aber jede Zeile wird als eigene Nachricht gesendet.</translation></message>
   <message><source>Looking for the key…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key wird gesucht…</translation></message>
   <message><source>Messages may have arrived anyway.</source>
     <translation>Nachrichten können trotzdem angekommen sein.</translation></message>
   <message><source>No values</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Werte</translation></message>
   <message><source>Not known yet</source>
     <translation>Noch unbekannt</translation></message>
   <message><source>One of the listed values</source>
     <translation>Einer der aufgeführten Werte</translation></message>
   <message><source>Partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition %1</translation></message>
   <message><source>Partitions %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen %1</translation></message>
   <message><source>Pass over this many messages of the seed or the input, to continue an earlier run.</source>
     <translation>So viele Nachrichten des Seeds oder der Eingabe überspringen, um einen früheren Lauf fortzusetzen.</translation></message>
   <message><source>Samsa cannot make up a value that meets this rule. Write that field yourself.</source>
     <translation>Samsa kann keinen Wert erzeugen, der diese Regel erfüllt. Schreiben Sie dieses Feld selbst.</translation></message>
   <message><source>Samsa has not read all of the topic, so the key may have values in another partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat nicht das ganze Topic gelesen, daher kann der Key Werte in einer anderen Partition haben.</translation></message>
   <message><source>Samsa hashes the key with %1, as you have chosen.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hasht den Key mit %1, wie von Ihnen gewählt.</translation></message>
   <message><source>Samsa hashes the key with %1, but this topic’s producers use %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hasht den Key mit %1, aber die Producer dieses Topics verwenden %2.</translation></message>
   <message><source>Samsa hashes the key with %1, like Java’s producer. It has seen too few keys to tell what this topic’s producers use.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hasht den Key mit %1, wie der Java-Producer. Es hat zu wenige Keys gesehen, um zu erkennen, was die Producer dieses Topics verwenden.</translation></message>
   <message><source>Samsa hashes the key with %1, like this topic’s producers. It checked %2 of their keys.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hasht den Key mit %1, wie die Producer dieses Topics. Es hat %2 ihrer Keys geprüft.</translation></message>
   <message><source>Samsa hashes the key with %1. No known partitioner explains the %2 keys that it checked.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hasht den Key mit %1. Kein bekannter Partitioner erklärt die %2 geprüften Keys.</translation></message>
   <message><source>Send %1</source>
     <translation>%1 senden</translation></message>
   <message><source>Send %1 to %2</source>
@@ -3592,7 +3592,7 @@
   <message><source>Sending to %1</source>
     <translation>Senden an %1</translation></message>
   <message><source>Sends a null value. Nothing is deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sendet null als Wert. Es wird nichts gelöscht.</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>Nachricht an %1 gesendet</translation></message>
   <message><source>Sent to %1</source>
@@ -3622,19 +3622,19 @@
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
     <translation>Key und Wert werden wie angegeben gesendet. Mit samsa send können Sie sie nach einem Schema kodieren oder Testdaten erzeugen. Zeilen oder eine Datei senden Sie mit samsa produce oder samsa import.</translation></message>
   <message><source>The key depends on the time of sending.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Key hängt vom Sendezeitpunkt ab.</translation></message>
   <message><source>The key has been deleted. This message gives it a value again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Key wurde gelöscht. Diese Nachricht gibt ihm wieder einen Wert.</translation></message>
   <message><source>The key has earlier values in %1. Consumers may read this message before them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Key hat frühere Werte in %1. Consumer lesen diese Nachricht möglicherweise vor ihnen.</translation></message>
   <message><source>The key has earlier values in %1. This message will not replace them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Key hat frühere Werte in %1. Diese Nachricht ersetzt sie nicht.</translation></message>
   <message><source>The key has no earlier values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Key hat keine früheren Werte.</translation></message>
   <message><source>The key is taken from %1, but the value has no such field.</source>
     <translation>Der Key wird aus %1 genommen, aber der Wert hat kein solches Feld.</translation></message>
   <message><source>The key keeps its value in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Key behält seinen Wert in %1.</translation></message>
   <message><source>The key's value will be deleted from %1.</source>
     <translation>Der Wert des Keys wird aus %1 gelöscht.</translation></message>
   <message><source>The key, as text. Without one, the key is null.</source>
@@ -3644,11 +3644,11 @@
   <message><source>The keys of %1 have a schema, so its consumers may fail on plain text.</source>
     <translation>Die Keys von %1 haben ein Schema, daher können die Consumer an reinem Text scheitern.</translation></message>
   <message><source>The key’s %1 earlier values are there too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dort liegen auch die %1 früheren Werte des Keys.</translation></message>
   <message><source>The key’s current value is there too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dort liegt auch der aktuelle Wert des Keys.</translation></message>
   <message><source>The key’s earlier value is there too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dort liegt auch der frühere Wert des Keys.</translation></message>
   <message><source>The listed values in turn</source>
     <translation>Die aufgeführten Werte der Reihe nach</translation></message>
   <message><source>The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
@@ -3660,13 +3660,13 @@
   <message><source>The output of samsa consume can differ from run to run. If it does no harm to send lines twice, as with tombstones, leave out --only-lines. Otherwise compare the input with the topic. Next time, save the input to a file first, or use 'samsa import -', which keeps a pipe's input.</source>
     <translation>Die Ausgabe von samsa consume kann sich von Lauf zu Lauf unterscheiden. Wenn es nicht schadet, Zeilen doppelt zu senden, etwa bei Tombstones, lassen Sie --only-lines weg. Vergleichen Sie andernfalls die Eingabe mit dem Topic. Speichern Sie die Eingabe beim nächsten Mal zuerst in einer Datei, oder verwenden Sie „samsa import -“, das die Eingabe einer Pipe aufbewahrt.</translation></message>
   <message><source>The partition depends on the key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Partition hängt vom Key ab.</translation></message>
   <message><source>The partition. Without it, the key decides.</source>
     <translation>Die Partition. Ohne Angabe entscheidet der Key.</translation></message>
   <message><source>The placeholders add up to more than 100 MB. Make them smaller.</source>
     <translation>Die Platzhalter ergeben zusammen mehr als 100 MB. Verkleinern Sie sie.</translation></message>
   <message><source>The producer chooses the partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Producer wählt die Partition.</translation></message>
   <message><source>The rate cannot be negative.</source>
     <translation>Die Rate darf nicht negativ sein.</translation></message>
   <message><source>The schema is not loaded yet.</source>
@@ -3676,7 +3676,7 @@
   <message><source>The text is empty, but it must be JSON.</source>
     <translation>Der Text ist leer, muss aber JSON sein.</translation></message>
   <message><source>The topic has only one partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic hat nur eine Partition.</translation></message>
   <message><source>The topic.</source>
     <translation>Das Topic.</translation></message>
   <message><source>The topic. A template has its own.</source>
@@ -3696,9 +3696,9 @@
   <message><source>This is not valid base64.</source>
     <translation>Das ist kein gültiges Base64.</translation></message>
   <message><source>This is the first of %1 messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dies ist die erste von %1 Nachrichten.</translation></message>
   <message><source>This partition is chosen, so Samsa does not hash the key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Partition ist fest gewählt, daher hasht Samsa den Key nicht.</translation></message>
   <message><source>This placeholder does not end with }}.</source>
     <translation>Dieser Platzhalter endet nicht mit }}.</translation></message>
   <message><source>To send two braces, write {{{{.</source>
@@ -3712,13 +3712,13 @@
   <message><source>When the message is sent</source>
     <translation>Wann die Nachricht gesendet wird</translation></message>
   <message><source>Where the key is stored</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wo der Key gespeichert ist</translation></message>
   <message><source>Where the schema's ID goes. Without it, as in the topic's newest messages.</source>
     <translation>Wo die ID des Schemas steht. Ohne Angabe wie in den neuesten Nachrichten des Topics.</translation></message>
   <message><source>With the field's decimal places</source>
     <translation>Mit den Dezimalstellen des Felds</translation></message>
   <message><source>Without a key, the producer chooses the partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ohne Key wählt der Producer die Partition.</translation></message>
   <message><source>Write it like %1.</source>
     <translation>Schreiben Sie ihn wie %1.</translation></message>
   <message><source>a command cannot take the key from an edited message; save a template and use samsa send --template</source>
@@ -3812,11 +3812,11 @@
   <message><source>partition</source>
     <translation>Partition</translation></message>
   <message><source>partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition %1</translation></message>
   <message><source>partition %1, offset %2</source>
     <translation>Partition %1, Offset %2</translation></message>
   <message><source>partitions %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen %1</translation></message>
   <message><source>rate</source>
     <translation>Rate</translation></message>
   <message><source>read the original message</source>
@@ -3876,7 +3876,7 @@
   <message><source>where the key is stored</source>
     <translation>wo der Key gespeichert ist</translation></message>
   <message><source>withheld</source>
-    <translation type="unfinished"></translation></message>
+    <translation>zurückgehalten</translation></message>
   <message><source>write each header as NAME=VALUE</source>
     <translation>schreiben Sie jeden Header als NAME=VALUE</translation></message>
   <message><source>{{%1}} is not valid.</source>
@@ -5546,7 +5546,7 @@
   <message><source>partition %1 of %2 could not be read (%3)</source>
     <translation>Partition %1 von %2 konnte nicht gelesen werden (%3)</translation></message>
   <message><source>partition %1 of %2 could not be read from offset %3 onward (%4)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition %1 von %2 konnte ab Offset %3 nicht gelesen werden (%4)</translation></message>
   <message><source>partition %1 of %2 could not be read from offset %3 to %4 (%5)</source>
     <translation>Partition %1 von %2 konnte von Offset %3 bis %4 nicht gelesen werden (%5)</translation></message>
   <message><source>the oldest %1 offsets of %2 are in remote storage (--remote reads them, which is slow and may be billed)</source>
@@ -5559,7 +5559,7 @@
   <message><source>The message has no value.</source>
     <translation>Die Nachricht hat keinen Wert.</translation></message>
   <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing here to send again. Send the original instead: %1, partition %2, offset %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Share-Gruppe hat die Nachricht nicht kopiert (errors.deadletterqueue.copy.record.enable), daher lässt sich hier nichts erneut senden. Senden Sie stattdessen das Original: %1, Partition %2, Offset %3.</translation></message>
   <message><source>it has no leader</source>
     <translation>sie hat keinen Leader</translation></message>
   <message><source>masked</source>
@@ -5704,7 +5704,7 @@
   <message><source>%1 has caught up after waves of about this size before.</source>
     <translation>%1 hat nach Wellen etwa dieser Größe schon früher aufgeholt.</translation></message>
   <message><source>%1 holds %2 of the lag. It reads %3, while producers write %4.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auf %1 entfallen %2 des Lags. Gelesen werden %3, geschrieben %4.</translation></message>
   <message><source>%1 is slower than the other members.</source>
     <translation>%1 ist langsamer als die anderen Mitglieder.</translation></message>
   <message><source>%1 may also be slower than the other members.</source>
@@ -5716,17 +5716,17 @@
   <message><source>%1 on %2</source><comment>a member and its host</comment>
     <translation>%1 auf %2</translation></message>
   <message><source>%1 on %2 reads %3, while producers write %4 to its partitions.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 auf %2 liest %3, während Producer %4 in seine Partitionen schreiben.</translation></message>
   <message><source>%1 reads %2, as fast as messages arrive. It may be at its limit, or delay messages on purpose.</source>
     <translation>%1 liest %2, so schnell, wie Nachrichten eintreffen. Möglicherweise ist die Leistungsgrenze erreicht, oder Nachrichten werden absichtlich verzögert.</translation></message>
   <message><source>%1 reads %2, while producers write %3. It kept up before, so this may be a passing wave.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 liest %2, während Producer %3 schreiben. Bisher reichte das Tempo, es kann also eine vorübergehende Welle sein.</translation></message>
   <message><source>%1: %2</source><comment>a partition and its verdict</comment>
     <translation>%1: %2</translation></message>
   <message><source>A consumer joins but makes no progress in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Consumer tritt bei, kommt aber in %1 nicht weiter.</translation></message>
   <message><source>A consumer that crashes as soon as it joins would look the same.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Consumer, der gleich nach dem Beitritt abstürzt, sähe genauso aus.</translation></message>
   <message><source>A member joins about every %1, reads what is waiting, and leaves.</source>
     <translation>Etwa alle %1 tritt ein Mitglied bei, liest die wartenden Nachrichten und tritt wieder aus.</translation></message>
   <message><source>A member may be stuck in %1.</source>
@@ -5750,11 +5750,11 @@
   <message><source>Add a third consumer.</source>
     <translation>Fügen Sie einen dritten Consumer hinzu.</translation></message>
   <message><source>After %1, it is not yet clear whether the lag of %2 is growing or shrinking. That takes at least 30 s and three commits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach %1 ist noch nicht klar, ob der Lag von %2 steigt oder sinkt. Dazu braucht es mindestens 30 s und drei Commits.</translation></message>
   <message><source>All members are stuck in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Mitglieder hängen in %1 fest.</translation></message>
   <message><source>An open transaction is blocking the group in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine offene Transaktion blockiert die Gruppe in %1.</translation></message>
   <message><source>An open transaction would look the same, and this login cannot show one.</source>
     <translation>Eine offene Transaktion sähe genauso aus, und mit dieser Anmeldung ist sie nicht zu sehen.</translation></message>
   <message><source>At %1, a consumer joined and left at once without committing. Samsa sees only some of these brief attempts.</source>
@@ -5766,31 +5766,31 @@
   <message numerus="yes"><source>At least %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>Mindestens %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat.</numerusform><numerusform>Mindestens %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat.</numerusform></translation></message>
   <message><source>At the moment, messages arrive faster than the group reads them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Derzeit kommen mehr Nachrichten an, als die Gruppe liest.</translation></message>
   <message><source>Broker %1 holds %2 of unread messages, and producers write %3 to it. The consumers commit too rarely for Samsa to measure their rate, which is typical of throttling.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Auf Broker %1 liegen %2 an ungelesenen Nachrichten, und Producer schreiben %3 dorthin. Die Consumer committen zu selten, als dass Samsa ihre Rate messen könnte. Das ist typisch für eine Drosselung.</translation></message>
   <message><source>By default, Kafka then forgets the group's offsets.</source>
     <translation>Standardmäßig vergisst Kafka dann die Offsets der Gruppe.</translation></message>
   <message><source>Check that member's host and log.</source>
     <translation>Prüfen Sie Host und Log dieses Mitglieds.</translation></message>
   <message><source>Check the brokers. The group resumes by itself once they are back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüfen Sie die Broker. Sobald sie wieder laufen, arbeitet die Gruppe von selbst weiter.</translation></message>
   <message><source>Check the consumer's log for work that takes longer than max.poll.interval.ms.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Suchen Sie im Log des Consumers nach Arbeit, die länger als max.poll.interval.ms dauert.</translation></message>
   <message><source>Check the consumer's log to see why it exits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sehen Sie im Log des Consumers nach, warum er sich beendet.</translation></message>
   <message><source>Check the job's schedule and its log.</source>
     <translation>Prüfen Sie den Zeitplan und das Log des Jobs.</translation></message>
   <message><source>Check the member's log for the failure that makes it seek back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Suchen Sie im Log des Mitglieds nach dem Fehler, der es zurückspringen lässt.</translation></message>
   <message><source>Check the member's log to see what it is waiting for.</source>
     <translation>Sehen Sie im Log des Mitglieds nach, worauf es wartet.</translation></message>
   <message><source>Check the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Suchen Sie in den Logs der Mitglieder nach Abstürzen und nach Arbeit, die länger als max.poll.interval.ms dauert.</translation></message>
   <message><source>Check the members' logs to see what they are waiting for.</source>
     <translation>Sehen Sie in den Logs der Mitglieder nach, worauf sie warten.</translation></message>
   <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are just leftovers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüfen Sie, was die Mitglieder abonnieren. Brauchen sie das Topic nicht mehr, sind diese Offsets nur Überbleibsel.</translation></message>
   <message><source>Check whether its process is running.</source>
     <translation>Prüfen Sie, ob sein Prozess läuft.</translation></message>
   <message><source>Check which offset the consumers commit.</source>
@@ -5798,21 +5798,21 @@
   <message><source>Exactly one message stays uncommitted in %1.</source>
     <translation>In %1 bleibt genau eine Nachricht ohne Commit.</translation></message>
   <message><source>Find the keys that fill the partition, and spread them out. More members would not help, because only one can read a partition.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Suchen Sie die Keys, die die Partition füllen, und verteilen Sie sie. Mehr Mitglieder helfen nicht, weil nur eines eine Partition lesen kann.</translation></message>
   <message><source>Find the transaction's producer.</source>
     <translation>Suchen Sie den Producer der Transaktion.</translation></message>
   <message><source>If it is meant to keep running, check its log to see why it exits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Falls der Consumer dauerhaft laufen soll, suchen Sie in seinem Log, warum er sich beendet.</translation></message>
   <message><source>If that does not change, Samsa can tell in about %1.</source>
     <translation>Bleibt das so, kann Samsa es in etwa %1 sagen.</translation></message>
   <message><source>In %1, the committed offset is before the oldest remaining message.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In %1 liegt der committete Offset vor der ältesten noch vorhandenen Nachricht.</translation></message>
   <message numerus="yes"><source>In that time a member has left at least %Ln time(s). The last one seen was %1 on %2, at %3.</source>
     <translation><numerusform>In dieser Zeit hat mindestens einmal ein Mitglied die Gruppe verlassen. Zuletzt gesehen wurde %1 auf %2 um %3.</numerusform><numerusform>In dieser Zeit hat mindestens %Ln-mal ein Mitglied die Gruppe verlassen. Zuletzt gesehen wurde %1 auf %2 um %3.</numerusform></translation></message>
   <message numerus="yes"><source>In the last %1, %Ln member(s) left soon after joining, about one every %2: %3.</source>
     <translation><numerusform>Innerhalb von %1 ist zuletzt %Ln Mitglied kurz nach dem Beitritt ausgetreten, etwa eines alle %2: %3.</numerusform><numerusform>Innerhalb von %1 sind zuletzt %Ln Mitglieder kurz nach dem Beitritt ausgetreten, etwa eines alle %2: %3.</numerusform></translation></message>
   <message><source>In those partitions, producers write %1 and consumers read %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In diesen Partitionen schreiben Producer %1, und Consumer lesen %2.</translation></message>
   <message><source>It applies only if the members log in as %1.</source>
     <translation>Sie gilt nur, wenn sich die Mitglieder als %1 anmelden.</translation></message>
   <message><source>It begins at offset %1 of %2, and read_committed consumers cannot get past it.</source>
@@ -5828,7 +5828,7 @@
   <message><source>It has not answered for at least %1, so members can neither join nor commit.</source>
     <translation>Er antwortet seit mindestens %1 nicht, daher können Mitglieder weder beitreten noch committen.</translation></message>
   <message><source>It has not reached %1 yet, so Samsa cannot tell whether it will get stuck there.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe hat %1 noch nicht erreicht, daher kann Samsa nicht sagen, ob sie dort hängen bleibt.</translation></message>
   <message><source>It has not seen the group yet.</source>
     <translation>Samsa hat die Gruppe noch nicht gesehen.</translation></message>
   <message><source>It holds %1 of the lag.</source>
@@ -5836,7 +5836,7 @@
   <message><source>It holds the position of a replay that is running or was interrupted.</source>
     <translation>Sie hält die Position eines Replays, das läuft oder unterbrochen wurde.</translation></message>
   <message><source>It is not assigned to any member, but a consumer may be restarting, or may commit without joining.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie ist keinem Mitglied zugewiesen, aber vielleicht startet ein Consumer gerade neu oder committet, ohne beizutreten.</translation></message>
   <message><source>It keeps up</source>
     <translation>Hält Schritt</translation></message>
   <message><source>It usually pauses for about %1.</source>
@@ -5850,7 +5850,7 @@
   <message numerus="yes"><source>Its committed offset has gone back %Ln time(s), most recently by %1.</source>
     <translation><numerusform>Ihr committeter Offset ist %Ln-mal zurückgegangen, zuletzt um %1.</numerusform><numerusform>Ihr committeter Offset ist %Ln-mal zurückgegangen, zuletzt um %1.</numerusform></translation></message>
   <message><source>Its coordinator has no record of it, so it will never end by itself.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihr Koordinator kennt sie nicht, daher endet sie nie von selbst.</translation></message>
   <message><source>Its member is %1 on %2.</source>
     <translation>Das zuständige Mitglied ist %1 auf %2.</translation></message>
   <message><source>Its member is busy with a hot partition of another topic.</source>
@@ -5876,7 +5876,7 @@
   <message><source>Kafka then forgets the group's offsets.</source>
     <translation>Kafka vergisst dann die Offsets der Gruppe.</translation></message>
   <message><source>Keep watching to see whether it commits.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beobachten Sie weiter, ob ein Commit folgt.</translation></message>
   <message><source>Keep watching.</source>
     <translation>Beobachten Sie weiter.</translation></message>
   <message><source>Let its producer finish, or abort the transaction.</source>
@@ -5890,7 +5890,7 @@
   <message><source>Never</source>
     <translation>Nie</translation></message>
   <message><source>No consumer is committing offsets for this group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Consumer committet Offsets für diese Gruppe.</translation></message>
   <message><source>No consumer of this group is running.</source>
     <translation>Kein Consumer dieser Gruppe läuft.</translation></message>
   <message><source>No member reads %1.</source>
@@ -5924,7 +5924,7 @@
   <message><source>Run %1 consumers instead of %2.</source>
     <translation>Betreiben Sie %1 Consumer statt %2.</translation></message>
   <message><source>Samsa cannot tell whether this group is keeping up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kann nicht feststellen, ob diese Gruppe Schritt hält.</translation></message>
   <message><source>Samsa could not check whether a quota throttles them.</source>
     <translation>Samsa konnte nicht prüfen, ob eine Quota sie drosselt.</translation></message>
   <message><source>Samsa has not yet seen how often this group commits.</source>
@@ -5938,19 +5938,19 @@
   <message numerus="yes"><source>Samsa saw %Ln message(s) expire before the group read them.</source>
     <translation><numerusform>Samsa sah %Ln Nachricht verfallen, bevor die Gruppe sie gelesen hatte.</numerusform><numerusform>Samsa sah %Ln Nachrichten verfallen, bevor die Gruppe sie gelesen hatte.</numerusform></translation></message>
   <message><source>Samsa sees progress only through commits. The consumers may have started at the end, or may store their offsets elsewhere.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa erkennt Fortschritt nur an Commits. Die Consumer haben vielleicht am Ende begonnen oder speichern ihre Offsets anderswo.</translation></message>
   <message><source>Since about %1, they have been writing %2, up from %3 in the previous %4.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seit etwa %1 schreiben sie %2. Im Zeitraum davor (%4) waren es %3.</translation></message>
   <message><source>Skip the message if the consumer's log names it.</source>
     <translation>Überspringen Sie die Nachricht, wenn das Log des Consumers sie nennt.</translation></message>
   <message><source>Some already have</source>
     <translation>Teils schon geschehen</translation></message>
   <message><source>Start its consumers, or check their logs if they should be running.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Starten Sie ihre Consumer. Falls sie schon laufen sollten, prüfen Sie deren Logs.</translation></message>
   <message><source>That delay does not grow. The consumers of a retry topic wait like this on purpose.</source>
     <translation>Diese Verzögerung wächst nicht. Die Consumer eines Retry-Topics warten absichtlich so.</translation></message>
   <message><source>The cause is still unclear. Check the members' logs.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Ursache ist noch unklar. Prüfen Sie die Logs der Mitglieder.</translation></message>
   <message><source>The cluster does not list the group. Either it does not exist, or this login lacks the Describe permission on it.</source>
     <translation>Der Cluster listet die Gruppe nicht auf. Entweder existiert sie nicht, oder dieser Anmeldung fehlt die Berechtigung Describe für sie.</translation></message>
   <message><source>The committed offset has not moved for %1, while the group kept rebalancing.</source>
@@ -5960,11 +5960,11 @@
   <message><source>The consumer may also be waiting for more messages before it commits.</source>
     <translation>Möglich ist auch, dass der Consumer vor dem Commit auf weitere Nachrichten wartet.</translation></message>
   <message><source>The consumer may be waiting for something else, such as a database, or may be blocked on a message.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Consumer wartet möglicherweise auf etwas anderes, etwa eine Datenbank, oder hängt an einer Nachricht fest.</translation></message>
   <message><source>The consumers probably commit the offset of their last message instead of the next one, which is harmless. They may also be stuck on that message.</source>
     <translation>Die Consumer committen wahrscheinlich den Offset ihrer letzten Nachricht statt der nächsten, was harmlos ist. Sie können aber auch an dieser Nachricht festhängen.</translation></message>
   <message><source>The consumers read about %1 from broker %2, while producers write %3 to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Consumer lesen etwa %1 von Broker %2, während Producer %3 dorthin schreiben.</translation></message>
   <message><source>The group cannot read %1, because broker %2 is unavailable.</source>
     <translation>Die Gruppe kann %1 nicht lesen, weil Broker %2 nicht verfügbar ist.</translation></message>
   <message><source>The group cannot read %1, because brokers %2 are unavailable.</source>
@@ -5980,7 +5980,7 @@
   <message><source>The group is catching up.</source>
     <translation>Die Gruppe holt auf.</translation></message>
   <message><source>The group is keeping up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe hält Schritt.</translation></message>
   <message><source>The group is not behind, but it has skipped messages.</source>
     <translation>Die Gruppe ist nicht im Rückstand, hat aber Nachrichten übersprungen.</translation></message>
   <message><source>The group is stuck in %1, and a member has left.</source>
@@ -5988,19 +5988,19 @@
   <message><source>The group is stuck in %1.</source>
     <translation>Die Gruppe hängt in %1 fest.</translation></message>
   <message><source>The group is stuck in a rebalance.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe hängt in einem Rebalancing fest.</translation></message>
   <message><source>The group keeps rebalancing.</source>
     <translation>Die Gruppe ist immer wieder im Rebalancing.</translation></message>
   <message><source>The group keeps rereading the same messages in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe liest in %1 immer wieder dieselben Nachrichten.</translation></message>
   <message><source>The group may also commit less often than every %1.</source>
     <translation>Möglich ist auch, dass die Gruppe seltener als alle %1 committet.</translation></message>
   <message><source>The group may be stuck in %1.</source>
     <translation>Die Gruppe hängt möglicherweise in %1 fest.</translation></message>
   <message><source>The group only appears to be behind, because it commits in large batches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe ist nur scheinbar im Rückstand, weil sie in großen Batches committet.</translation></message>
   <message><source>The group only appears to be behind, because it commits rarely.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe ist nur scheinbar im Rückstand, weil sie selten committet.</translation></message>
   <message><source>The group reads %1, which was enough before.</source>
     <translation>Die Gruppe liest %1, was zuvor gereicht hat.</translation></message>
   <message><source>The group reads %1, which would not have been enough before either.</source>
@@ -6024,17 +6024,17 @@
   <message><source>The group's next run is overdue.</source>
     <translation>Der nächste Lauf der Gruppe ist überfällig.</translation></message>
   <message><source>The group's offsets were reset, so it is reading messages again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Offsets der Gruppe wurden zurückgesetzt, daher liest sie Nachrichten erneut.</translation></message>
   <message><source>The hot partition gets %1, and a typical one gets %2. Its member, %3, reads %4 in total.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die heiße Partition erhält %1, eine typische %2. Ihr Mitglied %3 liest insgesamt %4.</translation></message>
   <message><source>The lag comes in waves, and the group catches up between them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Lag kommt in Wellen, und dazwischen holt die Gruppe auf.</translation></message>
   <message><source>The lag is unknown because %1.</source>
     <translation>Der Lag ist unbekannt. Grund: %1.</translation></message>
   <message><source>The lag may be higher because %1.</source>
     <translation>Der Lag kann höher sein. Grund: %1.</translation></message>
   <message><source>The lag of %1 is neither growing nor shrinking.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Lag von %1 steigt nicht und sinkt nicht.</translation></message>
   <message><source>The lag of %1 is not known.</source>
     <translation>Der Lag von %1 ist nicht bekannt.</translation></message>
   <message><source>The last member has just left, and may be restarting.</source>
@@ -6044,15 +6044,15 @@
   <message><source>The last member that Samsa saw, %1 on %2, left before %3.</source>
     <translation>Das letzte Mitglied, das Samsa sah, %1 auf %2, ist vor %3 ausgetreten.</translation></message>
   <message><source>The leader has not responded for at least %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Leader antwortet seit mindestens %1 nicht.</translation></message>
   <message><source>The leaders have not responded for at least %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Leader antworten seit mindestens %1 nicht.</translation></message>
   <message><source>The member has committed nothing for %1, but Kafka still counts it as alive.</source>
     <translation>Das Mitglied hat seit %1 nichts committet, gilt für Kafka aber noch als aktiv.</translation></message>
   <message><source>The offset has not moved for %1, while the same member keeps up in other partitions.</source>
     <translation>Der Offset hat sich seit %1 nicht bewegt, während dasselbe Mitglied in anderen Partitionen Schritt hält.</translation></message>
   <message><source>The offset has not moved for %1. The same member is still working through other partitions, which could explain it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Offset hat sich seit %1 nicht bewegt. Dasselbe Mitglied arbeitet noch andere Partitionen ab, was der Grund sein kann.</translation></message>
   <message><source>The oldest uncommitted message is at offset %1 of %2.</source>
     <translation>Die älteste nicht committete Nachricht liegt bei Offset %1 von %2.</translation></message>
   <message><source>The other members commit regularly, but Samsa has not yet seen this one do so.</source>
@@ -6072,19 +6072,19 @@
   <message><source>They hold %1 of the lag.</source>
     <translation>Auf diese Mitglieder entfallen %1 des Lags.</translation></message>
   <message><source>They used to read %1, so something has slowed them down.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zuvor lasen sie %1, also hat etwas sie gebremst.</translation></message>
   <message><source>This is not urgent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das ist nicht dringend.</translation></message>
   <message><source>Unread messages in %1 are past the retention limit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ungelesene Nachrichten in %1 haben die Retention-Grenze überschritten.</translation></message>
   <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
     <translation><numerusform>Bis zu %Ln Nachricht wurde gelöscht, bevor die Gruppe sie gelesen hat.</numerusform><numerusform>Bis zu %Ln Nachrichten wurden gelöscht, bevor die Gruppe sie gelesen hat.</numerusform></translation></message>
   <message><source>at least %1</source>
     <translation>mindestens %1</translation></message>
   <message><source>at the current rates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>bei den aktuellen Raten</translation></message>
   <message><source>at the earliest, in %1, at the current rates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>frühestens, in %1, bei den aktuellen Raten</translation></message>
   <message><source>behind a hot partition</source>
     <translation>hinter heißer Partition</translation></message>
   <message><source>cannot commit</source>
@@ -6128,7 +6128,7 @@
   <message><source>not known yet</source>
     <translation>noch unbekannt</translation></message>
   <message><source>not urgent</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht dringend</translation></message>
   <message><source>nothing committed</source>
     <translation>nichts committet</translation></message>
   <message><source>one message left</source>
@@ -8327,11 +8327,11 @@
   <message><source>Select at least one column.</source>
     <translation>Wählen Sie mindestens eine Spalte aus.</translation></message>
   <message><source>The file holds one object for each message, with exact values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Datei enthält ein Objekt pro Nachricht, mit exakten Werten.</translation></message>
   <message><source>The file holds the decoded columns. An apostrophe keeps formulas, long numbers and leading zeros as text.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Datei enthält die dekodierten Spalten. Ein Apostroph sorgt dafür, dass Formeln, lange Zahlen und führende Nullen Text bleiben.</translation></message>
   <message><source>The file holds whole messages with all their fields, and Import can read it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Datei enthält ganze Nachrichten mit allen Feldern und lässt sich wieder importieren.</translation></message>
 </context>
 <context>
   <name>ExportTask</name>
@@ -8352,7 +8352,7 @@
   <message numerus="yes"><source>Saved %1 message(s) to %2</source>
     <translation><numerusform>%1 Nachricht in %2 gespeichert</numerusform><numerusform>%1 Nachrichten in %2 gespeichert</numerusform></translation></message>
   <message><source>The export could not be recorded in History: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Export konnte nicht im Verlauf festgehalten werden: %1</translation></message>
   <message numerus="yes"><source>Withheld the contents of %Ln message(s) that could not be masked</source>
     <translation><numerusform>Inhalt von %Ln Nachricht zurückgehalten, die nicht maskiert werden konnte</numerusform><numerusform>Inhalt von %Ln Nachrichten zurückgehalten, die nicht maskiert werden konnten</numerusform></translation></message>
 </context>
@@ -8938,15 +8938,15 @@
 <context>
   <name>GeneratorForm</name>
   <message><source>Key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key</translation></message>
   <message><source>No.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nr.</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert</translation></message>
   <message><source>any</source>
-    <translation type="unfinished"></translation></message>
+    <translation>beliebig</translation></message>
   <message><source>where the key is</source>
     <translation>wo der Key liegt</translation></message>
 </context>
@@ -9069,19 +9069,19 @@
   <message><source>Hands the member's partitions to the others without waiting for its session to time out.</source>
     <translation>Übergibt die Partitionen des Mitglieds an die anderen, ohne auf den Ablauf seiner Sitzung zu warten.</translation></message>
   <message><source>If consumers join this group again, %1 decides where they start.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Treten dieser Gruppe wieder Consumer bei, entscheidet %1, wo sie beginnen.</translation></message>
   <message><source>If the consumer is still running, it joins again by itself.</source>
     <translation>Läuft der Consumer noch, tritt er von selbst wieder bei.</translation></message>
   <message><source>If the group does not exist, create it as a share group.</source>
     <translation>Die Gruppe als Share-Gruppe erstellen, falls sie nicht existiert.</translation></message>
   <message><source>Its committed offsets will be deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre committeten Offsets werden gelöscht.</translation></message>
   <message><source>Its consumers will start at these offsets.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Consumer beginnen bei diesen Offsets.</translation></message>
   <message><source>Its members may pause while the group rebalances.</source>
     <translation>Ihre Mitglieder können während des Rebalancings pausieren.</translation></message>
   <message><source>Its start offsets, acknowledgements and delivery counts will be deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Start-Offsets, Bestätigungen und Zustellzähler werden gelöscht.</translation></message>
   <message><source>Kafka cannot remove members of a %1 group; stop the client instead</source>
     <translation>Kafka kann keine Mitglieder einer Gruppe vom Typ %1 entfernen; stoppen Sie stattdessen den Client</translation></message>
   <message><source>Kafka records a delivery only when it ends. The login needs Read on __share_group_state.</source>
@@ -9105,7 +9105,7 @@
   <message numerus="yes"><source>No change for %n partition(s).</source>
     <translation><numerusform>Keine Änderung für %n Partition.</numerusform><numerusform>Keine Änderung für %n Partitionen.</numerusform></translation></message>
   <message><source>No groups were found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurden keine Gruppen gefunden.</translation></message>
   <message><source>No message is waiting to be delivered again.</source>
     <translation>Keine Nachricht wartet auf eine erneute Zustellung.</translation></message>
   <message><source>Offsets</source>
@@ -9153,7 +9153,7 @@
   <message><source>Skip all unread messages.</source>
     <translation>Alle ungelesenen Nachrichten überspringen.</translation></message>
   <message><source>Some of the group's offsets may be hidden from this login.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Anmeldung sieht möglicherweise nicht alle Offsets der Gruppe.</translation></message>
   <message><source>State</source>
     <translation>Zustand</translation></message>
   <message><source>Status</source>
@@ -9173,9 +9173,9 @@
   <message><source>The group %1 will be created.</source>
     <translation>Die Gruppe %1 wird erstellt.</translation></message>
   <message><source>The group %1 will be deleted, along with its offsets in every topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe %1 wird samt ihren Offsets in allen Topics gelöscht.</translation></message>
   <message><source>The group does not exist yet, and will be created.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe gibt es noch nicht. Sie wird erstellt.</translation></message>
   <message><source>The group forgets its delivery counts, and which later messages were acknowledged.</source>
     <translation>Die Gruppe vergisst ihre Zustellzähler und welche späteren Nachrichten bestätigt wurden.</translation></message>
   <message><source>The group gets no offset in %1, so auto.offset.reset decides where consumers start there.</source>
@@ -9197,7 +9197,7 @@
   <message><source>The group seems to be recovering.</source>
     <translation>Die Gruppe scheint sich zu erholen.</translation></message>
   <message><source>The group starts at the current end of this topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe beginnt am aktuellen Ende dieses Topics.</translation></message>
   <message><source>The group.</source>
     <translation>Die Gruppe.</translation></message>
   <message><source>The group. If it does not exist, it is created with offsets in the topics that you name.</source>
@@ -9221,17 +9221,17 @@
   <message><source>The share group.</source>
     <translation>Die Share-Gruppe.</translation></message>
   <message><source>These offsets are out of range, so the nearest valid ones are used: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Offsets liegen außerhalb des gültigen Bereichs, daher werden die nächstliegenden gültigen verwendet: %1.</translation></message>
   <message><source>These offsets could not be read, so undo cannot restore them: %1.</source>
     <translation>Diese Offsets konnten nicht gelesen werden und lassen sich daher nicht wiederherstellen: %1.</translation></message>
   <message><source>These offsets no longer exist, so auto.offset.reset decides where consumers start: %1.</source>
     <translation>Diese Offsets existieren nicht mehr, daher entscheidet auto.offset.reset, wo Consumer beginnen: %1.</translation></message>
   <message><source>These partitions have no committed offset to shift, and stay unchanged: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Partitionen haben keinen committeten Offset, der sich verschieben ließe, und bleiben unverändert: %1.</translation></message>
   <message><source>This login sees all of the group's offsets.</source>
     <translation>Diese Anmeldung sieht alle Offsets der Gruppe.</translation></message>
   <message><source>To find out whether the lag is growing or a consumer is stalled, run `samsa group diagnose`.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ob der Lag wächst oder ein Consumer stockt, zeigt `samsa group diagnose`.</translation></message>
   <message><source>To undo it, delete the group.</source>
     <translation>Löschen Sie die Gruppe, um das rückgängig zu machen.</translation></message>
   <message><source>Topics</source>
@@ -9371,7 +9371,7 @@
   <message><source>there is no such group</source>
     <translation>diese Gruppe gibt es nicht</translation></message>
   <message><source>there is no such group, or it has no offsets that this login is allowed to see</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Gruppe gibt es nicht, oder sie hat keine Offsets, die diese Anmeldung sehen darf</translation></message>
   <message><source>there is no such group; choose a topic to create the group with offsets for that topic</source>
     <translation>diese Gruppe gibt es nicht; wählen Sie ein Topic, um die Gruppe mit Offsets dafür zu erstellen</translation></message>
   <message><source>there is no topic %1</source>
@@ -9400,7 +9400,7 @@
   <message><source>this cluster does not report a KRaft quorum</source>
     <translation>dieser Cluster meldet kein KRaft-Quorum</translation></message>
   <message><source>this login is not allowed to describe the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung darf den Cluster nicht beschreiben (Describe)</translation></message>
 </context>
 <context>
   <name>Help</name>
@@ -9605,7 +9605,7 @@
   <message><source>the connection names no ksqlDB server. Add ksql.url to its settings</source>
     <translation>die Verbindung nennt keinen ksqlDB-Server. Fügen Sie ihren Einstellungen ksql.url hinzu</translation></message>
   <message><source>the login is not allowed to do this</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Anmeldung darf das nicht</translation></message>
   <message><source>the quote %1 is not closed</source>
     <translation>das Anführungszeichen %1 wird nicht geschlossen</translation></message>
   <message><source>the response is not that of a ksqlDB server</source>
@@ -9807,7 +9807,7 @@
   <message><source>The connection reaches brokers and services through port-forwards of your kubectl. The CA and the user's login are copied from the cluster.</source>
     <translation>Die Verbindung erreicht Broker und Dienste über Port-Forwards Ihres kubectl. Die CA und die Anmeldung des Benutzers werden aus dem Cluster kopiert.</translation></message>
   <message><source>The list is partial: your role is not allowed to list all namespaces, so only these were searched: %1. Name another namespace to search it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Liste ist unvollständig: Ihre Rolle darf nicht alle Namespaces auflisten, daher wurden nur diese durchsucht: %1. Nennen Sie einen anderen Namespace, um ihn zu durchsuchen.</translation></message>
   <message><source>The listener %1 has no address yet. Wait until the cluster is ready, or choose an internal listener.</source>
     <translation>Der Listener %1 hat noch keine Adresse. Warten Sie, bis der Cluster bereit ist, oder wählen Sie einen internen Listener.</translation></message>
   <message><source>The listener %1 needs a login (%2). Add one to the connection.</source>
@@ -9878,9 +9878,9 @@
   <message><source>%1, taken %2</source>
     <translation>%1, erstellt %2</translation></message>
   <message numerus="yes"><source>%Ln partition(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Partition</numerusform><numerusform>%Ln Partitionen</numerusform></translation></message>
   <message numerus="yes"><source>%Ln partition(s) of %1</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Partition von %1</numerusform><numerusform>%Ln Partitionen von %1</numerusform></translation></message>
   <message><source>'%1' is not a whole number</source>
     <translation>„%1“ ist keine ganze Zahl</translation></message>
   <message><source>--limit was reached</source>
@@ -9890,9 +9890,9 @@
   <message><source>A deleted snapshot cannot be restored.</source>
     <translation>Ein gelöschter Snapshot lässt sich nicht wiederherstellen.</translation></message>
   <message><source>A password of user %1 was removed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Passwort des Benutzers %1 wurde entfernt</translation></message>
   <message><source>A password was set for user %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Für den Benutzer %1 wurde ein Passwort gesetzt</translation></message>
   <message><source>A topic whose cleanup.policy has compact.</source>
     <translation>Ein Topic, dessen cleanup.policy compact enthält.</translation></message>
   <message><source>Add fault</source>
@@ -9914,11 +9914,11 @@
   <message><source>All faults will end.</source>
     <translation>Alle Störungen werden beendet.</translation></message>
   <message><source>An ACL was added: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine ACL wurde hinzugefügt: %1</translation></message>
   <message><source>An ACL was deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine ACL wurde gelöscht</translation></message>
   <message><source>An ACL was deleted: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eine ACL wurde gelöscht: %1</translation></message>
   <message><source>At most this many.</source>
     <translation>Höchstens so viele.</translation></message>
   <message><source>Batches</source>
@@ -9926,25 +9926,25 @@
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1 became the leader of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 wurde Leader für %2</translation></message>
   <message><source>Broker %1 began a controlled shutdown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 begann, kontrolliert herunterzufahren</translation></message>
   <message><source>Broker %1 joined the in-sync replicas of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 trat den synchronen Replikaten für %2 bei</translation></message>
   <message><source>Broker %1 left the in-sync replicas of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 verließ die synchronen Replikate für %2</translation></message>
   <message><source>Broker %1 registered with the controller</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 registrierte sich beim Controller</translation></message>
   <message><source>Broker %1 reserved a block of producer IDs</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 reservierte einen Block von Producer-IDs</translation></message>
   <message><source>Broker %1 was removed from the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 wurde aus dem Cluster entfernt</translation></message>
   <message><source>Broker %1 was taken out of service (fenced)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 wurde außer Betrieb genommen (ausgesperrt)</translation></message>
   <message><source>Broker %1 went into service (unfenced)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 ging in Betrieb (nicht mehr ausgesperrt)</translation></message>
   <message><source>Brokers fenced</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausgesperrte Broker</translation></message>
   <message><source>Capture keys, values and headers too.</source>
     <translation>Auch Keys, Werte und Header aufzeichnen.</translation></message>
   <message><source>Capture the requests of a local cluster's clients</source>
@@ -9976,7 +9976,7 @@
   <message><source>Connections</source>
     <translation>Verbindungen</translation></message>
   <message><source>Controller elections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Controller-Wahlen</translation></message>
   <message><source>Data aged by</source>
     <translation>Daten gealtert um</translation></message>
   <message><source>Delete a snapshot</source>
@@ -10064,9 +10064,9 @@
   <message><source>Latency</source>
     <translation>Latenz</translation></message>
   <message><source>Latest: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zuletzt: %1</translation></message>
   <message><source>Leader changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader-Wechsel</translation></message>
   <message><source>Leader epoch</source>
     <translation>Leader-Epoche</translation></message>
   <message><source>Level</source>
@@ -10100,7 +10100,7 @@
   <message><source>No client is connected.</source>
     <translation>Kein Client ist verbunden.</translation></message>
   <message><source>No leader was left for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Für %1 blieb kein Leader übrig</translation></message>
   <message><source>No request was captured.</source>
     <translation>Es wurde keine Anfrage aufgezeichnet.</translation></message>
   <message><source>None was captured.</source>
@@ -10184,7 +10184,7 @@
   <message><source>Snapshots</source>
     <translation>Snapshots</translation></message>
   <message><source>Some records are no longer in the log, so the counts may be too low.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einige Records sind nicht mehr im Log, daher können die Zahlen zu niedrig sein.</translation></message>
   <message><source>Start a new cluster from a snapshot</source>
     <translation>Neuen Cluster aus einem Snapshot starten</translation></message>
   <message><source>Started chaos</source>
@@ -10246,27 +10246,27 @@
   <message><source>The cluster will treat its data as %1 older.</source>
     <translation>Der Cluster behandelt seine Daten, als wären sie um %1 älter.</translation></message>
   <message><source>The controller added %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Controller fügte %1 hinzu</translation></message>
   <message><source>The controller records each change of brokers, topics and settings here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Controller hält hier jede Änderung an Brokern, Topics und Einstellungen fest.</translation></message>
   <message><source>The controller updated %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Controller aktualisierte %1</translation></message>
   <message numerus="yes"><source>The controller wrote %Ln no-op record(s), which change nothing</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Der Controller schrieb %Ln No-op-Record, der nichts ändert</numerusform><numerusform>Der Controller schrieb %Ln No-op-Records, die nichts ändern</numerusform></translation></message>
   <message><source>The fault, as 'samsa cluster faults' lists it.</source>
     <translation>Die Störung, wie „samsa cluster faults“ sie auflistet.</translation></message>
   <message><source>The feature %1 was set to level %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Feature %1 wurde auf Stufe %2 gesetzt</translation></message>
   <message><source>The first offset to show.</source>
     <translation>Der erste anzuzeigende Offset.</translation></message>
   <message><source>The fork gets ports of its own, and runs until it is stopped.</source>
     <translation>Der Abzweig erhält eigene Ports und läuft, bis er gestoppt wird.</translation></message>
   <message><source>The in-sync replicas of %2 changed to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die synchronen Replikate für %2 wechselten zu %1</translation></message>
   <message><source>The list starts at offset %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Liste beginnt bei Offset %1.</translation></message>
   <message><source>The metadata log is empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Metadaten-Log ist leer</translation></message>
   <message><source>The name of the new cluster.</source>
     <translation>Der Name des neuen Clusters.</translation></message>
   <message><source>The new cluster %1 will start from the snapshot %2.</source>
@@ -10274,15 +10274,15 @@
   <message><source>The partition.</source>
     <translation>Die Partition.</translation></message>
   <message><source>The quorum elected a controller</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Quorum wählte einen Controller</translation></message>
   <message><source>The quota %1 of %2 was removed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Quota %1 für %2 wurde entfernt</translation></message>
   <message><source>The quota %1 of %2 was set to %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Quota %1 für %2 wurde auf %3 gesetzt</translation></message>
   <message><source>The registration of broker %1 changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Registrierung von Broker %1 wurde geändert</translation></message>
   <message><source>The replicas of %2 were assigned to brokers %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Replikate für %2 wurden den Brokern %1 zugewiesen</translation></message>
   <message><source>The running script stops.</source>
     <translation>Das laufende Skript stoppt.</translation></message>
   <message><source>The same seed gives the same schedule.</source>
@@ -10292,13 +10292,13 @@
   <message><source>The segments have no batches.</source>
     <translation>Die Segmente enthalten keine Batches.</translation></message>
   <message><source>The setting %1 changed for all brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellung %1 wurde für alle Broker geändert</translation></message>
   <message><source>The setting %1 of broker %2 changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellung %1 von Broker %2 wurde geändert</translation></message>
   <message><source>The setting %1 of group %2 changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellung %1 der Gruppe %2 wurde geändert</translation></message>
   <message><source>The setting %1 of topic %2 changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellung %1 des Topics %2 wurde geändert</translation></message>
   <message><source>The snapshot %1 will be permanently deleted.</source>
     <translation>Der Snapshot %1 wird endgültig gelöscht.</translation></message>
   <message><source>The snapshot's name.</source>
@@ -10328,11 +10328,11 @@
   <message><source>Took the snapshot %1</source>
     <translation>Snapshot %1 erstellt</translation></message>
   <message><source>Topic %1 was created</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic %1 wurde erstellt</translation></message>
   <message numerus="yes"><source>Topic %1 was created with %Ln partition(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Topic %1 wurde mit %Ln Partition erstellt</numerusform><numerusform>Topic %1 wurde mit %Ln Partitionen erstellt</numerusform></translation></message>
   <message><source>Topic %1 was deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic %1 wurde gelöscht</translation></message>
   <message><source>Transactional</source>
     <translation>Transaktional</translation></message>
   <message><source>Type</source>
@@ -10462,9 +10462,9 @@
   <message><source>the committed offset of %1 could not be read</source>
     <translation>der committete Offset von %1 konnte nicht gelesen werden</translation></message>
   <message><source>the committed offset of %1 is past the end of the partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der committete Offset von %1 liegt hinter dem Ende der Partition</translation></message>
   <message><source>the coordinator of some groups is unavailable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Koordinator einiger Gruppen ist nicht verfügbar</translation></message>
   <message><source>the group has no committed offset in %1, so its lag is counted from the first message</source>
     <translation>die Gruppe hat in %1 keinen committeten Offset, daher zählt ihr Lag ab der ersten Nachricht</translation></message>
   <message><source>the group has no committed offset in %1, which it may also read</source>
@@ -10488,11 +10488,11 @@
   <message><source>the topic %1 is not visible to this login, or does not exist</source>
     <translation>das Topic %1 ist für diese Anmeldung nicht sichtbar oder existiert nicht</translation></message>
   <message><source>this login is no longer allowed to see the group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung darf die Gruppe nicht mehr sehen</translation></message>
   <message><source>this login is not allowed to read %1, so its offsets are counted instead of its messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung darf %1 nicht lesen, daher werden Offsets statt Nachrichten gezählt</translation></message>
   <message><source>this login is not allowed to see everything that the group reads</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung darf nicht alles sehen, was die Gruppe liest</translation></message>
 </context>
 <context>
   <name>LagEvidence</name>
@@ -10518,15 +10518,15 @@
 <context>
   <name>LastSentCard</name>
   <message><source>%1 messages: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Nachrichten: %2</translation></message>
   <message><source>Failed after %1 of %2: %3</source>
     <translation>Fehlgeschlagen nach %1 von %2: %3</translation></message>
   <message><source>Stopped after %1 of %2</source>
     <translation>Gestoppt nach %1 von %2</translation></message>
   <message><source>tombstone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tombstone</translation></message>
   <message><source>too large to keep</source>
-    <translation type="unfinished"></translation></message>
+    <translation>zu groß zum Aufbewahren</translation></message>
 </context>
 <context>
   <name>LocalCluster</name>
@@ -10703,7 +10703,7 @@
   <message><source>%1 cannot go to broker %2, which is down or does not exist</source>
     <translation>%1 kann nicht auf Broker %2, der ausgefallen ist oder nicht existiert</translation></message>
   <message><source>%1 free on broker %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 frei auf Broker %2</translation></message>
   <message><source>%1 has no leader to copy from; start one of its brokers first</source>
     <translation>%1 hat keinen Leader, von dem kopiert werden kann; starten Sie zuerst einen der zugehörigen Broker</translation></message>
   <message><source>%1 has only %2 free.</source>
@@ -10733,9 +10733,9 @@
   <message><source>%1 to %2</source>
     <translation>%1 bis %2</translation></message>
   <message><source>%1 to %2 leaders per broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 bis %2 Leader pro Broker</translation></message>
   <message><source>%1 to %2 per broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 bis %2 pro Broker</translation></message>
   <message><source>%1 will span fewer racks.</source>
     <translation>Danach auf weniger Racks verteilt: %1.</translation></message>
   <message><source>%1, from offset %2</source>
@@ -10745,7 +10745,7 @@
   <message><source>%1; overrides %2 for %3</source>
     <translation>%1; hat Vorrang vor %2 (%3)</translation></message>
   <message><source>%1; some disks are unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1; einige Datenträger sind unbekannt</translation></message>
   <message><source>%1; use a login that may describe all topics, or name the topics to move</source>
     <translation>%1; verwenden Sie eine Anmeldung mit Describe auf allen Topics, oder nennen Sie die zu verschiebenden Topics</translation></message>
   <message numerus="yes"><source>%Ln move(s) not started</source>
@@ -10755,19 +10755,19 @@
   <message numerus="yes"><source>%Ln replica(s)</source>
     <translation><numerusform>%Ln Replikat</numerusform><numerusform>%Ln Replikate</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s) are out of sync.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Replikat ist nicht synchron.</numerusform><numerusform>%Ln Replikate sind nicht synchron.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln replica(s) will move to another log directory of broker %1.</source>
     <translation><numerusform>%Ln Replikat wird in ein anderes Log-Verzeichnis von Broker %1 verschoben.</numerusform><numerusform>%Ln Replikate werden in ein anderes Log-Verzeichnis von Broker %1 verschoben.</numerusform></translation></message>
   <message numerus="yes"><source>%n broker(s) answer, but the controller does not</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Broker antwortet, der Controller aber nicht</numerusform><numerusform>%n Broker antworten, der Controller aber nicht</numerusform></translation></message>
   <message numerus="yes"><source>%n broker(s) could not be read</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Broker konnte nicht gelesen werden</numerusform><numerusform>%n Broker konnten nicht gelesen werden</numerusform></translation></message>
   <message numerus="yes"><source>%n log directory(s) are offline.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n Log-Verzeichnis ist offline.</numerusform><numerusform>%n Log-Verzeichnisse sind offline.</numerusform></translation></message>
   <message numerus="yes"><source>%n new leader(s)</source>
     <translation><numerusform>%n neuer Leader</numerusform><numerusform>%n neue Leader</numerusform></translation></message>
   <message numerus="yes"><source>%n of %1 brokers are up</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%n von %1 Brokern läuft</numerusform><numerusform>%n von %1 Brokern laufen</numerusform></translation></message>
   <message numerus="yes"><source>%n quota(s) will change.</source>
     <translation><numerusform>%n Quota wird geändert.</numerusform><numerusform>%n Quotas werden geändert.</numerusform></translation></message>
   <message numerus="yes"><source>%n topic(s)</source>
@@ -10807,7 +10807,7 @@
   <message><source>Age</source>
     <translation>Alter</translation></message>
   <message><source>All %1 brokers are up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle %1 Broker laufen</translation></message>
   <message><source>Also list the producers that the partitions remember.</source>
     <translation>Auch die Producer auflisten, die sich die Partitionen merken.</translation></message>
   <message><source>Also list the replicas in each directory, largest first.</source>
@@ -10821,7 +10821,7 @@
   <message><source>Broker</source>
     <translation>Broker</translation></message>
   <message><source>Broker %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1</translation></message>
   <message><source>Broker %1 already has a lower throttle of %2.</source>
     <translation>Broker %1 hat bereits eine niedrigere Drosselung von %2.</translation></message>
   <message><source>Broker %1 already has a throttle and does not reveal its rate.</source>
@@ -10835,7 +10835,7 @@
   <message><source>Broker %1 is down.</source>
     <translation>Broker %1 ist ausgefallen.</translation></message>
   <message><source>Broker %1 is not responding.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 antwortet nicht.</translation></message>
   <message><source>Broker %1 needs %2 but has only %3 free.</source>
     <translation>Broker %1 braucht %2, hat aber nur %3 frei.</translation></message>
   <message><source>Brokers</source>
@@ -10843,11 +10843,11 @@
   <message><source>Brokers %1 are down.</source>
     <translation>Die Broker %1 sind ausgefallen.</translation></message>
   <message><source>Brokers %1 are not responding.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Broker %1 antworten nicht.</translation></message>
   <message><source>Brokers down</source>
     <translation>Ausgefallene Broker</translation></message>
   <message><source>Brokers known to be up: %1 of %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachweislich laufende Broker: %1 von %2</translation></message>
   <message><source>Brokers slow these clients down when they exceed a limit.</source>
     <translation>Die Broker bremsen diese Clients, wenn sie ein Limit überschreiten.</translation></message>
   <message><source>Brokers that are down keep their throttle until it is removed again.</source>
@@ -10885,7 +10885,7 @@
   <message><source>Check the cluster's health</source>
     <translation>Zustand des Clusters prüfen</translation></message>
   <message><source>Checks that every broker answers and serves its groups and transactions, that the quorum has a leader and that all replicas are in sync. The check also fails if that cannot be found out, for example because the login is not allowed to see every topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüft, ob jeder Broker antwortet und seine Gruppen und Transaktionen bedient, das Quorum einen Leader hat und alle Replikate synchron sind. Die Prüfung schlägt auch fehl, wenn sich das nicht feststellen lässt, etwa weil die Anmeldung nicht jedes Topic sehen darf.</translation></message>
   <message><source>Choose the brokers of partitions</source>
     <translation>Broker von Partitionen wählen</translation></message>
   <message><source>Cluster</source>
@@ -10895,7 +10895,7 @@
   <message><source>Consumers with read_committed never get its messages, and can read what follows them.</source>
     <translation>Consumer mit read_committed erhalten ihre Nachrichten nie und können lesen, was darauf folgt.</translation></message>
   <message><source>Controller</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Controller</translation></message>
   <message><source>Controllers</source>
     <translation>Controller</translation></message>
   <message><source>Copied</source>
@@ -10941,7 +10941,7 @@
   <message><source>Epoch</source>
     <translation>Epoche</translation></message>
   <message><source>Even</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gleichmäßig</translation></message>
   <message><source>Every throttle on replication will be removed.</source>
     <translation>Jede Drosselung der Replikation wird entfernt.</translation></message>
   <message><source>Feature</source>
@@ -10961,7 +10961,7 @@
   <message><source>From the progress of the last minute, or else from the throttle</source>
     <translation>Nach dem Fortschritt der letzten Minute, sonst nach der Drosselung</translation></message>
   <message><source>Fullest disk</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vollster Datenträger</translation></message>
   <message><source>Give a broker its share of the replicas</source>
     <translation>Einem Broker seinen Anteil an den Replikaten geben</translation></message>
   <message><source>Give either a name after --%1, or --default-%1.</source>
@@ -10999,7 +10999,7 @@
   <message><source>Kafka keeps a throttle after the moves end. Samsa's window removes Samsa's own; a script runs "samsa partition moves --wait" and then this command with --remove.</source>
     <translation>Kafka behält eine Drosselung nach dem Ende der Verschiebungen bei. Das Fenster von Samsa entfernt die eigene; ein Skript führt „samsa partition moves --wait“ aus und danach diesen Befehl mit --remove.</translation></message>
   <message><source>Kafka leaves out the transactional IDs that the login is not allowed to describe.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka lässt die Transaktions-IDs aus, die die Anmeldung nicht beschreiben darf (Describe).</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
   <message><source>Last fetch</source>
@@ -11033,7 +11033,7 @@
   <message><source>Listeners</source>
     <translation>Listener</translation></message>
   <message><source>Load</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Last</translation></message>
   <message><source>Log directories</source>
     <translation>Log-Verzeichnisse</translation></message>
   <message><source>Make sure this login may describe all transactional IDs. Otherwise a live transaction can look like a hanging one.</source>
@@ -11097,17 +11097,17 @@
   <message><source>No quotas are set.</source>
     <translation>Es sind keine Quotas gesetzt.</translation></message>
   <message><source>No replica is out of sync.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Replikate sind synchron.</translation></message>
   <message><source>Nobody else changes the throttles of these brokers.</source>
     <translation>Niemand sonst ändert die Drosselungen dieser Broker.</translation></message>
   <message><source>Node</source>
     <translation>Knoten</translation></message>
   <message><source>Node %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Knoten %1</translation></message>
   <message><source>None</source><comment>no controller</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>Keiner</translation></message>
   <message><source>None</source><comment>no settings differ</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine</translation></message>
   <message><source>None was found, but the list may be incomplete.</source>
     <translation>Es wurde keine gefunden, aber die Liste ist möglicherweise unvollständig.</translation></message>
   <message><source>Note</source>
@@ -11123,7 +11123,7 @@
   <message><source>Only partitions whose first replica could lead but does not.</source>
     <translation>Nur Partitionen, deren erstes Replikat Leader sein könnte, es aber nicht ist.</translation></message>
   <message><source>Only partitions whose leader is missing or not responding.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur Partitionen, deren Leader fehlt oder nicht antwortet.</translation></message>
   <message><source>Only partitions with a replica on this broker.</source>
     <translation>Nur Partitionen mit einem Replikat auf diesem Broker.</translation></message>
   <message><source>Only partitions with a replica that is out of sync.</source>
@@ -11237,7 +11237,7 @@
   <message><source>Setting</source>
     <translation>Einstellung</translation></message>
   <message><source>Settings that differ</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abweichende Einstellungen</translation></message>
   <message><source>Show one broker and its log directories</source>
     <translation>Einen Broker und seine Log-Verzeichnisse anzeigen</translation></message>
   <message><source>Show the controller quorum</source>
@@ -11251,7 +11251,7 @@
   <message><source>Size</source>
     <translation>Größe</translation></message>
   <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would lose a rack, or are not allowed to move.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einige Broker weichen weiterhin um mehr als %1 % vom Mittelwert ab. Die übrigen Replikate sind zu groß, würden ein Rack verlieren oder dürfen nicht verschoben werden.</translation></message>
   <message><source>Some sizes are not known, so the duration and the disk space needed cannot be estimated.</source>
     <translation>Einige Größen sind unbekannt, daher lassen sich Dauer und benötigter Speicherplatz nicht schätzen.</translation></message>
   <message numerus="yes"><source>Started %Ln move(s)</source>
@@ -11273,7 +11273,7 @@
   <message><source>The Kafka release that matches the newest metadata.version the broker supports</source>
     <translation>Die Kafka-Version zur neuesten metadata.version, die der Broker unterstützt</translation></message>
   <message><source>The broker is up</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Broker läuft</translation></message>
   <message><source>The broker registers again when it is started.</source>
     <translation>Der Broker registriert sich erneut, wenn er gestartet wird.</translation></message>
   <message><source>The broker that holds the replicas.</source>
@@ -11293,7 +11293,7 @@
   <message><source>The client's user. The default is ANONYMOUS.</source>
     <translation>Der Benutzer des Clients. Standard ist ANONYMOUS.</translation></message>
   <message><source>The cluster lists no brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster nennt keine Broker</translation></message>
   <message><source>The cluster will forget broker %1.</source>
     <translation>Der Cluster vergisst Broker %1.</translation></message>
   <message><source>The counts of leaders and replicas may be too low because %1.</source>
@@ -11343,13 +11343,13 @@
   <message numerus="yes"><source>The replicas of %Ln partition(s) will move.</source>
     <translation><numerusform>Die Replikate von %Ln Partition werden verschoben.</numerusform><numerusform>Die Replikate von %Ln Partitionen werden verschoben.</numerusform></translation></message>
   <message><source>The replicas that this login can see are in sync.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Replikate, die diese Anmeldung sieht, sind synchron.</translation></message>
   <message><source>The state of broker %1 is unknown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Zustand von Broker %1 ist unbekannt.</translation></message>
   <message><source>The state of brokers %1 is unknown.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Zustand der Broker %1 ist unbekannt.</translation></message>
   <message><source>The state of the brokers is unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Zustand der Broker ist unbekannt</translation></message>
   <message><source>The throttle does not limit copies between the directories of one broker.</source>
     <translation>Die Drosselung begrenzt keine Kopien zwischen den Verzeichnissen eines Brokers.</translation></message>
   <message><source>The throttle that Samsa set will be removed.</source>
@@ -11419,9 +11419,9 @@
   <message><source>Undo starts the moves again.</source>
     <translation>Rückgängigmachen startet die Verschiebungen erneut.</translation></message>
   <message><source>Uneven</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ungleichmäßig</translation></message>
   <message><source>Unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unbekannt</translation></message>
   <message><source>Unregister %1</source>
     <translation>%1 austragen</translation></message>
   <message><source>Unregister broker</source>
@@ -11449,7 +11449,7 @@
   <message><source>With several filters, it lists the partitions that match any of them.</source>
     <translation>Bei mehreren Filtern werden die Partitionen aufgelistet, die zu mindestens einem passen.</translation></message>
   <message><source>Without a controller, no leader can be elected and no topic can change.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ohne Controller lässt sich kein Leader wählen und kein Topic ändern.</translation></message>
   <message><source>Without a throttle, copying may slow down producers and consumers.</source>
     <translation>Ohne Drosselung kann das Kopieren Producer und Consumer verlangsamen.</translation></message>
   <message><source>You can also remove it yourself (samsa partition throttle --remove).</source>
@@ -11509,7 +11509,7 @@
   <message><source>broker %1 is up but has fallen behind</source>
     <translation>Broker %1 läuft, ist aber im Rückstand</translation></message>
   <message><source>by leaders and by size</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nach Leadern und Größe</translation></message>
   <message><source>can be upgraded</source>
     <translation>Upgrade möglich</translation></message>
   <message><source>client</source>
@@ -11531,7 +11531,7 @@
   <message><source>each %1</source>
     <translation>je %1</translation></message>
   <message><source>empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>leer</translation></message>
   <message><source>entry %1</source>
     <translation>Eintrag %1</translation></message>
   <message><source>every other broker that is up already has a replica of some of its partitions; add a broker, or lower their replication factor first</source>
@@ -11549,7 +11549,7 @@
   <message><source>healthy</source>
     <translation>intakt</translation></message>
   <message numerus="yes"><source>in a quorum of %n voter(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>in einem Quorum aus %n Voter</numerusform><numerusform>in einem Quorum aus %n Votern</numerusform></translation></message>
   <message><source>in sync</source>
     <translation>synchron</translation></message>
   <message><source>it already has these limits</source>
@@ -11581,7 +11581,7 @@
   <message><source>leader</source>
     <translation>Leader</translation></message>
   <message><source>leaders are even, but sizes are missing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader gleich verteilt, aber Größen fehlen</translation></message>
   <message><source>line %1 is not valid JSON (%2)</source>
     <translation>Zeile %1 ist kein gültiges JSON (%2)</translation></message>
   <message><source>list partitions</source>
@@ -11599,9 +11599,9 @@
   <message><source>moving to %1</source>
     <translation>wird nach %1 verschoben</translation></message>
   <message><source>no broker reports its disks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kein Broker meldet seine Datenträger</translation></message>
   <message><source>no controller answers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kein Controller antwortet</translation></message>
   <message><source>no leader</source>
     <translation>kein Leader</translation></message>
   <message><source>no offline partition has a replica on a broker that is up</source>
@@ -11635,13 +11635,13 @@
   <message><source>not known: the login needs Describe on the cluster</source>
     <translation>unbekannt: Die Anmeldung braucht Describe auf dem Cluster</translation></message>
   <message><source>not reported</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht gemeldet</translation></message>
   <message><source>not reported to this login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>dieser Anmeldung nicht gemeldet</translation></message>
   <message><source>not responding</source>
     <translation>antwortet nicht</translation></message>
   <message><source>not set</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht gesetzt</translation></message>
   <message><source>not visible</source>
     <translation>nicht sichtbar</translation></message>
   <message><source>observer</source>
@@ -11653,7 +11653,7 @@
   <message><source>open from offset %1</source>
     <translation>offen ab Offset %1</translation></message>
   <message><source>partitions on the only broker</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen auf dem einzigen Broker</translation></message>
   <message><source>possibly hanging</source>
     <translation>möglicherweise hängend</translation></message>
   <message><source>producer %1</source>
@@ -11663,7 +11663,7 @@
   <message><source>read the throttle of broker %1</source>
     <translation>Drosselung von Broker %1 lesen</translation></message>
   <message><source>secrets are not compared</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Secrets werden nicht verglichen</translation></message>
   <message><source>set for %1</source>
     <translation>gesetzt: %1</translation></message>
   <message><source>some moves have not started</source>
@@ -11671,11 +11671,11 @@
   <message><source>some replicas may be hidden because %1</source>
     <translation>einige Replikate sind möglicherweise verborgen; Grund: %1</translation></message>
   <message><source>some topics may be hidden from this login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung sieht möglicherweise nicht alle Topics</translation></message>
   <message><source>somebody else changed the throttle of broker %1</source>
     <translation>jemand anderes hat die Drosselung von Broker %1 geändert</translation></message>
   <message><source>such as %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>z. B. %1</translation></message>
   <message><source>the broker is down or does not exist</source>
     <translation>der Broker ist ausgefallen oder existiert nicht</translation></message>
   <message><source>the brokers hold %1, and no replica that may move would even that out</source>
@@ -11691,19 +11691,19 @@
   <message numerus="yes"><source>the log directories hold %Ln replica(s) of topics that this login cannot see</source>
     <translation><numerusform>die Log-Verzeichnisse enthalten %Ln Replikat von Topics, die diese Anmeldung nicht sieht</numerusform><numerusform>die Log-Verzeichnisse enthalten %Ln Replikate von Topics, die diese Anmeldung nicht sieht</numerusform></translation></message>
   <message><source>the metadata is out of date</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Metadaten sind veraltet</translation></message>
   <message><source>the moves have already finished, or never started</source>
     <translation>die Verschiebungen sind schon beendet oder haben nie begonnen</translation></message>
   <message><source>the partition is listed twice</source>
     <translation>die Partition ist doppelt aufgeführt</translation></message>
   <message><source>the quorum is lost</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Quorum ist verloren</translation></message>
   <message><source>the replicas are already there</source>
     <translation>die Replikate sind bereits dort</translation></message>
   <message><source>the replication factor must be between 1 and %1, the number of brokers that are up</source>
     <translation>der Replikationsfaktor muss zwischen 1 und %1 liegen, der Zahl der laufenden Broker</translation></message>
   <message><source>the settings could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Einstellungen konnten nicht gelesen werden</translation></message>
   <message><source>the stored goal is unknown</source>
     <translation>das gespeicherte Ziel ist unbekannt</translation></message>
   <message><source>there are several; choose one (--start-offset)</source>
@@ -11721,9 +11721,9 @@
   <message><source>this cluster does not accept a throttle (%1)</source>
     <translation>dieser Cluster akzeptiert keine Drosselung (%1)</translation></message>
   <message><source>this login is not allowed to read the brokers' settings</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung darf die Einstellungen der Broker nicht lesen</translation></message>
   <message><source>this login may not see all topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>diese Anmeldung sieht möglicherweise nicht alle Topics</translation></message>
   <message><source>throttle</source>
     <translation>Drosselung</translation></message>
   <message><source>throttle of broker %1</source>
@@ -11819,23 +11819,23 @@
 <context>
   <name>Manual</name>
   <message><source>The manual was not installed with the programs in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Handbuch wurde nicht mit den Programmen in %1 installiert.</translation></message>
   <message><source>The manual's file %1 cannot be read (%2).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Handbuchdatei %1 kann nicht gelesen werden (%2).</translation></message>
 </context>
 <context>
   <name>ManualLink</name>
   <message><source>Help</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hilfe</translation></message>
   <message><source>Return</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zurück</translation></message>
   <message><source>“%1” is waiting in its tab.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„%1“ ist im anderen Tab noch geöffnet.</translation></message>
 </context>
 <context>
   <name>ManualPlaces</name>
   <message><source>Manual</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Handbuch</translation></message>
 </context>
 <context>
   <name>MaskDialog</name>
@@ -12212,7 +12212,7 @@
   <message><source>%1 read again</source>
     <translation>%1 erneut gelesen</translation></message>
   <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login is not allowed to see them, or it is not the source.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 zeigt keinen Offset der Gruppe in %2, daher sind die Checkpoints dort möglicherweise veraltet. Die Offsets wurden gelöscht, diese Anmeldung darf sie nicht sehen, oder es ist nicht die Quelle.</translation></message>
   <message><source>%1 will be able to continue on %2.</source>
     <translation>%1 kann danach auf %2 weitermachen.</translation></message>
   <message><source>%1 will continue on %2, after what it has read on the standby.</source>
@@ -12817,7 +12817,7 @@
   <message><source>%1 %2</source>
     <translation>%2 %1</translation></message>
   <message><source>%1 It looks fine now, and Samsa is checking that it stays that way.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Jetzt sieht es gut aus, und Samsa prüft, ob das so bleibt.</translation></message>
   <message><source>%1 It usually gets about %2.</source>
     <translation>%1 Gewöhnlich erhält es etwa %2.</translation></message>
   <message><source>%1 Samsa last saw this at %2.</source>
@@ -12839,7 +12839,7 @@
   <message><source>%1 failed</source>
     <translation>%1 fehlerhaft</translation></message>
   <message><source>%1 groups are falling behind, and %2 is furthest behind.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Gruppen fallen zurück, und %2 ist am weitesten im Rückstand.</translation></message>
   <message><source>%1 groups are stalled, and %2 is furthest behind.</source>
     <translation>%1 Gruppen stocken, und %2 ist am weitesten im Rückstand.</translation></message>
   <message><source>%1 groups have stopped reading, and %2 is furthest behind.</source>
@@ -12897,7 +12897,7 @@
   <message><source>Broker %1 is down.</source>
     <translation>Broker %1 ist ausgefallen.</translation></message>
   <message><source>Broker %1 is not responding.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Broker %1 antwortet nicht.</translation></message>
   <message><source>Broker %1 is paused.</source>
     <translation>Broker %1 ist angehalten.</translation></message>
   <message><source>Broker %1 reports lost messages: %2</source>
@@ -12909,7 +12909,7 @@
   <message><source>Brokers %1 are down.</source>
     <translation>Die Broker %1 sind ausgefallen.</translation></message>
   <message><source>Brokers %1 are not responding.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Broker %1 antworten nicht.</translation></message>
   <message><source>Brokers %1 are paused.</source>
     <translation>Die Broker %1 sind angehalten.</translation></message>
   <message><source>Close</source>
@@ -12951,7 +12951,7 @@
   <message><source>No problem ended in this period.</source>
     <translation>In diesem Zeitraum endete kein Problem.</translation></message>
   <message><source>No problem has ended since Samsa started watching at %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seit Beginn der Beobachtung um %1 endete kein Problem.</translation></message>
   <message numerus="yes"><source>No problems in the last %n day(s).</source>
     <translation><numerusform>Keine Probleme am letzten Tag.</numerusform><numerusform>Keine Probleme in den letzten %n Tagen.</numerusform></translation></message>
   <message numerus="yes"><source>No problems in the last %n hour(s).</source>
@@ -12963,7 +12963,7 @@
   <message><source>No problems in this period.</source>
     <translation>Keine Probleme in diesem Zeitraum.</translation></message>
   <message><source>No problems since Samsa started watching at %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Probleme seit Beginn der Beobachtung um %1.</translation></message>
   <message><source>No quorum</source>
     <translation>Kein Quorum</translation></message>
   <message><source>No topics are visible to this login.</source>
@@ -12991,7 +12991,7 @@
   <message><source>Production, needs attention</source>
     <translation>Produktion, Handlungsbedarf</translation></message>
   <message><source>Recovering</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erholt sich</translation></message>
   <message><source>Registry down</source>
     <translation>Registry ausgefallen</translation></message>
   <message numerus="yes"><source>Replicas are out of sync in %1 partition(s).</source>
@@ -13001,13 +13001,13 @@
   <message><source>Samsa did not watch all of it.</source>
     <translation>Samsa hat nicht den ganzen Zeitraum beobachtet.</translation></message>
   <message><source>Samsa has been watching since %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa beobachtet seit %1.</translation></message>
   <message><source>Samsa has not seen enough commits</source>
     <translation>Samsa hat noch nicht genug Commits gesehen</translation></message>
   <message><source>Samsa has not watched the cluster in this period.</source>
     <translation>Samsa hat den Cluster in diesem Zeitraum nicht beobachtet.</translation></message>
   <message><source>Samsa has paused the cluster for a snapshot or a rewind.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat den Cluster für einen Snapshot oder zum Zurückspulen angehalten.</translation></message>
   <message><source>Samsa watched for only %1 of this period, and saw no problem end.</source>
     <translation>Samsa hat nur %1 dieses Zeitraums beobachtet und kein Problem enden sehen.</translation></message>
   <message><source>See activity</source>
@@ -13055,13 +13055,13 @@
   <message><source>The cluster is being rewound.</source>
     <translation>Der Cluster wird zurückgespult.</translation></message>
   <message><source>The cluster is not responding, so what you see may be out of date.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster antwortet nicht, daher kann die Anzeige veraltet sein.</translation></message>
   <message><source>The cluster is paused while Samsa takes a snapshot.</source>
     <translation>Der Cluster ist angehalten, während Samsa einen Snapshot erstellt.</translation></message>
   <message><source>The connector %1 has failed.</source>
     <translation>Der Connector %1 ist fehlgeschlagen.</translation></message>
   <message><source>The connector %1 is running only %2 of its %3 tasks.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beim Connector %1 laufen nur %2 von %3 Tasks.</translation></message>
   <message><source>The first is unmuted at %1.</source>
     <translation>Das erste erscheint um %1 wieder.</translation></message>
   <message><source>The last backup to %1 failed.</source>
@@ -13073,7 +13073,7 @@
   <message><source>The quorum is not checked because %1.</source>
     <translation>Das Quorum wird nicht geprüft. Grund: %1.</translation></message>
   <message><source>The schema registry is down and will restart automatically. Its log is in %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Schema Registry ist ausgefallen und startet automatisch neu. Ihr Log liegt in %1.</translation></message>
   <message><source>The topics that this login can see have no traffic at the moment.</source>
     <translation>Die Topics, die diese Anmeldung sehen kann, haben im Moment keinen Traffic.</translation></message>
   <message><source>They are muted until %1.</source>
@@ -13103,7 +13103,7 @@
   <message><source>consumer groups</source>
     <translation>Consumer-Gruppen</translation></message>
   <message><source>crashed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>abgestürzt</translation></message>
   <message><source>dead letters</source>
     <translation>Dead Letters</translation></message>
   <message><source>down</source>
@@ -13145,7 +13145,7 @@
   <message><source>under 1 min</source>
     <translation>unter 1 Min.</translation></message>
   <message><source>unknown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbekannt</translation></message>
   <message><source>up</source>
     <translation>läuft</translation></message>
   <message><source>up for %1</source>
@@ -13507,7 +13507,7 @@
   <message><source>Size</source>
     <translation>Größe</translation></message>
   <message><source>Stop after this many seconds.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach so vielen Sekunden stoppen.</translation></message>
   <message><source>The topic to read.</source>
     <translation>Das zu lesende Topic.</translation></message>
   <message><source>The values are masked.</source>
@@ -13672,7 +13672,7 @@
   <message><source>the answer has too many series; set a narrower selector</source>
     <translation>die Antwort hat zu viele Zeitreihen; setzen Sie einen engeren Selektor</translation></message>
   <message><source>the login is not allowed to read metrics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Anmeldung darf keine Metriken lesen</translation></message>
   <message><source>the metrics are of several clusters, since they have several active controllers; set the connection's Prometheus selector to this cluster's brokers, such as instance=~"a.*"</source>
     <translation>die Metriken stammen von mehreren Clustern, denn sie haben mehrere aktive Controller; setzen Sie den Prometheus-Selektor der Verbindung auf die Broker dieses Clusters, etwa instance=~"a.*"</translation></message>
   <message><source>the metrics are of several clusters; set the connection's Prometheus selector to one of: %1</source>
@@ -14117,13 +14117,13 @@
   <message><source>%1 and %2 more</source>
     <translation>%1 und %2 weitere</translation></message>
   <message><source>%1 changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Änderungen</translation></message>
   <message><source>%1 has no schema %2. It was permanently deleted, or the message was written with another schema registry: use that one, or a schema file.</source>
     <translation>%1 hat kein Schema %2. Es wurde endgültig gelöscht, oder die Nachricht wurde mit einer anderen Schema Registry geschrieben: Verwenden Sie diese oder eine Schemadatei.</translation></message>
   <message><source>%1 has version %2</source>
     <translation>%1 hat Version %2</translation></message>
   <message><source>%1 is %2: %3.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 wird %2: %3.</translation></message>
   <message><source>%1 is not a schema registry (HTTP %2). Check the address, including its path.</source>
     <translation>%1 ist keine Schema Registry (HTTP %2). Prüfen Sie die Adresse samt Pfad.</translation></message>
   <message><source>%1 of %2</source>
@@ -14139,13 +14139,13 @@
   <message><source>%1, %2</source>
     <translation>%1, %2</translation></message>
   <message><source>%1, default %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, Standardwert %2</translation></message>
   <message><source>%1, number %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, Nummer %2</translation></message>
   <message><source>%1, optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, optional</translation></message>
   <message><source>%1, required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, erforderlich</translation></message>
   <message><source>%1: deleted version %2</source>
     <translation>%1: Version %2 gelöscht</translation></message>
   <message><source>%1: version %2</source>
@@ -14161,21 +14161,21 @@
   <message><source>--reference takes NAME=SUBJECT:VERSION, but got '%1'</source>
     <translation>--reference erwartet NAME=SUBJECT:VERSION, erhielt aber '%1'</translation></message>
   <message><source>A message type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Nachrichtentyp</translation></message>
   <message><source>A new name changes the JSON form of %1, and any query that uses it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein neuer Name ändert die JSON-Form von %1 und betrifft jede Abfrage, die das Feld verwendet.</translation></message>
   <message><source>A schema to compare as the next version. It keeps the references.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Schema, das als nächste Version verglichen wird. Es behält die Referenzen.</translation></message>
   <message><source>Add “reserved %1;”, so that the number is never used again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fügen Sie „reserved %1;“ hinzu, damit die Nummer nie wieder verwendet wird.</translation></message>
   <message><source>Added %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hinzugefügt</translation></message>
   <message><source>Adds a version to a subject, or creates the subject. The plan fails if the registry finds the schema incompatible.</source>
     <translation>Fügt einem Subject eine Version hinzu oder erstellt das Subject. Der Plan schlägt fehl, wenn die Registry das Schema für inkompatibel hält.</translation></message>
   <message><source>Another description</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Andere Beschreibung</translation></message>
   <message><source>Another schema language</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Andere Schemasprache</translation></message>
   <message><source>Another schema that it uses, as NAME=SUBJECT:VERSION.</source>
     <translation>Ein anderes Schema, das es verwendet, als NAME=SUBJECT:VERSION.</translation></message>
   <message><source>Any schema will be accepted, even one that cannot read existing messages.</source>
@@ -14189,7 +14189,7 @@
   <message><source>Cannot use schema %1 from %2: %3. Use a schema file.</source>
     <translation>Schema %1 von %2 ist nicht verwendbar: %3. Verwenden Sie eine Schemadatei.</translation></message>
   <message><source>Changed %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 geändert</translation></message>
   <message><source>Compatibility</source>
     <translation>Kompatibilität</translation></message>
   <message><source>Delete schemas</source>
@@ -14203,25 +14203,25 @@
   <message><source>Deleted %1, version %2</source>
     <translation>%1, Version %2 gelöscht</translation></message>
   <message><source>Enter a name of letters, digits and _ that does not begin with a digit.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie einen Namen aus Buchstaben, Ziffern und _ ein, der nicht mit einer Ziffer beginnt.</translation></message>
   <message><source>Give %1 a default. If it has only been renamed, list the old name in its aliases.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie %1 einen Standardwert. Wurde das Feld nur umbenannt, tragen Sie den alten Namen unter „aliases“ ein.</translation></message>
   <message><source>Give the enum a default, so that its readers accept unknown symbols.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie dem Enum einen Standardwert, damit seine Leser unbekannte Symbole akzeptieren.</translation></message>
   <message><source>Had %1, now has %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bisher %1, jetzt %2</translation></message>
   <message><source>Had the number %1, now has %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bisher Nummer %1, jetzt %2</translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
   <message><source>ID %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ID %1</translation></message>
   <message><source>Include deleted subjects, which can be restored.</source>
     <translation>Gelöschte Subjects einbeziehen, die sich wiederherstellen lassen.</translation></message>
   <message><source>It is not compatible with the previous version.</source>
     <translation>Es ist mit der vorherigen Version nicht kompatibel.</translation></message>
   <message><source>It judges both directions, whatever the subject's compatibility level is.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bewertet werden beide Richtungen, unabhängig von der Kompatibilitätsstufe des Subjects.</translation></message>
   <message><source>It uses no other schema.</source>
     <translation>Es verwendet kein anderes Schema.</translation></message>
   <message><source>Its metadata and ruleSet, as a JSON object.</source>
@@ -14229,13 +14229,13 @@
   <message><source>Kafka did not answer, so it is not known which topic uses this schema.</source>
     <translation>Kafka hat nicht geantwortet, daher ist unbekannt, welches Topic dieses Schema verwendet.</translation></message>
   <message><source>Leave %1 out of “required”, because older messages lack it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nehmen Sie %1 nicht in „required“ auf, weil es in älteren Nachrichten fehlt.</translation></message>
   <message><source>List only the subjects that match. * stands for any text.</source>
     <translation>Nur passende Subjects auflisten. * steht für beliebigen Text.</translation></message>
   <message><source>List the subjects of the schema registry</source>
     <translation>Subjects der Schema Registry auflisten</translation></message>
   <message><source>Make %1 optional.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Machen Sie %1 optional.</translation></message>
   <message><source>Messages in the topic %1 use this schema.</source>
     <translation>Nachrichten im Topic %1 verwenden dieses Schema.</translation></message>
   <message><source>Messages that were written with a deleted schema can still be read, and the schema can be restored, unless it is deleted permanently.</source>
@@ -14249,39 +14249,39 @@
   <message><source>New versions are checked against this level. Existing versions are not affected.</source>
     <translation>Neue Versionen werden nach dieser Stufe geprüft. Vorhandene Versionen sind nicht betroffen.</translation></message>
   <message><source>No field changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Feld geändert</translation></message>
   <message><source>No longer %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht mehr %1</translation></message>
   <message><source>No longer allows other properties</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erlaubt keine weiteren Properties mehr</translation></message>
   <message><source>No longer has %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hat %1 nicht mehr</translation></message>
   <message><source>No longer has a default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hat keinen Standardwert mehr</translation></message>
   <message><source>No longer in a oneof</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht mehr in einem oneof</translation></message>
   <message><source>No longer limited to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht mehr auf %1 beschränkt</translation></message>
   <message><source>No longer required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht mehr erforderlich</translation></message>
   <message><source>No secure connection to the schema registry %1: %2. Check the certificates.</source>
     <translation>Keine sichere Verbindung zur Schema Registry %1: %2. Prüfen Sie die Zertifikate.</translation></message>
   <message><source>No subject was found.</source>
     <translation>Es wurde kein Subject gefunden.</translation></message>
   <message><source>Now allows other properties</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erlaubt jetzt weitere Properties</translation></message>
   <message><source>Now also %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jetzt auch %1</translation></message>
   <message><source>Now also %1, and no longer %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jetzt auch %1, aber nicht mehr %2</translation></message>
   <message><source>Now has %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hat jetzt %1</translation></message>
   <message><source>Now in the oneof %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jetzt im oneof %1</translation></message>
   <message><source>Now only %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jetzt nur %1</translation></message>
   <message><source>Now required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jetzt erforderlich</translation></message>
   <message><source>Open schema</source>
     <translation>Schema öffnen</translation></message>
   <message><source>Permanently delete</source>
@@ -14303,7 +14303,7 @@
   <message><source>Registers them again as new versions. They keep their IDs.</source>
     <translation>Registriert sie erneut als neue Versionen. Sie behalten ihre IDs.</translation></message>
   <message><source>Removed %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 entfernt</translation></message>
   <message><source>Restore deleted schemas</source>
     <translation>Gelöschte Schemas wiederherstellen</translation></message>
   <message><source>Restore schemas</source>
@@ -14313,9 +14313,9 @@
   <message><source>Restored %1 as version %2</source>
     <translation>%1 als Version %2 wiederhergestellt</translation></message>
   <message><source>Samsa cannot tell whether version %1 can read every message written with version %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kann nicht feststellen, ob Version %1 jede mit Version %2 geschriebene Nachricht lesen kann.</translation></message>
   <message><source>Samsa could not compare it with version %1, so it cannot tell which readers it breaks.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa konnte es nicht mit Version %1 vergleichen und kann daher nicht sagen, welche Leser daran scheitern.</translation></message>
   <message><source>Schema</source>
     <translation>Schema</translation></message>
   <message><source>Set compatibility</source>
@@ -14335,9 +14335,9 @@
   <message><source>Show a subject's schema and versions</source>
     <translation>Schema und Versionen eines Subjects anzeigen</translation></message>
   <message><source>Show what changed between two versions, and which readers it breaks</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeigen, was sich zwischen zwei Versionen geändert hat und welche Leser daran scheitern</translation></message>
   <message><source>Something changed within or beside %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderung in oder neben %1</translation></message>
   <message><source>Subject</source>
     <translation>Subject</translation></message>
   <message><source>Subjects</source>
@@ -14347,11 +14347,11 @@
   <message><source>The compatibility of %1 will be %2.</source>
     <translation>Die Kompatibilität von %1 wird auf %2 gesetzt.</translation></message>
   <message><source>The default is now %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Standardwert ist jetzt %1</translation></message>
   <message><source>The earlier version allows other properties, so its messages may hold anything under a new name. Registries therefore accept a new property only if the compatibility is Forward or None.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die frühere Version erlaubt weitere Properties, daher können ihre Nachrichten unter einem neuen Namen Beliebiges enthalten. Registrys akzeptieren eine neue Property deshalb nur bei der Kompatibilität „Vorwärts“ oder „Keine“.</translation></message>
   <message><source>The enum no longer has a default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Enum hat keinen Standardwert mehr</translation></message>
   <message><source>The file with the schema.</source>
     <translation>Die Datei mit dem Schema.</translation></message>
   <message><source>The level says which earlier versions a new version must be compatible with.</source>
@@ -14359,11 +14359,11 @@
   <message><source>The new level. With DEFAULT, a subject follows the global level.</source>
     <translation>Die neue Stufe. Mit DEFAULT folgt ein Subject der globalen Stufe.</translation></message>
   <message><source>The number %1 was reserved. Choose one that was never used.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nummer %1 war reserviert. Wählen Sie eine, die noch nie verwendet wurde.</translation></message>
   <message><source>The package was “%1”, and is now “%2”</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Package war „%1“ und ist jetzt „%2“</translation></message>
   <message><source>The registry accepts the schema. Producers that use the latest version will switch to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Registry akzeptiert das Schema. Producer, die die neueste Version verwenden, wechseln darauf.</translation></message>
   <message><source>The registry's address must start with https:// or http://</source>
     <translation>Die Adresse der Registry muss mit https:// oder http:// beginnen</translation></message>
   <message><source>The request was cancelled.</source>
@@ -14371,15 +14371,15 @@
   <message><source>The same schemas are registered again with their previous IDs.</source>
     <translation>Dieselben Schemas werden mit ihren bisherigen IDs erneut registriert.</translation></message>
   <message><source>The schema already has a field %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Schema hat bereits ein Feld %1.</translation></message>
   <message><source>The schema itself, instead of a file.</source>
     <translation>Das Schema selbst, statt einer Datei.</translation></message>
   <message><source>The schema must be a valid object with “properties”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Schema muss ein gültiges Objekt mit „properties“ sein.</translation></message>
   <message><source>The schema must be a valid record with “fields”.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Schema muss ein gültiger Record mit „fields“ sein.</translation></message>
   <message><source>The schema must have a complete message.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Schema muss einen vollständigen Nachrichtentyp enthalten.</translation></message>
   <message><source>The schema registry %1 denied access (%2, HTTP 403). Ask its administrator for permission, or add a login to the connection.</source>
     <translation>Die Schema Registry %1 hat den Zugriff verweigert (%2, HTTP 403). Bitten Sie ihren Administrator um die Berechtigung, oder fügen Sie der Verbindung eine Anmeldung hinzu.</translation></message>
   <message><source>The schema registry %1 denied this login access (%2, HTTP 403). Ask its administrator for permission.</source>
@@ -14403,27 +14403,27 @@
   <message><source>The schema's format. By default it is recognized from the text.</source>
     <translation>Das Format des Schemas. Standardmäßig wird es am Text erkannt.</translation></message>
   <message><source>The schemas differ too much to be compared in full.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Schemas unterscheiden sich zu stark für einen vollständigen Vergleich.</translation></message>
   <message><source>The subject is not named after a topic that this login can see, so any topic may use it.</source>
     <translation>Das Subject ist nach keinem Topic benannt, das diese Anmeldung sieht. Jedes Topic könnte es daher verwenden.</translation></message>
   <message><source>The subject whose level is set.</source>
     <translation>Das Subject, dessen Stufe gesetzt wird.</translation></message>
   <message><source>The values have other numbers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Werte haben andere Nummern</translation></message>
   <message><source>The version to show. By default, the latest.</source>
     <translation>Die anzuzeigende Version. Standardmäßig die neueste.</translation></message>
   <message><source>The versions to compare. By default, the latest two; a single one is compared with the latest.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die zu vergleichenden Versionen. Standard sind die beiden neuesten; eine einzelne wird mit der neuesten verglichen.</translation></message>
   <message><source>The versions to delete. By default, all of them.</source>
     <translation>Die zu löschenden Versionen. Standardmäßig alle.</translation></message>
   <message><source>The versions to restore. By default, all deleted ones.</source>
     <translation>Die wiederherzustellenden Versionen. Standardmäßig alle gelöschten.</translation></message>
   <message><source>This concerns %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das betrifft %1.</translation></message>
   <message><source>To undo it, delete the version.</source>
     <translation>Zum Rückgängigmachen löschen Sie die Version.</translation></message>
   <message><source>Too many changes to count</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zu viele Änderungen, um sie zu zählen</translation></message>
   <message><source>Type</source>
     <translation>Typ</translation></message>
   <message><source>Undo deletes them again.</source>
@@ -14433,45 +14433,45 @@
   <message><source>Undo restores the previous level.</source>
     <translation>Rückgängigmachen stellt die vorherige Stufe wieder her.</translation></message>
   <message><source>Unknown symbols become %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unbekannte Symbole werden zu %1</translation></message>
   <message><source>Version</source>
     <translation>Version</translation></message>
   <message><source>Version %1 can read every message written with version %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version %1 kann jede mit Version %2 geschriebene Nachricht lesen.</translation></message>
   <message><source>Version %1 cannot read some messages written with version %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version %1 kann manche mit Version %2 geschriebenen Nachrichten nicht lesen.</translation></message>
   <message><source>Version %1 gets wrong values from messages written with version %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version %1 liest falsche Werte aus Nachrichten, die mit Version %2 geschrieben wurden.</translation></message>
   <message><source>Version %1 may lose values of messages written with version %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version %1 kann Werte aus Nachrichten verlieren, die mit Version %2 geschrieben wurden.</translation></message>
   <message><source>Versions</source>
     <translation>Versionen</translation></message>
   <message><source>Was %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bisher %1</translation></message>
   <message><source>Was %1, is now %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bisher %1, jetzt %2</translation></message>
   <message><source>a subject needs a name</source>
     <translation>ein Subject braucht einen Namen</translation></message>
   <message><source>add a field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein Feld hinzufügen</translation></message>
   <message><source>added</source>
-    <translation type="unfinished"></translation></message>
+    <translation>hinzugefügt</translation></message>
   <message><source>all subjects</source>
     <translation>alle Subjects</translation></message>
   <message><source>alternative %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alternative %1</translation></message>
   <message><source>any type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>beliebiger Typ</translation></message>
   <message><source>are not affected</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sind nicht betroffen</translation></message>
   <message><source>assume %1 if it is unset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nehmen %1 an, wenn es nicht gesetzt ist</translation></message>
   <message><source>changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>geändert</translation></message>
   <message><source>choose either --subject or --global</source>
     <translation>wählen Sie entweder --subject oder --global</translation></message>
   <message><source>compare versions of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Versionen von %1 vergleichen</translation></message>
   <message><source>compatibility</source>
     <translation>Kompatibilität</translation></message>
   <message><source>compatibility level</source>
@@ -14485,91 +14485,91 @@
   <message><source>describe subject %1</source>
     <translation>Subject %1 beschreiben</translation></message>
   <message><source>do not get its value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erhalten seinen Wert nicht</translation></message>
   <message><source>do not know numbers outside the enum</source>
-    <translation type="unfinished"></translation></message>
+    <translation>kennen keine Zahlen außerhalb des Enums</translation></message>
   <message><source>do not read it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>lesen es nicht</translation></message>
   <message><source>fail if a message uses this name for something else</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern, wenn eine Nachricht diesen Namen anders verwendet</translation></message>
   <message><source>fail if it is missing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern, wenn es fehlt</translation></message>
   <message><source>fail if producers send this type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern, wenn Producer diesen Typ senden</translation></message>
   <message><source>fail if they look the type up by its name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern, wenn sie den Typ über seinen Namen suchen</translation></message>
   <message><source>fail on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern an %1</translation></message>
   <message><source>fail on every message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern an jeder Nachricht</translation></message>
   <message><source>fail on other properties</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern an weiteren Properties</translation></message>
   <message><source>fail on other values</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern an anderen Werten</translation></message>
   <message><source>fail on values that violate %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern an Werten, die %1 verletzen</translation></message>
   <message><source>fail unless the bytes are UTF-8</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern, wenn die Bytes kein UTF-8 sind</translation></message>
   <message><source>fail unless the bytes are such a message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern, wenn die Bytes keine solche Nachricht sind</translation></message>
   <message><source>fail without it, unless they fill in defaults</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern, wenn es fehlt und sie keine Standardwerte einsetzen</translation></message>
   <message><source>fail, because it has no default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern, weil es keinen Standardwert hat</translation></message>
   <message><source>fail, because it is required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern, weil es erforderlich ist</translation></message>
   <message><source>fail, because they do not allow it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern, weil sie es nicht erlauben</translation></message>
   <message><source>fail, or get no value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>scheitern oder erhalten keinen Wert</translation></message>
   <message><source>fields</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Felder</translation></message>
   <message><source>fields encrypted with key %1</source>
     <translation>mit Schlüssel %1 verschlüsselte Felder</translation></message>
   <message><source>find %1 unset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sehen %1 als nicht gesetzt</translation></message>
   <message><source>find it by its alias</source>
-    <translation type="unfinished"></translation></message>
+    <translation>finden es über seinen Alias</translation></message>
   <message><source>find it by its number</source>
-    <translation type="unfinished"></translation></message>
+    <translation>finden es über seine Nummer</translation></message>
   <message><source>find it unset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sehen es als nicht gesetzt</translation></message>
   <message><source>find it unset for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sehen es bei %1 als nicht gesetzt</translation></message>
   <message><source>garble bytes that are not UTF-8</source>
-    <translation type="unfinished"></translation></message>
+    <translation>verfälschen Bytes, die kein UTF-8 sind</translation></message>
   <message><source>get %1 instead</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erhalten stattdessen %1</translation></message>
   <message><source>get a plain %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erhalten nur den Basistyp %1</translation></message>
   <message><source>get a wrong value, or none</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erhalten einen falschen oder keinen Wert</translation></message>
   <message><source>get its default, %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erhalten den Standardwert %1</translation></message>
   <message><source>get none of the values</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erhalten keinen der Werte</translation></message>
   <message><source>get only a number for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erhalten für %1 nur eine Zahl</translation></message>
   <message><source>get only one value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erhalten nur einen Wert</translation></message>
   <message><source>get the encoded message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erhalten die kodierte Nachricht</translation></message>
   <message><source>get wrong numbers beyond the range of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erhalten falsche Zahlen außerhalb des Bereichs von %1</translation></message>
   <message><source>give the schema either as a file or with --text</source>
     <translation>geben Sie das Schema entweder als Datei oder mit --text an</translation></message>
   <message><source>have no type for these messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>haben keinen Typ für diese Nachrichten</translation></message>
   <message><source>ignore it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ignorieren es</translation></message>
   <message><source>in use</source>
     <translation>in Verwendung</translation></message>
   <message><source>it has more than %1 references</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es hat mehr als %1 Referenzen</translation></message>
   <message><source>it has no level of its own</source>
     <translation>es hat keine eigene Stufe</translation></message>
   <message><source>it has only one version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es hat nur eine Version</translation></message>
   <message><source>it is already %1</source>
     <translation>sie ist bereits %1</translation></message>
   <message><source>it is already registered as version %1</source>
@@ -14577,11 +14577,11 @@
   <message><source>it refers to %1 (subject %2, version %3), which is missing</source>
     <translation>es verweist auf %1 (Subject %2, Version %3), und das fehlt</translation></message>
   <message><source>its reference %1 cannot be read (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>seine Referenz %1 kann nicht gelesen werden (%2)</translation></message>
   <message><source>its type is %1</source>
     <translation>sein Typ ist %1</translation></message>
   <message><source>keep only one of %1 and %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>behalten nur entweder %1 oder %2</translation></message>
   <message><source>latest version</source>
     <translation>neueste Version</translation></message>
   <message><source>list schemas</source>
@@ -14589,39 +14589,39 @@
   <message><source>list subjects</source>
     <translation>Subjects auflisten</translation></message>
   <message><source>may fail, depending on their library</source>
-    <translation type="unfinished"></translation></message>
+    <translation>können scheitern, je nach Bibliothek</translation></message>
   <message><source>may fail; Samsa cannot tell</source>
-    <translation type="unfinished"></translation></message>
+    <translation>können scheitern; Samsa weiß es nicht</translation></message>
   <message><source>may get a removed field's value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>können den Wert eines entfernten Felds erhalten</translation></message>
   <message><source>mistake %1 for another value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>halten %1 für einen anderen Wert</translation></message>
   <message><source>mistake it for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>halten es für %1</translation></message>
   <message><source>name at most two versions, or one version and a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>geben Sie höchstens zwei Versionen an, oder eine Version und eine Datei</translation></message>
   <message><source>none of its versions is deleted</source>
     <translation>keine seiner Versionen ist gelöscht</translation></message>
   <message><source>nothing</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nichts</translation></message>
   <message><source>number %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nummer %1</translation></message>
   <message><source>read %1 as %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>lesen %1 als %2</translation></message>
   <message><source>read it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>lesen es</translation></message>
   <message><source>register a schema for %1</source>
     <translation>Schema für %1 registrieren</translation></message>
   <message><source>removed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>entfernt</translation></message>
   <message><source>renamed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>umbenannt</translation></message>
   <message><source>restore schemas of %1</source>
     <translation>Schemas von %1 wiederherstellen</translation></message>
   <message><source>restored as version %1</source>
     <translation>als Version %1 wiederhergestellt</translation></message>
   <message><source>round large numbers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>runden große Zahlen</translation></message>
   <message><source>schema</source>
     <translation>Schema</translation></message>
   <message><source>schema %1</source>
@@ -14629,11 +14629,11 @@
   <message><source>set compatibility</source>
     <translation>Kompatibilität setzen</translation></message>
   <message><source>stored as %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gespeichert als %1</translation></message>
   <message><source>subject %1</source>
     <translation>Subject %1</translation></message>
   <message><source>take any value for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>deuten jeden Wert als %1</translation></message>
   <message><source>the connection has no schema registry</source>
     <translation>die Verbindung hat keine Schema Registry</translation></message>
   <message><source>the list names no subjects</source>
@@ -14653,7 +14653,7 @@
   <message><source>the stored change names no version</source>
     <translation>die gespeicherte Änderung nennt keine Version</translation></message>
   <message><source>the whole message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die ganze Nachricht</translation></message>
   <message><source>there is no such subject</source>
     <translation>dieses Subject gibt es nicht</translation></message>
   <message><source>there is no version %1</source>
@@ -14663,13 +14663,13 @@
   <message><source>version %1</source>
     <translation>Version %1</translation></message>
   <message><source>version %1 cannot be parsed: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version %1 kann nicht geparst werden: %2</translation></message>
   <message><source>version %1 does not exist, or was permanently deleted</source>
     <translation>Version %1 existiert nicht oder wurde endgültig gelöscht</translation></message>
   <message><source>version %1 is not deleted</source>
     <translation>Version %1 ist nicht gelöscht</translation></message>
   <message><source>with %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>mit %1</translation></message>
 </context>
 <context>
   <name>Replay</name>
@@ -14826,7 +14826,7 @@
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>Eine Zelle beginnt mit einem Anführungszeichen, endet aber nicht mit einem. Setzen Sie die ganze Zelle in Anführungszeichen, und verdoppeln Sie die darin enthaltenen.</translation></message>
   <message><source>A dead letter counts as sent again only if Samsa sent it from this computer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Dead Letter gilt nur dann als erneut gesendet, wenn Samsa ihn von diesem Computer aus gesendet hat.</translation></message>
   <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
     <translation>Ein Dead-Letter-Topic oder das Topic, dessen Dead Letters Sie suchen.</translation></message>
   <message><source>A header has no “key”.</source>
@@ -14896,7 +14896,7 @@
   <message><source>Dead letters by cause</source>
     <translation>Dead Letters nach Ursache</translation></message>
   <message><source>Dead letters whose original was already sent again are left out (%1).</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dead Letters, deren Original bereits erneut gesendet wurde, werden ausgelassen (%1).</translation></message>
   <message><source>Dead-letter topics</source>
     <translation>Dead-Letter-Topics</translation></message>
   <message><source>Each original is sent once. Dead letters that repeat the original of another are left out (%1).</source>
@@ -14972,15 +14972,15 @@
   <message><source>It looks like an exported message, but Samsa does not know its field “%1”. Remove the field, or read the whole object as a value (--values).</source>
     <translation>Das sieht wie eine exportierte Nachricht aus, aber Samsa kennt ihr Feld „%1“ nicht. Entfernen Sie das Feld oder lesen Sie das ganze Objekt als Wert (--values).</translation></message>
   <message><source>It reads %1, so it will get the message a second time.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie liest %1 und erhält die Nachricht daher ein zweites Mal.</translation></message>
   <message><source>It reads %1, so it will get the messages a second time.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie liest %1 und erhält die Nachrichten daher ein zweites Mal.</translation></message>
   <message><source>It reads %1, so it will get these messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie liest %1 und erhält daher diese Nachrichten.</translation></message>
   <message><source>It reads %1, so it will get this message.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie liest %1 und erhält daher diese Nachricht.</translation></message>
   <message><source>It shows how many dead letters each cause has, and how many of them are open, which means not yet sent again. Without a topic, it lists the dead-letter topics.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeigt, wie viele Dead Letters auf jede Ursache entfallen und wie viele davon offen, also noch nicht erneut gesendet sind. Ohne Topic werden die Dead-Letter-Topics aufgelistet.</translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
     <translation>Es wurde zuvor unterbrochen: Bis zu %1 Nachricht kann doppelt angekommen sein.</translation></message>
   <message><source>It was interrupted before: up to %1 messages may have arrived twice.</source>
@@ -15034,7 +15034,7 @@
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
   <message><source>Messages in %1 that have no failure headers: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten in %1 ohne Fehler-Header: %2.</translation></message>
   <message><source>Messages of aborted transactions are left out (%1).</source>
     <translation>Nachrichten abgebrochener Transaktionen werden ausgelassen (%1).</translation></message>
   <message><source>Messages that arrived before that: %1.</source>
@@ -15050,7 +15050,7 @@
   <message><source>Messages without the field “%1” are sent without a key. Check its spelling.</source>
     <translation>Nachrichten ohne das Feld „%1“ werden ohne Key gesendet. Prüfen Sie die Schreibweise.</translation></message>
   <message><source>No dead letters were found.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurden keine Dead Letters gefunden.</translation></message>
   <message><source>No group reads %1.</source>
     <translation>Keine Gruppe liest %1.</translation></message>
   <message><source>No known partitioner explains the %1 sampled keys; %2 matches %3.</source>
@@ -15062,7 +15062,7 @@
   <message><source>No tombstone was sent, so no key was deleted.</source>
     <translation>Es wurde kein Tombstone gesendet, daher wurde kein Key gelöscht.</translation></message>
   <message><source>No topic has a name like %1.DLT or %1-dlq. If the dead letters go to another topic, name that one instead.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Topic hat einen Namen wie %1.DLT oder %1-dlq. Wenn die Dead Letters in ein anderes Topic gehen, geben Sie dieses an.</translation></message>
   <message><source>No topic has a name like orders.DLT or orders-dlq.</source>
     <translation>Kein Topic ist dem Namen nach ein Dead-Letter-Topic.</translation></message>
   <message><source>None of the messages has %1.</source>
@@ -15140,9 +15140,9 @@
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
     <translation>Samsa konnte die neuesten Nachrichten von %1 nicht lesen (%2) und nimmt daher an, dass ihre Schema-ID vor den Daten steht.</translation></message>
   <message><source>Samsa knows only what it has sent again from this computer. Dead letters that a colleague or another tool has sent still count as open.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa weiß nur, was es von diesem Computer aus erneut gesendet hat. Dead Letters, die Kollegen oder andere Werkzeuge gesendet haben, gelten weiterhin als offen.</translation></message>
   <message><source>Samsa sends in transactions, so consumers with isolation.level=read_committed get each message once, even if Samsa is killed. After an interruption, other consumers may get some twice.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa sendet in Transaktionen. Consumer mit isolation.level=read_committed erhalten daher jede Nachricht einmal, auch wenn Samsa hart beendet wird. Nach einer Unterbrechung können andere Consumer manche doppelt erhalten.</translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
     <translation>Speichern Sie die Nachrichten erneut als JSON mit „Include raw data“.</translation></message>
   <message><source>Schema ID %1 (%2) has a different definition in the target's registry than in the source's. IDs are sent unchanged, so its consumers may misread these messages.</source>
@@ -15178,7 +15178,7 @@
   <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
     <translation>Das Senden wurde unterbrochen. Consumer mit isolation.level=read_uncommitted, dem Standard der Java-Clients, lesen auch die abgebrochene Transaktion und sehen daher manche Nachrichten möglicherweise doppelt.</translation></message>
   <message><source>Sent again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erneut gesendet</translation></message>
   <message><source>Sent messages from %1 again</source>
     <translation>Nachrichten aus %1 erneut gesendet</translation></message>
   <message><source>Sent messages from %1 again, to %2</source>
@@ -15288,7 +15288,7 @@
   <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
     <translation>Die neuesten Werte in %1 sind binär: Zahlen oder kurze Werte mit Schema. Text passt nicht dazu; wählen Sie für den Wert ein Subject oder Base64.</translation></message>
   <message><source>The originals of some dead letters (%1) were already sent again through other dead letters: they will be duplicated.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Originale einiger Dead Letters (%1) wurden bereits über andere Dead Letters erneut gesendet: Sie werden dupliziert.</translation></message>
   <message><source>The others did not.</source>
     <translation>Die übrigen nicht.</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
@@ -15340,7 +15340,7 @@
   <message><source>There may be more, because %1.</source>
     <translation>Es kann weitere geben. Grund: %1.</translation></message>
   <message><source>These messages include dead letters of %1. Sent this way, they keep their failure headers and stay open, so they may be sent a second time. To send them to their original topic, use samsa replay --to-original.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unter diesen Nachrichten sind Dead Letters von %1. Auf diesem Weg gesendet, behalten sie ihre Fehler-Header und bleiben offen, sodass sie ein zweites Mal gesendet werden könnten. Um sie an ihr ursprüngliches Topic zu senden, verwenden Sie samsa replay --to-original.</translation></message>
   <message><source>This input repeats messages that have already arrived (%1).</source>
     <translation>Diese Eingabe wiederholt Nachrichten, die bereits angekommen sind (%1).</translation></message>
   <message><source>This input starts a new import, which may repeat messages of an earlier one.</source>
@@ -15348,7 +15348,7 @@
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>Dies ist weder ein Offset noch eine Zeit. %1</translation></message>
   <message><source>This login is not allowed to use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Anmeldung darf keine Transaktionen verwenden: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren. Für Transaktionen braucht sie Zugriff auf die Transaktions-IDs und Gruppen, die mit %2 beginnen.</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>Diese Nachricht wurde von der Maskierung zurückgehalten, daher enthält die Datei ihren Inhalt nicht.</translation></message>
   <message><source>Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).</source>
@@ -15370,7 +15370,7 @@
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>Um die Nachrichten trotzdem mit diesen IDs zu senden, behalten Sie die IDs bei (--keep-schema-ids).</translation></message>
   <message><source>To send the open ones again (--cause TEXT chooses one cause): %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>So senden Sie die offenen erneut (--cause TEXT wählt eine Ursache aus): %1</translation></message>
   <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
     <translation>Tombstones löschen %1 Werte in %2 (Partitionen: %3).</translation></message>
   <message><source>Tombstones delete their keys in %1, which cannot be undone. Samsa looks for those keys while it sends, and then says what it has found.</source>
@@ -15614,7 +15614,7 @@
   <message><source>on this %1 plan, the target has to be called %2</source>
     <translation>in diesem Tarif von %1 muss das Ziel %2 heißen</translation></message>
   <message><source>only the first %1 dead letters of %2 were compared with those that were sent again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nur die ersten %1 Dead Letters von %2 wurden mit den erneut gesendeten verglichen</translation></message>
   <message><source>original</source>
     <translation>Original</translation></message>
   <message><source>partition %1 at offset %2: %3. Messages that the source has since deleted cannot be sent.</source>
@@ -15640,7 +15640,7 @@
   <message><source>reading it takes too long</source>
     <translation>das Lesen dauert zu lange</translation></message>
   <message><source>reading it was cancelled</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Lesen wurde abgebrochen</translation></message>
   <message><source>register</source>
     <translation>registrieren</translation></message>
   <message><source>register a schema under %1</source>
@@ -15734,7 +15734,7 @@
   <message><source>there is no such topic</source>
     <translation>dieses Topic gibt es nicht</translation></message>
   <message><source>there is no such topic, or this login is not allowed to describe it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>dieses Topic gibt es nicht, oder diese Anmeldung darf es nicht beschreiben</translation></message>
   <message><source>this is %1</source>
     <translation>dies ist %1</translation></message>
   <message><source>this is Redpanda Console's CSV, which has no headers and changes commas in values to semicolons. Save the messages as JSON with “Include raw data” instead</source>
@@ -15859,7 +15859,7 @@
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
   <message><source>Nothing changes on the source. The copy will be recorded in the History of both clusters.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>An der Quelle ändert sich nichts. Die Kopie wird im Verlauf beider Cluster festgehalten.</translation></message>
   <message><source>Only committed messages are read, and no group's offsets move.</source>
     <translation>Es werden nur committete Nachrichten gelesen, und die Offsets aller Gruppen bleiben unverändert.</translation></message>
   <message><source>Partitions: %1.</source>
@@ -15867,7 +15867,7 @@
   <message><source>Schema IDs are rewritten.</source>
     <translation>Schema-IDs werden umgeschrieben.</translation></message>
   <message><source>The change will be recorded in History.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Änderung wird im Verlauf festgehalten.</translation></message>
   <message><source>The messages that you tried are left out.</source>
     <translation>Die probeweise gesendeten Nachrichten werden ausgelassen.</translation></message>
   <message><source>The messages will be encoded: %1</source>
@@ -15955,7 +15955,7 @@
   <message><source>Each arrived once, for consumers with isolation.level=read_committed.</source>
     <translation>Für Consumer mit isolation.level=read_committed ist jede genau einmal angekommen.</translation></message>
   <message><source>None is missing, and none was sent twice.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine fehlt, keine wurde doppelt gesendet.</translation></message>
   <message><source>None is missing. Up to %1 may have arrived twice.</source>
     <translation>Keine fehlt. Bis zu %1 können doppelt angekommen sein.</translation></message>
   <message numerus="yes"><source>Paused after %1 message(s), %2.</source>
@@ -16069,13 +16069,13 @@
   <message><source>Spring type %1</source>
     <translation>Spring-Typ %1</translation></message>
   <message><source>a JSON Schema must be an object, true or false</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ein JSON Schema muss ein Objekt, true oder false sein</translation></message>
   <message><source>a name in the schema is longer than %1 characters</source>
     <translation>ein Name im Schema ist länger als %1 Zeichen</translation></message>
   <message><source>a type is missing from the schema</source>
     <translation>im Schema fehlt ein Typ</translation></message>
   <message><source>a union contains another union</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eine Union enthält eine weitere Union</translation></message>
   <message><source>invalid format: create one with protoc --include_imports --descriptor_set_out</source>
     <translation>ungültiges Format: Erzeugen Sie die Datei mit protoc --include_imports --descriptor_set_out</translation></message>
   <message><source>it declares entities</source>
@@ -16103,7 +16103,7 @@
   <message><source>the message type must be one of %1, not %2</source>
     <translation>der Nachrichtentyp muss einer von %1 sein, nicht %2</translation></message>
   <message><source>the record %1 has no fields</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Record %1 hat keine Felder</translation></message>
   <message><source>the schema has no message types</source>
     <translation>das Schema hat keine Nachrichtentypen</translation></message>
   <message><source>the schema has too many types</source>
@@ -16134,19 +16134,19 @@
   <message><source>Any schema is accepted.</source>
     <translation>Jedes Schema wird akzeptiert.</translation></message>
   <message><source>Backward</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückwärts</translation></message>
   <message><source>Backward transitive</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückwärts transitiv</translation></message>
   <message><source>Forward</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorwärts</translation></message>
   <message><source>Forward transitive</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorwärts transitiv</translation></message>
   <message><source>Full</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vollständig</translation></message>
   <message><source>Full transitive</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vollständig transitiv</translation></message>
   <message><source>None</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine</translation></message>
   <message><source>The new and previous versions can read each other's messages.</source>
     <translation>Die neue und die vorherige Version können die Nachrichten der jeweils anderen lesen.</translation></message>
   <message><source>The new version and all earlier ones can read each other's messages.</source>
@@ -16178,7 +16178,7 @@
   <message><source>Leave out aborted and open transactions.</source>
     <translation>Abgebrochene und offene Transaktionen auslassen.</translation></message>
   <message><source>Long texts are shortened; `samsa search` prints them in full.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lange Texte sind gekürzt; `samsa search` gibt sie vollständig aus.</translation></message>
   <message><source>Masked</source>
     <translation>Maskiert</translation></message>
   <message><source>Messages</source>
@@ -16186,7 +16186,7 @@
   <message><source>Messages searched: %1.</source>
     <translation>Durchsuchte Nachrichten: %1.</translation></message>
   <message><source>None of the searched messages matches.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine der durchsuchten Nachrichten passt.</translation></message>
   <message><source>Offset</source>
     <translation>Offset</translation></message>
   <message><source>Only timestamps before this one match.</source>
@@ -16196,7 +16196,7 @@
   <message><source>Problem</source>
     <translation>Problem</translation></message>
   <message><source>Read only this many of the topic's newest messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur die angegebene Anzahl der neuesten Nachrichten des Topics lesen.</translation></message>
   <message><source>Read only this partition.</source>
     <translation>Nur diese Partition lesen.</translation></message>
   <message><source>Show a few matching messages, decoded</source>
@@ -16204,9 +16204,9 @@
   <message><source>Show masked fields as they are. The audit log records this.</source>
     <translation>Maskierte Felder im Original anzeigen. Das Audit-Log hält dies fest.</translation></message>
   <message><source>Stop after this many matches. The default is 10, or all messages of the tail if there is one.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach so vielen Treffern stoppen. Standard ist 10, bei tail die gesamte angegebene Anzahl.</translation></message>
   <message><source>Stop after this many seconds.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach so vielen Sekunden stoppen.</translation></message>
   <message><source>The earliest timestamp, such as "2 h ago".</source>
     <translation>Der früheste Zeitstempel, etwa „vor 2 Std.“.</translation></message>
   <message><source>The topic to read.</source>
@@ -17234,9 +17234,9 @@
   <message><source>Show originals?</source>
     <translation>Originale anzeigen?</translation></message>
   <message><source>The masked fields of %1 (%2) will be visible. History will record that you saw them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die maskierten Felder von %1 (%2) werden sichtbar. Der Verlauf hält fest, dass Sie sie gesehen haben.</translation></message>
   <message><source>The originals stay hidden, because this cannot be recorded in History: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Originale bleiben verborgen, weil sich dies nicht im Verlauf festhalten lässt: %1.</translation></message>
   <message><source>all messages</source>
     <translation>alle Nachrichten</translation></message>
   <message><source>partition %1, offset %2</source>
@@ -17276,7 +17276,7 @@
   <message><source>A copy is already in %1, so the message is not copied again.</source>
     <translation>In %1 liegt schon eine Kopie, daher wird die Nachricht nicht erneut kopiert.</translation></message>
   <message><source>Copy the message to this topic first, so that it can be sent again. A missing topic is created.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nachricht zuerst in dieses Topic kopieren, damit sie sich erneut senden lässt. Ein fehlendes Topic wird erstellt.</translation></message>
   <message><source>If the message was copied before, it will be in %1 twice. Samsa could not check that: %2</source>
     <translation>Falls die Nachricht schon einmal kopiert wurde, steht sie danach zweimal in %1. Samsa konnte das nicht prüfen: %2</translation></message>
   <message><source>Kafka moves an offset only while the group has no members. Stop its consumers (%1), skip the message, and start them again. A consumer that was killed stays a member until its session times out</source>
@@ -17294,7 +17294,7 @@
   <message><source>Skipped a message for %1</source>
     <translation>Nachricht für %1 übersprungen</translation></message>
   <message><source>The aborted messages from offset %1 onward are skipped too. A consumer with read_uncommitted, which is Java's default, receives them, and may be stuck on offset %1 instead.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die abgebrochenen Nachrichten ab Offset %1 werden ebenfalls übersprungen. Ein Consumer mit read_uncommitted, dem Standard in Java, erhält sie und hängt möglicherweise stattdessen bei Offset %1 fest.</translation></message>
   <message><source>The copy stays in %1.</source>
     <translation>Die Kopie bleibt in %1.</translation></message>
   <message><source>The group has no offset in this partition yet. It will read every later message, whatever its auto.offset.reset says.</source>
@@ -17304,13 +17304,13 @@
   <message><source>The message belongs to an aborted or open transaction, so only a consumer with read_uncommitted can be stuck on it.</source>
     <translation>Die Nachricht gehört zu einer abgebrochenen oder offenen Transaktion, daher kann nur ein Consumer mit read_uncommitted an ihr festhängen.</translation></message>
   <message><source>The message is copied to %1 first, so that it can be sent again later.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nachricht wird zuerst nach %1 kopiert, damit sie sich später erneut senden lässt.</translation></message>
   <message><source>The message stays in %1, and other groups still read it.</source>
     <translation>Die Nachricht bleibt in %1, und andere Gruppen lesen sie weiterhin.</translation></message>
   <message><source>The offset of the message. Nothing happens unless it is the group's next one, so a repeated command skips no second message.</source>
     <translation>Der Offset der Nachricht. Ist sie nicht die nächste der Gruppe, geschieht nichts, sodass ein wiederholter Befehl keine zweite Nachricht überspringt.</translation></message>
   <message><source>The offsets from %1 up to the message hold no committed message, and are skipped too.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Offsets von %1 bis zur Nachricht enthalten keine committete Nachricht und werden ebenfalls übersprungen.</translation></message>
   <message><source>The partition of the message.</source>
     <translation>Die Partition der Nachricht.</translation></message>
   <message><source>The topic %1 will be created, with the cluster's default retention.</source>
@@ -17344,7 +17344,7 @@
   <message><source>the group has already passed offset %1 of %2, and is at %3</source>
     <translation>die Gruppe hat Offset %1 von %2 bereits passiert und steht bei %3</translation></message>
   <message><source>the group has no unread message in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Gruppe hat in %1 keine ungelesene Nachricht</translation></message>
   <message><source>the group would get stuck on the copy; choose another topic, such as %1.DLT</source>
     <translation>die Gruppe würde an der Kopie festhängen; wählen Sie ein anderes Topic, etwa %1.DLT</translation></message>
   <message><source>the group's next message in %1 is at offset %2, or at offset %3 if it reads only committed messages</source>
@@ -17479,7 +17479,7 @@
   <message><source>Stop after so many rows.</source>
     <translation>Nach so vielen Zeilen anhalten.</translation></message>
   <message><source>Stop after this many seconds.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach so vielen Sekunden stoppen.</translation></message>
   <message><source>The dialect is SQLite's. A topic is a table of its committed messages, with the columns partition, offset, timestamp (in milliseconds; compare it with moment('2 h ago')), key, value and headers, and one for each top-level field. value-&gt;&gt;'$.customer.id' reads a field of any format. latest('topic') has the newest value of each key. The tables topics, partitions, groups and acls describe the cluster. Masks apply first. `samsa sql` prints all rows.</source>
     <translation>Der Dialekt ist der von SQLite. Ein Topic ist eine Tabelle seiner committeten Nachrichten mit den Spalten partition, offset, timestamp (in Millisekunden; vergleichen Sie mit moment('2 h ago')), key, value und headers sowie einer Spalte für jedes Feld der obersten Ebene. value-&gt;&gt;'$.customer.id' liest ein Feld in jedem Format. latest('topic') enthält den neuesten Wert jedes Schlüssels. Die Tabellen topics, partitions, groups und acls beschreiben den Cluster. Masken gelten zuerst. `samsa sql` gibt alle Zeilen aus.</translation></message>
   <message><source>The difference of two times is in milliseconds.</source>
@@ -17599,7 +17599,7 @@
   <message><source>there is no time zone '%1'. Write a name such as 'Europe/Berlin'</source>
     <translation>es gibt keine Zeitzone '%1'. Schreiben Sie einen Namen wie 'Europe/Berlin'</translation></message>
   <message><source>there is no topic %1, or this login is not allowed to see it. Besides topics, there are the tables %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>es gibt kein Topic %1, oder diese Anmeldung darf es nicht sehen. Außer Topics gibt es die Tabellen %2</translation></message>
   <message><source>there is no type %1. Cast to INTEGER, DECIMAL, DOUBLE, TEXT, BOOLEAN, DATE or TIMESTAMP</source>
     <translation>es gibt keinen Typ %1. Wandeln Sie den Wert in INTEGER, DECIMAL, DOUBLE, TEXT, BOOLEAN, DATE oder TIMESTAMP um</translation></message>
   <message><source>there is no type for the time of day. Write to_char(created, 'HH24:MI')</source>
@@ -17925,7 +17925,7 @@
   <message><source>This is outside the file's prefixes (%1).</source>
     <translation>Das liegt außerhalb der Präfixe der Datei (%1).</translation></message>
   <message><source>This login is not allowed to describe the topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Anmeldung darf das Topic nicht beschreiben (Describe).</translation></message>
   <message><source>This name differs from the connector's key, %1.</source>
     <translation>Dieser Name weicht vom Schlüssel des Connectors ab: %1.</translation></message>
   <message><source>This setting cannot be changed while brokers run.</source>
@@ -18162,7 +18162,7 @@
   <message><source>Copy</source>
     <translation>Kopieren</translation></message>
   <message><source>Copy the export to the clipboard</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Export in die Zwischenablage kopieren</translation></message>
   <message><source>Export</source>
     <translation>Exportieren</translation></message>
   <message><source>Export the cluster's state</source>
@@ -18170,37 +18170,37 @@
   <message><source>Only the kinds and prefixes that you chose on the page are copied.</source>
     <translation>Nur die Arten und Präfixe, die Sie auf der Seite gewählt haben, werden kopiert.</translation></message>
   <message><source>Read the cluster and the file again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Cluster und die Datei erneut lesen</translation></message>
   <message><source>Reading the state of %1…</source>
     <translation>Zustand von %1 wird gelesen…</translation></message>
   <message><source>Reload</source>
     <translation>Neu laden</translation></message>
   <message><source>Save the export to a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Export in einer Datei speichern</translation></message>
   <message><source>Save…</source>
     <translation>Speichern…</translation></message>
   <message><source>Show how the cluster differs from a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeigen, wie der Cluster von einer Datei abweicht</translation></message>
   <message><source>Show the export first.</source>
     <translation>Zeigen Sie zuerst den Export an.</translation></message>
   <message><source>Show the plan that makes the cluster match the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Plan zeigen, der den Cluster an die Datei angleicht</translation></message>
   <message><source>Show the state as YAML, or for Strimzi or Terraform</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Zustand als YAML oder für Strimzi oder Terraform zeigen</translation></message>
   <message><source>Start a local cluster like this one…</source>
     <translation>Lokalen Cluster wie diesen starten…</translation></message>
   <message><source>State as code</source>
     <translation>Zustandsdatei</translation></message>
   <message><source>Summary</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zusammenfassung</translation></message>
   <message><source>The cluster's state is being read.</source>
     <translation>Der Zustand des Clusters wird gelesen.</translation></message>
   <message><source>The export is not ready.</source>
     <translation>Der Export ist noch nicht fertig.</translation></message>
   <message><source>The new cluster gets the topics, settings, ACLs, quotas and schemas of %1, but no messages and no passwords.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der neue Cluster erhält die Topics, Einstellungen, ACLs, Quotas und Schemas von %1, aber keine Nachrichten und keine Passwörter.</translation></message>
   <message><source>The new cluster gets the topics, settings, ACLs, quotas and schemas, but no messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der neue Cluster erhält die Topics, Einstellungen, ACLs, Quotas und Schemas, aber keine Nachrichten</translation></message>
   <message><source>The state cannot be read now</source>
     <translation>Der Zustand kann gerade nicht gelesen werden</translation></message>
   <message><source>What to do</source>
@@ -18267,11 +18267,11 @@
 <context>
   <name>SubjectReport</name>
   <message><source>Cannot be parsed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht parsbar</translation></message>
   <message><source>First version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erste Version</translation></message>
   <message><source>Oldest version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Älteste Version</translation></message>
 </context>
 <context>
   <name>Task</name>
@@ -18309,7 +18309,7 @@
   <message><source>%1 contains no messages.</source>
     <translation>%1 enthält keine Nachrichten.</translation></message>
   <message><source>%1 does not grow beyond %2 messages in the meantime.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 wächst inzwischen nicht über %2 Nachrichten hinaus.</translation></message>
   <message><source>%1 has grown from %2 to more than %3 messages</source>
     <translation>%1 ist von %2 auf mehr als %3 Nachrichten gewachsen</translation></message>
   <message><source>%1 is no longer empty</source>
@@ -18321,9 +18321,9 @@
   <message numerus="yes"><source>%Ln problem(s) are muted: %1.</source>
     <translation><numerusform>%Ln Problem ist stummgeschaltet: %1.</numerusform><numerusform>%Ln Probleme sind stummgeschaltet: %1.</numerusform></translation></message>
   <message><source>'samsa --help' lists the commands, and 'samsa help manual' the pages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„samsa --help“ listet die Befehle auf, „samsa help manual“ die Seiten</translation></message>
   <message><source>'samsa --help' lists the commands. %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„samsa --help“ listet die Befehle auf. %1</translation></message>
   <message numerus="yes"><source>(%Ln internal topic(s))</source>
     <translation><numerusform>(%Ln internes Topic)</numerusform><numerusform>(%Ln interne Topics)</numerusform></translation></message>
   <message><source>; did you mean %1?</source>
@@ -18377,7 +18377,7 @@
   <message><source>Catches up</source>
     <translation>Holt auf</translation></message>
   <message><source>Change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderung</translation></message>
   <message><source>Changed</source>
     <translation>Geändert</translation></message>
   <message><source>Class</source>
@@ -18401,7 +18401,7 @@
   <message><source>Difference</source>
     <translation>Unterschied</translation></message>
   <message><source>Direction</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Richtung</translation></message>
   <message><source>Drift</source>
     <translation>Abweichung</translation></message>
   <message><source>End</source>
@@ -18419,7 +18419,7 @@
   <message><source>Exact</source>
     <translation>Exakt</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Feld</translation></message>
   <message><source>File</source>
     <translation>Datei</translation></message>
   <message><source>First offset</source>
@@ -18427,7 +18427,7 @@
   <message><source>Freezes the process until it is resumed.</source>
     <translation>Friert den Prozess ein, bis er fortgesetzt wird.</translation></message>
   <message><source>From version %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von Version %1 zu %2</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
   <message><source>Host</source>
@@ -18499,7 +18499,7 @@
   <message><source>Name</source>
     <translation>Name</translation></message>
   <message><source>New readers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neue Leser</translation></message>
   <message><source>Next offset</source>
     <translation>Nächster Offset</translation></message>
   <message><source>No change of members, reset or problem was found in this period.</source>
@@ -18513,7 +18513,7 @@
   <message><source>No event was found in the part of this period that is known.</source>
     <translation>Im bekannten Teil dieses Zeitraums wurde kein Ereignis gefunden.</translation></message>
   <message><source>No field changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Feld wurde geändert.</translation></message>
   <message><source>No group has offsets in this topic.</source>
     <translation>Keine Gruppe hat Offsets in diesem Topic.</translation></message>
   <message><source>No offsets were found.</source>
@@ -18535,7 +18535,7 @@
   <message><source>Offsets</source>
     <translation>Offsets</translation></message>
   <message><source>Old readers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alte Leser</translation></message>
   <message><source>Open group</source>
     <translation>Gruppe öffnen</translation></message>
   <message><source>Open topic</source>
@@ -18543,7 +18543,7 @@
   <message><source>Out of sync</source>
     <translation>Nicht synchron</translation></message>
   <message><source>Outcome</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ergebnis</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
   <message><source>Partitions</source>
@@ -18563,7 +18563,7 @@
   <message><source>Read-only</source>
     <translation>Schreibgeschützt</translation></message>
   <message><source>Readers on version %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leser mit Version %1</translation></message>
   <message><source>Reads</source>
     <translation>Liest</translation></message>
   <message><source>Reason</source>
@@ -18673,9 +18673,9 @@
   <message><source>Value</source>
     <translation>Wert</translation></message>
   <message><source>Verdict</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Befund</translation></message>
   <message><source>Verdicts</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Befunde</translation></message>
   <message><source>Version</source>
     <translation>Version</translation></message>
   <message><source>Warning</source>
@@ -18725,13 +18725,13 @@
   <message><source>the default, which the broker does not reveal</source>
     <translation>der Standardwert, den der Broker nicht preisgibt</translation></message>
   <message><source>the schemas differ too much to be compared in full</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Schemas unterscheiden sich zu stark für einen vollständigen Vergleich</translation></message>
   <message><source>there is no topic %1, or this login is not allowed to see it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Topic %1 gibt es nicht, oder diese Anmeldung darf es nicht sehen</translation></message>
   <message><source>this is a production cluster, and it is read-only</source>
     <translation>dies ist ein Produktionscluster, und er ist schreibgeschützt</translation></message>
   <message><source>unknown command or page '%1'</source>
-    <translation type="unfinished"></translation></message>
+    <translation>„%1“ ist weder ein Befehl noch eine Seite</translation></message>
 </context>
 <context>
   <name>TimePlaces</name>
@@ -18837,9 +18837,9 @@
   <message><source>%1 of %2, during the purge</source>
     <translation>%1 von %2 während des Leerens</translation></message>
   <message><source>%1 partitions as planned</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Partitionen wie geplant</translation></message>
   <message><source>%1 replicas need %1 brokers, but the cluster has only %2 running</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Replikate brauchen %1 Broker, aber der Cluster hat nur %2 in Betrieb</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 bis %2</translation></message>
   <message><source>%1 unset</source>
@@ -18849,13 +18849,13 @@
   <message><source>%1 will be permanently deleted.</source>
     <translation>Endgültig gelöscht werden: %1.</translation></message>
   <message><source>%1 will have %2. The number cannot be reduced later.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat danach %2. Die Anzahl lässt sich später nicht verringern.</translation></message>
   <message><source>%1, and %2</source>
     <translation>%1, und %2</translation></message>
   <message><source>%1, first offset</source>
     <translation>%1, erster Offset</translation></message>
   <message><source>%1; the topic's settings were restored</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1; die Einstellungen des Topics wurden wiederhergestellt</translation></message>
   <message numerus="yes"><source>%n group(s)</source>
     <translation><numerusform>%n Gruppe</numerusform><numerusform>%n Gruppen</numerusform></translation></message>
   <message numerus="yes"><source>%n setting(s) of %1 will change.</source>
@@ -18957,7 +18957,7 @@
   <message><source>Durations and sizes take units: 7d, 12h, 30min, 10s, 1GiB, 500MB, or none for no limit. A number without a unit is in Kafka's unit, usually milliseconds or bytes.</source>
     <translation>Zeitspannen und Größen können Einheiten haben: 7d, 12h, 30min, 10s, 1GiB, 500MB oder none für unbegrenzt. Eine Zahl ohne Einheit gilt in Kafkas Einheit, meist Millisekunden oder Bytes.</translation></message>
   <message><source>Everything from the first message at or after %1 is kept.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alles ab der ersten Nachricht, die nicht älter als %1 ist, bleibt erhalten.</translation></message>
   <message><source>First local offset</source>
     <translation>Erster lokaler Offset</translation></message>
   <message><source>Groups have settings since Kafka 4.0.</source>
@@ -18979,21 +18979,21 @@
   <message><source>It has read everything.</source>
     <translation>Sie hat alles gelesen.</translation></message>
   <message><source>It has received messages in the last ten minutes, so a producer may still be writing to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es hat in den letzten zehn Minuten Nachrichten erhalten, ein Producer schreibt also möglicherweise noch hinein.</translation></message>
   <message><source>It has up to %1 left to read.</source>
     <translation>Sie hat noch bis zu %1 zu lesen.</translation></message>
   <message><source>It will miss any removed messages that it has not read yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie verpasst die entfernten Nachrichten, die sie noch nicht gelesen hat.</translation></message>
   <message><source>Kafka deletes whole segments, so a message stays until the rest of its segment is beyond the limit, too.</source>
     <translation>Kafka löscht ganze Segmente. Eine Nachricht bleibt daher, bis auch der Rest ihres Segments jenseits der Grenze liegt.</translation></message>
   <message><source>Kafka does not purge a topic that is only compacted, so Samsa changes its policy temporarily and then restores it. Retention deletes nothing in the meantime.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka leert kein Topic, das nur kompaktiert wird. Samsa ändert daher vorübergehend dessen Policy und stellt sie dann wieder her. Die Retention löscht währenddessen nichts.</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka speichert in diesem Topic seinen eigenen Zustand</translation></message>
   <message><source>Kafka keeps its own state in this topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka speichert in diesem Topic seinen eigenen Zustand.</translation></message>
   <message><source>Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot safely change that temporarily on %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kafka leert nur Topics, deren cleanup.policy delete enthält, und Samsa kann das auf %1 nicht gefahrlos vorübergehend ändern</translation></message>
   <message><source>Kafka refuses this unless remote.log.delete.on.disable is true, which deletes the remote messages. To keep them, set remote.log.copy.disable instead.</source>
     <translation>Kafka lehnt das ab, außer wenn remote.log.delete.on.disable true ist, was die Remote-Nachrichten löscht. Um sie zu behalten, setzen Sie stattdessen remote.log.copy.disable.</translation></message>
   <message><source>Kafka refuses this: %1 must not exceed %2.</source>
@@ -19111,7 +19111,7 @@
   <message><source>Retention has no effect, because cleanup.policy does not include delete.</source>
     <translation>Die Retention hat keine Wirkung, weil cleanup.policy nicht delete enthält.</translation></message>
   <message><source>Samsa could not find out whether they are still writing to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa konnte nicht feststellen, ob sie noch hineinschreiben.</translation></message>
   <message><source>Settings as NAME=VALUE.</source>
     <translation>Einstellungen als NAME=VALUE.</translation></message>
   <message><source>Settings that differ between the brokers have no value here, or are left out. Name a broker to see them.</source>
@@ -19129,7 +19129,7 @@
   <message><source>Sizes count only the brokers' disks. Kafka does not report remote sizes.</source>
     <translation>Größen zählen nur die Festplatten der Broker. Kafka meldet keine Remote-Größen.</translation></message>
   <message><source>Some groups may be hidden from this login.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Anmeldung sieht möglicherweise nicht alle Gruppen.</translation></message>
   <message><source>Some offsets are unknown because %1.</source>
     <translation>Einige Offsets sind unbekannt. Grund: %1.</translation></message>
   <message><source>Take the partition count, replication factor and settings from this topic, unless they are given.</source>
@@ -19141,7 +19141,7 @@
   <message><source>The cleanup.policy of %1 is compact.</source>
     <translation>Die cleanup.policy von %1 ist compact.</translation></message>
   <message><source>The default of %1 could not be read. If it retains less, messages will be permanently deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Standardwert von %1 konnte nicht gelesen werden. Wenn er weniger aufbewahrt, werden Nachrichten endgültig gelöscht.</translation></message>
   <message><source>The empty topic %1 will be created.</source>
     <translation>Das leere Topic %1 wird erstellt.</translation></message>
   <message><source>The group.</source>
@@ -19357,7 +19357,7 @@
   <message><source>the cleanup.policy of %1 has changed</source>
     <translation>die cleanup.policy von %1 hat sich geändert</translation></message>
   <message><source>the entry does not say which topic, broker or group it is for</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Eintrag nennt nicht, für welches Topic, welchen Broker oder welche Gruppe er gilt</translation></message>
   <message><source>the messages in %1 can be counted now</source>
     <translation>die Nachrichten in %1 lassen sich jetzt zählen</translation></message>
   <message><source>the messages were deleted, but %1</source>
@@ -19379,7 +19379,7 @@
   <message><source>there is no such topic</source>
     <translation>dieses Topic gibt es nicht</translation></message>
   <message><source>there is no such topic, or this login is not allowed to describe it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>dieses Topic gibt es nicht, oder diese Anmeldung darf es nicht beschreiben</translation></message>
   <message><source>this value is a secret, so it cannot be an argument: write %1=VALUE into a file and pass it with --secrets-file</source>
     <translation>dieser Wert ist geheim und darf daher kein Argument sein: Schreiben Sie %1=VALUE in eine Datei und übergeben Sie sie mit --secrets-file</translation></message>
   <message><source>unknown</source>
@@ -19427,9 +19427,9 @@
   <message><source>%1, %2 failed again</source>
     <translation>%1, %2 erneut fehlgeschlagen</translation></message>
   <message><source>%1, %2 were sent again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, %2 wurden erneut gesendet</translation></message>
   <message><source>%1, 1 was sent again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, 1 wurde erneut gesendet</translation></message>
   <message><source>%1, also failed in %2</source>
     <translation>%1, auch fehlgeschlagen in %2</translation></message>
   <message><source>%1, but the search is incomplete.</source>
@@ -19443,7 +19443,7 @@
   <message><source>%1, read by %2</source>
     <translation>%1, gelesen von %2</translation></message>
   <message><source>%1, sent again %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, erneut gesendet %2</translation></message>
   <message><source>%1.</source><comment>the end of a sentence</comment>
     <translation>%1.</translation></message>
   <message><source>%1; a message in %2 is not yet read by %3</source>
@@ -19523,7 +19523,7 @@
   <message><source>Tombstone</source>
     <translation>Tombstone</translation></message>
   <message><source>What was sent again is not among them. It may be outside the chosen topics or times, lack this ID, or have been deleted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was erneut gesendet wurde, ist nicht darunter. Es liegt vielleicht außerhalb der gewählten Topics oder Zeiten, enthält diese ID nicht oder wurde gelöscht.</translation></message>
   <message><source>Withheld</source>
     <translation>Zurückgehalten</translation></message>
   <message><source>a consumer of %1</source>
@@ -19719,9 +19719,9 @@
 <context>
   <name>VisibilityTracker</name>
   <message><source>%1: it was deleted, or this login is no longer allowed to describe it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: Es wurde gelöscht, oder diese Anmeldung darf es nicht mehr beschreiben</translation></message>
   <message><source>%1: this login is no longer allowed to describe it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: Diese Anmeldung darf es nicht mehr beschreiben</translation></message>
   <message><source>group no longer visible</source>
     <translation>Gruppe nicht mehr sichtbar</translation></message>
   <message><source>group removed</source>
@@ -20156,7 +20156,7 @@
   <message><source>Turn on compaction</source>
     <translation>Compaction einschalten</translation></message>
   <message><source>While it is paused, the shop writes nothing, and the stalled consumer stops</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Solange es angehalten ist, schreibt der Shop nichts, und der stockende Consumer stoppt</translation></message>
   <message><source>and see everywhere it went</source>
     <translation>und ihren ganzen Weg sehen</translation></message>
   <message><source>and see first what it removes</source>
@@ -21229,7 +21229,7 @@
   <message><source>the connection was idle for too long</source>
     <translation>die Verbindung war zu lange untätig</translation></message>
   <message><source>the coordinator of some groups is unavailable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>der Koordinator einiger Gruppen ist nicht verfügbar</translation></message>
   <message><source>the credentials do not name their account; set google.principal to its email address</source>
     <translation>die Zugangsdaten nennen ihr Konto nicht; setzen Sie google.principal auf dessen E-Mail-Adresse</translation></message>
   <message><source>the environment has no AWS_ACCESS_KEY_ID, and %1 has no profile %2</source>
@@ -21589,11 +21589,11 @@
   <message><source>After</source>
     <translation>Nachher</translation></message>
   <message><source>An undo is refused if the same thing has been changed again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängigmachen wird abgelehnt, wenn dasselbe inzwischen erneut geändert wurde</translation></message>
   <message><source>Before</source>
     <translation>Vorher</translation></message>
   <message><source>Change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderung</translation></message>
   <message><source>Cluster</source>
     <translation>Cluster</translation></message>
   <message><source>Details</source>
@@ -21617,13 +21617,13 @@
   <message><source>Time</source>
     <translation>Zeit</translation></message>
   <message><source>Undo</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig</translation></message>
   <message><source>User</source>
     <translation>Benutzer</translation></message>
   <message><source>available</source>
-    <translation type="unfinished"></translation></message>
+    <translation>möglich</translation></message>
   <message><source>unavailable</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht möglich</translation></message>
 </context>
 <context>
   <name>models::client::ForeignAnswer</name>
@@ -21933,9 +21933,9 @@
   <message><source>Giving %1 the state of %2</source>
     <translation>%1 erhält den Zustand von %2</translation></message>
   <message><source>Metadata log</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Metadaten-Log</translation></message>
   <message><source>Segments</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Segmente</translation></message>
 </context>
 <context>
   <name>ui::access::AccessPage</name>
@@ -21962,7 +21962,7 @@
   <message><source>Check this access</source>
     <translation>Diesen Zugriff prüfen</translation></message>
   <message><source>Check what a principal is allowed to do</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Prüfen, was ein Principal darf</translation></message>
   <message><source>Copy the broker settings</source>
     <translation>Broker-Einstellungen kopieren</translation></message>
   <message><source>Delete ACL</source>
@@ -22022,7 +22022,7 @@
   <message><source>Show all ACLs</source>
     <translation>Alle ACLs anzeigen</translation></message>
   <message><source>Show what this principal is allowed to do with this resource, and which ACL decides</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeigen, was dieser Principal mit dieser Ressource tun darf und welche ACL entscheidet</translation></message>
   <message><source>The cluster has no authorizer</source>
     <translation>Der Cluster hat keinen Authorizer</translation></message>
   <message><source>The cluster's ACLs are not known</source>
@@ -22061,7 +22061,7 @@
   <message><source>Checking…</source>
     <translation>Wird geprüft…</translation></message>
   <message><source>Choose a user or type a new name, and choose a topic. Samsa then shows what is missing. Nothing is changed until you confirm.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie einen Benutzer oder geben Sie einen neuen Namen ein, und wählen Sie ein Topic. Samsa zeigt dann, was fehlt. Geändert wird erst, wenn Sie bestätigen.</translation></message>
   <message><source>Create login and give access</source>
     <translation>Anmeldung erstellen und Zugriff geben</translation></message>
   <message><source>Give access</source>
@@ -22139,13 +22139,13 @@
 <context>
   <name>ui::access::QuestionPanel</name>
   <message><source>%1 is a super user and is allowed to do everything. The results above reflect only the ACLs.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ist Superuser und darf alles. Die Ergebnisse oben berücksichtigen nur die ACLs.</translation></message>
   <message><source>As</source>
     <translation>Als</translation></message>
   <message><source>Check access</source>
     <translation>Zugriff prüfen</translation></message>
   <message><source>Enter a resource to see who is allowed to use it. Add a principal to see which ACL decides.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie eine Ressource ein, um zu sehen, wer sie nutzen darf. Ergänzen Sie einen Principal, um zu sehen, welche ACL entscheidet.</translation></message>
   <message><source>Host</source>
     <translation>Host</translation></message>
   <message><source>Name of the resource</source>
@@ -22169,7 +22169,7 @@
   <message><source>to a topic</source>
     <translation>auf ein Topic</translation></message>
   <message><source>to a transactional ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>auf eine Transaktions-ID</translation></message>
   <message><source>to a user</source>
     <translation>auf einen Benutzer</translation></message>
   <message><source>to the cluster</source>
@@ -22320,7 +22320,7 @@
   <message><source>Show the settings with which this user's clients log in</source>
     <translation>Die Einstellungen anzeigen, mit denen sich Clients dieses Benutzers anmelden</translation></message>
   <message><source>Show this user's ACLs, and check what they allow</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ACLs dieses Benutzers anzeigen und prüfen, was sie erlauben</translation></message>
   <message><source>The cluster's users are not known</source>
     <translation>Die Benutzer des Clusters sind nicht bekannt</translation></message>
   <message><source>There is nothing to export</source>
@@ -22634,7 +22634,7 @@
   <message><source>Rewind its inputs and delete its internal topics, so that it starts over</source>
     <translation>Ihre Eingaben zurückspulen und ihre internen Topics löschen, damit sie von vorn beginnt</translation></message>
   <message><source>Samsa cannot tell whether these topics belong to %1. Select those that do. The others are left alone.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kann nicht feststellen, ob diese Topics zu %1 gehören. Wählen Sie die aus, die dazugehören. Die anderen bleiben unberührt.</translation></message>
   <message><source>Select an application first</source>
     <translation>Wählen Sie zuerst eine Anwendung aus</translation></message>
   <message><source>Show its members, offsets and lag</source>
@@ -22677,11 +22677,11 @@
   <message><source>Copy command</source>
     <translation>Befehl kopieren</translation></message>
   <message><source>Copy the command that makes the same change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Befehl kopieren, der dieselbe Änderung vornimmt</translation></message>
   <message><source>Each change that Samsa makes is listed here, with the values before and after.</source>
     <translation>Jede Änderung, die Samsa vornimmt, steht hier mit den Werten davor und danach.</translation></message>
   <message><source>Export the history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlauf exportieren</translation></message>
   <message numerus="yes"><source>Exported %n change(s) to %1</source>
     <translation><numerusform>%n Änderung nach %1 exportiert</numerusform><numerusform>%n Änderungen nach %1 exportiert</numerusform></translation></message>
   <message><source>Export…</source>
@@ -22709,13 +22709,13 @@
   <message><source>No results</source>
     <translation>Keine Treffer</translation></message>
   <message><source>Only the entries that match the filters are counted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur Einträge, die zu den Filtern passen, werden gezählt.</translation></message>
   <message><source>Only the newest %L1 entries are listed and counted.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur die neuesten %L1 Einträge werden aufgelistet und gezählt.</translation></message>
   <message><source>Read the history again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Verlauf erneut lesen</translation></message>
   <message><source>Reading the history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlauf wird gelesen</translation></message>
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
   <message><source>Samsa's database cannot be used, so nothing can be recorded or changed.</source>
@@ -22725,17 +22725,17 @@
   <message><source>Select a change first</source>
     <translation>Wählen Sie zuerst eine Änderung aus</translation></message>
   <message><source>Selected change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausgewählte Änderung</translation></message>
   <message><source>Show what an undo would restore</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeigen, was das Rückgängigmachen wiederherstellen würde</translation></message>
   <message><source>Summary</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zusammenfassung</translation></message>
   <message><source>The history cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Verlauf kann nicht gelesen werden</translation></message>
   <message><source>The history could not be written to %1: %2. Choose another folder.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Verlauf konnte nicht nach %1 geschrieben werden: %2. Wählen Sie einen anderen Ordner.</translation></message>
   <message><source>There is no history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es gibt keinen Verlauf</translation></message>
   <message><source>There is nothing to export</source>
     <translation>Es gibt nichts zu exportieren</translation></message>
   <message><source>This change has no command-line equivalent</source>
@@ -22752,31 +22752,31 @@
 <context>
   <name>ui::audit::EntryView</name>
   <message><source>%1 → %2</source><comment>before, after</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 → %2</translation></message>
   <message><source>%1: %2</source><comment>name, value</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: %2</translation></message>
   <message><source>Copy the record</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eintrag kopieren</translation></message>
   <message><source>Show the message</source>
     <translation>Nachricht anzeigen</translation></message>
   <message><source>Show the original</source>
     <translation>Original anzeigen</translation></message>
   <message><source>Stored record</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gespeicherter Eintrag</translation></message>
   <message><source>The same on the command line</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dasselbe auf der Befehlszeile</translation></message>
   <message><source>The same with Kafka's tools</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dasselbe mit Kafkas Werkzeugen</translation></message>
   <message><source>The same with kubectl</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dasselbe mit kubectl</translation></message>
   <message><source>The same with samsa</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dasselbe mit samsa</translation></message>
   <message><source>What changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was geändert wurde</translation></message>
   <message><source>What was planned</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was geplant war</translation></message>
   <message><source>You can undo it, unless the same thing has been changed again.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sie können die Änderung rückgängig machen, sofern dasselbe nicht erneut geändert wurde.</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
   <message><source>removed</source>
@@ -22785,39 +22785,39 @@
 <context>
   <name>ui::audit::Wording</name>
   <message><source>%1 (default)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 (Standard)</translation></message>
   <message><source>%1: %2</source><comment>Delete topic: orders</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: %2</translation></message>
   <message numerus="yes"><source>%L1 of %Ln change(s) were applied</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%L1 von %Ln Änderung angewendet</numerusform><numerusform>%L1 von %Ln Änderungen angewendet</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) failed.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Änderung ist fehlgeschlagen.</numerusform><numerusform>%Ln Änderungen sind fehlgeschlagen.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) have not finished.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Änderung ist nicht abgeschlossen.</numerusform><numerusform>%Ln Änderungen sind nicht abgeschlossen.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) were applied</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Änderung angewendet</numerusform><numerusform>%Ln Änderungen angewendet</numerusform></translation></message>
   <message numerus="yes"><source>%Ln entry(s) record an unlock or a read of messages.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Eintrag betrifft ein Entsperren oder das Lesen von Nachrichten.</numerusform><numerusform>%Ln Einträge betreffen ein Entsperren oder das Lesen von Nachrichten.</numerusform></translation></message>
   <message><source>Aborted a hanging transaction: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hängende Transaktion abgebrochen: %1</translation></message>
   <message><source>Added connection %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung %1 hinzugefügt</translation></message>
   <message><source>Added masking rules to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierungsregeln zu %1 hinzugefügt</translation></message>
   <message><source>Added partitions to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen zu %1 hinzugefügt</translation></message>
   <message><source>Changed the offsets of connector %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offsets des Connectors %1 geändert</translation></message>
   <message><source>Changed the quota of %1</source>
     <translation>Quota von %1 geändert</translation></message>
   <message><source>Changed the settings of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen von %1 geändert</translation></message>
   <message><source>Changed the settings of cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einstellungen des Clusters %1 geändert</translation></message>
   <message><source>Changed user %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Benutzer %1 geändert</translation></message>
   <message><source>Copied messages from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten aus %1 kopiert</translation></message>
   <message><source>Created connector %1</source>
     <translation>Connector %1 erstellt</translation></message>
   <message><source>Created group %1</source>
@@ -22825,115 +22825,115 @@
   <message><source>Created topic %1</source>
     <translation>Topic %1 erstellt</translation></message>
   <message><source>Deleted cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster %1 gelöscht</translation></message>
   <message><source>Deleted connector %1</source>
     <translation>Connector %1 gelöscht</translation></message>
   <message><source>Deleted group %1</source>
     <translation>Gruppe %1 gelöscht</translation></message>
   <message><source>Deleted messages from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten aus %1 gelöscht</translation></message>
   <message><source>Deleted schemas of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schemas von %1 gelöscht</translation></message>
   <message><source>Deleted topic %1</source>
     <translation>Topic %1 gelöscht</translation></message>
   <message><source>Deleted user %1</source>
     <translation>Benutzer %1 gelöscht</translation></message>
   <message><source>Edited connection %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung %1 bearbeitet</translation></message>
   <message><source>Edited connector %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connector %1 bearbeitet</translation></message>
   <message><source>Elected leaders for %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leader für %1 gewählt</translation></message>
   <message><source>Exported messages from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten aus %1 exportiert</translation></message>
   <message><source>Gave access to %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Zugriff gegeben</translation></message>
   <message><source>History lists only what was done with Samsa on this computer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Verlauf zeigt nur, was mit Samsa auf diesem Computer getan wurde.</translation></message>
   <message><source>It failed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Vorgang ist fehlgeschlagen.</translation></message>
   <message><source>It failed: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Vorgang ist fehlgeschlagen: %1</translation></message>
   <message><source>It has not finished yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Vorgang ist noch nicht abgeschlossen.</translation></message>
   <message><source>It is not known whether the cluster applied it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ob der Cluster die Änderung angewendet hat, ist unbekannt.</translation></message>
   <message><source>It succeeded.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Vorgang war erfolgreich.</translation></message>
   <message><source>Killed broker %1</source>
     <translation>Broker %1 hart beendet</translation></message>
   <message><source>Latest entry</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Letzter Eintrag</translation></message>
   <message><source>Nothing was changed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nichts wurde geändert</translation></message>
   <message><source>Paused broker %1</source>
     <translation>Broker %1 angehalten</translation></message>
   <message><source>Paused connector %1</source>
     <translation>Connector %1 angehalten</translation></message>
   <message><source>Registered a schema under %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema unter %1 registriert</translation></message>
   <message><source>Removed a member from group %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mitglied aus der Gruppe %1 entfernt</translation></message>
   <message><source>Removed connection %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verbindung %1 entfernt</translation></message>
   <message><source>Removed masking rules from %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierungsregeln von %1 entfernt</translation></message>
   <message><source>Requested by %1 in the window on %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von %1 am %2 im Fenster angefordert.</translation></message>
   <message><source>Requested by %1 on %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von %1 am %2 angefordert.</translation></message>
   <message><source>Requested by %1 on the command line on %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von %1 am %2 auf der Befehlszeile angefordert.</translation></message>
   <message><source>Requested by %1 through an assistant on %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von %1 am %2 über einen Assistenten angefordert.</translation></message>
   <message><source>Requested on %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Am %1 angefordert.</translation></message>
   <message><source>Reset application %1</source>
-    <translation>Anwendung %1 zurücksetzen</translation></message>
+    <translation>Anwendung %1 zurückgesetzt</translation></message>
   <message><source>Reset cluster %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster %1 zurückgesetzt</translation></message>
   <message><source>Reset the offsets of %1</source>
-    <translation>Offsets von %1 zurücksetzen</translation></message>
+    <translation>Offsets von %1 zurückgesetzt</translation></message>
   <message><source>Restarted broker %1</source>
     <translation>Broker %1 neu gestartet</translation></message>
   <message><source>Restarted connector %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connector %1 neu gestartet</translation></message>
   <message><source>Resumed broker %1</source>
     <translation>Broker %1 fortgesetzt</translation></message>
   <message><source>Resumed connector %1</source>
     <translation>Connector %1 fortgesetzt</translation></message>
   <message numerus="yes"><source>Samsa refused %Ln change(s).</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Samsa hat %Ln Änderung abgelehnt.</numerusform><numerusform>Samsa hat %Ln Änderungen abgelehnt.</numerusform></translation></message>
   <message><source>Samsa refused it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat die Änderung abgelehnt.</translation></message>
   <message><source>Samsa refused it: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat die Änderung abgelehnt: %1</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>Nachricht an %1 gesendet</translation></message>
   <message><source>Set %1 of %2 to %3</source><comment>setting, topic, value</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 von %2 auf %3 gesetzt</translation></message>
   <message><source>Started broker %1</source>
     <translation>Broker %1 gestartet</translation></message>
   <message><source>Stopped connector %1</source>
     <translation>Connector %1 gestoppt</translation></message>
   <message><source>The cluster accepted it, and continued the work in the background.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster hat die Änderung angenommen und im Hintergrund weitergeführt.</translation></message>
   <message numerus="yes"><source>The outcome of %Ln change(s) is unknown.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Das Ergebnis von %Ln Änderung ist unbekannt.</numerusform><numerusform>Das Ergebnis von %Ln Änderungen ist unbekannt.</numerusform></translation></message>
   <message><source>Undo is available</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig möglich</translation></message>
   <message><source>Undo: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rückgängig: %1</translation></message>
   <message><source>Unlocked %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 entsperrt</translation></message>
   <message><source>Unregistered %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 ausgetragen</translation></message>
   <message><source>Viewed the masked fields of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Maskierte Felder von %1 angesehen</translation></message>
   <message><source>by %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>von %1</translation></message>
   <message><source>unless changed again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>sofern nicht erneut geändert</translation></message>
 </context>
 <context>
   <name>ui::backups::CopiesCard</name>
@@ -23279,7 +23279,7 @@
   <message><source>Image</source>
     <translation>Bild</translation></message>
   <message><source>Loading earlier activity…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Frühere Aktivität wird geladen…</translation></message>
   <message><source>Loading history…</source>
     <translation>Verlauf lädt…</translation></message>
   <message><source>Loading…</source>
@@ -23301,7 +23301,7 @@
   <message><source>Samsa is reading its history.</source>
     <translation>Samsa liest seinen Verlauf.</translation></message>
   <message><source>Samsa is reading this period from the cluster.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa liest diesen Zeitraum gerade aus dem Cluster.</translation></message>
   <message><source>Samsa was not watching this, and has no values for it.</source>
     <translation>Samsa hat dies nicht beobachtet und hat keine Werte dafür.</translation></message>
   <message><source>Samsa watched the cluster, but got no values for this chart.</source>
@@ -23336,7 +23336,7 @@
   <message><source>%1, partition %2, offset %3</source>
     <translation>%1, Partition %2, Offset %3</translation></message>
   <message><source>Allow a value of zero bytes. To send a null value, choose Tombstone.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen leeren Wert (0 Bytes) erlauben. Um null als Wert zu senden, wählen Sie „Tombstone“.</translation></message>
   <message><source>Begin again with the seed's first message</source>
     <translation>Wieder mit der ersten Nachricht des Seeds beginnen</translation></message>
   <message><source>Choose a subject first.</source>
@@ -23346,7 +23346,7 @@
   <message><source>Choose the topic to send to.</source>
     <translation>Wählen Sie das Topic, an das gesendet wird.</translation></message>
   <message><source>Clear the draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entwurf leeren</translation></message>
   <message><source>Clear the history…</source>
     <translation>Verlauf leeren…</translation></message>
   <message><source>Cleared the draft</source>
@@ -23368,7 +23368,7 @@
   <message><source>Fill from the schema</source>
     <translation>Aus Schema füllen</translation></message>
   <message><source>Fill the key from its schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key aus seinem Schema ausfüllen</translation></message>
   <message><source>Fix header %1 to send.</source>
     <translation>Korrigieren Sie Header %1, um zu senden.</translation></message>
   <message><source>Fix line %1 to send.</source>
@@ -23444,7 +23444,7 @@
   <message><source>Send %1 to %2</source>
     <translation>%1 an %2 senden</translation></message>
   <message><source>Send 1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 senden</translation></message>
   <message><source>Send all</source>
     <translation>Alle senden</translation></message>
   <message><source>Send as many messages as Count says</source>
@@ -23456,7 +23456,7 @@
   <message><source>Send to %1</source>
     <translation>An %1 senden</translation></message>
   <message><source>Send tombstone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tombstone senden</translation></message>
   <message><source>Send…</source>
     <translation>Senden…</translation></message>
   <message><source>Sent %1</source>
@@ -23472,11 +23472,11 @@
   <message><source>Stop sending</source>
     <translation>Senden stoppen</translation></message>
   <message><source>Take the key from a file…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key aus Datei übernehmen…</translation></message>
   <message><source>Take the value from a file…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert aus Datei übernehmen…</translation></message>
   <message><source>Templates</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlagen</translation></message>
   <message><source>The command is known once the topic and its schema are loaded.</source>
     <translation>Der Befehl steht fest, sobald das Topic und sein Schema geladen sind.</translation></message>
   <message><source>The command is too long to show here, but you can copy it.</source>
@@ -23512,7 +23512,7 @@
   <message><source>Try again</source>
     <translation>Erneut versuchen</translation></message>
   <message><source>Type a key to send.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie zum Senden einen Key ein.</translation></message>
   <message><source>Undo</source>
     <translation>Rückgängig</translation></message>
   <message><source>Write a value to send.</source>
@@ -23536,59 +23536,59 @@
   <message><source>Changes to the message</source>
     <translation>Änderungen an der Nachricht</translation></message>
   <message><source>JSON, %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>JSON, %1</translation></message>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird geladen…</translation></message>
   <message><source>No changes yet</source>
     <translation>Noch keine Änderungen</translation></message>
   <message><source>Not checked: the registry could not be read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht geprüft: Die Registry konnte nicht gelesen werden.</translation></message>
   <message><source>Tombstone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tombstone</translation></message>
   <message><source>Type its key first.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie zuerst den Key ein.</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
 </context>
 <context>
   <name>ui::compose::DraftCard</name>
   <message><source>%1 messages to %2 on %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Nachrichten an %2 auf %3</translation></message>
   <message><source>1 message to %1 on %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 Nachricht an %1 auf %2</translation></message>
   <message><source>Content</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Inhalt</translation></message>
   <message><source>Deletes messages after %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löscht Nachrichten nach %1</translation></message>
   <message><source>Draft</source>
     <translation>Entwurf</translation></message>
   <message><source>Generate many</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Viele erzeugen</translation></message>
   <message><source>Headers</source>
     <translation>Header</translation></message>
   <message><source>Keeps the latest value of each key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Behält den neuesten Wert jedes Keys</translation></message>
   <message><source>Key</source>
     <translation>Key</translation></message>
   <message><source>Options</source>
     <translation>Optionen</translation></message>
   <message><source>Stop</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stoppen</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
   <message><source>count, rate and placeholders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anzahl, Rate und Platzhalter</translation></message>
   <message><source>timestamp and partitioner</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeitstempel und Partitioner</translation></message>
 </context>
 <context>
   <name>ui::compose::Fold</name>
   <message><source>Collapsed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Eingeklappt</translation></message>
   <message><source>Expanded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausgeklappt</translation></message>
 </context>
 <context>
   <name>ui::compose::FormatChoice</name>
@@ -23597,40 +23597,40 @@
   <message><source>As the original</source>
     <translation>Wie das Original</translation></message>
   <message><source>Base64</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Base64</translation></message>
   <message><source>Key format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key-Format</translation></message>
   <message><source>Message type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichtentyp</translation></message>
   <message><source>Message type of the key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichtentyp des Keys</translation></message>
   <message><source>No key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Key</translation></message>
   <message><source>Text</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Text</translation></message>
   <message><source>The topic’s schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema des Topics</translation></message>
   <message><source>Value format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wertformat</translation></message>
 </context>
 <context>
   <name>ui::compose::GeneratorForm</name>
   <message><source>%1 messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Nachrichten</translation></message>
   <message><source>%1 messages at %2 per second, which takes %3</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Nachrichten, %2 pro Sekunde, Dauer: %3</translation></message>
   <message><source>Count</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anzahl</translation></message>
   <message><source>Insert a placeholder</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Platzhalter einfügen</translation></message>
   <message><source>More</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mehr</translation></message>
   <message><source>Next messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nächste Nachrichten</translation></message>
   <message><source>Rate</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Rate</translation></message>
   <message><source>Seed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seed</translation></message>
   <message><source>The messages appear here once the draft can be read.</source>
     <translation>Die Nachrichten erscheinen hier, sobald der Entwurf lesbar ist.</translation></message>
   <message><source>The same seed gives the same messages.</source>
@@ -23638,11 +23638,11 @@
   <message><source>continuing after %1</source>
     <translation>weiter nach %1</translation></message>
   <message><source>no limit</source>
-    <translation type="unfinished"></translation></message>
+    <translation>unbegrenzt</translation></message>
   <message><source>out of date</source>
     <translation>veraltet</translation></message>
   <message><source>per second</source>
-    <translation type="unfinished"></translation></message>
+    <translation>pro Sekunde</translation></message>
   <message><source>the first %1 of %2</source>
     <translation>die ersten %1 von %2</translation></message>
 </context>
@@ -23653,7 +23653,7 @@
   <message><source>8-byte integer</source>
     <translation>8-Byte-Ganzzahl</translation></message>
   <message><source>Add a header</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Header hinzufügen</translation></message>
   <message><source>Base64</source>
     <translation>Base64</translation></message>
   <message><source>Enter a whole number that fits this size.</source>
@@ -23667,7 +23667,7 @@
   <message><source>Null</source>
     <translation>Null</translation></message>
   <message><source>Remove the header</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Header entfernen</translation></message>
   <message><source>Text</source>
     <translation>Text</translation></message>
   <message><source>Too long to edit here. It is sent unchanged.</source>
@@ -23675,77 +23675,77 @@
   <message><source>name</source>
     <translation>Name</translation></message>
   <message><source>value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert</translation></message>
 </context>
 <context>
   <name>ui::compose::KeyForm</name>
   <message><source>Differs from %1 in the value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weicht von %1 im Wert ab</translation></message>
   <message><source>From a field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aus einem Feld</translation></message>
   <message><source>Matches %1 in the value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Entspricht %1 im Wert</translation></message>
   <message><source>Take the key of each message from a field of its value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Den Key jeder Nachricht aus einem Feld ihres Werts übernehmen</translation></message>
   <message><source>The next key is %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der nächste Key ist %1</translation></message>
   <message><source>This topic needs a key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieses Topic braucht einen Key</translation></message>
 </context>
 <context>
   <name>ui::compose::KeyPastCard</name>
   <message><source>Compaction will keep only the newest value.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Compaction behält nur den neuesten Wert.</translation></message>
   <message><source>Compaction will remove these values.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Compaction wird diese Werte entfernen.</translation></message>
   <message><source>Edit the latest</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neuesten bearbeiten</translation></message>
   <message><source>Look further</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weitersuchen</translation></message>
   <message><source>Newer values may be missing. Samsa could not read all of the topic: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neuere Werte können fehlen. Samsa konnte nicht das ganze Topic lesen: %1</translation></message>
   <message><source>None was found, but there may be some.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurden keine gefunden, es kann aber welche geben.</translation></message>
   <message><source>Not known yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch nicht bekannt.</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offset</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition</translation></message>
   <message><source>Read at %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gelesen um %1.</translation></message>
   <message><source>Read up to 512 MB of the topic, for at most 15 seconds</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bis zu 512 MB des Topics lesen, höchstens 15 Sekunden lang</translation></message>
   <message><source>Reading the topic…</source>
     <translation>Das Topic wird gelesen…</translation></message>
   <message><source>Samsa does not look for generated keys.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa sucht nicht nach erzeugten Keys.</translation></message>
   <message><source>Start from the value that the key has now</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vom aktuellen Wert des Keys ausgehen</translation></message>
   <message><source>The key is masked, so its values are not listed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Key ist maskiert, daher werden seine Werte nicht aufgelistet.</translation></message>
   <message><source>The topic has no message with this key.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic hat keine Nachricht mit diesem Key.</translation></message>
   <message><source>These are the newest %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dies sind die neuesten %1.</translation></message>
   <message><source>This key so far</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieser Key bisher</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeit</translation></message>
   <message><source>Type a key to see what it has held.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie einen Key ein, um seine bisherigen Werte zu sehen.</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert</translation></message>
   <message><source>Values of this key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Werte dieses Keys</translation></message>
   <message><source>next</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nächster</translation></message>
   <message><source>this draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>dieser Entwurf</translation></message>
   <message><source>today %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>heute %1</translation></message>
   <message><source>tombstone</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tombstone</translation></message>
 </context>
 <context>
   <name>ui::compose::KeyWatch</name>
@@ -23757,74 +23757,74 @@
   <message><source>Clear the history…</source>
     <translation>Verlauf leeren…</translation></message>
   <message><source>Click one to use it as a draft.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Klick übernimmt eine Nachricht als Entwurf.</translation></message>
   <message><source>Key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key</translation></message>
   <message><source>Last sent</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zuletzt gesendet</translation></message>
   <message><source>Message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachricht</translation></message>
   <message><source>Offset</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Offset</translation></message>
   <message><source>Open</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Öffnen</translation></message>
   <message><source>Open the message</source>
     <translation>Nachricht öffnen</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition</translation></message>
   <message><source>Samsa's database could not be opened, so nothing is saved.</source>
     <translation>Samsas Datenbank konnte nicht geöffnet werden, daher wird nichts gespeichert.</translation></message>
   <message><source>Show fewer</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Weniger anzeigen</translation></message>
   <message><source>Show more</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Mehr anzeigen</translation></message>
   <message><source>Time</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeit</translation></message>
   <message><source>Topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic</translation></message>
   <message><source>Use as a draft</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Als Entwurf verwenden</translation></message>
   <message><source>Value</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wert</translation></message>
   <message><source>What you send is listed here.</source>
     <translation>Was Sie senden, steht hier.</translation></message>
   <message><source>masked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>maskiert</translation></message>
 </context>
 <context>
   <name>ui::compose::Library</name>
   <message><source>%1 (edited)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 (bearbeitet)</translation></message>
   <message><source>Another template has this name.</source>
     <translation>Eine andere Vorlage hat diesen Namen.</translation></message>
   <message><source>Cancel</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abbrechen</translation></message>
   <message><source>Clear history</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlauf leeren</translation></message>
   <message><source>Clear the history of this cluster?</source>
     <translation>Verlauf dieses Clusters leeren?</translation></message>
   <message><source>Delete</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Löschen</translation></message>
   <message><source>Delete template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlage löschen</translation></message>
   <message><source>Delete the template “%1”?</source>
     <translation>Vorlage „%1“ löschen?</translation></message>
   <message><source>No templates yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Noch keine Vorlagen</translation></message>
   <message><source>Paid order</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bezahlte Bestellung</translation></message>
   <message><source>Rename</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Umbenennen</translation></message>
   <message><source>Rename template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlage umbenennen</translation></message>
   <message><source>Save</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Speichern</translation></message>
   <message><source>Save template</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorlage speichern</translation></message>
   <message><source>Saved the template “%1”</source>
     <translation>Vorlage „%1“ gespeichert</translation></message>
   <message><source>Template name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name der Vorlage</translation></message>
   <message><source>This cannot be undone. Messages that were sent stay.</source>
     <translation>Dies lässt sich nicht rückgängig machen. Gesendete Nachrichten bleiben erhalten.</translation></message>
 </context>
@@ -23850,20 +23850,20 @@
   <message><source>now</source>
     <translation>jetzt</translation></message>
   <message><source>partitioner %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitioner %1</translation></message>
   <message><source>timestamp %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeitstempel %1</translation></message>
 </context>
 <context>
   <name>ui::compose::PartEditor</name>
   <message><source>An empty key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leerer Key</translation></message>
   <message><source>Key</source>
     <translation>Key</translation></message>
   <message><source>Type a key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key eingeben</translation></message>
   <message><source>Type a key, or keep %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Key eingeben oder %1 beibehalten</translation></message>
   <message><source>Use the schema</source>
     <translation>Schema verwenden</translation></message>
   <message><source>Value</source>
@@ -23874,25 +23874,25 @@
 <context>
   <name>ui::compose::ReadersCard</name>
   <message><source>%1 groups</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 Gruppen</translation></message>
   <message><source>1 group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>1 Gruppe</translation></message>
   <message><source>At least %1</source>
     <translation>Mindestens %1</translation></message>
   <message><source>For this topic only</source>
     <translation>Nur für dieses Topic</translation></message>
   <message><source>Group</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gruppe</translation></message>
   <message><source>Groups that read this topic</source>
     <translation>Gruppen, die dieses Topic lesen</translation></message>
   <message><source>Lag</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lag</translation></message>
   <message><source>No group reads this topic.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Gruppe liest dieses Topic.</translation></message>
   <message><source>None is known, but there may be some.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es sind keine bekannt, es kann aber welche geben.</translation></message>
   <message><source>State</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zustand</translation></message>
   <message><source>The cluster has not listed its groups yet.</source>
     <translation>Der Cluster hat seine Gruppen noch nicht aufgelistet.</translation></message>
   <message><source>There may be more, because %1.</source>
@@ -23905,15 +23905,15 @@
 <context>
   <name>ui::compose::RouteView</name>
   <message><source>By key</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach Key</translation></message>
   <message><source>Click a partition to send there, and again to let the key decide.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Klicken Sie auf eine Partition, um dorthin zu senden. Nach einem zweiten Klick entscheidet wieder der Key.</translation></message>
   <message><source>Partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition</translation></message>
   <message><source>Partition %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partition %1</translation></message>
   <message><source>Where it goes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ziel</translation></message>
 </context>
 <context>
   <name>ui::connect::ConfigForm</name>
@@ -24931,13 +24931,13 @@
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
   <message><source>History</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verlauf</translation></message>
   <message><source>Name</source>
     <translation>Name</translation></message>
   <message><source>This connection is read-only. Until it locks again, you can make changes. Each change shows a plan first and is recorded in History.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Diese Verbindung ist schreibgeschützt. Bis sie wieder gesperrt wird, können Sie Änderungen vornehmen. Jede Änderung zeigt zuerst einen Plan und wird im Verlauf festgehalten.</translation></message>
   <message><source>This is a production cluster. Until it locks again, you can make changes. Each change shows a plan first and is recorded in History.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dies ist ein Produktionscluster. Bis er wieder gesperrt wird, können Sie Änderungen vornehmen. Jede Änderung zeigt zuerst einen Plan und wird im Verlauf festgehalten.</translation></message>
   <message><source>Type “%1” to unlock it.</source>
     <translation>Geben Sie zum Entsperren „%1“ ein.</translation></message>
   <message><source>Unlock</source>
@@ -25029,7 +25029,7 @@
   <message><source>Judging by the names, its failed messages go to %1.</source>
     <translation>Den Namen nach gehen seine gescheiterten Nachrichten an %1.</translation></message>
   <message><source>Long values that are cut short in the list and for the filter: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Lange Werte, die in der Liste und für den Filter gekürzt sind: %1</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
     <translation>In allen Nachrichten dieses Topics nach Dead Letters suchen</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
@@ -25047,17 +25047,17 @@
   <message><source>No recent dead letters in %1</source>
     <translation>Keine neueren Dead Letters in %1</translation></message>
   <message><source>No topic has a name that marks it as this topic's dead-letter topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Topic ist dem Namen nach das Dead-Letter-Topic dieses Topics</translation></message>
   <message><source>None of its newest %1 messages has the error headers of a dead letter. Older ones were not read.</source>
     <translation>Keine der neuesten %1 Nachrichten hat die Fehler-Header eines Dead Letters. Ältere wurden nicht gelesen.</translation></message>
   <message><source>Only the start of long values is searched.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von langen Werten wird nur der Anfang durchsucht.</translation></message>
   <message><source>Open %1</source>
     <translation>%1 öffnen</translation></message>
   <message><source>Open a dead-letter topic</source>
     <translation>Dead-Letter-Topic öffnen</translation></message>
   <message><source>Open a topic whose name marks it as this topic's dead-letter or retry topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Topic öffnen, das dem Namen nach das Dead-Letter- oder Retry-Topic dieses Topics ist</translation></message>
   <message><source>Open in Messages</source>
     <translation>In „Nachrichten“ öffnen</translation></message>
   <message><source>Read the dead letters in %1</source>
@@ -25083,11 +25083,11 @@
   <message><source>The dead letters are withheld</source>
     <translation>Die Dead Letters werden zurückgehalten</translation></message>
   <message><source>The filter cannot see the original values of masked fields.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Filter sieht die Originalwerte maskierter Felder nicht.</translation></message>
   <message><source>The first %1 are listed.</source>
     <translation>Die ersten %1 sind aufgeführt.</translation></message>
   <message><source>The whole topic has been read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das ganze Topic wurde gelesen</translation></message>
   <message><source>There are no messages to send again</source>
     <translation>Es gibt keine Nachrichten zum erneuten Senden</translation></message>
   <message><source>There is no stack trace</source>
@@ -25243,11 +25243,11 @@
   <message><source>No topics yet</source>
     <translation>Noch keine Topics</translation></message>
   <message><source>Not everything could be checked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht alles konnte geprüft werden</translation></message>
   <message><source>Nothing matches</source>
     <translation>Keine Treffer</translation></message>
   <message><source>Once this cluster has topics, this page shows what writes to them and what reads them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Sobald dieser Cluster Topics hat, sehen Sie hier, wer in sie schreibt und wer sie liest.</translation></message>
   <message><source>Open</source>
     <translation>Öffnen</translation></message>
   <message><source>Open in a new tab</source>
@@ -25279,13 +25279,13 @@
   <message><source>Show what is upstream and downstream of the selection</source>
     <translation>Anzeigen, was der Auswahl vor- und nachgelagert ist</translation></message>
   <message><source>Some parts of the flow have not been read, so Samsa cannot tell whether they have problems.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Teile des Datenflusses wurden nicht gelesen, daher kann Samsa nicht sagen, ob es dort Probleme gibt.</translation></message>
   <message><source>Still checking for problems…</source>
     <translation>Suche nach Problemen läuft noch…</translation></message>
   <message><source>Still reading: %1</source>
     <translation>Wird noch gelesen: %1</translation></message>
   <message><source>The map already shows only what is connected to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Karte zeigt bereits nur, was damit verbunden ist.</translation></message>
   <message><source>The map is empty.</source>
     <translation>Die Karte ist leer.</translation></message>
   <message><source>The map is filtered.</source>
@@ -25460,7 +25460,7 @@
   <message><source>A share group skips a message by itself, at its delivery limit</source>
     <translation>Eine Share-Gruppe überspringt eine Nachricht am Zustelllimit von selbst</translation></message>
   <message><source>First open a group that is stuck on a message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Öffnen Sie zuerst eine Gruppe, die an einer Nachricht festhängt</translation></message>
   <message><source>Hand its partitions to the other members without waiting for its session to time out</source>
     <translation>Seine Partitionen den anderen Mitgliedern übergeben, ohne auf das Ablaufen seiner Sitzung zu warten</translation></message>
   <message><source>It may have been deleted, or has no members yet.</source>
@@ -25500,7 +25500,7 @@
   <message><source>Select a single member</source>
     <translation>Wählen Sie genau ein Mitglied aus</translation></message>
   <message><source>Show the message that the group is stuck on, or its hot partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nachricht anzeigen, an der die Gruppe festhängt, oder ihre heiße Partition</translation></message>
   <message><source>Show the selected partition from where the group continues reading</source>
     <translation>Ausgewählte Partition ab der Stelle anzeigen, an der die Gruppe weiterliest</translation></message>
   <message><source>Skip the message</source>
@@ -25510,13 +25510,13 @@
   <message><source>The group %1 was not found</source>
     <translation>Die Gruppe %1 wurde nicht gefunden</translation></message>
   <message><source>The group is in use but has no members. Its consumers commit without joining, as Flink does.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe wird verwendet, hat aber keine Mitglieder. Ihre Consumer committen, ohne beizutreten, wie es Flink tut.</translation></message>
   <message><source>The members could not be read: %1</source>
     <translation>Die Mitglieder konnten nicht gelesen werden: %1</translation></message>
   <message><source>The message it is stuck on</source>
     <translation>Die blockierende Nachricht</translation></message>
   <message><source>The most frequent keys</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die häufigsten Keys</translation></message>
   <message><source>The offsets could not be read</source>
     <translation>Die Offsets konnten nicht gelesen werden</translation></message>
   <message><source>There is no group %1</source>
@@ -25618,13 +25618,13 @@
 <context>
   <name>ui::groups::HappenedList</name>
   <message><source>Samsa found no changes or problems in this period.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat in diesem Zeitraum keine Änderungen und keine Probleme gefunden.</translation></message>
   <message><source>Samsa has data for only a part of this period, and found no changes or problems in it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat nur für einen Teil dieses Zeitraums Daten und darin keine Änderungen oder Probleme gefunden.</translation></message>
   <message><source>Samsa has data for only a part of this period, so more may have happened.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat nur für einen Teil dieses Zeitraums Daten, daher kann mehr geschehen sein.</translation></message>
   <message><source>Samsa is still loading earlier events.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa lädt noch frühere Ereignisse.</translation></message>
   <message><source>Show %1 more</source>
     <translation>%1 weitere anzeigen</translation></message>
   <message><source>Show fewer</source>
@@ -25755,7 +25755,7 @@
   <message><source>%1 will continue after offset %2 in partition %3 of %4. The message stays in the topic.</source>
     <translation>%1 macht nach Offset %2 in Partition %3 von %4 weiter. Die Nachricht bleibt im Topic.</translation></message>
   <message><source>Copy it first, so that it can be sent again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zuerst kopieren, damit sie sich erneut senden lässt</translation></message>
   <message><source>Dead-letter topic</source>
     <translation>Dead-Letter-Topic</translation></message>
   <message><source>Enter the name of a dead-letter topic, or skip the message without a copy.</source>
@@ -25767,7 +25767,7 @@
   <message><source>Stop the group's consumers first, because Kafka moves an offset only while the group has no members. Still running: %1.</source>
     <translation>Stoppen Sie zuerst die Consumer der Gruppe, denn Kafka verschiebt einen Offset nur, solange die Gruppe keine Mitglieder hat. Es laufen noch: %1.</translation></message>
   <message><source>The group still has members. A consumer that was killed remains a member until its session times out.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Gruppe hat noch Mitglieder. Ein hart beendeter Consumer bleibt Mitglied, bis seine Sitzung abläuft.</translation></message>
 </context>
 <context>
   <name>ui::groups::TimelineCard</name>
@@ -25902,7 +25902,7 @@
   <message><source>Terminate query…</source>
     <translation>Abfrage beenden…</translation></message>
   <message><source>The cluster has masking rules, but a query can rename and combine fields. History records that you saw the originals.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Cluster hat Maskierungsregeln, aber eine Abfrage kann Felder umbenennen und kombinieren. Der Verlauf hält fest, dass Sie die Originale gesehen haben.</translation></message>
   <message><source>The cluster has no ksqlDB server</source>
     <translation>Der Cluster hat keinen ksqlDB-Server</translation></message>
   <message><source>The cluster's masking rules have changed.</source>
@@ -26490,47 +26490,47 @@
 <context>
   <name>ui::lab::MetadataLogPage</name>
   <message numerus="yes"><source>%1 and %Ln more</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 und %Ln weitere</numerusform><numerusform>%1 und %Ln weitere</numerusform></translation></message>
   <message><source>Any broker's copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopie eines beliebigen Brokers</translation></message>
   <message><source>Broker %1's copy</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kopie von Broker %1</translation></message>
   <message><source>Copy of the log</source>
     <translation>Kopie des Logs</translation></message>
   <message><source>Each broker has a copy of the log. Its newest records may not be committed yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Jeder Broker hat eine Kopie des Logs. Ihre neuesten Records sind möglicherweise noch nicht committet.</translation></message>
   <message><source>Events</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ereignisse</translation></message>
   <message><source>Filter events</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ereignisse filtern</translation></message>
   <message><source>Finds topics, partitions, brokers and types of records.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Findet Topics, Partitionen, Broker und Record-Typen.</translation></message>
   <message><source>Metadata log</source>
     <translation>Metadaten-Log</translation></message>
   <message><source>No event matches the filter.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Ereignis passt zum Filter.</translation></message>
   <message><source>No events have been read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurden keine Ereignisse gelesen.</translation></message>
   <message><source>Offset</source>
     <translation>Offset</translation></message>
   <message><source>Reading the metadata log…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Metadaten-Log wird gelesen…</translation></message>
   <message><source>Records</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Records</translation></message>
   <message><source>Records of the event</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Records des Ereignisses</translation></message>
   <message><source>Summary</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zusammenfassung</translation></message>
   <message><source>The metadata log cannot be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Metadaten-Log kann nicht gelesen werden</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
   <message><source>Type</source>
     <translation>Typ</translation></message>
   <message><source>What happened</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was geschah</translation></message>
   <message><source>the first %L1 of %L2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die ersten %L1 von %L2</translation></message>
 </context>
 <context>
   <name>ui::lab::ScriptsPage</name>
@@ -27088,9 +27088,9 @@
   <message numerus="yes"><source>%Ln partition(s) moving</source>
     <translation><numerusform>%Ln Partition wird verschoben</numerusform><numerusform>%Ln Partitionen werden verschoben</numerusform></translation></message>
   <message><source>All brokers have the same settings. Secrets, IDs, racks, listeners and directories are not compared.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Broker haben dieselben Einstellungen. Secrets, IDs, Racks, Listener und Verzeichnisse werden nicht verglichen.</translation></message>
   <message><source>All preferred replicas that are in sync are already leaders</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle synchronen bevorzugten Replikate sind bereits Leader</translation></message>
   <message><source>Balance by size</source>
     <translation>Nach Größe ausgleichen</translation></message>
   <message><source>Bring offline partitions back with replicas that are out of sync. Messages may be lost.</source>
@@ -27102,7 +27102,7 @@
   <message><source>Cancel selected moves</source>
     <translation>Ausgewählte abbrechen</translation></message>
   <message><source>Choose which brokers hold each partition</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen, auf welchen Brokern jede Partition liegt</translation></message>
   <message><source>Cluster</source>
     <translation>Cluster</translation></message>
   <message><source>Controllers</source>
@@ -27114,7 +27114,7 @@
   <message><source>Elect unclean leaders</source>
     <translation>Nicht synchrone Leader wählen</translation></message>
   <message><source>Even out the amount of data on the brokers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Datenmenge gleichmäßig auf die Broker verteilen</translation></message>
   <message><source>Features</source>
     <translation>Features</translation></message>
   <message><source>It slows down replicas that need to catch up.</source>
@@ -27130,7 +27130,7 @@
   <message><source>Move partitions</source>
     <translation>Partitionen verschieben</translation></message>
   <message><source>Move partitions according to a file for kafka-reassign-partitions.sh</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Partitionen gemäß einer Datei für kafka-reassign-partitions.sh verschieben</translation></message>
   <message><source>Move replicas</source>
     <translation>Replikate verschieben</translation></message>
   <message><source>Move replicas to another log directory of the same broker</source>
@@ -27138,7 +27138,7 @@
   <message><source>Moves</source>
     <translation>Verschiebungen</translation></message>
   <message><source>No difference was found, but these brokers could not be read: %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurde kein Unterschied gefunden, aber diese Broker konnten nicht gelesen werden: %1.</translation></message>
   <message><source>No partition is offline</source>
     <translation>Keine Partition ist offline</translation></message>
   <message><source>No partitions are moving</source>
@@ -27156,7 +27156,7 @@
   <message><source>Reassign partitions off a broker, or onto a new one</source>
     <translation>Partitionen von einem Broker abziehen oder einem neuen zuweisen</translation></message>
   <message><source>Remove a broker that will not come back from the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen Broker, der nicht zurückkehrt, aus dem Cluster entfernen</translation></message>
   <message><source>Remove the replication throttle from all brokers and topics</source>
     <translation>Die Drosselung der Replikation auf allen Brokern und Topics aufheben</translation></message>
   <message><source>Remove throttle</source>
@@ -27172,13 +27172,13 @@
   <message><source>Set throttle</source>
     <translation>Drosselung setzen</translation></message>
   <message><source>Settings that differ</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Abweichende Einstellungen</translation></message>
   <message><source>Summary</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zusammenfassung</translation></message>
   <message><source>The brokers report no feature levels.</source>
     <translation>Die Broker melden keine Feature-Stufen.</translation></message>
   <message><source>The brokers' settings could not be read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Einstellungen der Broker konnten nicht gelesen werden.</translation></message>
   <message><source>The cluster has no quorum</source>
     <translation>Der Cluster hat kein Quorum</translation></message>
   <message><source>The quorum is unknown because %1.</source>
@@ -27287,47 +27287,47 @@
 <context>
   <name>ui::manual::ContentsList</name>
   <message numerus="yes"><source>%Ln section(s) found</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Abschnitt gefunden</numerusform><numerusform>%Ln Abschnitte gefunden</numerusform></translation></message>
   <message><source>All pages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Seiten</translation></message>
   <message><source>Contents</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Inhalt</translation></message>
   <message><source>No section contains all of these words.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Abschnitt enthält alle diese Wörter.</translation></message>
   <message><source>The best %1 of %2 sections</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die besten %1 von %2 Abschnitten</translation></message>
 </context>
 <context>
   <name>ui::manual::ManualPage</name>
   <message><source>Copy the first example in view</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das erste sichtbare Beispiel kopieren</translation></message>
   <message><source>Install Samsa again to get it back.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Installieren Sie Samsa erneut, um es wiederherzustellen.</translation></message>
   <message><source>Manual</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Handbuch</translation></message>
   <message><source>No browser could be opened for %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Für %1 konnte kein Browser geöffnet werden.</translation></message>
   <message><source>No example is in view.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Beispiel ist sichtbar.</translation></message>
   <message><source>Search the manual</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Handbuch durchsuchen</translation></message>
   <message><source>Show or hide the contents</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Inhaltsverzeichnis ein- oder ausblenden</translation></message>
   <message><source>The manual cannot be shown</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Handbuch kann nicht angezeigt werden</translation></message>
   <message><source>The manual has no page named %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Handbuch hat keine Seite namens %1.</translation></message>
   <message><source>The manual is available in English only.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Handbuch gibt es nur auf Englisch.</translation></message>
   <message><source>the example</source>
-    <translation type="unfinished"></translation></message>
+    <translation>das Beispiel</translation></message>
 </context>
 <context>
   <name>ui::manual::PageView</name>
   <message><source>Copy this example</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieses Beispiel kopieren</translation></message>
   <message><source>Text of the manual</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Text des Handbuchs</translation></message>
 </context>
 <context>
   <name>ui::messages::DecoderChoice</name>
@@ -27360,7 +27360,7 @@
   <message><source>Program for the values of %1</source>
     <translation>Programm für die Werte von %1</translation></message>
   <message><source>Samsa runs this command on your computer, and gives it the topic's messages to decrypt or convert. Help has the protocol and an example. Clear the command to stop using it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa führt diesen Befehl auf Ihrem Computer aus und gibt ihm die Nachrichten des Topics zum Entschlüsseln oder Umwandeln. Das Protokoll und ein Beispiel finden Sie unter „Hilfe“. Leeren Sie den Befehl, um ihn nicht mehr zu verwenden.</translation></message>
   <message><source>Save</source>
     <translation>Speichern</translation></message>
   <message><source>Schema registry</source>
@@ -27445,7 +27445,7 @@
   <message numerus="yes"><source>%Ln item(s)</source>
     <translation><numerusform>%Ln Element</numerusform><numerusform>%Ln Elemente</numerusform></translation></message>
   <message><source>The message holds this JSON inside a string, or as bytes.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Nachricht enthält dieses JSON in einem String oder als Bytes.</translation></message>
   <message><source>bytes</source>
     <translation>Bytes</translation></message>
   <message><source>more fields: see JSON</source>
@@ -27521,7 +27521,7 @@
   <message><source>No message selected</source>
     <translation>Keine Nachricht ausgewählt</translation></message>
   <message><source>Only strings and numbers can be traced.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur Strings und Zahlen lassen sich verfolgen.</translation></message>
   <message><source>Partition %1, offset %2, %3</source>
     <translation>Partition %1, Offset %2, %3</translation></message>
   <message><source>Record</source>
@@ -27697,7 +27697,7 @@
   <message><source>Copy %1 to a cluster…</source>
     <translation>%1 in einen Cluster kopieren…</translation></message>
   <message><source>Copy a link to this message, which you can paste into Find anything</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Einen Link zu dieser Nachricht kopieren, den Sie in „Alles finden“ einfügen können</translation></message>
   <message><source>Copy link</source>
     <translation>Link kopieren</translation></message>
   <message><source>Copy link to message</source>
@@ -27747,7 +27747,7 @@
   <message><source>Keys</source>
     <translation>Keys</translation></message>
   <message><source>Latest %1 messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neueste %1 Nachrichten</translation></message>
   <message><source>Leave out %1</source>
     <translation>%1 auslassen</translation></message>
   <message><source>Limit the time or the partitions, choose where to start, or add topics</source>
@@ -27879,7 +27879,7 @@
   <message><source>Send a message</source>
     <translation>Nachricht senden</translation></message>
   <message><source>Send again only the message that the inspector shows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur die Nachricht erneut senden, die der Inspektor zeigt</translation></message>
   <message><source>Send again…</source>
     <translation>Erneut senden…</translation></message>
   <message><source>Send all %1 results again…</source>
@@ -27899,7 +27899,7 @@
   <message><source>Show originals</source>
     <translation>Originale anzeigen</translation></message>
   <message><source>Show the masked fields of this topic until you leave it or this tab. This is recorded in History.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die maskierten Felder dieses Topics anzeigen, bis Sie es oder diesen Tab verlassen. Das wird im Verlauf festgehalten.</translation></message>
   <message><source>Show two selected messages side by side, or compare this one with the next you pick, in any topic or cluster</source>
     <translation>Zwei ausgewählte Nachrichten nebeneinander anzeigen oder diese mit der nächsten vergleichen, die Sie in einem beliebigen Topic oder Cluster auswählen</translation></message>
   <message><source>Show why these messages failed, repair them and send them again</source>
@@ -27913,7 +27913,7 @@
   <message><source>Sort by…</source>
     <translation>Sortieren nach…</translation></message>
   <message><source>Sort the list by a column. Choose it again to reverse the order.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Liste nach einer Spalte sortieren. Erneutes Wählen kehrt die Reihenfolge um.</translation></message>
   <message><source>Sorting…</source>
     <translation>Wird sortiert…</translation></message>
   <message><source>Stop</source>
@@ -27935,7 +27935,7 @@
   <message><source>The search is running</source>
     <translation>Die Suche läuft</translation></message>
   <message><source>The topic was deleted, or this login is no longer allowed to see it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic wurde gelöscht, oder diese Anmeldung darf es nicht mehr sehen.</translation></message>
   <message><source>There are no messages</source>
     <translation>Es gibt keine Nachrichten</translation></message>
   <message><source>There is no search to continue</source>
@@ -27979,7 +27979,7 @@
   <message><source>by time, but some timestamps are out of order</source>
     <translation>nach Zeit, aber einige Zeitstempel sind nicht in Reihenfolge</translation></message>
   <message><source>of up to %1, sorted %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>von bis zu %1, sortiert %2.</translation></message>
   <message><source>reading…</source>
     <translation>wird gelesen…</translation></message>
   <message><source>searching</source>
@@ -28010,7 +28010,7 @@
   <message><source>Most frequent values</source>
     <translation>Häufigste Werte</translation></message>
   <message><source>No messages were read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es wurden keine Nachrichten gelesen.</translation></message>
   <message><source>Nothing has been read yet</source>
     <translation>Noch nichts gelesen</translation></message>
   <message><source>Nothing is being read</source>
@@ -28026,7 +28026,7 @@
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
   <message><source>Select a field that holds strings or numbers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie ein Feld mit Strings oder Zahlen aus.</translation></message>
   <message><source>Show what has been counted so far</source>
     <translation>Zeigen, was bisher gezählt wurde</translation></message>
   <message><source>Stop</source>
@@ -28256,7 +28256,7 @@
   <message><source>Not checked: %1</source>
     <translation>Nicht geprüft: %1</translation></message>
   <message><source>Not everything could be checked</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht alles konnte geprüft werden</translation></message>
   <message><source>Nothing needs attention</source>
     <translation>Kein Handlungsbedarf</translation></message>
   <message><source>Show all %1</source>
@@ -28268,7 +28268,7 @@
   <message><source>Unmute</source>
     <translation>Wieder melden</translation></message>
   <message><source>Until each one changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Bis sich das jeweilige ändert</translation></message>
   <message><source>Until it changes</source>
     <translation>Bis es sich ändert</translation></message>
   <message><source>since %1</source>
@@ -28559,7 +28559,7 @@
   <message><source>and %1 more</source>
     <translation>und %1 weitere</translation></message>
   <message><source>cluster ID %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster-ID %1</translation></message>
   <message><source>connecting</source>
     <translation>verbindet</translation></message>
   <message><source>data in %1</source>
@@ -28801,7 +28801,7 @@
   <message><source>To cluster</source>
     <translation>Ziel-Cluster</translation></message>
   <message><source>To the original topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>An die ursprünglichen Topics</translation></message>
 </context>
 <context>
   <name>ui::replay::CopySource</name>
@@ -28828,7 +28828,7 @@
   <message><source>Connecting to %1…</source>
     <translation>Verbindung zu %1 wird hergestellt…</translation></message>
   <message><source>Continue without it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Trotzdem fortfahren</translation></message>
   <message><source>From cluster</source>
     <translation>Quell-Cluster</translation></message>
   <message><source>From topic</source>
@@ -28838,7 +28838,7 @@
   <message><source>Leave out duplicates by</source>
     <translation>Duplikate auslassen nach</translation></message>
   <message><source>Leave out duplicates…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Duplikate auslassen…</translation></message>
   <message><source>Name a field, such as value.orderId. Of the messages with the same value in it, only the oldest is sent.</source>
     <translation>Nennen Sie ein Feld, etwa value.orderId. Von den Nachrichten mit demselben Wert darin wird nur die älteste gesendet.</translation></message>
   <message><source>Production</source>
@@ -28885,7 +28885,7 @@
   <message><source>Discard</source>
     <translation>Verwerfen</translation></message>
   <message><source>Enter a value for %1. For an empty string, enter "".</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Geben Sie einen Wert für %1 ein. Für einen leeren String geben Sie "" ein.</translation></message>
   <message><source>Enter the path to change, for example value.amount.</source>
     <translation>Geben Sie den zu ändernden Pfad ein, zum Beispiel value.amount.</translation></message>
   <message><source>Field</source>
@@ -29098,11 +29098,11 @@
   <message><source>/s</source>
     <translation>/s</translation></message>
   <message><source>Detect from keys</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Anhand der Keys erkennen</translation></message>
   <message><source>Detected %1</source>
     <translation>Erkannt: %1</translation></message>
   <message><source>It is detected for each topic separately.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Er wird für jedes Topic einzeln erkannt.</translation></message>
   <message><source>Keep partitions</source>
     <translation>Partitionen behalten</translation></message>
   <message><source>Messages per second</source>
@@ -29112,7 +29112,7 @@
   <message><source>Partitioner</source>
     <translation>Partitioner</translation></message>
   <message><source>The maximum number of messages to send per second. You can change it while they are being sent.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Höchstzahl der Nachrichten pro Sekunde. Sie können sie während des Sendens ändern.</translation></message>
 </context>
 <context>
   <name>ui::replay::PlanCard</name>
@@ -29160,7 +29160,7 @@
   <message><source>Make the plan again, with the messages that have arrived since</source>
     <translation>Den Plan mit den seither eingetroffenen Nachrichten neu erstellen</translation></message>
   <message><source>Make the same plan again. Nothing is sent yet.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dasselbe noch einmal planen. Es wird noch nichts gesendet.</translation></message>
   <message><source>Open the topic</source>
     <translation>Topic öffnen</translation></message>
   <message><source>Open the topic where the messages arrived</source>
@@ -29200,7 +29200,7 @@
   <message><source>Send without transactions</source>
     <translation>Ohne Transaktionen senden</translation></message>
   <message><source>Sending has already started</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Senden hat bereits begonnen</translation></message>
   <message><source>Show as a command</source>
     <translation>Als Befehl anzeigen</translation></message>
   <message><source>Show the first message</source>
@@ -29210,7 +29210,7 @@
   <message><source>Stop</source>
     <translation>Stoppen</translation></message>
   <message><source>Stop after the current batch. You can continue from there with the same form.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nach dem aktuellen Batch stoppen. Mit demselben Formular können Sie dort fortfahren.</translation></message>
   <message><source>The command reads the selected offsets from a file.</source>
     <translation>Der Befehl liest die ausgewählten Offsets aus einer Datei.</translation></message>
   <message><source>The form has changed since this plan was made.</source>
@@ -29284,147 +29284,147 @@
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Topics with the same names</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gleichnamige Topics</translation></message>
 </context>
 <context>
   <name>ui::schemas::CellTable</name>
   <message><source>Copy row</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zeile kopieren</translation></message>
   <message><source>Export all rows…</source>
     <translation>Alle Zeilen exportieren…</translation></message>
 </context>
 <context>
   <name>ui::schemas::ChangesView</name>
   <message><source>Advice</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Empfehlung</translation></message>
   <message><source>Backward compatibility, which this subject has, checks this direction.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieses Subject verlangt Rückwärtskompatibilität, daher wird diese Richtung geprüft.</translation></message>
   <message><source>Change</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderung</translation></message>
   <message><source>Changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderungen</translation></message>
   <message><source>Consumers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Consumer</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Feld</translation></message>
   <message><source>Forward compatibility, which this subject has, checks this direction.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieses Subject verlangt Vorwärtskompatibilität, daher wird diese Richtung geprüft.</translation></message>
   <message><source>No field changed.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kein Feld wurde geändert.</translation></message>
   <message><source>Readers on v%1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leser mit v%1</translation></message>
   <message><source>The registry does not check this direction.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Registry prüft diese Richtung nicht.</translation></message>
   <message numerus="yes"><source>This change may break %n consumer group(s).</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>An dieser Änderung kann %n Consumer-Gruppe scheitern.</numerusform><numerusform>An dieser Änderung können %n Consumer-Gruppen scheitern.</numerusform></translation></message>
   <message><source>What</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Details</translation></message>
 </context>
 <context>
   <name>ui::schemas::DifferenceCard</name>
   <message><source>Changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderungen</translation></message>
   <message><source>Difference</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Unterschied</translation></message>
   <message><source>Find messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten suchen</translation></message>
   <message><source>Find messages with %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nachrichten mit %1 suchen</translation></message>
   <message><source>From version %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von Version %1 zu %2</translation></message>
   <message><source>Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kann nicht sagen, welche Leser daran scheitern, weil es Version %1 nicht parsen kann: %2</translation></message>
   <message><source>Source</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quelltext</translation></message>
   <message><source>Version %1 · ID %2</source>
     <translation>Version %1 · ID %2</translation></message>
   <message><source>View of the difference</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ansicht des Unterschieds</translation></message>
 </context>
 <context>
   <name>ui::schemas::FieldsCard</name>
   <message><source>%1 (version %2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 (Version %2)</translation></message>
   <message><source>Default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Standard</translation></message>
   <message><source>Description</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beschreibung</translation></message>
   <message><source>Example</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Beispiel</translation></message>
   <message><source>Field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Feld</translation></message>
   <message><source>Fields</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Felder</translation></message>
   <message><source>Samsa cannot parse this version: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kann diese Version nicht parsen: %1</translation></message>
   <message><source>Samsa has no example that fits this schema.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat kein Beispiel, das zu diesem Schema passt.</translation></message>
   <message><source>Schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema</translation></message>
   <message><source>Source</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Quelltext</translation></message>
   <message><source>Table</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Tabelle</translation></message>
   <message><source>The values are made up.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Werte sind erfunden.</translation></message>
   <message><source>This schema has no fields.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieses Schema hat keine Felder.</translation></message>
   <message><source>Type</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Typ</translation></message>
   <message><source>Uses %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Verwendet %1</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version</translation></message>
   <message><source>Version %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version %1</translation></message>
   <message><source>Version %1 (deleted)</source>
     <translation>Version %1 (gelöscht)</translation></message>
   <message><source>View of the schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ansicht des Schemas</translation></message>
   <message><source>added in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>neu in %1</translation></message>
   <message><source>changed in %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>geändert in %1</translation></message>
   <message><source>optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>optional</translation></message>
   <message><source>required</source>
-    <translation type="unfinished"></translation></message>
+    <translation>erforderlich</translation></message>
   <message><source>since %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>seit %1</translation></message>
   <message><source>since %1 or earlier</source>
-    <translation type="unfinished"></translation></message>
+    <translation>seit %1 oder früher</translation></message>
 </context>
 <context>
   <name>ui::schemas::HeadingCard</name>
   <message><source>Change…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ändern…</translation></message>
   <message><source>Compatibility</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kompatibilität</translation></message>
   <message><source>Compatibility, by default</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Kompatibilität (Standard)</translation></message>
   <message><source>Latest</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neueste</translation></message>
   <message><source>Version %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version %1</translation></message>
   <message><source>deleted, schema ID %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gelöscht, Schema-ID %1</translation></message>
   <message><source>schema ID %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schema-ID %1</translation></message>
 </context>
 <context>
   <name>ui::schemas::SchemaDialog</name>
   <message><source>%1 cannot be read: %2</source>
     <translation>%1 kann nicht gelesen werden: %2</translation></message>
   <message><source>%1 has no default.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat keinen Standardwert.</translation></message>
   <message><source>%1 is larger than 1 MB, too large for a registry.</source>
     <translation>%1 ist größer als 1 MB und damit zu groß für eine Registry.</translation></message>
   <message><source>Add</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hinzufügen</translation></message>
   <message><source>Add a field or edit the schema. This card then shows what the change does to readers, and which consumer groups it may break.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fügen Sie ein Feld hinzu oder bearbeiten Sie das Schema. Diese Karte zeigt dann, was die Änderung für Leser bedeutet und welche Consumer-Gruppen daran scheitern können.</translation></message>
   <message><source>Adds an optional field to the schema below</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Fügt dem Schema unten ein optionales Feld hinzu</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
   <message><source>Checking…</source>
@@ -29440,27 +29440,27 @@
   <message><source>For the values of the topic orders, serializers look for orders-value; for its keys, orders-key.</source>
     <translation>Für die Werte des Topics orders suchen Serializer nach orders-value, für seine Keys nach orders-key.</translation></message>
   <message><source>Format</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Format</translation></message>
   <message><source>From version %1 to %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von Version %1 zu %2</translation></message>
   <message><source>It has not been registered.</source>
     <translation>Es wurde nicht registriert.</translation></message>
   <message><source>Keep editing</source>
     <translation>Weiter bearbeiten</translation></message>
   <message><source>Make it optional</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Optional machen</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
   <message><source>Name of the new field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name des neuen Felds</translation></message>
   <message><source>New field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neues Feld</translation></message>
   <message><source>New subject</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neues Subject</translation></message>
   <message><source>New version of %1</source>
     <translation>Neue Version von %1</translation></message>
   <message><source>Older messages lack it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In älteren Nachrichten fehlt das Feld.</translation></message>
   <message><source>Open a file…</source>
     <translation>Datei öffnen…</translation></message>
   <message><source>Open a schema</source>
@@ -29468,7 +29468,7 @@
   <message><source>References</source>
     <translation>Referenzen</translation></message>
   <message><source>Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kann nicht sagen, welche Leser daran scheitern, weil es Version %1 nicht parsen kann: %2</translation></message>
   <message><source>Schema</source>
     <translation>Schema</translation></message>
   <message><source>Schemas (*.avsc *.proto *.json);;All files (*)</source>
@@ -29484,20 +29484,20 @@
   <message><source>The registry would accept it.</source>
     <translation>Die Registry würde es annehmen.</translation></message>
   <message><source>The registry would refuse it: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Registry würde das Schema ablehnen: %1</translation></message>
   <message><source>This is not valid JSON:</source>
     <translation>Dies ist kein gültiges JSON:</translation></message>
   <message><source>Type of the new field</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Typ des neuen Felds</translation></message>
 </context>
 <context>
   <name>ui::schemas::SchemasPage</name>
   <message numerus="yes"><source>%n subject(s)</source>
     <translation><numerusform>%n Subject</numerusform><numerusform>%n Subjects</numerusform></translation></message>
   <message><source>Add or change a field, and see which consumers that would break</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Feld hinzufügen oder ändern und sehen, welche Consumer daran scheitern würden</translation></message>
   <message><source>All names were searched, but fields only in the %1 of %2 subjects that are loaded.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Alle Namen wurden durchsucht, Felder aber nur in den geladenen Subjects (%1 von %2).</translation></message>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
   <message><source>Check its address in the connection, and that it is running.</source>
@@ -29541,7 +29541,7 @@
   <message><source>Messages written with this schema will no longer be readable</source>
     <translation>Mit diesem Schema geschriebene Nachrichten sind dann nicht mehr lesbar</translation></message>
   <message><source>New subject…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neues Subject…</translation></message>
   <message><source>New version…</source>
     <translation>Neue Version…</translation></message>
   <message><source>No results</source>
@@ -29563,7 +29563,7 @@
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
   <message><source>Register the first schema of a subject</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das erste Schema eines Subjects registrieren</translation></message>
   <message><source>Registers a deleted schema again, with its ID</source>
     <translation>Registriert ein gelöschtes Schema erneut, mit seiner ID</translation></message>
   <message><source>Reload the schemas</source>
@@ -29571,7 +29571,7 @@
   <message><source>Restore…</source>
     <translation>Wiederherstellen…</translation></message>
   <message><source>Samsa searches the names of subjects, schema IDs, and the fields of each latest version.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa durchsucht die Namen der Subjects, die Schema-IDs und die Felder der jeweils neuesten Version.</translation></message>
   <message><source>Schemas</source>
     <translation>Schemas</translation></message>
   <message><source>Select a subject first</source>
@@ -29587,9 +29587,9 @@
   <message><source>Start one for this cluster to store your producers' Avro, Protobuf and JSON schemas.</source>
     <translation>Starten Sie eine für diesen Cluster, um die Avro-, Protobuf- und JSON-Schemas Ihrer Producer zu speichern.</translation></message>
   <message><source>The registry has not said whether an earlier version has this ID.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Registry hat nicht mitgeteilt, ob eine frühere Version diese ID hat.</translation></message>
   <message><source>The schema has not been loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Schema ist nicht geladen</translation></message>
   <message><source>The schema registry is not responding</source>
     <translation>Die Schema Registry antwortet nicht</translation></message>
   <message><source>The schema registry refused the login</source>
@@ -29603,137 +29603,137 @@
   <message><source>What a new version of this subject must be able to read</source>
     <translation>Was eine neue Version dieses Subjects lesen können muss</translation></message>
   <message><source>the registry limits its list of subjects (for Apicurio, raise apicurio.ccompat.max-subjects)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>die Registry begrenzt ihre Liste der Subjects (erhöhen Sie bei Apicurio apicurio.ccompat.max-subjects)</translation></message>
   <message><source>the schema</source>
     <translation>das Schema</translation></message>
 </context>
 <context>
   <name>ui::schemas::SubjectPicker</name>
   <message><source>%1  v%2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1  v%2</translation></message>
   <message><source>Copy the list</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Liste kopieren</translation></message>
   <message><source>Copy the name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Namen kopieren</translation></message>
   <message><source>Deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Gelöscht</translation></message>
   <message><source>No use found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Nutzung gefunden</translation></message>
   <message><source>Subject</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Subject</translation></message>
   <message><source>Subject, field or ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Subject, Feld oder ID</translation></message>
   <message><source>Subjects</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Subjects</translation></message>
   <message><source>Use unknown until Kafka answers</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nutzung unbekannt, bis Kafka antwortet</translation></message>
   <message><source>Used by other schemas</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von anderen Schemas genutzt</translation></message>
   <message><source>Used by topics</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Von Topics genutzt</translation></message>
 </context>
 <context>
   <name>ui::schemas::SubjectUse</name>
   <message><source>Consumer groups of %1: %2.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Consumer-Gruppen von %1: %2.</translation></message>
   <message><source>No consumer group reads %1. Samsa cannot see consumers without a group.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Consumer-Gruppe liest %1. Consumer ohne Gruppe sieht Samsa nicht.</translation></message>
   <message><source>Samsa cannot see which version a group's code uses.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa sieht nicht, welche Version der Code einer Gruppe verwendet.</translation></message>
   <message><source>Samsa cannot tell which consumer groups read %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa kann nicht feststellen, welche Consumer-Gruppen %1 lesen.</translation></message>
   <message><source>Samsa found no topic that uses this subject, so it cannot name its consumers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat kein Topic gefunden, das dieses Subject nutzt, und kann daher dessen Consumer nicht nennen.</translation></message>
   <message><source>Samsa has not seen all consumer groups, so there may be others.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Samsa hat nicht alle Consumer-Gruppen gesehen, es kann also weitere geben.</translation></message>
   <message><source>Those that move to version %1 are at risk with older messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wer auf Version %1 wechselt, riskiert Probleme mit älteren Nachrichten.</translation></message>
   <message><source>Those that use version %1 are at risk once producers switch.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wer Version %1 verwendet, riskiert Probleme, sobald die Producer umstellen.</translation></message>
   <message><source>Those that use version %1 keep working.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Consumer mit Version %1 funktionieren weiterhin.</translation></message>
   <message><source>Update those that use version %1 before producers switch.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Aktualisieren Sie Consumer mit Version %1, bevor die Producer umstellen.</translation></message>
 </context>
 <context>
   <name>ui::schemas::SubjectView</name>
   <message><source>Loading…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wird geladen…</translation></message>
   <message><source>This subject cannot be loaded: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Dieses Subject kann nicht geladen werden: %1</translation></message>
   <message><source>Tick another version to compare it with version %1.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Markieren Sie eine weitere Version, um sie mit Version %1 zu vergleichen.</translation></message>
   <message><source>Version %1 cannot be loaded: %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version %1 kann nicht geladen werden: %2</translation></message>
 </context>
 <context>
   <name>ui::schemas::UsedByCard</name>
   <message><source>%1 %2</source><comment>versions, and where they were found</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 %2</translation></message>
   <message><source>%1; not all versions were looked for</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1; nicht alle Versionen wurden gesucht</translation></message>
   <message><source>%1; some could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1; einige konnten nicht gelesen werden</translation></message>
   <message><source>It has no messages.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Es hat keine Nachrichten.</translation></message>
   <message><source>Its latest version refers to it</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seine neueste Version verweist darauf</translation></message>
   <message><source>Its messages cannot be read: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seine Nachrichten können nicht gelesen werden: %1</translation></message>
   <message><source>Its messages were not read.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Seine Nachrichten wurden nicht gelesen.</translation></message>
   <message><source>Name</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Name</translation></message>
   <message><source>No use found. Samsa looks for a topic with the subject's name, and for schemas that refer to it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Nutzung gefunden. Samsa sucht nach einem Topic mit dem Namen des Subjects und nach Schemas, die darauf verweisen.</translation></message>
   <message><source>Not found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht gefunden</translation></message>
   <message><source>Reading its latest messages…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Neueste Nachrichten werden gelesen…</translation></message>
   <message><source>Reads %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Liest %1</translation></message>
   <message><source>The cluster's topics are not known, because Kafka has not answered.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Topics des Clusters sind unbekannt, weil Kafka nicht geantwortet hat.</translation></message>
   <message><source>Through another schema</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Über ein anderes Schema</translation></message>
   <message><source>Use</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nutzung</translation></message>
   <message><source>Used by</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Genutzt von</translation></message>
   <message numerus="yes"><source>in its latest %Ln message(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>in der neuesten Nachricht</numerusform><numerusform>in den neuesten %Ln Nachrichten</numerusform></translation></message>
 </context>
 <context>
   <name>ui::schemas::VersionView</name>
   <message><source>Earlier version</source>
     <translation>Frühere Version</translation></message>
   <message><source>Later version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Spätere Version</translation></message>
 </context>
 <context>
   <name>ui::schemas::VersionsCard</name>
   <message><source>Cannot be loaded</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht ladbar</translation></message>
   <message><source>Changes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Änderungen</translation></message>
   <message><source>ID</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ID</translation></message>
   <message><source>In %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>In %1</translation></message>
   <message><source>In its topic</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Im Topic</translation></message>
   <message><source>The share of the topic's latest 1,000 messages</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Der Anteil an den neuesten 1.000 Nachrichten des Topics</translation></message>
   <message><source>Tick two to compare them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Markieren Sie zwei zum Vergleichen.</translation></message>
   <message><source>Version</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Version</translation></message>
   <message><source>Versions</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Versionen</translation></message>
   <message><source>deleted</source>
-    <translation type="unfinished"></translation></message>
+    <translation>gelöscht</translation></message>
   <message><source>none</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keine</translation></message>
 </context>
 <context>
   <name>ui::settings::SettingsPage</name>
@@ -30093,7 +30093,7 @@
   <message><source>Open a topic first</source>
     <translation>Öffnen Sie zuerst ein Topic</translation></message>
   <message><source>Open the manual at what this page shows</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Handbuch zu dieser Seite öffnen</translation></message>
   <message><source>Open this page in a new tab</source>
     <translation>Diese Seite in einem neuen Tab öffnen</translation></message>
   <message><source>Pin</source>
@@ -30151,7 +30151,7 @@
   <message><source>a link to this page</source>
     <translation>ein Link zu dieser Seite</translation></message>
   <message><source>limited access: some things may be hidden from this login</source>
-    <translation type="unfinished"></translation></message>
+    <translation>eingeschränkter Zugriff: Diese Anmeldung sieht möglicherweise nicht alles</translation></message>
   <message><source>“%1” has work in progress (%2), which may be lost.</source>
     <translation>In „%1“ gibt es unfertige Arbeit (%2), die verloren gehen kann.</translation></message>
 </context>
@@ -30207,7 +30207,7 @@
   <message><source>Text size</source>
     <translation>Textgröße</translation></message>
   <message><source>The language changes when Samsa starts again. German and Chinese were translated by a language model, and no native speaker has reviewed them.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Sprache wechselt beim nächsten Start von Samsa. Deutsch und Chinesisch wurden von einem Sprachmodell übersetzt und nicht von Muttersprachlern geprüft.</translation></message>
   <message><source>Theme</source>
     <translation>Design</translation></message>
   <message><source>Time zone</source>
@@ -30591,39 +30591,39 @@
   <message><source>%1 cannot be read: %2</source>
     <translation>%1 kann nicht gelesen werden: %2</translation></message>
   <message><source>%1 has mistakes</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 enthält Fehler</translation></message>
   <message><source>Choose a state file first.</source>
     <translation>Wählen Sie zuerst eine Zustandsdatei.</translation></message>
   <message><source>Choose a state file, or drop one here.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wählen Sie eine Zustandsdatei, oder ziehen Sie eine hierher.</translation></message>
   <message><source>Cluster: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Cluster: %1</translation></message>
   <message><source>Comparing %1 with the file</source>
     <translation>%1 wird mit der Datei verglichen</translation></message>
   <message><source>Correct the mistakes in the file, and then reload it.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Korrigieren Sie die Fehler in der Datei, und laden Sie sie dann neu.</translation></message>
   <message><source>Delete what the file does not list</source>
     <translation>Löschen, was die Datei nicht aufführt</translation></message>
   <message><source>Drift</source>
     <translation>Abweichungen</translation></message>
   <message><source>File: %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Datei: %1</translation></message>
   <message><source>Mistakes in the file</source>
     <translation>Fehler in der Datei</translation></message>
   <message><source>No differences</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Unterschiede</translation></message>
   <message><source>No differences were found</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Unterschiede gefunden</translation></message>
   <message><source>No file is chosen</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Keine Datei gewählt</translation></message>
   <message><source>Nothing changes until you apply the file and confirm the plan.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nichts ändert sich, bis Sie die Datei anwenden und den Plan bestätigen.</translation></message>
   <message><source>Selected difference</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ausgewählter Unterschied</translation></message>
   <message><source>The comparison is not ready yet.</source>
     <translation>Der Vergleich ist noch nicht fertig.</translation></message>
   <message numerus="yes"><source>The file cannot be applied until %n difference(s) are resolved.</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>Die Datei lässt sich erst anwenden, wenn %n Unterschied behoben ist.</numerusform><numerusform>Die Datei lässt sich erst anwenden, wenn %n Unterschiede behoben sind.</numerusform></translation></message>
   <message><source>The file could not be compared</source>
     <translation>Die Datei konnte nicht verglichen werden</translation></message>
   <message><source>The file could not be compared.</source>
@@ -30631,9 +30631,9 @@
   <message><source>There is nothing to apply.</source>
     <translation>Es gibt nichts anzuwenden.</translation></message>
   <message><source>This affects only the kinds and names that both the file and your selection cover.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das betrifft nur Arten und Namen, die sowohl die Datei als auch Ihre Auswahl abdeckt.</translation></message>
   <message><source>Whatever the file does not list is kept.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Was die Datei nicht aufführt, bleibt erhalten.</translation></message>
   <message><source>it is not a regular file, or it is too large</source>
     <translation>sie ist keine reguläre Datei oder zu groß</translation></message>
 </context>
@@ -30648,13 +30648,13 @@
   <message><source>Kafka resource</source>
     <translation>Kafka-Ressource</translation></message>
   <message><source>Leave this empty to use the value from the connection.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Leer lassen, um den Wert der Verbindung zu verwenden.</translation></message>
   <message><source>Namespace</source>
     <translation>Namespace</translation></message>
   <message><source>Option of the format</source>
     <translation>Option des Formats</translation></message>
   <message><source>Preview</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Vorschau</translation></message>
   <message><source>Preview of the export</source>
     <translation>Vorschau des Exports</translation></message>
   <message><source>Project</source>
@@ -30689,7 +30689,7 @@
 <context>
   <name>ui::state::ScopeFields</name>
   <message><source>Included</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Umfang</translation></message>
   <message><source>Only names that start with…</source>
     <translation>Nur Namen mit dem Anfang…</translation></message>
   <message><source>Prefixes</source>
@@ -30702,101 +30702,101 @@
   <message><source>%1 and %2</source>
     <translation>%1 und %2</translation></message>
   <message numerus="yes"><source>%1 and %Ln more</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 und %Ln mehr</numerusform><numerusform>%1 und %Ln weitere</numerusform></translation></message>
   <message><source>%1 could not be compared completely with %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 konnte nicht vollständig mit %2 verglichen werden</translation></message>
   <message numerus="yes"><source>%1 differs from %2 in %Ln place(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 weicht an %Ln Stelle von %2 ab</numerusform><numerusform>%1 weicht an %Ln Stellen von %2 ab</numerusform></translation></message>
   <message numerus="yes"><source>%1 differs from %2 in at least %Ln place(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%1 weicht an mindestens %Ln Stelle von %2 ab</numerusform><numerusform>%1 weicht an mindestens %Ln Stellen von %2 ab</numerusform></translation></message>
   <message><source>%1 has %2 to export</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat %2 zum Exportieren</translation></message>
   <message><source>%1 has nothing to export yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 hat noch nichts zum Exportieren</translation></message>
   <message><source>%1 matches %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 stimmt mit %2 überein</translation></message>
   <message><source>%1, %2</source><comment>topic, setting</comment>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, %2</translation></message>
   <message><source>%1, but some could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1, aber einige konnten nicht gelesen werden</translation></message>
   <message><source>%1: %2 in the cluster, %3 in the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: %2 im Cluster, %3 in der Datei</translation></message>
   <message><source>%1: cannot be made to match the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: lässt sich nicht an die Datei angleichen</translation></message>
   <message><source>%1: could not be compared</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: konnte nicht verglichen werden</translation></message>
   <message><source>%1: differs from the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: weicht von der Datei ab</translation></message>
   <message><source>%1: only in the cluster</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: nur im Cluster</translation></message>
   <message><source>%1: only in the cluster (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: nur im Cluster (%2)</translation></message>
   <message><source>%1: only in the file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: nur in der Datei</translation></message>
   <message><source>%1: only in the file (%2)</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1: nur in der Datei (%2)</translation></message>
   <message numerus="yes"><source>%Ln ACL(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln ACL</numerusform><numerusform>%Ln ACLs</numerusform></translation></message>
   <message numerus="yes"><source>%Ln broker setting(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Broker-Einstellung</numerusform><numerusform>%Ln Broker-Einstellungen</numerusform></translation></message>
   <message numerus="yes"><source>%Ln connector(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Connector</numerusform><numerusform>%Ln Connectors</numerusform></translation></message>
   <message numerus="yes"><source>%Ln difference(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Unterschied</numerusform><numerusform>%Ln Unterschiede</numerusform></translation></message>
   <message numerus="yes"><source>%Ln quota(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Quota</numerusform><numerusform>%Ln Quotas</numerusform></translation></message>
   <message numerus="yes"><source>%Ln subject(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Subject</numerusform><numerusform>%Ln Subjects</numerusform></translation></message>
   <message numerus="yes"><source>%Ln topic(s)</source>
-    <translation type="unfinished"><numerusform></numerusform><numerusform></numerusform></translation></message>
+    <translation><numerusform>%Ln Topic</numerusform><numerusform>%Ln Topics</numerusform></translation></message>
   <message><source>A comparison shows how the cluster differs from a state file. Nothing changes until you apply the file.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ein Vergleich zeigt, wie der Cluster von einer Zustandsdatei abweicht. Nichts ändert sich, bis Sie die Datei anwenden.</translation></message>
   <message><source>ACL %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>ACL %1</translation></message>
   <message><source>Cannot be applied</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nicht anwendbar</translation></message>
   <message><source>Connector %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Connector %1</translation></message>
   <message><source>Does %1 match %2?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stimmt %1 mit %2 überein?</translation></message>
   <message><source>Does %1 match your file?</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Stimmt %1 mit Ihrer Datei überein?</translation></message>
   <message><source>Keep the setup of %1 in a file</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Konfiguration von %1 in einer Datei festhalten</translation></message>
   <message><source>No difference was found between %1 and %2</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zwischen %1 und %2 wurde kein Unterschied gefunden</translation></message>
   <message><source>Not in the file</source>
     <translation>Nicht in der Datei</translation></message>
   <message><source>Only a part of %1 can be exported</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Nur ein Teil von %1 lässt sich exportieren</translation></message>
   <message><source>Quota of %1</source>
     <translation>Quota von %1</translation></message>
   <message><source>Save the export in Git. Later, compare a cluster with the file to see what has changed, or apply the file to set up another cluster. An export contains no messages and no passwords.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Legen Sie den Export in Git ab. Vergleichen Sie später einen Cluster mit der Datei, um Änderungen zu sehen, oder wenden Sie die Datei an, um einen weiteren Cluster einzurichten. Ein Export enthält keine Nachrichten und keine Passwörter.</translation></message>
   <message><source>Schemas of %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Schemas von %1</translation></message>
   <message><source>Settings of %1</source>
     <translation>Einstellungen von %1</translation></message>
   <message><source>To create</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zu erstellen</translation></message>
   <message><source>To delete</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zu löschen</translation></message>
   <message><source>To update</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Zu ändern</translation></message>
   <message><source>Topic %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Topic %1</translation></message>
   <message><source>Your selection has %1</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Auswahl umfasst %1</translation></message>
   <message><source>Your selection is empty</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Ihre Auswahl ist leer</translation></message>
   <message><source>could not be read</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht lesbar</translation></message>
   <message><source>could not be read completely</source>
-    <translation type="unfinished"></translation></message>
+    <translation>nicht vollständig lesbar</translation></message>
   <message><source>left out by the prefix</source>
-    <translation type="unfinished"></translation></message>
+    <translation>durch das Präfix ausgeschlossen</translation></message>
   <message><source>none</source>
-    <translation type="unfinished"></translation></message>
+    <translation>keine</translation></message>
 </context>
 <context>
   <name>ui::topics</name>
@@ -30886,11 +30886,11 @@
   <message><source>Drag over the bars to select a period</source>
     <translation>Ziehen Sie über die Balken, um einen Zeitraum auszuwählen</translation></message>
   <message><source>Earlier activity could not be loaded.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die frühere Aktivität konnte nicht geladen werden.</translation></message>
   <message><source>Earlier activity has not been loaded yet</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die frühere Aktivität ist noch nicht geladen</translation></message>
   <message><source>Earlier activity is unknown until the cluster answers.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die frühere Aktivität ist unbekannt, bis der Cluster antwortet.</translation></message>
   <message><source>In this period</source>
     <translation>In diesem Zeitraum</translation></message>
   <message><source>Last 15 minutes</source>
@@ -30908,9 +30908,9 @@
   <message><source>List the number of messages for each bar</source>
     <translation>Die Zahl der Nachrichten für jeden Balken auflisten</translation></message>
   <message><source>Loading earlier activity was cancelled.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Laden der früheren Aktivität wurde abgebrochen.</translation></message>
   <message><source>Loading earlier activity…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Frühere Aktivität wird geladen…</translation></message>
   <message><source>No partition gets far more than its share</source>
     <translation>Keine Partition erhält weit mehr als ihren Anteil</translation></message>
   <message><source>Not read yet</source>
@@ -30930,7 +30930,7 @@
   <message><source>Show as table</source>
     <translation>Als Tabelle anzeigen</translation></message>
   <message><source>Show the figures for the whole period again</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Wieder die Zahlen des ganzen Zeitraums anzeigen</translation></message>
   <message><source>Show the group's diagnosis, partitions and members</source>
     <translation>Diagnose, Partitionen und Mitglieder der Gruppe anzeigen</translation></message>
   <message><source>Show the keys of the busiest partition</source>
@@ -30976,9 +30976,9 @@
 <context>
   <name>ui::topics::CleanupEffect</name>
   <message><source>%1 freed</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 freigegeben</translation></message>
   <message><source>%1 kept</source>
-    <translation type="unfinished"></translation></message>
+    <translation>%1 behalten</translation></message>
   <message numerus="yes"><source>%Ln message(s) read for the preview at %1</source>
     <translation><numerusform>%Ln Nachricht um %1 für die Vorschau gelesen</numerusform><numerusform>%Ln Nachrichten um %1 für die Vorschau gelesen</numerusform></translation></message>
   <message><source>Apply or discard the edited settings first</source>
@@ -31041,9 +31041,9 @@
   <message><source>Cleanup</source>
     <translation>Bereinigung</translation></message>
   <message><source>Create and send…</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Erstellen und senden…</translation></message>
   <message><source>Create the topic, and then write its first message</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Das Topic erstellen und dann seine erste Nachricht schreiben</translation></message>
   <message><source>Create topic</source>
     <translation>Topic erstellen</translation></message>
   <message><source>Delete old messages</source>
@@ -31233,7 +31233,7 @@
   <message><source>These groups have not committed past all of the messages: %1</source>
     <translation>Diese Gruppen haben noch nicht über alle Nachrichten hinaus committet: %1</translation></message>
   <message><source>This counts messages by when they arrived. The list selects them by timestamp, so it may show fewer.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Hier werden Nachrichten nach ihrer Ankunftszeit gezählt. Die Liste wählt sie nach Zeitstempel aus und zeigt daher möglicherweise weniger.</translation></message>
   <message><source>This partition got the most messages.</source>
     <translation>Diese Partition erhielt die meisten Nachrichten.</translation></message>
   <message><source>Whole period</source>
@@ -31378,7 +31378,7 @@
   <message><source>Add partitions</source>
     <translation>Partitionen hinzufügen</translation></message>
   <message><source>Browse the topics by the prefixes of their names</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Topics nach den Präfixen ihrer Namen durchblättern</translation></message>
   <message><source>Change a setting</source>
     <translation>Einstellung ändern</translation></message>
   <message><source>Choose between retention and compaction, and see what each removes</source>
@@ -31430,7 +31430,7 @@
   <message><source>Pin</source>
     <translation>Anheften</translation></message>
   <message><source>Pin the selected topics to the sidebar, or unpin them</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die ausgewählten Topics an die Seitenleiste anheften oder davon lösen</translation></message>
   <message><source>Prefixes</source>
     <translation>Präfixe</translation></message>
   <message><source>Purge all messages</source>
@@ -31603,7 +31603,7 @@
 <context>
   <name>widgets::PlanDialog</name>
   <message><source>The change will be recorded in History.</source>
-    <translation type="unfinished"></translation></message>
+    <translation>Die Änderung wird im Verlauf festgehalten.</translation></message>
   <message><source>This is a preview: %1 is read-only until you unlock it.</source>
     <translation>Dies ist eine Vorschau: %1 ist schreibgeschützt, bis Sie den Cluster entsperren.</translation></message>
 </context>
