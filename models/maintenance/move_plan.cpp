@@ -30,6 +30,20 @@ Result<void> pursue(const MovePartitions& change, Placement& placement) {
                                           : placement.moveOnto(change.value, change.topics);
 }
 
+/// The answer to a change that would move no replica.
+std::unexpected<Error> nothingMoves(const MovePartitions& change, const ReplicaLayout& layout, const QString& title) {
+    const auto isOffline = [](const client::PartitionState& partition) { return partition.leader < 0; };
+    if (change.goal == Goal::OntoBroker)
+        for (const auto& topic : layout.metadata.topics)
+            if ((change.topics.isEmpty() || change.topics.contains(topic.name)) &&
+                std::ranges::any_of(topic.partitions, isOffline))
+                return fail(ErrorCode::Refused, title,
+                            Text::tr("partitions of %1 have no leader, so they cannot move").arg(topic.name));
+    return fail(ErrorCode::NothingToDo, title,
+                layout.moves.isEmpty() ? Text::tr("no partition needs to move")
+                                       : Text::tr("no further partition needs to move, but some are still moving"));
+}
+
 void nameMove(const MovePartitions& change, Plan& plan) {
     plan.action = Text::tr("Move partitions");
     plan.target = Text::tr("broker %1").arg(change.value);
@@ -311,7 +325,7 @@ Result<Plan> MovePartitions::plan(Context& context) const {
     MovePartitions decided = *this;
     decided.targets = placement.changes();
     if (decided.targets.isEmpty())
-        return fail(ErrorCode::Invalid, plan.title, Text::tr("no partition needs to move"));
+        return nothingMoves(*this, layout, plan.title);
     nameMove(decided, plan);
 
     const auto traffic = TRY(describeMoves(decided, placement, sizes, layout.moves, plan));

@@ -137,7 +137,7 @@ Result<Plan> PlaceReplicas::plan(Context& context) const {
         }
     }
     if (affected.isEmpty())
-        return fail(ErrorCode::Invalid, title, Text::tr("no partition needs to move"));
+        return fail(ErrorCode::NothingToDo, title, Text::tr("no partition needs to move"));
     if (!back.paths.isEmpty())
         plan.consequences.append(Text::tr("The throttle does not limit copies between the directories of one broker."));
     for (const auto& [partition, replicas] : std::as_const(back.move.targets).asKeyValueRange())

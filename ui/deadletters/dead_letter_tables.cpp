@@ -104,7 +104,7 @@ SentMarks::SentMarks(const QList<models::replay::SentBack>& sent) {
             const qint64 gap = last ? until : std::min(until, next->first);
             const qint64 behind = last ? until : next.key();
             if (first < gap)
-                marks.insert(gap, {first, one.whenMs});
+                marks.insert(gap, {first, one.whenMs, one.latestTimestampMs()});
             first = behind;
         }
     }
@@ -115,8 +115,9 @@ qint64 SentMarks::whenMs(const Letter& letter) const {
     if (marks == m_sent.cend())
         return -1;
     const auto mark = marks->upperBound(letter.offset);
-    return mark != marks->cend() && letter.offset >= mark->first && letter.timestampMs <= mark->whenMs ? mark->whenMs
-                                                                                                       : -1;
+    if (mark == marks->cend() || letter.offset < mark->first || letter.timestampMs > mark->latestTimestampMs)
+        return -1;
+    return mark->whenMs;
 }
 
 GroupTable::GroupTable(QObject* parent)

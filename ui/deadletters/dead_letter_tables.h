@@ -22,6 +22,7 @@ private:
     struct Mark {
         qint64 first = 0;
         qint64 whenMs = -1;
+        qint64 latestTimestampMs = -1; ///< A newer message has only reused the offset.
     };
     QHash<int, QMap<qint64, Mark>> m_sent; ///< by partition, and by the offset before which it ends; none overlap
 };

@@ -139,7 +139,7 @@ ResultText MessagesPage::showBrowsing() {
                          limits.isEmpty()
                              ? tr("%1 has no messages. Turn on Live to see new ones as they arrive.").arg(m_place.name)
                              : tr("%1 has no messages within these limits: %2.").arg(m_place.name, limits),
-                         nullptr, icon);
+                         limits.isEmpty() ? m_actions.value("send"_L1) : nullptr, icon);
     } else {
         state->showLoading(tr("Reading %1").arg(m_place.name));
     }

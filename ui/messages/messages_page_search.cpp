@@ -268,6 +268,7 @@ ResultText MessagesPage::showResults() {
     } else if (!m_search.isRunning()) {
         const auto [title, why] = whyNoResults(m_search, m_pinned);
         state->showEmpty(title, why, clear, icon);
+        text.notes.removeIf([&why](const QString& note) { return why.contains(note); });
         state->setOther(looksLikeCondition(m_search) ? m_actions.value("searchAsCondition"_L1)
                         : dependsOnCase(m_search)    ? m_actions.value("searchAnyCase"_L1)
                                                      : nullptr);

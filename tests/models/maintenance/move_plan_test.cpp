@@ -94,6 +94,20 @@ private slots:
         QVERIFY(m_rig->plan("broker drain", {{"broker", "1"}}));
         QVERIFY(m_rig->plan("broker drain", {{"broker", "2"}, {"topic", "orders"}}));
     }
+    void anEmptyBrokerLeavesNothingToDo() {
+        const auto drain = [this] { return m_rig->plan("broker drain", {{"broker", "3"}}).error(); };
+        QVERIFY(drain().code == ErrorCode::NothingToDo);
+        QCOMPARE(drain().why, u"no partition needs to move"_s);
+        m_rig->state.moves = {{m_big, {{1}, {2}}}};
+        QVERIFY(drain().code == ErrorCode::NothingToDo);
+        QVERIFY(drain().why.contains(u"still moving"));
+    }
+    void offlinePartitionsAreNotTakenForAFilledBroker() {
+        for (auto& topic : m_rig->state.metadata.topics)
+            for (auto& partition : topic.partitions)
+                partition.leader = -1;
+        QVERIFY(m_rig->plan("broker fill", {{"broker", "3"}}).error().code == ErrorCode::Refused);
+    }
     void aSilentBrokerIsNeitherUpNorUsed() {
         m_rig->state.silent = {1, 3};
         const auto brokers = ask("broker list")[u"brokers"].toArray();

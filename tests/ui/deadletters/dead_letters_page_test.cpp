@@ -31,6 +31,15 @@ constexpr int kWaitMs = 60'000;
 class DeadLettersPageTest : public QObject {
     Q_OBJECT
 private slots:
+    void aLetterAheadOfThisClockKeepsItsMark() {
+        const ui::deadletters::SentMarks marks({replay::SentBack{{0, 0, 1}, 100, {}, 500}});
+        deadletters::Letter letter;
+        letter.offset = 0;
+        letter.timestampMs = 500;
+        QCOMPARE(marks.whenMs(letter), 100);
+        letter.timestampMs = 501;
+        QCOMPARE(marks.whenMs(letter), -1);
+    }
     void theNewestTimeCounts() {
         const auto back = [](qint64 first, qint64 until, qint64 whenMs) {
             return replay::SentBack{{0, first, until}, whenMs, {}};

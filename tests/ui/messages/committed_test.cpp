@@ -16,6 +16,7 @@
 
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QLabel>
 #include <QLineEdit>
 #include <QTemporaryDir>
 #include <QTest>
@@ -248,6 +249,20 @@ private slots:
         QTRY_VERIFY(at.page->findChild<ui::widgets::Dialog*>());
         QVERIFY(at.page->findChild<ui::widgets::Dialog*>()->findChild<ui::widgets::TableView*>()->shownCount() > 0);
         QCOMPARE(compare->text(), u"Compare"_s); // the next one waits for the one after it
+        at.choose(false);
+    }
+
+    void anEmptySearchNamesItsGapOnce() {
+        const auto at = open();
+        at.choose(true);
+        look(at, u"absent"_s);
+        const auto mentions = [&at] {
+            return std::ranges::count_if(at.page->findChildren<QLabel*>(), [](const QLabel* label) {
+                return label->isVisible() && label->text().contains(u"open transaction");
+            });
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(at.search->state() == search::Search::State::Over, kWaitMs);
+        QTRY_COMPARE(mentions(), 1);
         at.choose(false);
     }
 
