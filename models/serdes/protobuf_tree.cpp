@@ -47,7 +47,8 @@ private:
     template <class Descriptor>
     static QString commentOf(const Descriptor& descriptor) {
         pb::SourceLocation place;
-        descriptor.GetSourceLocation(&place);
+        if (!descriptor.GetSourceLocation(&place))
+            return {};
         return textOf(place.leading_comments + ' ' + place.trailing_comments).simplified();
     }
 
