@@ -1,10 +1,12 @@
 #include "models/registry/add_schema.h"
 
 #include "models/base/format.h"
+#include "models/changes/cluster_reads.h"
 #include "models/operations/operation.h"
 #include "models/registry/delete_schemas.h"
 #include "models/registry/parsed_schema.h"
 #include "models/registry/schema_changes.h"
+#include "models/registry/schema_fields.h"
 #include "models/registry/schema_plans.h"
 #include "models/registry/text.h"
 
@@ -36,8 +38,30 @@ QJsonObject draftJson(const SchemaDraft& schema) {
     return json;
 }
 
+/// Names the consumer groups of the topic that the subject is named after.
+void nameConsumersAtRisk(Plan& plan, const operations::Context& context, const QString& subject) {
+    struct TopicGroups {
+        QString topic;
+        QStringList groups;
+    };
+    const auto found =
+        askKafkaBriefly<TopicGroups>(context, [subject](operations::Context& own) -> Result<TopicGroups> {
+            const auto metadata = TRY(changes::metadataOf(own));
+            const QString topic = topicOfSubject(
+                subject, [&](const QString& name) { return changes::topicIn(metadata, name) != nullptr; });
+            return TopicGroups{topic, topic.isEmpty() ? QStringList() : changes::groupsOf(own, topic)};
+        });
+    if (!found)
+        plan.warnings.append(
+            Text::tr("Kafka did not answer, so it is not known which consumer groups this may break."));
+    else if (!found->groups.isEmpty())
+        plan.warnings.append(Text::tr("This change may break consumer groups that read %1: %2.")
+                                 .arg(found->topic, shortList(found->groups)));
+}
+
 /// Says what the new version does to readers, which a registry checks only as far as its compatibility level asks.
-void describeChanges(Plan& plan, SubjectClient& client, int latest, const SchemaVersion& next) {
+/// Returns whether any reader may be harmed.
+bool describeChanges(Plan& plan, SubjectClient& client, int latest, const SchemaVersion& next) {
     constexpr qsizetype kDetailsMax = 20;
     const auto before = fetchParsedVersion(client, next.subject, latest);
     const auto after = resolveVersion(client, next);
@@ -45,12 +69,14 @@ void describeChanges(Plan& plan, SubjectClient& client, int latest, const Schema
         plan.warnings.append(
             Text::tr("Samsa could not compare it with version %1, so it cannot tell which readers it breaks.")
                 .arg(latest));
-        return;
+        return true;
     }
     const SchemaChanges changes = compareVersions(*(*before)->tree, *after->tree);
-    plan.lines.append({Text::tr("fields"), {}, changesSummary(changes)});
+    plan.consequences.append(Text::tr("Compared with version %1: %2.").arg(latest).arg(changesSummary(changes)));
+    bool mayHarm = false;
     for (const Readers readers : {Readers::New, Readers::Old}) {
         const ReaderVerdict verdict = verdictFor(readers, changes, latest, next.version);
+        mayHarm = mayHarm || verdict.outcome != Outcome::Reads;
         if (verdict.outcome == Outcome::Reads)
             plan.consequences.append(verdict.headline);
         else
@@ -59,6 +85,7 @@ void describeChanges(Plan& plan, SubjectClient& client, int latest, const Schema
     for (const auto& change : changes.changes.mid(0, kDetailsMax))
         plan.details.append(
             Text::tr("%1 is %2: %3.").arg(changedFieldText(change), changeKindText(change.kind), change.what));
+    return mayHarm;
 }
 
 Result<operations::Change> makeAddSchema(const operations::Arguments& arguments, operations::Context&) {
@@ -166,11 +193,13 @@ Result<Plan> AddSchema::plan(operations::Context& context) const {
     plan.target = plan.subject = subject;
     plan.lines.append({Text::tr("latest version"), alive.isEmpty() ? QString() : QString::number(alive.last()),
                        QString::number(next)});
-    plan.lines.append({Text::tr("schema"), {}, Text::tr("%1, %2").arg(schema.type, format::bytes(schema.text.size()))});
+    plan.lines.append(
+        {Text::tr("schema"), {}, Text::tr("%1, %2").arg(typeText(schema.type), format::bytes(schema.text.size()))});
     if (!alive.isEmpty()) {
         plan.consequences.append(
             Text::tr("The registry accepts the schema. Producers that use the latest version will switch to it."));
-        describeChanges(plan, *client, alive.last(), {subject, next, 0, schema});
+        if (describeChanges(plan, *client, alive.last(), {subject, next, 0, schema}))
+            nameConsumersAtRisk(plan, context, subject);
     }
     plan.safety = alive.isEmpty() ? operations::Safety::Safe : operations::Safety::Disruptive;
     plan.undo = DeleteSchemas{subject, {next}, false};

@@ -25,12 +25,21 @@ private:
             return Same;
         if (reader->kind == TypeKind::Scalar)
             return promotions.value(writer->name).contains(reader->name) ? Promoted : None;
-        return reader->shortName() == writer->shortName() || reader->aliases.contains(writer->name) ? SameShortName
-                                                                                                    : None;
+        return hasSameShortName(reader, writer) || reader->aliases.contains(writer->name) ? SameShortName : None;
+    }
+    /// It copies no text, because a large union has a million pairs of branches.
+    static bool hasSameShortName(TypeRef reader, TypeRef writer) {
+        const auto shortName = [](QStringView name) { return name.sliced(name.lastIndexOf(u'.') + 1); };
+        return shortName(reader->name) == shortName(writer->name);
+    }
+    static Effect dependsOnLibrary() { return {Outcome::Unknown, Text::tr("may fail, depending on their library")}; }
+
+    [[nodiscard]] Effect effectOfReading(TypeRef reader, TypeRef writer) const final {
+        return worse(effectOfLogicalType(reader, writer), effectOfUnderlyingType(reader, writer));
     }
 
     /// Avro's libraries resolve the underlying types, and then apply the reader's logical type.
-    [[nodiscard]] Effect effectOfReading(TypeRef reader, TypeRef writer) const final {
+    [[nodiscard]] Effect effectOfLogicalType(TypeRef reader, TypeRef writer) const {
         if (reader->logicalType.isEmpty() && !writer->logicalType.isEmpty())
             return {Outcome::Loses, Text::tr("get a plain %1").arg(reader->name)};
         if (!reader->logicalType.isEmpty() && writer->logicalType.isEmpty())
@@ -38,9 +47,16 @@ private:
         if (reader->logicalType != writer->logicalType || reader->scale != writer->scale)
             return {Outcome::Misreads, Text::tr("mistake it for %1").arg(typeName(reader))};
         if (reader->precision != writer->precision) // The specification refuses this, but most libraries do not.
-            return {Outcome::Unknown, Text::tr("may fail, depending on their library")};
+            return dependsOnLibrary();
+        return UnionComparer::effectOfReading(reader, writer);
+    }
+
+    [[nodiscard]] Effect effectOfUnderlyingType(TypeRef reader, TypeRef writer) const {
+        // The specification ignores namespaces, but Apache's Python library and generated Java classes do not.
+        if (reader->kind != TypeKind::Scalar && reader->name != writer->name && !reader->aliases.contains(writer->name))
+            return dependsOnLibrary();
         if (reader->name == u"string" && writer->name == u"bytes")
-            return {Outcome::Loses, Text::tr("garble bytes that are not UTF-8")};
+            return needsUtf8();
         const bool isRounded = (reader->name == u"float" && writer->name != u"float") ||
                                (reader->name == u"double" && writer->name == u"long");
         if (isRounded)
@@ -92,10 +108,36 @@ private:
         return nullptr;
     }
 
-    static Effect effectOfMissing(const TreeField& field) {
-        if (field.defaultValue)
-            return {Outcome::Reads, Text::tr("get its default, %1").arg(*field.defaultValue)};
-        return {Outcome::Fails, Text::tr("fail, because it has no default")};
+    /// Whether a default, as JSON, is the kind of value that a type has. It does not look inside lists and objects.
+    static bool fitsType(const QString& value, TypeRef type) {
+        if (type->kind == TypeKind::Enum)
+            return std::ranges::count(type->symbols, value.mid(1, value.size() - 2), &serdes::TreeSymbol::name) > 0;
+        if (type->kind == TypeKind::Array)
+            return value.startsWith(u'[');
+        if (type->kind == TypeKind::Record || type->kind == TypeKind::Map)
+            return value.startsWith(u'{');
+        if (type->kind == TypeKind::Fixed || type->name == u"string" || type->name == u"bytes")
+            return value.startsWith(u'"');
+        if (type->name == u"null")
+            return value == u"null";
+        if (type->name == u"boolean")
+            return value == u"true" || value == u"false";
+        const bool isFloating = type->name == u"float" || type->name == u"double";
+        const bool isNamedNumber = value == u"\"NaN\"" || value.endsWith(u"Infinity\"");
+        return value.startsWith(u'-') || value.front().isDigit() || (isFloating && isNamedNumber);
+    }
+
+    static Effect effectOfMissing(const TreeField& field, TypeRef record) {
+        if (!field.defaultValue)
+            return {Outcome::Fails, Text::tr("fail, because it has no default")};
+        const auto branches = record.at(field.type).alternatives();
+        const auto fitting =
+            std::ranges::find_if(branches, [&field](TypeRef each) { return fitsType(*field.defaultValue, each); });
+        if (fitting == branches.end())
+            return {Outcome::Fails, Text::tr("fail, because its default does not fit its type")};
+        if (fitting != branches.begin()) // Only Avro 1.12 and later allow this.
+            return {Outcome::Unknown, Text::tr("may fail, because its default is not of the union's first type")};
+        return {Outcome::Reads, Text::tr("get its default, %1").arg(*field.defaultValue)};
     }
 
     void compareRecords(TypeRef before, TypeRef after, const ComparedPlace& place) {
@@ -115,7 +157,7 @@ private:
                 covered.append(old);
             if (old->name != now.name) {
                 const Effect byAlias{Outcome::Reads, Text::tr("find it by its alias")};
-                const Effect otherwise = back == nullptr ? effectOfMissing(*old) : ignored();
+                const Effect otherwise = back == nullptr ? effectOfMissing(*old, before) : ignored();
                 add(here, {.kind = Kind::Renamed,
                            .what = Text::tr("Was %1").arg(old->name),
                            .oldReaders = back == &now ? byAlias : otherwise,
@@ -135,7 +177,7 @@ private:
                     {.kind = Kind::Removed,
                      .what = Text::tr("Was %1").arg(typeName(before.at(old.type))),
                      .oldReaders = now != nullptr ? Effect{Outcome::Reads, Text::tr("get %1 instead").arg(now->name)}
-                                                  : effectOfMissing(old),
+                                                  : effectOfMissing(old, before),
                      .newReaders = ignored()});
         }
     }
@@ -144,7 +186,7 @@ private:
         FieldChange change{.kind = Kind::Added,
                            .what = fieldSummary(field, record),
                            .oldReaders = ignored(),
-                           .newReaders = effectOfMissing(field)};
+                           .newReaders = effectOfMissing(field, record)};
         if (!field.defaultValue) {
             change.advice =
                 Text::tr("Give %1 a default. If it has only been renamed, list the old name in its aliases.")

@@ -1,14 +1,11 @@
 #include "models/registry/delete_schemas.h"
 
 #include "models/base/refusal.h"
-#include "models/base/task.h"
 #include "models/changes/cluster_reads.h"
 #include "models/operations/operation.h"
 #include "models/registry/restore_schemas.h"
 #include "models/registry/schema_plans.h"
 #include "models/registry/text.h"
-
-#include <future>
 
 namespace models::registry {
 
@@ -18,15 +15,10 @@ using operations::Verified;
 
 namespace {
 
-/// Says which topic uses the subject, as far as its name tells. That is only a warning, so a plan does not wait long
-/// for Kafka.
+/// Says which topic uses the subject, as far as its name tells.
 void noteTopic(const QString& subject, const operations::Context& context, Plan& plan) {
-    const auto promise = std::make_shared<std::promise<Result<client::ClusterMetadata>>>();
-    auto future = promise->get_future();
-    task::startThread("subject-topic",
-                      [promise, own = context]() mutable { promise->set_value(changes::metadataOf(own)); });
-    const bool answered = future.wait_for(std::chrono::seconds(2)) == std::future_status::ready;
-    const auto metadata = answered ? future.get() : fail(ErrorCode::TimedOut, {}, {});
+    const auto metadata = askKafkaBriefly<client::ClusterMetadata>(
+        context, [](operations::Context& own) { return changes::metadataOf(own); });
     if (!metadata) {
         plan.warnings.append(Text::tr("Kafka did not answer, so it is not known which topic uses this schema."));
         return;

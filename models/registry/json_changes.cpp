@@ -41,10 +41,12 @@ private:
     }
 
     /// The worst that happens to one side's readers where these two schemas meet.
-    Outcome outcomeFor(Readers readers, TypeRef before, TypeRef after) {
+    Outcome outcomeFor(Readers readers, TypeRef before, TypeRef after, const ComparedPlace& place) {
         const bool isOld = readers == Readers::Old;
         const TypeRef reader = isOld ? before : after, writer = isOld ? after : before;
-        if (allowsNothing(writer) || allowsAnything(reader))
+        // A finding that add() drops would still mark the types within it as settled.
+        const bool isConcerned = isOld ? place.concernsOld : place.concernsNew;
+        if (!isConcerned || allowsNothing(writer) || allowsAnything(reader))
             return Outcome::Reads;
         if (allowsNothing(reader))
             return Outcome::Fails;
@@ -216,10 +218,10 @@ private:
     /// One version declares the property. In the other, it falls under additionalProperties.
     void addProperty(Kind kind, const TreeField& field, TypeRef before, TypeRef after, const ComparedPlace& place) {
         const bool isAdded = kind == Kind::Added;
-        const Effect lacking = worded(outcomeFor(isAdded ? Readers::Old : Readers::New, before, after), ignored(),
-                                      Text::tr("fail, because they do not allow it"));
-        const Effect clash = worded(outcomeFor(isAdded ? Readers::New : Readers::Old, before, after), unaffected(),
-                                    Text::tr("fail if a message uses this name for something else"));
+        const Effect lacking = worded(outcomeFor(isAdded ? Readers::Old : Readers::New, before, after, place),
+                                      ignored(), Text::tr("fail, because additionalProperties forbids it"));
+        const Effect clash = worded(outcomeFor(isAdded ? Readers::New : Readers::Old, before, after, place),
+                                    unaffected(), Text::tr("fail if a message uses this name for something else"));
         const Effect declaring = worse(effectOfMissing(field), clash);
         if (!isAdded)
             return add(place, {kind, {}, Text::tr("Was %1").arg(typeName(before)), declaring, lacking});

@@ -68,6 +68,9 @@ ParsedSchemaPointer parseVersion(const SchemaVersion& version, const QList<serde
         parsed.tree = std::make_shared<const serdes::SchemaTree>(std::move(*tree));
     else
         parsed.problem = tree.error().why;
+    if (serdes::JsonValue json; version.schema.type == u"JSON" && serdes::readJson(version.schema.text, &json))
+        if (const auto* title = json.find("title"))
+            parsed.title = QString::fromStdString(title->text);
     return std::make_shared<const ParsedSchema>(std::move(parsed));
 }
 

@@ -14,6 +14,7 @@ struct ParsedSchema {
     QList<serdes::SchemaText> references = {};           ///< Including those of its references.
     std::shared_ptr<const serdes::SchemaTree> tree = {}; ///< Null if `problem` says why there is none.
     QString problem = {};                                ///< A clause that can follow a colon.
+    QString title = {};                                  ///< Of a JSON Schema, whose types have no names.
 };
 using ParsedSchemaPointer = std::shared_ptr<const ParsedSchema>;
 

@@ -12,23 +12,15 @@ class ProtobufComparer : public SchemaComparer {
 public:
     ProtobufComparer(const serdes::SchemaTree& before, const serdes::SchemaTree& after) {
         if (before.package != after.package) {
-            const Effect effect{Outcome::Unknown, Text::tr("fail if they look the type up by its name")};
             add({}, {.what = Text::tr("The package was “%1”, and is now “%2”").arg(before.package, after.package),
-                     .oldReaders = effect,
-                     .newReaders = effect});
+                     .oldReaders = needsName(),
+                     .newReaders = needsName()});
         }
-        const QList<int> mainBefore = mainMessages(before), mainAfter = mainMessages(after);
-        for (const int index : after.messages) {
-            const TypeRef now{&after, index}, old = namesake(now, before);
-            if (old.index >= 0 && (mainAfter.contains(index) || mainBefore.contains(old.index)))
-                visit(old, now, {index == after.root ? QString() : now->shortName()});
-            else if (mainAfter.contains(index))
-                add({now->shortName()}, {Kind::Added, {}, Text::tr("A message type"), lacksMessage(now), unaffected()});
-        }
-        for (const int index : mainBefore)
-            if (const TypeRef old{&before, index}; namesake(old, after).index < 0)
-                add({old->shortName()},
-                    {Kind::Removed, {}, Text::tr("A message type"), unaffected(), lacksMessage(old)});
+        if (before.root < 0 && after.root < 0)
+            add({}, {.what = Text::tr("Samsa does not compare files without a message type"),
+                     .oldReaders = cannotTell(),
+                     .newReaders = cannotTell()});
+        compareMessageTypes(before, after);
     }
 
 private:
@@ -43,18 +35,57 @@ private:
     /// Types of one encoding can replace each other.
     enum class Encoding { Varint, Zigzag, Fixed32, Fixed64, Float, Double, Bytes, Message, Group };
 
-    static TypeRef namesake(TypeRef message, const serdes::SchemaTree& other) {
-        for (const int index : other.messages)
-            if (other.types.at(index).shortName() == message->shortName())
-                return {&other, index};
-        return {};
+    void compareMessageTypes(const serdes::SchemaTree& before, const serdes::SchemaTree& after) {
+        const auto oldByName = messagesByName(before), newByName = messagesByName(after);
+        const TypeRef oldRoot{&before, before.root}, newRoot{&after, after.root};
+        const bool isRootRenamed = before.root >= 0 && after.root >= 0 && !newByName.contains(oldRoot->shortName()) &&
+                                   !oldByName.contains(newRoot->shortName());
+        if (isRootRenamed) {
+            add({}, {Kind::Renamed, {}, Text::tr("Was %1").arg(oldRoot->shortName()), needsName(), needsName()});
+            visit(oldRoot, newRoot, {});
+        }
+        const bool isReordered = before.root >= 0 && after.root >= 0 && oldRoot->shortName() != newRoot->shortName() &&
+                                 newByName.contains(oldRoot->shortName()) && oldByName.contains(newRoot->shortName());
+        if (isReordered) { // Tools that are not told a message type send the first one.
+            const Effect effect{Outcome::Unknown, Text::tr("may fail if producers send the first type")};
+            add({}, {.what = Text::tr("The first message type is now %1").arg(newRoot->shortName()),
+                     .oldReaders = effect,
+                     .newReaders = effect});
+        }
+        const auto placeOf = [&](TypeRef now) { return ComparedPlace{now == newRoot ? QString() : now->shortName()}; };
+        const Effect lacksType{Outcome::Unknown, Text::tr("fail if producers send this type")};
+        for (const int index : mainMessages(after).mid(isRootRenamed ? 1 : 0)) {
+            const TypeRef now{&after, index};
+            if (oldByName.contains(now->shortName()))
+                visit(oldByName.value(now->shortName()), now, placeOf(now));
+            else
+                add({now->shortName()}, {Kind::Added, {}, Text::tr("A message type"), lacksType, unaffected()});
+        }
+        for (const int index : mainMessages(before).mid(isRootRenamed ? 1 : 0))
+            if (const QString name = before.types.at(index).shortName(); !newByName.contains(name))
+                add({name}, {Kind::Removed, {}, Text::tr("A message type"), unaffected(), lacksType});
+        // Producers can send any message type, even one that no compared field leads to.
+        for (const TypeRef now : newByName)
+            if (const TypeRef old = oldByName.value(now->shortName()); old.index >= 0 && !hasVisited(old, now))
+                visit(old, now, placeOf(now));
     }
-    /// Serializers write the first message unless they are given another.
-    static Effect lacksMessage(TypeRef message) {
-        if (message.index == message.tree->root)
-            return {Outcome::Fails, Text::tr("have no type for these messages")};
-        return {Outcome::Unknown, Text::tr("fail if producers send this type")};
+
+    static Effect needsName() { return {Outcome::Unknown, Text::tr("fail if they look the type up by its name")}; }
+    static QMap<QString, TypeRef> messagesByName(const serdes::SchemaTree& tree) {
+        QMap<QString, TypeRef> all;
+        for (const int index : tree.messages)
+            all.insert(tree.types.at(index).shortName(), {&tree, index});
+        return all;
     }
+    static QSet<int> numbersInOneof(const Member& member) {
+        QSet<int> numbers;
+        for (const auto& each : member.message->fields)
+            if (each.oneof == member->oneof)
+                numbers.insert(each.number);
+        return numbers;
+    }
+    /// A closed enum drops the numbers that it lacks, and a message without a required field cannot be parsed.
+    static bool needsKnownNumber(const Member& reader) { return reader->isRequired && reader.type()->isClosed; }
     static const TreeField* withNumber(TypeRef message, int number) {
         const auto found = std::ranges::find(message->fields, number, &TreeField::number);
         return found == message->fields.end() ? nullptr : &*found;
@@ -95,7 +126,7 @@ private:
         if (written == reader->name || wider.value(written).contains(reader->name))
             return reads;
         if (reader->name == u"string")
-            return {Outcome::Unknown, Text::tr("fail unless the bytes are UTF-8")};
+            return needsUtf8();
         return {Outcome::Loses, Text::tr("get wrong numbers beyond the range of %1").arg(reader->name)};
     }
 
@@ -118,6 +149,10 @@ private:
             effect = worse(effect, {Outcome::Misreads, Text::tr("get none of the values")});
         else if (writer->isRepeated && !reader->isRepeated)
             effect = worse(effect, {Outcome::Loses, Text::tr("get only one value")});
+        else if (writer->isRepeated && reader.type()->isMapEntry)
+            effect = worse(effect, {Outcome::Loses, Text::tr("keep only one entry for each key")});
+        if (needsKnownNumber(reader) && writer.type()->kind != TypeKind::Enum)
+            effect = worse(effect, {Outcome::Fails, Text::tr("fail on other values")});
         if (reader->isRequired && !writer->isRequired)
             effect = worse(effect, {Outcome::Fails, Text::tr("fail if it is missing")});
         return effect;
@@ -125,12 +160,14 @@ private:
 
     /// A oneof keeps only the last of its fields, but the writer may set those that are not in one oneof of its own.
     static Effect effectOfOneof(const Member& reader, const Member& writer) {
-        for (const auto& sibling : reader.message->fields) {
-            if (reader->oneof.isEmpty() || sibling.oneof != reader->oneof || &sibling == reader.field)
-                continue;
-            const auto* written = withNumber(writer.message, sibling.number);
-            if (written != nullptr && (writer->oneof.isEmpty() || written->oneof != writer->oneof))
-                return {Outcome::Loses, Text::tr("keep only one of %1 and %2").arg(reader->name, sibling.name)};
+        if (reader->oneof.isEmpty())
+            return unaffected();
+        const QSet<int> exclusive = numbersInOneof(reader);
+        for (const auto& written : writer.message->fields) {
+            const bool canAccompany = writer->oneof.isEmpty() || written.oneof != writer->oneof;
+            if (canAccompany && &written != writer.field && exclusive.contains(written.number))
+                return {Outcome::Loses, Text::tr("keep only one of %1 and %2")
+                                            .arg(reader->name, withNumber(reader.message, written.number)->name)};
         }
         return unaffected();
     }
@@ -142,17 +179,15 @@ private:
                                                    : Text::tr("find it unset")};
     }
     static Effect effectOfUnknown(const Member& written, TypeRef reader) {
-        const auto sharesItsOneof = [&](const TreeField& each) {
-            return each.oneof == written->oneof && withNumber(reader, each.number) != nullptr;
-        };
-        if (!written->oneof.isEmpty() && std::ranges::any_of(written.message->fields, sharesItsOneof))
+        if (written->oneof.isEmpty())
+            return ignored();
+        const QSet<int> siblings = numbersInOneof(written);
+        if (std::ranges::any_of(reader->fields, [&](const TreeField& each) { return siblings.contains(each.number); }))
             return {Outcome::Loses, Text::tr("find %1 unset").arg(written->oneof)};
         return ignored();
     }
 
     void compareInside(TypeRef before, TypeRef after, const ComparedPlace& place) final {
-        if (after->kind == TypeKind::Enum)
-            return compareEnums(before, after, place);
         for (const auto& field : after->fields) {
             const Member now{&field, after};
             const ComparedPlace here = place.field(field.name);
@@ -226,8 +261,9 @@ private:
                        now->oneof.isEmpty() ? Text::tr("No longer in a oneof")
                                             : Text::tr("Now in the oneof %1").arg(now->oneof),
                        old, now, effectOfOneof);
-        const bool hasAnotherDefault = old->defaultValue && now->defaultValue && old->defaultValue != now->defaultValue;
-        if (hasAnotherDefault && !isRetyped && !isRenamedSymbol(old, now))
+        const bool haveComparableDefaults = old->defaultValue && now->defaultValue && !old->isRepeated &&
+                                            !now->isRepeated && encodingOf(old) == encodingOf(now);
+        if (haveComparableDefaults && encodedDefault(old) != encodedDefault(now))
             addChanged(place, Text::tr("The default is now %1").arg(*now->defaultValue), old, now,
                        [](const Member& reader, const Member&) {
                            return Effect{Outcome::Loses,
@@ -236,44 +272,65 @@ private:
         if (old->description != now->description)
             add(place,
                 {.what = Text::tr("Another description"), .oldReaders = unaffected(), .newReaders = unaffected()});
-        if (old.type()->kind == now.type()->kind && now.type()->kind != TypeKind::Scalar)
-            visit(old.type(), now.type(), now->isRepeated ? place.items() : place);
+        const ComparedPlace inside = now->isRepeated ? place.items() : place;
+        if (old.type()->kind == TypeKind::Enum && now.type()->kind == TypeKind::Enum)
+            compareEnums(old, now, inside);
+        else if (old.type()->kind == TypeKind::Record && now.type()->kind == TypeKind::Record)
+            visit(old.type(), now.type(), inside);
     }
 
-    /// Whether the defaults of two enum fields are one number under two names.
-    static bool isRenamedSymbol(const Member& old, const Member& now) {
-        const auto numberOf = [](const Member& member) {
-            const auto& symbols = member.type()->symbols;
-            const auto found = std::ranges::find(symbols, *member->defaultValue, &serdes::TreeSymbol::name);
-            return found == symbols.end() ? std::nullopt : std::optional(found->number);
-        };
-        return numberOf(old) && numberOf(old) == numberOf(now);
+    /// A field's default, with the number in place of a symbol or a truth value.
+    static QString encodedDefault(const Member& member) {
+        const auto& symbols = member.type()->symbols;
+        const auto symbol = std::ranges::find(symbols, *member->defaultValue, &serdes::TreeSymbol::name);
+        if (symbol != symbols.end())
+            return QString::number(symbol->number);
+        if (member.type()->name == u"bool")
+            return *member->defaultValue == u"true" ? u"1"_s : u"0"_s;
+        return *member->defaultValue;
     }
 
-    static Effect effectOfValues(TypeRef reader, TypeRef writer) {
-        QStringList unknown;
-        for (const auto& written : writer->symbols) {
-            const auto sameName = std::ranges::find(reader->symbols, written.name, &serdes::TreeSymbol::name);
-            if (sameName != reader->symbols.end() && sameName->number != written.number)
-                return {Outcome::Misreads, Text::tr("mistake %1 for another value").arg(written.name)};
-            if (std::ranges::count(reader->symbols, written.number, &serdes::TreeSymbol::number) == 0)
-                unknown.append(written.name);
+    static Effect effectOfValues(const Member& reader, const Member& writer) {
+        QHash<QString, int> numbers;
+        QHash<int, QString> names;
+        for (const auto& symbol : reader.type()->symbols) {
+            numbers.insert(symbol.name, symbol.number);
+            names.insert(symbol.number, symbol.name);
         }
-        if (unknown.isEmpty())
+        QStringList unknown, renamed, otherNames;
+        for (const auto& written : writer.type()->symbols) {
+            if (numbers.value(written.name, written.number) != written.number)
+                return {Outcome::Misreads, Text::tr("mistake %1 for another value").arg(written.name)};
+            if (!names.contains(written.number)) {
+                unknown.append(written.name);
+            } else if (!numbers.contains(written.name)) {
+                renamed.append(written.name);
+                otherNames.append(names.value(written.number));
+            }
+        }
+        if (unknown.isEmpty() && renamed.isEmpty())
             return unaffected();
-        const QString text = reader->isClosed ? Text::tr("find it unset for %1") : Text::tr("get only a number for %1");
+        if (unknown.isEmpty()) // The number may have a new name, or a new meaning.
+            return {Outcome::Unknown, Text::tr("read %1 as %2").arg(shortList(renamed), shortList(otherNames))};
+        if (needsKnownNumber(reader))
+            return {Outcome::Fails, Text::tr("fail on %1").arg(shortList(unknown))};
+        const QString text =
+            reader.type()->isClosed ? Text::tr("find it unset for %1") : Text::tr("get only a number for %1");
         return {Outcome::Loses, text.arg(shortList(unknown))};
     }
 
-    void compareEnums(TypeRef before, TypeRef after, const ComparedPlace& place) {
-        const QStringList added = symbolsOnlyIn(after, before), removed = symbolsOnlyIn(before, after);
+    void compareEnums(const Member& old, const Member& now, const ComparedPlace& place) {
+        if (old.type()->symbols == now.type()->symbols)
+            return;
+        const QStringList added = symbolsOnlyIn(now.type(), old.type());
+        const QStringList removed = symbolsOnlyIn(old.type(), now.type());
         const bool hasSameNames = added.isEmpty() && removed.isEmpty();
-        const Effect oldReaders = effectOfValues(before, after);
+        const Effect oldReaders = effectOfValues(old, now);
         if (!hasSameNames || oldReaders.outcome != Outcome::Reads)
             add(place,
                 {.what = hasSameNames ? Text::tr("The values have other numbers") : symbolsChange(added, removed),
                  .oldReaders = oldReaders,
-                 .newReaders = effectOfValues(after, before),
+                 .newReaders = effectOfValues(now, old),
                  .newSymbols = added});
     }
 };

@@ -22,6 +22,11 @@ QString verdictHeadline(Outcome outcome) {
     return Text::tr("Version %1 cannot read some messages written with version %2.");
 }
 
+/// Quotation marks keep a field such as "note" from being read as a word of the sentence.
+QString quotedField(const FieldChange& change) {
+    return change.path.isEmpty() ? changedFieldText(change) : Text::tr("“%1”").arg(change.path);
+}
+
 } // namespace
 
 SchemaChanges compareVersions(const serdes::SchemaTree& before, const serdes::SchemaTree& after) {
@@ -42,7 +47,7 @@ ReaderVerdict verdictFor(Readers readers, const SchemaChanges& changes, int earl
         const Outcome outcome = (isOld ? change.oldReaders : change.newReaders).outcome;
         verdict.outcome = std::max(verdict.outcome, outcome);
         if (outcome != Outcome::Reads)
-            causes.append(changedFieldText(change));
+            causes.append(quotedField(change));
     }
     causes.removeDuplicates();
     verdict.headline = verdictHeadline(verdict.outcome).arg(isOld ? earlier : later).arg(isOld ? later : earlier);
@@ -80,10 +85,10 @@ QString changesSummary(const SchemaChanges& changes) {
         return Text::tr("%1 changes").arg(format::count(changes.changes.size()));
     const FieldChange& only = changes.changes.first();
     if (only.kind == FieldChange::Kind::Added)
-        return Text::tr("Added %1").arg(only.path);
+        return Text::tr("Added %1").arg(quotedField(only));
     if (only.kind == FieldChange::Kind::Removed)
-        return Text::tr("Removed %1").arg(only.path);
-    return Text::tr("Changed %1").arg(changedFieldText(only));
+        return Text::tr("Removed %1").arg(quotedField(only));
+    return Text::tr("Changed %1").arg(quotedField(only));
 }
 
 } // namespace models::registry

@@ -58,7 +58,7 @@ ReaderVerdict verdictFor(Readers readers, const SchemaChanges& changes, int earl
 QString changeKindText(FieldChange::Kind kind);
 /// The path, or a word for the whole schema.
 QString changedFieldText(const FieldChange& change);
-/// "Added shipTo" or "3 changes".
+/// "Added “shipTo”" or "3 changes".
 QString changesSummary(const SchemaChanges& changes);
 
 } // namespace models::registry

@@ -45,7 +45,9 @@ void SchemaComparer::visit(TypeRef before, TypeRef after, const ComparedPlace& p
     if (isSettled || (!place.concernsOld && !place.concernsNew))
         return;
     const qsizetype found = m_result.changes.size();
-    if (m_depth >= kDepthMax || ++m_steps > kStepsMax || found >= kChangesMax) {
+    // A type that many paths lead to is reported once for each, until there are too many changes.
+    const bool repeatsTooOften = known != m_visits.end() && found >= kChangesMax;
+    if (m_depth >= kDepthMax || ++m_steps > kStepsMax || repeatsTooOften) {
         m_result.isIncomplete = true;
         return;
     }

@@ -36,6 +36,7 @@ protected:
     static Effect unaffected() { return {Outcome::Reads, Text::tr("are not affected")}; }
     static Effect ignored() { return {Outcome::Reads, Text::tr("ignore it")}; }
     static Effect cannotTell() { return {Outcome::Unknown, Text::tr("may fail; Samsa cannot tell")}; }
+    static Effect needsUtf8() { return {Outcome::Unknown, Text::tr("fail unless the bytes are UTF-8")}; }
     static Effect worse(const Effect& a, const Effect& b) { return b.outcome > a.outcome ? b : a; }
     /// The symbols of `type` whose names `other` lacks.
     static QStringList symbolsOnlyIn(TypeRef type, TypeRef other);
@@ -46,6 +47,10 @@ protected:
     virtual void compareInside(TypeRef before, TypeRef after, const ComparedPlace& place) = 0;
     /// Calls compareInside(), unless that would repeat itself or exceed the limits.
     void visit(TypeRef before, TypeRef after, const ComparedPlace& place);
+    /// Whether visit() has met these two types, for both sides' readers.
+    [[nodiscard]] bool hasVisited(TypeRef before, TypeRef after) const {
+        return m_visits.contains({before.index, after.index, true, true});
+    }
     void add(const ComparedPlace& place, FieldChange change);
     /// Adds a change whose effect is `effectOn(reader, writer)` in both directions.
     template <class T, class EffectOn>

@@ -1,10 +1,12 @@
 #pragma once
 // What the operations on a schema registry have in common. The calls block.
 
+#include "models/base/task.h"
 #include "models/operations/operation.h"
 #include "models/registry/subject_client.h"
 
 #include <QJsonArray>
+#include <future>
 
 namespace models::registry {
 
@@ -15,6 +17,18 @@ inline constexpr operations::Needs kNeedsRegistry{.registry = true};
 Result<SubjectClient*> registryOf(operations::Context& context, const QString& what);
 /// Returns no versions if there is no such subject.
 Result<QList<int>> versionsOf(SubjectClient& client, const QString& subject, bool deletedToo);
+
+/// Asks Kafka for something that only adds a warning to a plan, and gives up after two seconds.
+template <class T>
+Result<T> askKafkaBriefly(const operations::Context& context, std::function<Result<T>(operations::Context&)> question) {
+    const auto promise = std::make_shared<std::promise<Result<T>>>();
+    auto future = promise->get_future();
+    task::startThread("subject-topic",
+                      [promise, question, own = context]() mutable { promise->set_value(question(own)); });
+    if (future.wait_for(std::chrono::seconds(2)) != std::future_status::ready)
+        return fail(ErrorCode::TimedOut, {}, {});
+    return future.get();
+}
 
 /// "version 3"
 QString versionText(int version);

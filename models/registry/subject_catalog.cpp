@@ -118,6 +118,7 @@ void SubjectCatalog::open(const client::ClientConfig& connection) {
     m_detail = {};
     m_versions.clear();
     m_isLoadingVersion = false;
+    m_isChecking = false;
     m_fetchIndividually = false;
     auto worker = std::make_shared<Worker>(connection);
     m_url = worker->list.client.url();
@@ -162,6 +163,7 @@ void SubjectCatalog::refresh(bool quietly) {
         for (int i = 0; i < m_list.subjects.size(); ++i)
             m_places.insert(m_list.subjects.at(i).name, i);
         m_state = State::Known;
+        m_isStale = false;
         m_versions.clear(); // a subject that was deleted permanently begins with version 1 again
         emit changed();
         fetchLatest(0);
@@ -170,6 +172,34 @@ void SubjectCatalog::refresh(bool quietly) {
     });
     if (!quietly)
         emit changed();
+}
+
+void SubjectCatalog::checkForChanges() {
+    if (!m_worker || m_usesSampleData || m_state != State::Known || m_listRequested || m_isChecking)
+        return;
+    m_isChecking = true;
+    ask<Result<bool>>(
+        [known = m_list, detail = m_detail](SubjectClient& client) -> Result<bool> {
+            const auto isSame = [](const SubjectFacts& a, const SubjectFacts& b) {
+                return a.name == b.name && a.deleted == b.deleted;
+            };
+            const SubjectList list = TRY(readSubjects(client));
+            if (list.level != known.level || !std::ranges::equal(list.subjects, known.subjects, isSame))
+                return true;
+            if (detail.name.isEmpty())
+                return false;
+            const SubjectDetail now = readSubjectDetail(client, detail.name);
+            return !now.error && now != detail;
+        },
+        [this](const Result<bool>& hasChanged) {
+            m_isChecking = false;
+            if (std::exchange(m_isStale, !hasChanged) != !hasChanged)
+                emit changed();
+            // A refused login puts the catalog into the state Failed, in which it is not tried again.
+            if (hasChanged ? *hasChanged : hasChanged.error().code == ErrorCode::AuthenticationFailed)
+                refresh(true);
+        },
+        Lane::List);
 }
 
 void SubjectCatalog::fetchLatest(int offset) {

@@ -69,6 +69,10 @@ public:
     void open(const client::ClientConfig& connection);
     /// `quietly`: what failed is shown as failed until there is an answer.
     void refresh(bool quietly = false);
+    /// Refreshes if another client has changed the subjects, or the one in detail().
+    void checkForChanges();
+    /// True if the last check got no answer, so that what is known may be out of date.
+    [[nodiscard]] bool isStale() const { return m_isStale; }
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] const Error& error() const { return m_error; }
     [[nodiscard]] const QString& url() const { return m_url; }
@@ -123,6 +127,7 @@ private:
     QList<int> m_wantedVersions;
     bool m_isLoadingVersion = false;
     bool m_listRequested = false;
+    bool m_isChecking = false, m_isStale = false;
     bool m_fetchIndividually = false; ///< the registry does not tell of all subjects at once
     bool m_usesSampleData = false;    ///< what is shown is made up
 };

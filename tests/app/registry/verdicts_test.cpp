@@ -5,6 +5,7 @@
 #include "models/registry/schema_changes.h"
 #include "tests/support/test_registry.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 using models::registry::Outcome;
@@ -82,14 +83,18 @@ private slots:
                                "map<string,int32> a=1;|map<string,string> a=1;|int32 renamed=1;|int32 a=1; int32 b=2;|"
                                "oneof o {int32 a=1;}|oneof o {int32 a=1; int32 b=2;}|"
                                "oneof o {int32 a=1;} oneof p {int32 b=2;}"_s;
-        const QString proto2 = u"|required int32 a=1;|optional int32 a=1;|repeated int32 a=1;|required string a=1;"_s;
+        const QString proto2 =
+            u"|required int32 a=1;|optional int32 a=1;|repeated int32 a=1;|required string a=1;|optional string a=1;"_s;
+        const QRegularExpression becomesRequiredString(u"required string.* reads .*optional string"_s);
         const QString frame = u"syntax=`proto%1`; message M {%2} enum E {Z=0;}"_s;
         for (const auto& each :
              judgeAll(u"PROTOBUF"_s, frame.arg(3), proto3) + judgeAll(u"PROTOBUF"_s, frame.arg(2), proto2)) {
             if (each.isRefused)
                 QVERIFY2(std::max(each.backward, each.forward) != Outcome::Reads, qPrintable(each.pair));
-            else if (!each.pair.contains(u"required string")) // The registry lets a string become required.
+            else if (!each.pair.contains(becomesRequiredString))
                 QVERIFY2(!isBreaking(each.backward), qPrintable(each.pair));
+            else // Like Confluent's, the registry accepts any change of a string's label.
+                QVERIFY2(each.backward == Outcome::Fails, qPrintable(each.pair));
         }
     }
 

@@ -1,5 +1,6 @@
 // What the registry client asks for, and what it does with a registry that is busy, refuses, redirects or pages.
 #include "models/registry/registry.h"
+#include "models/registry/subject_catalog.h"
 #include "models/registry/subject_client.h"
 #include "tests/support/http_server.h"
 #include "tests/support/test_registry.h"
@@ -73,6 +74,27 @@ std::string decoded(const std::shared_ptr<Registry>& registry, const QString& to
 class RequestsTest : public QObject {
     Q_OBJECT
 private slots:
+    void theCatalogNoticesOtherClientsAndAFailedRegistry() {
+        std::atomic<bool> hasSubject{false}, fails{false};
+        const HttpServer server([&](const std::string& request) {
+            if (fails)
+                return HttpServer::reply(400, "{}");
+            if (targetOf(request).path() != u"/subjects")
+                return notFound();
+            return HttpServer::reply(200, hasSubject ? R"(["a"])" : "[]");
+        });
+        SubjectCatalog catalog;
+        catalog.open(connectionTo(server));
+        QTRY_COMPARE(catalog.state(), SubjectCatalog::State::Known);
+        hasSubject = true;
+        catalog.checkForChanges();
+        QTRY_COMPARE(catalog.subjects().size(), 1);
+        fails = true;
+        catalog.checkForChanges();
+        QTRY_VERIFY(catalog.isStale());
+        QCOMPARE(catalog.state(), SubjectCatalog::State::Known);
+    }
+
     void anIdIsCachedPerSubject() {
         const HttpServer server([](const std::string& request) {
             const QString subject = parameter(targetOf(request), u"subject"_s);

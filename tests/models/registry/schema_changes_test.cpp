@@ -73,7 +73,44 @@ private slots:
         const QByteArray next = "{`name`:`next`,`type`:{`type`:`array`,`items`:`Order`}}";
         row("recursion", avro(next), avro(next + ",{`name`:`n`,`type`:`int`,`default`:1}"),
             "added n|ignore it|get its default, 1");
+        const auto named = [&](const QByteArray& rest) {
+            return field("{`type`:`fixed`,`size`:1,`name`:" + rest + "}");
+        };
+        row("namespace", named("`a.F`"), named("`b.F`,`aliases`:[`a.F`]"),
+            "changed f|?may fail, depending on their library|read it");
+        row("bytes", field("`string`"), field("{`type`:`bytes`,`logicalType`:`decimal`,`precision`:4}"),
+            "changed f|?fail unless the bytes are UTF-8|?take any value for decimal(4,0)");
+        row("invalid default", avro(""), field("`string`,`default`:null"),
+            "added f|ignore it|!fail, because its default does not fit its type");
+        row("default of a later branch", avro(""), field("[`string`,`null`],`default`:null"),
+            "added f|ignore it|?may fail, because its default is not of the union's first type");
 
+        const auto proto2 = [](const QByteArray& text) { return draft("PROTOBUF", "syntax = `proto2`;" + text); };
+        row("default and syntax", proto2("message Order { optional int32 a = 1 [default = 7]; }"),
+            proto("int32 a = 1;"),
+            "changed a|read it|read it\nchanged a|~assume 7 if it is unset|~assume 0 if it is unset");
+        const QByteArray required = "message M { required E e = 1; }";
+        row("required enum", proto2(required + "enum E { A = 0; }"), proto2(required + "enum E { A = 0; B = 1; }"),
+            "changed e|!fail on B|are not affected");
+        row("required number", proto2(required + "enum E { A = 0; }"), proto2("message M { required int32 e = 1; }"),
+            "changed e|!fail on other values|read it");
+        row("reused value", proto("enum E { A = 0; PAID = 1; } E e = 1;"),
+            proto("enum E { A = 0; LOST = 1; } E e = 1;"), "changed e|?read LOST as PAID|?read PAID as LOST");
+        row("map", proto("map<int32, int32> a = 1;"),
+            proto("message E { int32 key = 1; int32 value = 2; } repeated E a = 1;"),
+            "changed a|~keep only one entry for each key|read it");
+        row("renamed message", proto2("message A { optional int32 a = 1; }"), proto2("message B {}"),
+            "renamed |?fail if they look the type up by its name|?fail if they look the type up by its name\n"
+            "removed a|get its default, 0|ignore it");
+        row("helper first", proto2("message M {}"), proto2("message H {} message M { optional H h = 1; }"),
+            "added H|?fail if producers send this type|are not affected\nadded M.h|ignore it|find it unset");
+        row("another order", proto2("message A {} message B {}"), proto2("message B {} message A {}"),
+            "changed |?may fail if producers send the first type|?may fail if producers send the first type");
+        const QByteArray cycle = "message M {} message A { optional B b = 1; } message B { optional A a = 1;";
+        row("cycle", proto2(cycle + "}"), proto2(cycle + "required bool x = 2; }"),
+            "added A.b.x|ignore it|!fail, because it is required");
+        row("only enums", proto2("enum E { A = 0; }"), proto2("enum E { A = 1; }"),
+            "changed |?may fail; Samsa cannot tell|?may fail; Samsa cannot tell");
         row("rename", proto("int32 a = 1;"), proto("int32 b = 1;"),
             "renamed b|find it by its number|find it by its number");
         row("renumber", proto("int32 a = 1;"), proto("int32 a = 2;"),
@@ -89,7 +126,7 @@ private slots:
 
         const QByteArray closed = "`additionalProperties`:false", a = "`properties`:{`a`:{`type`:`string`}}";
         row("closed", json(closed), json(closed + "," + a),
-            "added a|!fail, because they do not allow it|are not affected");
+            "added a|!fail, because additionalProperties forbids it|are not affected");
         row("open", json("`title`:`x`"), json(a),
             "added a|ignore it|!fail if a message uses this name for something else");
         row("required", json(a), json(a + ",`required`:[`a`]"), "changed a|are not affected|!fail if it is missing");
@@ -141,6 +178,22 @@ private slots:
                  Outcome::Unknown);
     }
 
+    void aWideSchemaIsComparedInFull() {
+        const auto wide = [](const char* type) {
+            QByteArrayList fields;
+            for (int i = 0; i < 600; ++i)
+                fields.append("{`name`:`f" + QByteArray::number(i) + "`,`type`:`" + type + "`}");
+            return treeOf(avro(fields.join(',')));
+        };
+        const auto changes = compareVersions(*wide("int"), *wide("long"));
+        QCOMPARE(verdictFor(Readers::New, changes, 1, 2).outcome, Outcome::Reads);
+        QVERIFY(verdictFor(Readers::Old, changes, 1, 2).detail.startsWith(u"This concerns “f0”, “f1”"));
+    }
+
+    void aJsonSchemaIsNamedByItsTitle() {
+        QCOMPARE(parseVersion({{}, 1, 1, json("`title`:`Refund`")}, {})->title, u"Refund"_s);
+    }
+
     void fieldsKnowTheirAge() {
         const QByteArray id = "{`name`:`id`,`type`:`int`},", self = "{`name`:`next`,`type`:[`null`,`Order`]}";
         const QList<NumberedTree> history{
@@ -163,7 +216,7 @@ private slots:
                                    json("`additionalProperties`:false,`properties`:{`a`:true}")}) {
             const SchemaDraft after = edited(before, addOptionalField(before, u"note"_s, u"string"_s).value());
             const auto changes = compareVersions(*treeOf(before), *treeOf(after));
-            QCOMPARE(changesSummary(changes), u"Added note"_s);
+            QCOMPARE(changesSummary(changes), u"Added “note”"_s);
             QCOMPARE(verdictFor(Readers::New, changes, 1, 2).outcome, Outcome::Reads);
             QVERIFY(!addOptionalField(after, u"note"_s, u"string"_s));
             QVERIFY(!addOptionalField(before, u"a b"_s, u"string"_s));
