@@ -42,6 +42,7 @@ private slots:
             user.read(u"may break 1 consumer group.*\n.*billing"_s);
             user.press(u"Show the plan"_s);
             user.read(u"Version 1 cannot read some messages written with version 2"_s);
+            user.read(u"may break consumer groups that read orders: billing"_s);
             user.confirm();
 
             user.row("Fields", u"note.*added in 2"_s);
@@ -49,6 +50,8 @@ private slots:
             QCOMPARE(rig.main().page()->location().view.value(u"right"_s), u"2"_s);
             const QJsonObject answer = run(u"schema diff orders-value -c dev --json"_s).json();
             QCOMPARE(answer[u"changes"_s][0][u"oldOutcome"_s].toString(), u"fails"_s);
+            run(u"schema set-compatibility FULL --subject orders-value -c dev --yes"_s);
+            user.read(u"Forward compatibility, which this subject has"_s); // The page notices other clients' changes.
             user.press(u"Find messages with APP"_s);
             QCOMPARE(rig.main().place().name, u"orders"_s);
             QCOMPARE(rig.main().place().view.value(u"where"_s), u"value.channel == \"APP\""_s);

@@ -5,6 +5,7 @@
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
 #include "ui/widgets/pill.h"
+#include "ui/widgets/row_links.h"
 #include "ui/widgets/table_delegate.h"
 
 #include <QContextMenuEvent>
@@ -29,6 +30,11 @@ QString shownText(const QString& text) {
     return models::serdes::safeText(text.size() > kShownMax ? QString(text.left(kShownMax) + u'…') : text);
 }
 
+/// Lets a line break between the steps of a path such as "items[].sku", and not only within a name.
+QString withBreaksAfterDots(QString text) {
+    return text.replace(u'.', u".\u200b"_s);
+}
+
 /// The width of what comes before the text.
 int leadOf(const Cell& cell) {
     return cell.indent * kIndentWidth + (cell.icon ? kIconWidth : 0) + (cell.isTicked ? kTickWidth : 0) +
@@ -45,7 +51,8 @@ int widthOnOneLine(const Cell& cell, const theme::Theme& look) {
 
 /// Returns the height of the lines.
 int layOutCell(QTextLayout& layout, const Cell& cell, const theme::Theme& look, int width, Qt::Alignment alignment) {
-    const QString text = shownText(cell.text);
+    const bool isPath = cell.face == theme::Face::Mono;
+    const QString text = isPath ? withBreaksAfterDots(shownText(cell.text)) : shownText(cell.text);
     const QString note = cell.note.isEmpty() ? QString() : u"  "_s + shownText(cell.note);
     QTextCharFormat small;
     small.setFont(look.font(theme::Face::Small));
@@ -178,7 +185,8 @@ CellTable::CellTable(const QString& name, const QList<models::Column>& columns, 
     setAccessibleName(name);
     setItemDelegate(new CellDelegate(this));
     setSource(m_model);
-    setCellStyle([](const QModelIndex&) { return widgets::CellStyle{.wraps = true}; });
+    // TableView does not measure pictures, so it keeps the widths that shareWidth() chooses.
+    setCellStyle([](const QModelIndex&) { return widgets::CellStyle{.stack = {widgets::StackPart()}, .wraps = true}; });
     setSortingEnabled(false);
     setSelectionMode(SingleSelection);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
@@ -189,8 +197,12 @@ CellTable::CellTable(const QString& name, const QList<models::Column>& columns, 
     connect(m_refit, &QTimer::timeout, this, &CellTable::fitHeight);
     connect(horizontalHeader(), &QHeaderView::sectionResized, m_refit, qOverload<>(&QTimer::start));
     connect(this, &TableView::shownCountChanged, m_refit, qOverload<>(&QTimer::start));
-    connect(this, &QAbstractItemView::clicked, this,
-            [this](const QModelIndex& index) { emit chosen(index.data(models::KeyRole).toString(), index.column()); });
+}
+
+void CellTable::makeRowsClickable() {
+    widgets::openRowsByClick(this);
+    connect(this, &TableView::rowActivated, this,
+            [this](const QString& key) { emit chosen(key, currentIndex().column()); });
 }
 
 const Cell& CellTable::cellAt(const QModelIndex& index) const {

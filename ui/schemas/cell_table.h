@@ -34,6 +34,8 @@ class CellTable : public widgets::TableView {
 public:
     /// The column `stretch` gets the width that is left. Beyond the height of `rowsMax` lines, the table scrolls.
     CellTable(const QString& name, const QList<models::Column>& columns, int stretch, int rowsMax, QWidget* parent);
+    /// A click then emits chosen(). With Ctrl or Shift, it only selects the row.
+    void makeRowsClickable();
     void setRows(QList<CellRow> rows);
     void setColumnTitle(int column, const QString& title);
     [[nodiscard]] const Cell& cellAt(const QModelIndex& index) const;

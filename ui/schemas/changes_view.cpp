@@ -3,6 +3,8 @@
 #include "models/serdes/decode.h"
 #include "ui/schemas/cell_table.h"
 #include "ui/theme/icons.h"
+#include "ui/theme/style.h"
+#include "ui/theme/text_line.h"
 #include "ui/widgets/label.h"
 
 #include <QPainter>
@@ -109,6 +111,17 @@ ChangesView::ChangesView(QWidget* parent)
         column->addWidget(statement);
     column->addStretch(1);
     showRemark({});
+}
+
+int ChangesView::comfortableWidth() const {
+    constexpr int kPaddings = 108, kFieldAndWhat = 200;
+    const QFont font = theme::of(this).font(theme::Face::SmallMedium);
+    int kindWidth = 0;
+    for (const auto kind :
+         {FieldChange::Kind::Added, FieldChange::Kind::Removed, FieldChange::Kind::Renamed, FieldChange::Kind::Changed})
+        kindWidth = std::max(kindWidth, theme::textWidth(font, changeKindText(kind)));
+    const int readersWidth = theme::textWidth(font, tr("Readers on v%1").arg(1));
+    return kindWidth + 2 * readersWidth + kPaddings + theme::scaled(this, kFieldAndWhat);
 }
 
 void ChangesView::showRemark(const QString& text) {

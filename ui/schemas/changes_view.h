@@ -25,6 +25,8 @@ public:
                      bool advises);
     /// Shows a sentence instead.
     void showRemark(const QString& text);
+    /// The width below which the table's texts break into too many lines.
+    [[nodiscard]] int comfortableWidth() const;
     void setReaders(const SubjectReaders& readers);
 
 private:

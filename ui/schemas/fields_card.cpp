@@ -1,6 +1,7 @@
 #include "models/serdes/decode.h"
 #include "ui/schemas/cell_table.h"
 #include "ui/schemas/subject_cards.h"
+#include "ui/widgets/button.h"
 #include "ui/widgets/code_editor.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
@@ -38,7 +39,7 @@ Cell defaultCell(const FieldRow& field) {
 
 } // namespace
 
-FieldsCard::FieldsCard(QWidget* parent)
+FieldsCard::FieldsCard(QAction* send, QWidget* parent)
     : Card(tr("Fields"), {}, parent)
     , m_versions(new QComboBox(this))
     , m_view(new widgets::SegmentedChoice({tr("Table"), tr("Source"), tr("Example")}, this))
@@ -54,6 +55,7 @@ FieldsCard::FieldsCard(QWidget* parent)
     m_versions->setAccessibleName(tr("Version"));
     m_versions->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_view->setAccessibleName(tr("View of the schema"));
+    head()->addWidget((new widgets::Button(send, theme::ButtonKind::Quiet, this))->small());
     head()->addWidget(m_versions);
     head()->addWidget(m_view);
     m_remark->setWordWrap(true);
@@ -67,6 +69,7 @@ FieldsCard::FieldsCard(QWidget* parent)
     padded->addWidget(m_text);
     body()->addLayout(padded);
     fill(m_table);
+    m_table->makeRowsClickable();
     connect(m_versions, &QComboBox::activated, this, [this] { emit versionChosen(m_versions->currentData().toInt()); });
     connect(m_view, &widgets::SegmentedChoice::chosen, this, [this](int view) {
         m_chosenView = static_cast<View>(view);

@@ -51,9 +51,8 @@ QString aboutSchema(const models::registry::ParsedSchema& parsed) {
     const QString description = root->description.size() > kDescriptionMax
                                     ? QString(root->description.left(kDescriptionMax) + u'…')
                                     : root->description;
-    return u"%1 · %2\n%3"_s
-        .arg(language, models::serdes::safeText(models::registry::typeName(root)),
-             models::serdes::safeText(description))
+    const QString name = parsed.title.isEmpty() ? models::registry::typeName(root) : parsed.title.left(kDescriptionMax);
+    return u"%1 · %2\n%3"_s.arg(language, models::serdes::safeText(name), models::serdes::safeText(description))
         .trimmed();
 }
 

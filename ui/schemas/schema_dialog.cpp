@@ -127,7 +127,8 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* catalog, const Star
     form->addRow(tr("Schema"), m_text);
     m_references = new QPlainTextEdit(this);
     m_references->setAccessibleName(tr("References"));
-    m_references->setPlaceholderText(u"shop.Address address-value 2"_s);
+    m_references->setPlaceholderText(
+        tr("Optional. Type name, subject and version, as in: %1").arg(u"shop.Address address-value 2"_s));
     m_references->setToolTip(tr("Schemas this one references, one per line: reference name, subject and version"));
     m_references->setTabChangesFocus(true);
     m_references->setFixedHeight(theme::scaled(this, 48));
@@ -147,7 +148,7 @@ SchemaDialog::SchemaDialog(models::registry::SubjectCatalog* catalog, const Star
     below->addWidget(m_verdict, 1);
     below->addWidget(new widgets::Button(widgets::localAction(this, tr("Open a file…"), [this] { openFile(); }),
                                          theme::ButtonKind::Quiet, this),
-                     0, Qt::AlignTop);
+                     0, Qt::AlignVCenter);
     editing->addLayout(below);
     if (start.latest) {
         auto* card = new widgets::Card(
@@ -214,6 +215,8 @@ void SchemaDialog::addField() {
     if (!edit)
         return;
     m_text->apply({edit->begin, edit->end - edit->begin, edit->replacement});
+    m_text->moveCursor(QTextCursor::StartOfBlock); // The end of a long line would scroll the text sideways.
+    m_text->centerCursor();
     m_fieldName->clear();
 }
 
@@ -312,49 +315,77 @@ void SchemaDialog::ask() {
     m_text->setProblems(m_text->syntax() == widgets::Syntax::Json ? jsonSyntaxProblems(m_text->text().toUtf8())
                                                                   : QList<widgets::TextProblem>());
     // The fixes need positions in the editor's text, so it is not trimmed.
-    const SchemaDraft draft{change.schema.type, m_text->text().toUtf8(), change.schema.references};
-    m_catalog->review({change.subject, m_origin.nextVersion, 0, draft}, this,
-                      [this, asked = m_asked](const models::registry::DraftReview& review) {
-                          if (asked == m_asked)
-                              showReview(review);
-                      });
+    const models::registry::SchemaVersion draft{
+        change.subject,
+        m_origin.nextVersion,
+        0,
+        {change.schema.type, m_text->text().toUtf8(), change.schema.references}};
+    // The card must not show the verdict on an earlier text while a slow registry checks this one.
+    if (isUnchanged())
+        m_changes->showRemark(tr("Add a field or edit the schema. This card then shows what the change does to "
+                                 "readers, and which consumer groups it may break."));
+    else if (m_changes != nullptr && hasOtherReferences())
+        m_changes->showRemark(tr("Checking…"));
+    else if (m_changes != nullptr)
+        compare(draft, m_origin.latest->references);
+    m_catalog->review(draft, this, [this, asked = m_asked](const models::registry::DraftReview& review) {
+        if (asked == m_asked)
+            showReview(review);
+    });
+}
+
+bool SchemaDialog::isUnchanged() const {
+    return m_origin.latest && wanted().schema == m_start.schema && m_origin.schema == m_origin.latest->version.schema;
+}
+
+bool SchemaDialog::hasOtherReferences() const {
+    return wanted().schema.references != m_origin.latest->version.schema.references;
 }
 
 void SchemaDialog::showReview(const models::registry::DraftReview& review) {
     const bool isAccepted = review.refusals && review.refusals->isEmpty();
-    const bool isUnchanged =
-        m_origin.latest && wanted().schema == m_start.schema && m_origin.schema == m_origin.latest->version.schema;
-    m_do->setEnabled(isAccepted && !isUnchanged);
+    m_do->setEnabled(isAccepted && !isUnchanged());
     m_verdict->setInk(isAccepted ? theme::Ink::Good : theme::Ink::Bad);
-    if (isUnchanged) {
-        m_verdict->setText({});
-        m_changes->showRemark(tr("Add a field or edit the schema. This card then shows what the change does to "
-                                 "readers, and which consumer groups it may break."));
-        return;
-    }
+    if (isUnchanged())
+        return m_verdict->setText({});
     if (!review.refusals)
         m_verdict->setText(shell::failureSentence(review.refusals.error()));
     else if (isAccepted)
         m_verdict->setText(tr("The registry would accept it."));
     else
         m_verdict->setText(tr("The registry would refuse it: %1").arg(review.refusals->join(u'\n')));
-    if (m_changes != nullptr)
-        compare(review.parsed);
+    if (m_changes == nullptr || !hasOtherReferences())
+        return;
+    if (review.parsed->tree)
+        compare(review.parsed->version, review.parsed->references);
+    else
+        showUnparsed(*review.parsed);
 }
 
-void SchemaDialog::compare(const models::registry::ParsedSchemaPointer& parsed) {
+void SchemaDialog::showUnparsed(const models::registry::ParsedSchema& broken) {
+    m_changes->showRemark(tr("Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2")
+                              .arg(QString::number(broken.version.version), broken.problem));
+}
+
+void SchemaDialog::compare(const models::registry::SchemaVersion& draft,
+                           const QList<models::serdes::SchemaText>& references) {
     const auto latest = m_origin.latest;
-    if (!latest->tree || !parsed->tree) {
-        const auto& broken = parsed->tree ? latest : parsed;
-        m_changes->showRemark(tr("Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2")
-                                  .arg(QString::number(broken->version.version), broken->problem));
-        return;
-    }
+    if (!latest->tree)
+        return showUnparsed(*latest);
+    using Comparison = std::pair<models::registry::ParsedSchemaPointer, models::registry::SchemaChanges>;
     models::task::run(
-        this, [latest, parsed] { return models::registry::compareVersions(*latest->tree, *parsed->tree); },
-        [this, latest, parsed, asked = m_asked](const models::registry::SchemaChanges& changes) {
+        this,
+        [latest, draft, references] {
+            const auto parsed = parseVersion(draft, references);
+            return Comparison(parsed, parsed->tree ? models::registry::compareVersions(*latest->tree, *parsed->tree)
+                                                   : models::registry::SchemaChanges());
+        },
+        [this, latest, asked = m_asked](const Comparison& comparison) {
+            const auto& [parsed, changes] = comparison;
             if (asked != m_asked)
                 return;
+            if (!parsed->tree)
+                return showUnparsed(*parsed);
             m_changes->showChanges(changes, latest->version.version, m_origin.nextVersion, m_origin.level, true);
             m_text->setProblems(missingDefaults(changes, parsed->version.schema.text));
         });

@@ -53,7 +53,11 @@ private:
     QWidget* makeFieldAdder();
     void addField();
     void showReview(const models::registry::DraftReview& review);
-    void compare(const models::registry::ParsedSchemaPointer& parsed);
+    [[nodiscard]] bool isUnchanged() const;
+    /// Whether the comparison needs schemas that only the registry has.
+    [[nodiscard]] bool hasOtherReferences() const;
+    void compare(const models::registry::SchemaVersion& draft, const QList<models::serdes::SchemaText>& references);
+    void showUnparsed(const models::registry::ParsedSchema& broken);
     void edited();
     void ask();
     void openFile();

@@ -46,6 +46,10 @@ SchemasPage::SchemasPage(shell::PageContext& context, ClusterSession* session, m
         if (m_session->config().local && m_session->state() == models::session::SessionState::Connected &&
             m_catalog->state() == SubjectCatalog::State::Failed)
             m_catalog->refresh(true); // it starts with its cluster, and a moment later
+        if (m_nextCheck.hasExpired()) {
+            m_nextCheck.setRemainingTime(std::chrono::seconds(m_session->config().local ? 3 : 15));
+            m_catalog->checkForChanges();
+        }
         m_catalog->want(m_picker->subjectsInSight());
     });
 }
@@ -55,7 +59,7 @@ void SchemasPage::makeContent() {
     m_picker = new SubjectPicker(content);
     m_picker->setRowActions({m_send, m_add, m_level, m_topic, m_copy, m_restore, m_delete, m_deletePermanently});
     auto* scroll = widgets::pageScroll(content);
-    m_view = new SubjectView(m_catalog, m_session, m_level, scroll);
+    m_view = new SubjectView(m_catalog, m_session, m_level, m_send, scroll);
     scroll->setWidget(m_view);
     m_subjectStack = new widgets::StateStack(scroll, content);
     m_subjectStack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -96,7 +100,8 @@ void SchemasPage::resizeEvent(QResizeEvent* event) {
     const bool isNarrow = width() < theme::scaled(this, 1000);
     m_columns->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
     m_picker->setNarrow(isNarrow);
-    m_view->setNarrow(width() < theme::scaled(this, 1180));
+    const int forPicker = isNarrow ? 0 : m_picker->minimumWidth() + theme::kCardGap;
+    m_view->arrangeFor(width() - 2 * theme::kPageGap - forPicker);
 }
 
 void SchemasPage::open(const shell::Location& place) {
@@ -311,7 +316,10 @@ models::Certainty SchemasPage::certainty() const {
 QStringList SchemasPage::status() const {
     if (m_catalog->state() != SubjectCatalog::State::Known)
         return {};
-    return {tr("%n subject(s)", nullptr, m_listed), m_catalog->url()};
+    QStringList parts{tr("%n subject(s)", nullptr, m_listed), m_catalog->url()};
+    if (m_catalog->isStale())
+        parts.append(tr("The schema registry is not responding"));
+    return parts;
 }
 
 QWidget* SchemasPage::firstFocus() {

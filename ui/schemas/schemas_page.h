@@ -8,6 +8,8 @@
 #include "models/registry/subject_list.h"
 #include "ui/shell/page.h"
 
+#include <QDeadlineTimer>
+
 class QBoxLayout;
 
 namespace models::changes {
@@ -97,6 +99,7 @@ private:
     models::registry::SubjectSearch m_search;
     bool m_hasSearchedAllIds = false;
     int m_listed = 0;
+    QDeadlineTimer m_nextCheck; ///< When to look for what other clients have registered.
     std::optional<QStringList> m_clusterTopics;
     std::optional<QHash<QString, QSet<QString>>> m_topicsBySubject;
     /// Schemas whose plan was shown but not applied, by the subject that their dialog was opened for.

@@ -42,7 +42,7 @@ private:
 class FieldsCard : public widgets::Card {
     Q_OBJECT
 public:
-    explicit FieldsCard(QWidget* parent);
+    FieldsCard(QAction* send, QWidget* parent);
     void setVersions(const models::registry::SubjectDetail& detail, int shown);
     void showVersion(const models::registry::ParsedSchemaPointer& parsed, const SubjectReport& report);
     /// Shows a sentence instead of a version.

@@ -10,13 +10,13 @@ using models::registry::SubjectCatalog;
 using namespace Qt::StringLiterals;
 
 SubjectView::SubjectView(SubjectCatalog* catalog, models::session::ClusterSession* session, QAction* changeLevel,
-                         QWidget* parent)
+                         QAction* send, QWidget* parent)
     : QWidget(parent)
     , m_catalog(catalog)
     , m_session(session)
     , m_use(new SubjectUse(session, this))
     , m_heading(new HeadingCard(changeLevel, this))
-    , m_fields(new FieldsCard(this))
+    , m_fields(new FieldsCard(send, this))
     , m_versions(new VersionsCard(this))
     , m_usedBy(new UsedByCard(this))
     , m_difference(new DifferenceCard(this))
@@ -57,9 +57,11 @@ SubjectView::SubjectView(SubjectCatalog* catalog, models::session::ClusterSessio
     });
 }
 
-void SubjectView::setNarrow(bool isNarrow) {
-    m_lower->setDirection(isNarrow ? QBoxLayout::BottomToTop : QBoxLayout::LeftToRight);
-    m_lower->setStretch(1, isNarrow ? 0 : 3);
+/// The difference gets a row of its own unless its table has enough room in the user's language.
+void SubjectView::arrangeFor(int width) {
+    const bool isStacked = (width - theme::kCardGap) * 3 / 5 < m_difference->changes()->comfortableWidth();
+    m_lower->setDirection(isStacked ? QBoxLayout::BottomToTop : QBoxLayout::LeftToRight);
+    m_lower->setStretch(1, isStacked ? 0 : 3);
 }
 
 void SubjectView::showSubject(const QString& subject, int earlier, int later) {

@@ -12,13 +12,13 @@ class SubjectView : public QWidget {
 public:
     /// `catalog` must outlive the view.
     SubjectView(models::registry::SubjectCatalog* catalog, models::session::ClusterSession* session,
-                QAction* changeLevel, QWidget* parent);
+                QAction* changeLevel, QAction* send, QWidget* parent);
 
     /// A version that is 0 or does not exist means the latest for `later`, and the one before that for `earlier`.
     void showSubject(const QString& subject, int earlier, int later);
     /// The topics that use the subject, and the subjects that refer to it.
     void setUsers(const QStringList& topics, const QStringList& subjects);
-    void setNarrow(bool isNarrow);
+    void arrangeFor(int width);
     void readTopicsAgain() { m_use->refresh(); }
 
     /// The earlier and the later version. Each is 0 if there is none.

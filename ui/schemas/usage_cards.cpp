@@ -57,6 +57,7 @@ VersionsCard::VersionsCard(QWidget* parent)
                              {u"share"_s, {}, true, tr("The share of the topic's latest 1,000 messages")}},
                             SummaryColumn, 8, this)) {
     fill(m_table);
+    m_table->makeRowsClickable();
     connect(m_table, &CellTable::chosen, this, [this](const QString& key) { emit toggled(key.toInt()); });
 }
 
@@ -95,7 +96,7 @@ UsedByCard::UsedByCard(QWidget* parent)
     , m_table(new CellTable(tr("Used by"), {{u"name"_s, tr("Name")}, {u"use"_s, tr("Use")}}, 1, 8, this))
     , m_remark(new widgets::PlainLabel({}, this, theme::Face::Text, theme::Ink::Secondary)) {
     m_table->horizontalHeader()->hide();
-    m_table->viewport()->setCursor(Qt::PointingHandCursor);
+    m_table->makeRowsClickable();
     m_remark->setWordWrap(true);
     fill(m_table);
     auto* padded = new QHBoxLayout;
