@@ -38,7 +38,7 @@ QList<PaletteItem> topicsAndGroups(const ui::shell::MainWindow& window, models::
         const QString where = cluster.production ? FindText::tr("%1 · production").arg(cluster.name) : cluster.name;
         // A thing is found by its name, or by what it is and its name: "topic orders".
         const auto offer = [&](const QString& what, const QString& kind, const QString& name) {
-            if (items.size() < max && ui::shell::paletteScore(what + u' ' + name, words) > 0)
+            if ((items.size() < max || name == words) && ui::shell::paletteScore(what + u' ' + name, words) > 0)
                 items.append({.kind = what,
                               .text = name,
                               .note = where,

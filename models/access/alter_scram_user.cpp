@@ -396,7 +396,7 @@ void declareAlterScramUser(operations::Registry& registry) {
         .id = u"user generate-password"_s,
         .title = Text::tr("Add a user with a generated password, or replace its password"),
         .description = Text::tr("Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is "
-                                "printed once, and is neither stored nor written to the audit log."),
+                                "printed once, and is neither stored nor written to the history."),
         .parameters = {{.name = u"user"_s, .help = Text::tr("The user's name."), .positional = true, .required = true},
                        mechanism,
                        iterations},

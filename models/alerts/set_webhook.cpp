@@ -80,7 +80,7 @@ Result<operations::Plan> SetWebhook::plan(operations::Context& context) const {
         else
             plan.losses = {Text::tr("The saved URL and headers are deleted.")};
         plan.safety = webhook ? operations::Safety::Disruptive : operations::Safety::Destructive;
-        plan.undoText = Text::tr("Cannot be undone, because the audit log keeps no secrets.");
+        plan.undoText = Text::tr("Cannot be undone, because the history keeps no secrets.");
     } else {
         plan.undo = SetWebhook();
         plan.undoText = Text::tr("Undo removes the webhook.");

@@ -64,7 +64,7 @@ Result<operations::Plan> planBackup(const CreateBackup& change, operations::Cont
                         Text::tr("masking rules apply to %1; choose a masked backup (--masked), or one with the "
                                  "original data (--show-originals)")
                             .arg(changes::someOf(revealed)));
-        plan.warnings.append(Text::tr("The backup holds the originals of %1, which the audit log records.")
+        plan.warnings.append(Text::tr("The backup holds the originals of %1, which the history records.")
                                  .arg(changes::someOf(revealed)));
     }
     plan.title = Text::tr("Back up %n topic(s)", nullptr, static_cast<int>(survey.topics.size()));

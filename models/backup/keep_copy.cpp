@@ -308,8 +308,7 @@ Result<Plan> KeepCopy::plan(Context& context) const {
             return fail(ErrorCode::Refused, topic,
                         Text::tr("%1 has masking rules, so its originals cannot be saved here").arg(topic));
         else if (rules.appliesTo(topic))
-            plan.warnings.append(
-                Text::tr("The copy holds the originals of %1, which the audit log records.").arg(topic));
+            plan.warnings.append(Text::tr("The copy holds the originals of %1, which the history records.").arg(topic));
     if (const auto operators = context.backend<changes::OperatorCheck>()) // The pipeline cannot see into this change.
         addAdvice(plan, TRY((*operators)->check(plan.change, context)));
     describeCopy(context, doomed, plan);

@@ -331,7 +331,7 @@ Result<bool> describeTopic(Context& context, const RestoreBackup& request, const
                              "(--show-originals)")
                         .arg(saved.name, topic.target));
     plan.warnings.append(
-        Text::tr("%1 gets the originals of masked fields, which the audit log records.").arg(topic.target));
+        Text::tr("%1 gets the originals of masked fields, which the history records.").arg(topic.target));
     return true;
 }
 

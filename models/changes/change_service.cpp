@@ -175,7 +175,7 @@ void ChangeService::planUndo(qint64 entryId, QObject* context, PlanReady deliver
     const auto work = [entryId](const Worker& worker) -> Result<Plan> {
         auto* log = worker.pipeline().setup().audit;
         if (log == nullptr)
-            return fail(ErrorCode::Storage, Text::tr("undo"), Text::tr("there is no audit log"));
+            return fail(ErrorCode::Storage, Text::tr("undo"), Text::tr("there is no history"));
         const auto entry = TRY(log->entry(entryId).result());
         return worker.pipeline().planUndo(entry);
     };

@@ -253,7 +253,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     if (m_setup.locked && !plan.change->type().needs.onlySavedSettings())
         return refuse(m_setup, plan, *m_setup.locked);
     if (m_setup.audit == nullptr)
-        return refuse(m_setup, plan, {ErrorCode::Storage, {}, Text::tr("there is no audit log to write to")});
+        return refuse(m_setup, plan, {ErrorCode::Storage, {}, Text::tr("there is no history to write to")});
     audit::AuditLog& log = *m_setup.audit;
 
     const auto alone = lockIfExclusive(m_setup, plan.change);
@@ -276,7 +276,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
         return refuse(m_setup, recorded, row.error());
     if (!row)
         return std::unexpected(Error{ErrorCode::Storage, plan.title,
-                                     Text::tr("the audit log cannot be written: %1").arg(row.error().why), 0, true});
+                                     Text::tr("the history cannot be written: %1").arg(row.error().why), 0, true});
     approved.m_auditRow = *row;
 
     Context context(m_setup.cluster, m_setup.backends, false);
@@ -312,7 +312,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
 
 Result<void> Pipeline::recordUnlock(const QString& duration) const {
     if (m_setup.audit == nullptr)
-        return fail(ErrorCode::Storage, m_setup.cluster.name, Text::tr("there is no audit log to write to"));
+        return fail(ErrorCode::Storage, m_setup.cluster.name, Text::tr("there is no history to write to"));
     const language::InEnglish english;
     auto entry = audit::newEntry(m_setup.cluster.key, m_setup.cluster.name, audit::kUnlockKind, m_setup.cluster.name);
     entry.endedMs = entry.startedMs;

@@ -171,7 +171,7 @@ Result<Plan> DeleteConnector::plan(operations::Context& context) const {
         plan.safety = operations::Safety::Destructive;
         plan.losses.append(Text::tr("Samsa keeps no copy of these secrets: %1.").arg(changes::someOf(secrets)));
         plan.undoText =
-            Text::tr("This cannot be undone, because the secrets are gone. The audit log keeps the other settings.");
+            Text::tr("This cannot be undone, because the secrets are gone. The history keeps the other settings.");
     }
     plan.expectation = operations::fingerprint(settingFacts(connector.config) << u"connector"_s << name);
     plan.command = curlLine(*client, "DELETE", name, {});

@@ -238,8 +238,7 @@ Result<operations::Plan> EditConnection::plan(operations::Context& context) cons
                            "old ones led to."));
     }
     if (whole) {
-        plan.undoText =
-            Text::tr("Cannot be undone, because the audit log keeps no secrets. Edit the connection again.");
+        plan.undoText = Text::tr("Cannot be undone, because the history keeps no secrets. Edit the connection again.");
     } else if (decided.confirmed || liftsLock(edited, profile)) {
         plan.undoText =
             Text::tr("Cannot be undone, because that would lift a lock. You can edit the connection again.");

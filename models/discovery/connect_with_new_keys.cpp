@@ -121,8 +121,7 @@ Result<operations::Plan> ConnectWithNewKeys::plan(operations::Context& context) 
         "Each key has all the permissions of its owner, and remains valid until it is deleted in Confluent Cloud."));
     plan.consequences.append(Text::tr("Confluent Cloud may take a few minutes to accept a new key."));
     plan.undo = {};
-    plan.undoText =
-        Text::tr("Remove the connection, and delete its keys in Confluent Cloud. The audit log names them.");
+    plan.undoText = Text::tr("Remove the connection, and delete its keys in Confluent Cloud. The history names them.");
     return plan;
 }
 

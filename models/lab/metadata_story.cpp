@@ -180,7 +180,13 @@ bool MetadataStory::addTopicRecord(const MetadataRecord& record, const MetadataF
     }
     if (record.type != u"PartitionRecord")
         return record.type == u"PartitionChangeRecord" && addPartitionChange(record, fields);
+    const bool existed = m_inSync.contains(partitionKeyOf(fields));
     m_inSync.insert(partitionKeyOf(fields), fields.numbers(u"isr").value_or(QList<int>()));
+    if (existed) { // A rewind writes every partition again.
+        const auto wording = partitionSentence(QT_TRANSLATE_NOOP("Lab", "The controller updated %1"));
+        addPartitionTo(fold(u"rewritten"_s, record, wording), topic, fields);
+        return true;
+    }
     // A topic's first partitions are in the same batch as the topic, and so have its time.
     const QString creation = creationOf(topic), addition = u"added "_s + topic;
     const bool isOfNewTopic = m_folds.contains(creation) && m_events[m_folds[creation]].records[0].atMs == record.atMs;

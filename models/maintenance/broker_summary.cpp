@@ -25,6 +25,11 @@ bool hasCurrentMetadata(const BrokerReport& report, const session::BrokersSnapsh
     return seen == nullptr ? report.metadataCertainty.isExact() : seen->quorum.state != session::QuorumState::Lost;
 }
 
+/// The metadata may then be older than the failure of a broker.
+bool isControllerInDoubt(const session::BrokersSnapshot* seen) {
+    return seen != nullptr && seen->quorum.state == session::QuorumState::InDoubt;
+}
+
 SummaryFigure controllerFigure(const BrokerReport& report, const session::BrokersSnapshot* seen) {
     using session::QuorumState;
     const QString title = Text::tr("Controller");
@@ -72,6 +77,8 @@ SummaryFigure loadFigure(const BrokerReport& report, const session::BrokersSnaps
     const QString title = Text::tr("Load");
     if (!hasCurrentMetadata(report, seen))
         return unknownFigure(title, Text::tr("the metadata is out of date"));
+    if (isControllerInDoubt(seen))
+        return unknownFigure(title, Text::tr("no controller answers"));
     if (seen != nullptr && seen->visibility.isLimited())
         return unknownFigure(title, Text::tr("this login may not see all topics"));
     QList<qint64> leaders;
@@ -187,6 +194,9 @@ void addReplicaSentences(Summary& summary, const BrokerReport& report, const ses
     if (!hasCurrentMetadata(report, seen)) {
         summary.sentences.append(Text::tr("Without a controller, no leader can be elected and no topic can change."));
         summary.state = CellState::Error;
+    } else if (isControllerInDoubt(seen)) {
+        summary.sentences.append(Text::tr("No controller answers, so it is not known which replicas are in sync."));
+        summary.state = std::max(summary.state, CellState::Warning);
     } else if (outOfSync > 0) {
         summary.sentences.append(Text::tr("%Ln replica(s) are out of sync.", nullptr, outOfSync));
         summary.state = std::max(summary.state, CellState::Warning);

@@ -70,6 +70,14 @@ PlainTable brokerTable(const BrokerReport& report, const session::BrokersSnapsho
                       {u"replicas"_s, Text::tr("Replicas"), true},
                       {u"size"_s, Text::tr("Size"), true},
                       {u"listeners"_s, Text::tr("Listeners")}}};
+    const bool hidesTopics =
+        seen != nullptr && (seen->visibility.clusterDenied || !seen->visibility.hiddenTopics.isEmpty());
+    const auto partitionsCell = [hidesTopics](int count) {
+        PlainCell cell = countCell(hidesTopics && count == 0 ? -1 : count);
+        if (hidesTopics && count > 0)
+            cell.text = qualifiedShort(cell.text, Certainty::atLeast({}));
+        return cell;
+    };
     for (const auto& broker : report.brokers) {
         const auto& node = broker.node;
         qint64 bytes = -1;
@@ -81,8 +89,8 @@ PlainTable brokerTable(const BrokerReport& report, const session::BrokersSnapsho
                             brokerState(report, broker, stateOf(broker, seen), metadataIsCurrent),
                             {node.rack},
                             {releaseOf(broker.features[kMetadataVersion].supportedMax)},
-                            countCell(metadataIsCurrent ? broker.leaders : -1),
-                            countCell(broker.replicas),
+                            partitionsCell(metadataIsCurrent ? broker.leaders : -1),
+                            partitionsCell(broker.replicas),
                             bytesCell(bytes),
                             stateCell(broker.listeners.isEmpty() ? address : broker.listeners.split(u',').join(u", "),
                                       CellState::Quiet)}});

@@ -62,7 +62,7 @@ void ClusterMasks::recordReveal(const QString& topic, const QString& what, QObje
         receiver,
         [entry, hasLog = m_private->audit != nullptr]() -> Result<void> {
             if (!hasLog)
-                return fail(ErrorCode::Storage, {}, tr("there is no audit log"));
+                return fail(ErrorCode::Storage, {}, tr("there is no history"));
             TRY(entry.result());
             return {};
         },

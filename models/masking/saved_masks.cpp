@@ -122,7 +122,7 @@ Result<Masks> masksForReading(const operations::Context& context, const QString&
         return masks;
     if (const auto recorded = source->recordReveal(topic, Text::tr("the matches of a search")); !recorded)
         return fail(ErrorCode::Storage, u"--"_s + kShowOriginals,
-                    Text::tr("the audit log cannot be written: %1").arg(recorded.error().why));
+                    Text::tr("the history cannot be written: %1").arg(recorded.error().why));
     return Masks();
 }
 

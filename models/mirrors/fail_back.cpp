@@ -166,9 +166,8 @@ Result<operations::Answer> wayBack(const operations::Arguments& arguments, Conte
     Standby standby = TRY(openStandby(home, arguments.text(u"standby"_s), arguments.text(u"alias"_s)));
     const auto times = failovers(home, standby);
     if (!arguments.has(u"since"_s) && times.isEmpty())
-        return fail(
-            ErrorCode::Invalid, u"--since"_s,
-            Text::tr("the audit log has no failover to %1, so give the time of the failover").arg(standby.name));
+        return fail(ErrorCode::Invalid, u"--since"_s,
+                    Text::tr("the history has no failover to %1, so give the time of the failover").arg(standby.name));
     const qint64 sinceMs =
         arguments.has(u"since"_s) ? TRY(parseMoment(arguments.text(u"since"_s))) : std::ranges::min(times);
 

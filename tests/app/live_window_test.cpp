@@ -117,6 +117,13 @@ private slots:
         QVERIFY(row().tone != ui::theme::Tone::Good);
     }
 
+    void aTopicIsFoundBeforeAPageOfTheSameName() {
+        m_desk->main().go({m_key, u"topics"_s, {}, {}});
+        QVERIFY(apply(models::topics::CreateTopic{{u"users"_s, 1, 1, {}}}));
+        const auto best = [this] { return m_desk->main().palette().itemsFor(u"users"_s, u"topics"_s).value(0); };
+        QTRY_COMPARE_WITH_TIMEOUT(best().location.kind, u"messages"_s, kWaitMs);
+    }
+
     void thePaletteFindsTheCommandsOfOtherPages() {
         const auto fromOverview = [this](const QString& words) {
             m_desk->main().go({m_key, u"overview"_s, {}, {}});

@@ -50,7 +50,7 @@ LetterDetails::LetterDetails(QAction* copyTrace, QWidget* parent)
     m_exception = label(tr("Exception"), theme::Face::Mono, theme::Ink::Primary, 1);
     m_exception->setElide(Qt::ElideLeft); // The class's name follows its package.
     m_said = label(tr("Error message"), theme::Face::Text, theme::Ink::Primary, 2);
-    m_facts = label({}, theme::Face::Small, theme::Ink::Secondary, 2);
+    m_facts = label({}, theme::Face::Small, theme::Ink::Secondary, 3);
     m_trace = readOnlyText(tr("Stack trace"), this);
     m_trace->hide();
     body()->addWidget(m_trace, 1);

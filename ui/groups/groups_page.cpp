@@ -222,6 +222,30 @@ void GroupsPage::refresh() {
     emit headerChanged();
 }
 
+namespace {
+
+/// Counts the groups that need attention. It has the sidebar's word where that is true of all of them.
+shell::Pill troublePill(const auto& groups, const QString& cluster) {
+    using models::diagnosis::Cause;
+    const auto& rows = groups.rows();
+    const auto count =
+        static_cast<int>(std::ranges::count_if(rows, [](const auto& row) { return isAlarming(row.cause); }));
+    const auto allAre = [&](Cause cause) {
+        return std::ranges::count_if(rows, [cause](const auto& row) { return row.cause == cause; }) == count;
+    };
+    if (count == 0)
+        return {};
+    const shell::Location place{
+        cluster, QStringLiteral("groups"), {}, {{QStringLiteral("only"), QStringLiteral("behind")}}};
+    if (allAre(Cause::Stuck))
+        return {GroupsPage::tr("%L1 stalled").arg(count), theme::Tone::Bad, {}, place};
+    if (allAre(Cause::NoMembers))
+        return {GroupsPage::tr("%L1 stopped").arg(count), theme::Tone::Warn, {}, place};
+    return {GroupsPage::tr("%Ln behind", nullptr, count), theme::Tone::Warn, {}, place};
+}
+
+} // namespace
+
 shell::PageHeader GroupsPage::header() const {
     shell::PageHeader header;
     if (!m_place.name.isEmpty()) {
@@ -257,16 +281,8 @@ shell::PageHeader GroupsPage::header() const {
             header.pills.append({models::qualified(tr("%Ln group(s)", nullptr, static_cast<int>(groups->groups.size())),
                                                    groups->completeness),
                                  theme::Tone::Neutral, models::explanation(groups->completeness)});
-        const auto behind = static_cast<int>(
-            std::ranges::count_if(m_model->rows(), [](const auto& row) { return isAlarming(row.cause); }));
-        if (behind > 0)
-            header.pills.append({tr("%Ln behind", nullptr, behind),
-                                 theme::Tone::Warn,
-                                 {},
-                                 {m_place.cluster,
-                                  QStringLiteral("groups"),
-                                  {},
-                                  {{QStringLiteral("only"), QStringLiteral("behind")}}}});
+        if (const auto pill = troublePill(*m_model, m_place.cluster); !pill.text.isEmpty())
+            header.pills.append(pill);
         if (onlyBehind())
             header.pills.append(
                 {tr("Show all groups"), theme::Tone::Accent, {}, {m_place.cluster, QStringLiteral("groups"), {}, {}}});

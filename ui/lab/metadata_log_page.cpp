@@ -90,11 +90,7 @@ MetadataLogPage::MetadataLogPage(shell::PageContext& context, LabTools tools, QW
     connect(m_search, &widgets::SearchField::searched, this, &MetadataLogPage::showEvents);
     connect(m_search, &widgets::SearchField::leftDown, this, [this] { m_table->setFocus(); });
     connect(m_table, &widgets::TableView::currentKeyChanged, this, &MetadataLogPage::showSelectedEvent);
-    connect(m_model, &EventModel::rowsUpdated, this, [this] {
-        if (m_hasReachedEnd && m_model->rowCount() > 0 && m_model->rowOfKey(m_table->currentKey()) < 0)
-            m_table->selectKey(m_model->keyAt(m_model->rowCount() - 1));
-        showSelectedEvent();
-    });
+    connect(m_model, &EventModel::rowsUpdated, this, &MetadataLogPage::followNewestEvent);
     connect(m_broker, &QComboBox::activated, this, [this](int index) {
         setView(u"broker"_s, index > 0 ? QString::number(brokerIds().value(index - 1)) : QString());
         restart();
@@ -170,7 +166,7 @@ void MetadataLogPage::showContent() {
     m_broker->setCurrentIndex(
         static_cast<int>(brokerIds().indexOf(location().view.value(u"broker"_s, u"-1"_s).toInt())) + 1);
     if (m_hasReachedEnd)
-        m_summary->setSummary(m_story.summary());
+        m_summary->setSummary(summary());
     else if (m_error)
         m_summary->setSummary(
             {tr("The metadata log cannot be read"), {shell::whatFailed(*m_error)}, models::CellState::Warning});
@@ -185,6 +181,30 @@ void MetadataLogPage::showEvents() {
     auto events = m_story.events();
     events.removeIf([&words](const MetadataEvent& event) { return !event.matches(words); });
     m_model->setRows(events);
+}
+
+/// The selection stays on the newest event until the user chooses another one.
+void MetadataLogPage::followNewestEvent() {
+    const QString newest = m_model->rowCount() > 0 ? m_model->keyAt(m_model->rowCount() - 1) : QString();
+    const QString current = m_table->currentKey();
+    const bool wasOnNewest = std::exchange(m_newestKey, newest) == current;
+    if (!newest.isEmpty() && (wasOnNewest || m_model->rowOfKey(current) < 0))
+        m_table->selectKey(newest);
+    showSelectedEvent();
+}
+
+models::Summary MetadataLogPage::summary() const {
+    using models::session::QuorumState;
+    auto summary = m_story.summary();
+    const auto brokers = tools().session->brokers();
+    const bool lacksController =
+        brokers && (!brokers->certainty.isExact() || brokers->quorum.state == QuorumState::Lost ||
+                    brokers->quorum.state == QuorumState::InDoubt);
+    if (lacksController) {
+        summary.sentences.append(tr("No controller answers, so the newest events may not have taken effect."));
+        summary.state = models::CellState::Warning;
+    }
+    return summary;
 }
 
 void MetadataLogPage::showSelectedEvent() {

@@ -39,7 +39,9 @@ private:
     void restart();
     void takeRecords(const models::Result<QJsonObject>& answer);
     void showEvents();
+    void followNewestEvent();
     void showSelectedEvent();
+    [[nodiscard]] models::Summary summary() const;
 
     changes::SummaryCard* m_summary;
     widgets::ChoiceBox* m_broker = nullptr;
@@ -52,6 +54,7 @@ private:
     widgets::CodeEditor* m_records = nullptr;
     std::optional<models::lab::MetadataEvent> m_inspected;
     models::lab::MetadataStory m_story;
+    QString m_newestKey;
     qint64 m_nextOffset = 0;
     bool m_hasReachedEnd = false; ///< The log has been read to its end at least once.
     int m_generation = 0;         ///< Answers about another broker's copy are dropped.

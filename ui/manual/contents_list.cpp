@@ -1,5 +1,6 @@
 #include "ui/manual/contents_list.h"
 
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/style.h"
 
 #include <QKeyEvent>
@@ -40,8 +41,10 @@ public:
         painter->save();
         if (isSelected || isHovered) {
             const QColor fill = isSelected ? t.select : t.bg;
-            theme::drawBox(painter, box, fill, option.state.testFlag(QStyle::State_HasFocus) ? t.accent : fill);
+            theme::drawBox(painter, box, fill, fill);
         }
+        if (theme::showsFocus(m_list) && index == m_list->currentIndex())
+            theme::drawFocusRing(painter, box, t);
         const QRect text = option.rect.marginsRemoved(marginsOf(row));
         const bool isQuiet = row.kind == Row::Kind::Caption || (row.kind == Row::Kind::Section && !isSelected);
         painter->setFont(t.font(faceOf(row)));

@@ -2,6 +2,7 @@
 
 #include "models/base/task.h"
 #include "ui/shell/pieces.h"
+#include "ui/theme/keyboard_use.h"
 #include "ui/theme/style.h"
 
 #include <QAbstractTextDocumentLayout>
@@ -171,11 +172,11 @@ void PageView::placeButtons() {
     constexpr int kInset = 5;
     for (qsizetype i = 0; i < m_buttons.size(); ++i) {
         const QRect shown = boxOf(m_page.examples[i]) & viewport()->rect();
-        const bool hasRoom = shown.height() >= kButtonSize + kInset;
+        const int height = std::max(kButtonSize, m_buttons[i]->minimumSizeHint().height()); // Large text needs more.
+        const bool hasRoom = shown.height() >= height + kInset;
         if (!hasRoom && m_buttons[i]->hasFocus())
             setFocus(Qt::OtherFocusReason);
-        m_buttons[i]->setGeometry(shown.right() - kButtonSize - kInset + 1, shown.top() + kInset, kButtonSize,
-                                  kButtonSize);
+        m_buttons[i]->setGeometry(shown.right() - kButtonSize - kInset + 1, shown.top() + kInset, kButtonSize, height);
         m_buttons[i]->setVisible(hasRoom);
     }
 }
@@ -189,6 +190,20 @@ void PageView::paintEvent(QPaintEvent* event) {
             theme::drawBox(&painter, box, m_paper.theme.bg, m_paper.theme.line);
     painter.end();
     QTextBrowser::paintEvent(event);
+    if (theme::showsFocus(this)) {
+        QPainter ring(viewport());
+        theme::drawFocusRing(&ring, viewport()->rect(), theme::of(this), theme::kRadius);
+    }
+}
+
+void PageView::focusInEvent(QFocusEvent* event) {
+    QTextBrowser::focusInEvent(event);
+    viewport()->update();
+}
+
+void PageView::focusOutEvent(QFocusEvent* event) {
+    QTextBrowser::focusOutEvent(event);
+    viewport()->update();
 }
 
 void PageView::resizeEvent(QResizeEvent* event) {
@@ -200,6 +215,8 @@ void PageView::resizeEvent(QResizeEvent* event) {
 
 void PageView::scrollContentsBy(int dx, int dy) {
     QTextBrowser::scrollContentsBy(dx, dy);
+    if (theme::showsFocus(this))
+        viewport()->update(); // The ring must not scroll with the text.
     placeButtons();
     if (!m_isSet || m_paper != paper())
         return;

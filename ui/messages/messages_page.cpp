@@ -64,6 +64,10 @@ MessagesPage::MessagesPage(shell::PageContext& context, models::session::Cluster
     followSelection(m_view);
     followSelection(m_found);
     connect(session, &models::session::ClusterSession::topicsChanged, this, &MessagesPage::followTopics);
+    context.onTick(this, [this] { // The status says whether the topic is compacted.
+        if (const auto topics = m_session->topics(); isVisible() && topics && topics->find(m_place.name))
+            m_session->wantRetention({m_place.name});
+    });
     connect(session, &models::session::ClusterSession::stateChanged, this, [this](SessionState state) {
         if (state == SessionState::Connected && m_window->rowCount() == 0)
             m_browsed.reset(); // The last attempt may have met a cluster that was stopped.
@@ -406,6 +410,10 @@ shell::PageHeader MessagesPage::header() const {
 
 QStringList MessagesPage::status() const {
     QStringList parts = m_sums + QStringList{m_query.committed ? tr("Read committed") : tr("Read uncommitted")};
+    if (const auto topics = m_session->topics())
+        if (const auto* topic = topics->find(m_place.name);
+            topic && topic->retention && topic->retention->cleanupPolicy.contains(u"compact"))
+            parts << tr("compacted topic");
     if (m_mode == Mode::Searching)
         parts << tr("%1 read").arg(format::bytes(m_search.progress().bytes));
     if (isSearching())

@@ -239,6 +239,8 @@ QList<PaletteItem> Palette::itemsFor(const QString& typed, const QString& contex
                 score = std::max(score, paletteScore(english, words) /
                                             (english.startsWith(words, Qt::CaseInsensitive) ? 1 : 2));
         score = std::max(score, keywordScore(item, words));
+        if (item.text == words) // The topic "users" comes before the page "Users".
+            ++score;
         if (item.isLastResort)
             found.append({std::numeric_limits<int>::min(), std::move(item)});
         else if (score > 0)

@@ -293,7 +293,8 @@ void Sidebar::setCurrent(const Location& place) {
     if (m_here.sameLocation(place))
         return;
     m_here = {place.cluster, place.kind, place.name, {}};
-    if (m_pages.familyOf(place.kind) == kTopicFamily && hasTopic(place.name))
+    const bool isAboutTopic = m_pages.familyOf(place.kind) == kTopicFamily || place.kind == u"send";
+    if (isAboutTopic && hasTopic(place.name))
         m_topics.noteVisit(place.cluster, place.name);
     refresh();
     const auto current = std::ranges::find(m_model->rows(), true, &SidebarRow::current);

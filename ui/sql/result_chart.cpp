@@ -220,7 +220,7 @@ void ResultChart::paintPlot(QPainter& painter, qsizetype plot) const {
         if (place.left() < namedUpTo || place.right() > area.right())
             continue;
         theme::drawLine(&painter, font, place, Qt::AlignLeft | Qt::AlignVCenter, name);
-        namedUpTo = place.right() + theme::kPad;
+        namedUpTo = place.right() + (wide < slot ? theme::kGap / 2 : theme::kPad); // Its bar sets a short name apart.
     }
 }
 

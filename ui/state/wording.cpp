@@ -78,6 +78,17 @@ QString contentsText(Kind kind, const KindContents& contents, bool hasGap) {
     return more > 0 ? Wording::tr("%1 and %Ln more", nullptr, more).arg(names) : names;
 }
 
+/// Why nothing of this kind was asked for, if the connection lacks the service that has it.
+QString missingServiceText(const ClusterState& state, Kind kind) {
+    if (state.hasGap(kind))
+        return {};
+    if (kind == Kind::Schemas && !state.schemas)
+        return Wording::tr("no registry is connected");
+    if (kind == Kind::Connectors && !state.connectors)
+        return Wording::tr("no Connect cluster is connected");
+    return {};
+}
+
 QString subjectOf(const Difference& difference) {
     if (difference.name.isEmpty())
         return titleOf(difference.kind);
@@ -118,8 +129,9 @@ Findings Wording::ofExport(const QString& cluster, const ClusterState& state, co
             continue;
         const KindContents contents = contentsOf(state, kind);
         const bool isLeftOut = kind == Kind::Settings && !scope.prefixes.isEmpty();
-        findings.kinds.insert(kind, isLeftOut ? tr("left out by the prefix")
-                                              : contentsText(kind, contents, state.hasGap(kind)));
+        const QString whyNotRead = isLeftOut ? tr("left out by the prefix") : missingServiceText(state, kind);
+        findings.kinds.insert(kind,
+                              whyNotRead.isEmpty() ? contentsText(kind, contents, state.hasGap(kind)) : whyNotRead);
         if (contents.count > 0)
             counts.append(countOfKind(kind, contents.count));
     }
@@ -132,7 +144,9 @@ Findings Wording::ofExport(const QString& cluster, const ClusterState& state, co
         summary.state = models::CellState::Warning;
         summary.sentences.clear();
         for (const auto& gap : state.gaps)
-            summary.sentences.append(gap.text);
+            summary.sentences.append(gap.text.endsWith(u'.') || gap.text.endsWith(u'\u3002')
+                                         ? gap.text
+                                         : tr("%1.", "ends a sentence").arg(gap.text));
     } else if (isWholeCluster(scope)) {
         summary.headline = counts.isEmpty() ? tr("%1 has nothing to export yet").arg(cluster)
                                             : tr("%1 has %2 to export").arg(cluster, list);

@@ -59,12 +59,12 @@ CreateTopicDialog::CreateTopicDialog(const Facts& facts, QWidget* near)
     form->addRow(tr("Cleanup"), m_cleanup);
     m_retention = new QComboBox(this);
     m_retention->setAccessibleName(tr("Retention"));
-    m_retention->addItem(tr("cluster default"), QString());
+    m_retention->addItem(tr("Cluster default"), QString());
     m_retention->addItem(tr("1 hour"), QStringLiteral("3600000"));
     m_retention->addItem(tr("1 day"), QStringLiteral("86400000"));
     m_retention->addItem(tr("7 days"), QStringLiteral("604800000"));
     m_retention->addItem(tr("30 days"), QStringLiteral("2592000000"));
-    m_retention->addItem(tr("forever"), QStringLiteral("-1"));
+    m_retention->addItem(tr("Forever"), QStringLiteral("-1"));
     form->addRow(tr("Retention"), m_retention);
     body()->addLayout(form);
     m_problem = new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Bad);

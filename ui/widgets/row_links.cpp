@@ -14,6 +14,7 @@ public:
     explicit RowLinks(TableView* table)
         : QObject(table)
         , m_table(table) {
+        table->installEventFilter(this);
         table->viewport()->installEventFilter(this);
         connect(table, &QAbstractItemView::clicked, this, [this](const QModelIndex& index) {
             if (!m_onlySelects)
@@ -22,11 +23,20 @@ public:
     }
 
 protected:
-    bool eventFilter(QObject*, QEvent* event) override {
+    bool eventFilter(QObject* watched, QEvent* event) override {
+        if (watched == m_table) {
+            const bool isKey = event->type() == QEvent::KeyPress;
+            m_hasUserChosen = m_hasUserChosen || (isKey && static_cast<QKeyEvent*>(event)->key() != Qt::Key_Control);
+            return false;
+        }
         const auto mouse = [event] { return static_cast<QMouseEvent*>(event); };
         switch (event->type()) {
         case QEvent::MouseButtonPress:
             m_onlySelects = mouse()->modifiers().testAnyFlags(Qt::ControlModifier | Qt::ShiftModifier);
+            // The row that the table selected by itself must not slip into a bulk action.
+            if (!std::exchange(m_hasUserChosen, true) && mouse()->modifiers() == Qt::ControlModifier &&
+                m_table->selectedKeys().size() == 1)
+                m_table->clearSelection();
             return false;
         case QEvent::MouseButtonDblClick: // Its first click has opened the row.
             m_onlySelects = true;
@@ -43,6 +53,7 @@ protected:
 private:
     TableView* m_table;
     bool m_onlySelects = false;
+    bool m_hasUserChosen = false;
 };
 
 } // namespace

@@ -13,6 +13,10 @@
 
 namespace ui::widgets {
 
+namespace {
+constexpr int kTextWidthUsual = 320; ///< The texts are narrower only where the view is.
+}
+
 class StateView::Glyph : public QWidget {
 public:
     using QWidget::QWidget;
@@ -57,8 +61,8 @@ StateView::StateView(QWidget* parent) : QWidget(parent) {
     for (auto* label : {m_title, m_text, m_next}) {
         label->setWordWrap(true);
         label->setAlignment(Qt::AlignHCenter | Qt::AlignTop);
-        label->setMinimumWidth(320);
     }
+    layout->addStrut(kTextWidthUsual);
     layout->addStretch(2);
     layout->addWidget(m_glyph, 0, Qt::AlignHCenter);
     layout->addSpacing(6);
@@ -81,8 +85,11 @@ StateView::StateView(QWidget* parent) : QWidget(parent) {
 }
 
 void StateView::fit() {
-    for (auto* label : {m_title, m_text, m_next})
-        label->setMaximumWidth(theme::scaled(this, 460));
+    const int room = std::max(1, contentsRect().marginsRemoved(layout()->contentsMargins()).width());
+    for (auto* label : {m_title, m_text, m_next}) {
+        label->setMinimumWidth(std::min(room, kTextWidthUsual));
+        label->setMaximumWidth(std::min(room, theme::scaled(this, 460)));
+    }
     m_glyph->setVisible(m_glyph->isSet());
     if (m_glyph->isSet() && layout()->totalHeightForWidth(width()) > height())
         m_glyph->hide();

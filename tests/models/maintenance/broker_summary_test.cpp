@@ -77,6 +77,14 @@ private slots:
         QVERIFY(stale.headline.contains(u"unknown") && stale.figures.isEmpty());
     }
 
+    void withoutAnAnswerFromAControllerNoReplicaIsKnownToBeInSync() {
+        session::BrokersSnapshot seen;
+        seen.quorum.state = session::QuorumState::InDoubt;
+        const auto summary = summarizeBrokers(healthy(), {}, &seen);
+        QVERIFY(summary.sentences.last().contains(u"not known which replicas"));
+        QVERIFY(values(summary).startsWith(u"Unknown|Unknown|"));
+    }
+
     void onlyComparableSettingsDiffer() {
         const auto entry = [](const QString& name, const QString& value) {
             client::ConfigEntry made;

@@ -434,6 +434,15 @@ private slots:
         QVERIFY(records && records->text().contains(u"topicId: qFcY62yzTNiQyHmdmz_Dcw"));
     }
 
+    void theMetadataLogFollowsItsNewestEvent() {
+        const auto fake = FakeLab::busy(1, u"checkout"_s);
+        const auto* table = open<MetadataLogPage>(fake)->findChild<TableView*>();
+        fake->setText(u"metadata-log"_s,
+                      u"{'records': [{'offset': 8, 'type': 'Control', 'text': 'control: leader change'}]}"_s);
+        QTRY_VERIFY_WITH_TIMEOUT((settle(), table->shownCount() > 1), 20'000);
+        QTRY_COMPARE(table->currentIndex().row(), 0);
+    }
+
     void theMetadataLogIsShownInGerman() {
         loadPageTranslations();
         const models::language::Translation german(u"de"_s);

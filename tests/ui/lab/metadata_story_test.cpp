@@ -65,6 +65,13 @@ private slots:
                               u"Broker 2 became the leader of orders-0"_s}));
     }
 
+    void aPartitionThatIsWrittenAgainWasNotAdded() {
+        addOrders();
+        add(u"PartitionRecord{partitionId: 0, topicId: qFcY, replicas: [1, 2, 3], isr: [1, 2, 3]}"_s);
+        QCOMPARE(sentences(),
+                 (QStringList{u"Topic orders was created with 3 partitions"_s, u"The controller updated orders-0"_s}));
+    }
+
     void noRecordIsDropped() {
         add(u"NoOpRecord{}"_s);
         add(u"NoOpRecord{}"_s);

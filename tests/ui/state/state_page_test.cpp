@@ -179,6 +179,15 @@ private slots:
         QVERIFY(!compared.headline.contains(u"matches") && compared.state == models::CellState::Warning);
     }
 
+    void aServiceThatIsNotConnectedIsNotEmpty() {
+        using models::state::Kind;
+        models::state::ClusterState state;
+        state.schemas.emplace();
+        const auto kinds = ui::state::Wording::ofExport(u"prod"_s, state, {}).kinds;
+        QCOMPARE(kinds[Kind::Schemas], u"none"_s);
+        QCOMPARE(kinds[Kind::Connectors], u"no Connect cluster is connected"_s);
+    }
+
     void theProposalFitsTheState() {
         models::state::ClusterState state;
         state.topics = {{{"a", {1, 5}}}};

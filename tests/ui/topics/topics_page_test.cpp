@@ -275,6 +275,21 @@ private slots:
         QCOMPARE(m_context->went.name, u"old"_s);
     }
 
+    void aBulkActionGetsOnlyTheRowsThatWereClicked() {
+        session::TopicsSnapshot topics;
+        for (const auto& name : {u"kept"_s, u"old"_s, u"older"_s})
+            topics.topics.emplace_back().name = name;
+        SessionFiller::show(*m_session, {}, topics, {}, 1);
+        m_page->open({u"payments"_s, u"topics"_s, {}, {}});
+        auto* table = list();
+        QTRY_COMPARE(table->shownCount(), 3);
+        QVERIFY(table->selectKey(u"kept"_s)); // The focus does this.
+        for (const int row : {1, 2})
+            QTest::mouseClick(table->viewport(), Qt::LeftButton, Qt::ControlModifier,
+                              table->visualRect(table->model()->index(row, 0)).center());
+        QCOMPARE(table->selectedKeys(), (QStringList{u"old"_s, u"older"_s}));
+    }
+
     void eachTabKeepsItsFilterAndRow() {
         const ui::shell::Location place{
             u"payments"_s, u"topics"_s, {}, {{u"filter"_s, u"ord"_s}, {u"selected"_s, u"orders.eu"_s}}};

@@ -16,6 +16,7 @@
 #include <QFile>
 #include <QSignalSpy>
 #include <QTest>
+#include <QTextBrowser>
 
 namespace tests {
 
@@ -522,8 +523,8 @@ void Stage::goLocal(const QString& kind) {
 
 void Stage::go(const QString& kind, const QString& name, const QMap<QString, QString>& view) {
     main().showTab(m_tab);
-    main().go({kind == u"welcome" || kind == u"gallery" ? QString() : m_cluster, kind,
-               kind == u"messages" ? u"orders"_s : name, view});
+    const bool hasCluster = kind != u"welcome" && kind != u"gallery" && kind != u"manual";
+    main().go({hasCluster ? m_cluster : QString(), kind, kind == u"messages" ? u"orders"_s : name, view});
     serveAccess();
     serveMaintenance(*this);
     if (kind == u"schemas")
@@ -532,6 +533,9 @@ void Stage::go(const QString& kind, const QString& name, const QMap<QString, QSt
         fillCompaction();
     if (kind == u"audit")
         waitForAudit();
+    if (kind == u"manual" &&
+        !QTest::qWaitFor([this] { return !main().page()->findChild<QTextBrowser*>()->document()->isEmpty(); }, 30'000))
+        qFatal("the manual was not shown");
     settle();
 }
 

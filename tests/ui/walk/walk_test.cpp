@@ -110,7 +110,7 @@ class WalkTest : public QObject {
         if (state == State::Full)
             places.append({u"brokers"_s, {}, u"moves"_s, {{u"show"_s, u"moves"_s}}});
         if (state == State::Empty)
-            places << Place{u"welcome"_s} << Place{u"gallery"_s};
+            places << Place{u"welcome"_s} << Place{u"gallery"_s} << Place{u"manual"_s, u"first-steps"_s};
         return places;
     }
 
