@@ -59,6 +59,9 @@ function(samsa_test NAME)
   add_test(NAME ${NAME} COMMAND ${NAME} ${ARG_ARGS})
   set_tests_properties(${NAME} PROPERTIES LABELS "${ARG_LABEL}" ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8")
   if(ARG_TIMEOUT)
+    if(SAMSA_SANITIZE) # Sanitizers make programs about three times slower.
+      math(EXPR ARG_TIMEOUT "3 * ${ARG_TIMEOUT}")
+    endif()
     # A new build folder has no measured times, so the limit tells ctest which tests to start first.
     set_tests_properties(${NAME} PROPERTIES TIMEOUT ${ARG_TIMEOUT} COST ${ARG_TIMEOUT})
     # Qt Test would otherwise end any function after five minutes.
