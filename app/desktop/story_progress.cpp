@@ -1,5 +1,6 @@
 #include "app/desktop/story_progress.h"
 
+#include "models/base/future_then.h"
 #include "ui/shell/window_state.h"
 
 #include <QDateTime>
@@ -78,12 +79,12 @@ void StoryProgress::checkPlace(const ui::shell::Location& place) {
 void StoryProgress::checkHistory() {
     if (m_clusterKey.isEmpty())
         return;
-    m_services.audit->find({.clusterKey = m_clusterKey, .sinceMs = m_sinceMs, .count = 50})
-        .then(this, [this](const models::Result<QList<AuditEntry>>& entries) {
-            for (const AuditEntry& entry : entries.value_or(QList<AuditEntry>()))
-                if (const auto story = storyOf(entry))
-                    markDone(*story);
-        });
+    const auto found = m_services.audit->find({.clusterKey = m_clusterKey, .sinceMs = m_sinceMs, .count = 50});
+    models::task::then(found, this, [this](const models::Result<QList<AuditEntry>>& entries) {
+        for (const AuditEntry& entry : entries.value_or(QList<AuditEntry>()))
+            if (const auto story = storyOf(entry))
+                markDone(*story);
+    });
 }
 
 } // namespace app::desktop

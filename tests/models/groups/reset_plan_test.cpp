@@ -320,7 +320,7 @@ private slots:
         auto plan = m_rig->plan("group reset", {{"group", "billing"}, {"from-file", "\xef\xbb\xbforders,0,3\r\n"}});
         QCOMPARE(targetsOf(plan.value()), u"0->10"_s);
         for (const auto& warning :
-             {u"nearest offset: orders-0"_s, u"own offsets in orders-1"_s, u"no offset in orders-2"_s})
+             {u"nearest valid ones are used: orders-0"_s, u"own offsets in orders-1"_s, u"no offset in orders-2"_s})
             QVERIFY2(plan->warnings.join(u' ').contains(warning), qPrintable(warning));
         QCOMPARE(planned(plan->change)->expectation, plan->expectation);
         plan = m_rig->plan("group reset", {{"group", "copy"}, {"from-group", "billing"}, {"topic", "orders:1"}});

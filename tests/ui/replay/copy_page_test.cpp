@@ -349,7 +349,7 @@ private slots:
         at->named<QSpinBox>("Messages per second")->setValue(0);
         VERIFY_ON(at, at->start() && at->ends());
         VERIFY_ON(at, at->said().contains(format::count(3000) + u" message(s) arrived"_s));
-        VERIFY_ON(at, at->said().contains(u"cannot say who has read them")); // The first run's offsets are unknown.
+        VERIFY_ON(at, at->said().contains(u"cannot say which groups have read")); // Its offsets are unknown.
         QVERIFY(at->context.tasks.last().progress().outcome.text.startsWith(u"Imported good.ndjson into imported"));
         const auto all = contentOf(QStringLiteral("imported"));
         QCOMPARE(all.size(), 3000);
