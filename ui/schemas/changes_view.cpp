@@ -114,14 +114,15 @@ ChangesView::ChangesView(QWidget* parent)
 }
 
 int ChangesView::comfortableWidth() const {
-    constexpr int kPaddings = 108, kFieldAndWhat = 200;
+    constexpr int kPaddings = 108;
+    constexpr int kWordsBesideReaders = 5; // The kind, and two words each for the field and for what changed.
     const QFont font = theme::of(this).font(theme::Face::SmallMedium);
     int kindWidth = 0;
     for (const auto kind :
          {FieldChange::Kind::Added, FieldChange::Kind::Removed, FieldChange::Kind::Renamed, FieldChange::Kind::Changed})
         kindWidth = std::max(kindWidth, theme::textWidth(font, changeKindText(kind)));
     const int readersWidth = theme::textWidth(font, tr("Readers on v%1").arg(1));
-    return kindWidth + 2 * readersWidth + kPaddings + theme::scaled(this, kFieldAndWhat);
+    return kWordsBesideReaders * kindWidth + 2 * readersWidth + kPaddings;
 }
 
 void ChangesView::showRemark(const QString& text) {
