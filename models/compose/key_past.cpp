@@ -12,6 +12,7 @@ namespace {
 
 PastMessage pastMessageOf(const client::Record& record, const messages::ExportedTopic& topic) {
     PastMessage message{record.partition, record.offset, record.timestampMs};
+    message.isMasked = record.mask != nullptr;
     messages::RecordCells cells(record, topic);
     if (record.mask && !record.mask->withheld.isEmpty())
         message.value.text = Text::tr("withheld");

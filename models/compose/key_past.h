@@ -12,6 +12,7 @@ struct PastMessage {
     qint64 timestampMs = -1;
     bool isTombstone = false;
     ShownValue value = {};
+    bool isMasked = false;
 };
 
 struct KeyPast {

@@ -36,7 +36,8 @@ QJsonObject historyForm(const Draft& draft, const std::optional<SentMessage>& me
     if (message)
         form.insert(kSentMessageKey, QJsonObject{{u"partition"_s, message->partition},
                                                  {u"offset"_s, message->offset},
-                                                 {u"key"_s, message->key}});
+                                                 {u"key"_s, message->key},
+                                                 {u"value"_s, message->value}});
     return form;
 }
 
@@ -128,8 +129,8 @@ Result<QList<HistoryEntry>> listHistory(store::Database& database, const QString
                     form.isEmpty() ? std::nullopt : std::optional(Draft::fromJson(form)), row[4].toLongLong(),
                     row[5].toLongLong(), row[6].toLongLong(), row[7].toString()});
         if (const auto message = form[kSentMessageKey].toObject(); !message.isEmpty())
-            all.last().message =
-                SentMessage{message[u"partition"].toInt(), message[u"offset"].toInteger(), message[u"key"].toString()};
+            all.last().message = SentMessage{message[u"partition"].toInt(), message[u"offset"].toInteger(),
+                                             message[u"key"].toString(), message[u"value"].toString()};
     }
     return all;
 }

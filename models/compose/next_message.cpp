@@ -72,12 +72,13 @@ void findKey(Draft draft, const Destination& destination, NextMessage& next) {
     next.keyText = shown;
 }
 
-ShownValue findValue(Draft draft, const Destination& destination) {
+ShownValue findValue(Draft draft, const Destination& destination, qint64 clockAheadMs = 0) {
     draft.headers.clear();
     draft.key = {.format = PartFormat::Null};
     Composer composer(draft, destination);
     if (!composer.problems().isEmpty() || draft.value.format == PartFormat::Null)
         return {};
+    composer.advanceClock(clockAheadMs);
     client::Record record;
     const auto failed = composer.compose(0, record);
     const auto* text = composer.textOf(false);
@@ -131,6 +132,17 @@ QString summaryOfText(const QString& text) {
                      written);
     }
     return serdes::safeText(parts.join(u"  ").left(kSummaryLengthMax));
+}
+
+QString summaryOfNextValue(const Draft& draft, const Destination& destination) {
+    const ShownValue value = findValue(draft, destination), later = findValue(draft, destination, kClockStepMs);
+    if (value.fields.isEmpty())
+        return value.text == later.text ? value.text : QString();
+    QStringList parts;
+    for (const auto& field : value.fields)
+        if (const auto* cell = later.find(field.name); cell != nullptr && cell->text == field.cell.text)
+            parts.append(field.name + u' ' + field.cell.text);
+    return parts.join(u"  ").left(kSummaryLengthMax);
 }
 
 } // namespace models::compose

@@ -45,5 +45,8 @@ NextMessage nextMessage(const Draft& draft, const Destination& destination);
 
 /// One line for a draft's text, with its placeholders as they are written: "tier GOLD  points {{integer 1..9}}".
 QString summaryOfText(const QString& text);
+/// The same with the values that the placeholders get in the next message. It leaves out nested fields, and those that
+/// depend on the time of sending. It is empty if nothing is left.
+QString summaryOfNextValue(const Draft& draft, const Destination& destination);
 
 } // namespace models::compose

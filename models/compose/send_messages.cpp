@@ -199,7 +199,8 @@ Result<void> planDraft(SendMessages& change, const QString& what, operations::Co
     plan.lines += change.admission->lines();
     if (!change.basedOn.isEmpty())
         plan.lines.append({Text::tr("based on"), {}, change.basedOn});
-    if (change.original)
+    const bool isDeletion = change.original && change.original->record.value && !sample.first.value;
+    if (change.original && !isDeletion) // A deletion would list each field as removed.
         replay::describeOriginal(*change.original, sample.first, context.cluster(), plan);
     else
         warnOfDeadLetters(sample.first.headers, draft.topic, plan);
@@ -248,7 +249,9 @@ std::optional<SentMessage> sentMessageOf(const SendMessages& change) {
     const auto& delivery = change.firstDelivery;
     if (!delivery || delivery->offset < 0)
         return std::nullopt;
-    return SentMessage{delivery->partition, delivery->offset, nextMessage(change.draft, *change.destination).keyText};
+    const Draft& draft = change.draft;
+    return SentMessage{delivery->partition, delivery->offset, nextMessage(draft, *change.destination).keyText,
+                       usesPlaceholders(draft) ? summaryOfNextValue(draft, *change.destination) : QString()};
 }
 
 } // namespace

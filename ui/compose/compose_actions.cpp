@@ -221,7 +221,7 @@ void ComposePage::send(bool all) {
     change.allowsMasked = true; // The plan then warns, and asks for the name.
     if (!all)
         change.draft.count = 1;
-    if (!open.holdsOriginals)
+    if (!open.holdsOriginals && !m_composer->isMasked(shown))
         change.historyName = open.name;
     if (const auto& origin = shown.origin) {
         const auto& original = m_composer->original();

@@ -69,8 +69,7 @@ ComposePage::ComposePage(shell::PageContext& context, ComposeServices services, 
     widgets::pageLayout(this)->addWidget(m_stack);
 
     connect(m_composer, &Composer::changed, this, [this] { refresh(); });
-    connect(m_composer, &Composer::foundMaskedLetter, this,
-            [this](const DraftOrigin& origin) { openMessage(origin, false); });
+    connect(m_composer, &Composer::foundMaskedLetter, this, &ComposePage::openMessage);
     connect(m_library, &Library::templateChosen, this, [this](qint64 id) { openSaved(u"template"_s, id); });
     connect(m_library, &Library::loaded, this, [this] { meetRequest(); });
     const auto follow = [this] {
@@ -283,15 +282,21 @@ void ComposePage::openSaved(const QString& kind, qint64 id) {
     const auto& draft = saved->draft;
     if (movesToNewTab({m_services.session->key(), u"send"_s, draft.topic, {{kind, QString::number(id)}}}))
         return;
-    const auto show = [this, saved] {
+    const auto show = [this, saved](bool holdsOriginals) {
+        OpenDraft open = *saved;
+        open.holdsOriginals = holdsOriginals;
         m_leftTopic.clear();
-        m_composer->replace(*saved);
+        m_composer->replace(open);
         followCluster();
     };
-    if (!draft.origin || !m_composer->isMasked(*draft.origin, draft.topic))
-        return show();
-    const QString what = u"partition %1, offset %2"_s.arg(draft.origin->partition).arg(draft.origin->offset);
-    masking::askToShowOriginals(m_services.masks, draft.origin->topic, what, this, show);
+    if (kind == u"template" || !m_composer->isMasked(draft))
+        return show(false);
+    // The audit log is not translated.
+    const auto& origin = draft.origin;
+    const QString what =
+        origin ? u"partition %1, offset %2"_s.arg(origin->partition).arg(origin->offset) : u"a sent message"_s;
+    masking::askToShowOriginals(m_services.masks, origin ? origin->topic : draft.topic, what, this,
+                                [show] { show(true); });
 }
 
 bool ComposePage::isTopicMissing() const {

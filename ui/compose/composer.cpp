@@ -141,6 +141,7 @@ void Composer::edit(const std::function<void(Draft&)>& change) {
 void Composer::editOpen(const std::function<void(OpenDraft&)>& change) {
     const Draft before = draft();
     change(m_current);
+    ++m_editCount;
     auto& now = m_current.draft;
     if (m_current.pinnedPartition >= 0)
         now.partition = keyIdentity(now.key) == m_current.pinnedKey ? m_current.pinnedPartition : -1;
@@ -211,10 +212,16 @@ void Composer::noteOutcome(const Draft& sent, qint64 arrived) {
     update(0);
 }
 
+bool Composer::isMasked(const QString& topic) const {
+    return m_masks != nullptr && (!m_masks->isLoaded() || m_masks->current().appliesTo(topic));
+}
+
 bool Composer::isMasked(const DraftOrigin& origin, const QString& targetTopic) const {
-    return m_masks != nullptr &&
-           (!m_masks->isLoaded() || m_masks->current().appliesTo(origin.topic) ||
-            m_masks->current().appliesTo(targetTopic) || m_topicsWithMaskedLetters.contains(origin.topic));
+    return isMasked(origin.topic) || isMasked(targetTopic) || m_topicsWithMaskedLetters.contains(origin.topic);
+}
+
+bool Composer::isMasked(const Draft& draft) const {
+    return draft.origin ? isMasked(*draft.origin, draft.topic) : isMasked(draft.topic);
 }
 
 // A rule may be added after a draft was made from a message.
@@ -248,16 +255,18 @@ void Composer::readOriginalOf(const DraftOrigin& origin, Purpose purpose) {
     if (!masked && m_masks != nullptr)
         request.masks = m_masks->current();
     m_readingOriginal = true;
-    const auto take = [this, number = m_draftNumber, origin, purpose, becomesDraft,
+    const auto take = [this, number = m_draftNumber, edits = m_editCount, origin, purpose, becomesDraft,
                        masked](const OriginalMessage& original) {
         if (number != m_draftNumber)
             return;
         m_readingOriginal = false;
+        if (purpose == Purpose::Update && edits != m_editCount)
+            return update(0);
         if (original.isMaskedLetter) {
             m_topicsWithMaskedLetters.insert(origin.topic);
             protectMaskedDrafts();
             if (becomesDraft) {
-                emit foundMaskedLetter(origin);
+                emit foundMaskedLetter(origin, purpose == Purpose::Update);
                 return;
             }
         }

@@ -70,10 +70,15 @@ public:
     /// Records that only `arrived` of those messages arrived.
     void noteOutcome(const Draft& sent, qint64 arrived);
 
+    /// Whether masking rules apply to the topic, or are not known.
+    [[nodiscard]] bool isMasked(const QString& topic) const;
     /// Whether masking rules apply to the message, or are not known.
     [[nodiscard]] bool isMasked(const models::compose::DraftOrigin& origin, const QString& targetTopic) const;
+    /// Whether they apply to the draft's topic, or to the message that it started from.
+    [[nodiscard]] bool isMasked(const Draft& draft) const;
     /// Reads a stored message and makes it the current draft. The caller has asked for permission if it is masked.
-    /// An update of a key's value is sent with the current time, and a repair with the original's.
+    /// An update of a key's value is sent with the current time, and a repair with the original's. An update is
+    /// given up if the user edits the draft before the message has been read.
     void editMessage(const models::compose::DraftOrigin& origin, bool isUpdate = false);
     [[nodiscard]] bool isReadingOriginal() const { return m_readingOriginal; }
     [[nodiscard]] const std::optional<OriginalMessage>& original() const { return m_original; }
@@ -101,7 +106,7 @@ public:
 signals:
     void changed();
     /// editMessage() has found a dead letter of a masked topic, and has not opened it. isMasked() now says so.
-    void foundMaskedLetter(const models::compose::DraftOrigin& origin);
+    void foundMaskedLetter(const models::compose::DraftOrigin& origin, bool isUpdate);
 
 private:
     void restore();
@@ -125,6 +130,7 @@ private:
     OpenDraft m_current = OpenDraft::of({});
     QHash<QString, OpenDraft> m_drafts; ///< By topic. It includes the current draft unless that is blank.
     quint64 m_draftNumber = 0;
+    quint64 m_editCount = 0;
     qint64 m_savedMs = 0;
 
     models::compose::DestinationPointer m_destination;

@@ -107,12 +107,30 @@ void ContentForm::chooseTombstone() {
         draft.key = *key;
         draft.value.format = PartFormat::Null;
     });
+    // The key is deleted now, and not at the time of the message that the draft started from.
+    const auto& original = m_composer->original();
+    if (original && original->stored && original->draft.timestampMs == m_composer->draft().timestampMs) {
+        m_valueTimestamp = m_composer->current().timestamp;
+        m_composer->setTimestamp({});
+    }
+}
+
+void ContentForm::restoreTimestamp() {
+    const QString timestamp = std::exchange(m_valueTimestamp, {});
+    const auto& original = m_composer->original();
+    if (timestamp.isEmpty() || !original || !m_composer->current().timestamp.isEmpty())
+        return;
+    m_composer->editOpen([&](OpenDraft& open) {
+        open.timestamp = timestamp;
+        open.draft.timestampMs = original->draft.timestampMs;
+    });
 }
 
 void ContentForm::chooseValue() {
     const DraftPart value = m_composer->draft().value;
     if (value.format != PartFormat::Null)
         return;
+    restoreTimestamp();
     const auto destination = m_composer->destination();
     const bool hasSubject =
         !value.schema.subject.isEmpty() || (destination && !destination->profile.value.subject.isEmpty());
@@ -126,8 +144,10 @@ void ContentForm::chooseValue() {
 }
 
 void ContentForm::refresh() {
-    if (std::exchange(m_draftNumber, m_composer->draftNumber()) != m_composer->draftNumber())
+    if (std::exchange(m_draftNumber, m_composer->draftNumber()) != m_composer->draftNumber()) {
         m_valueFormat.reset();
+        m_valueTimestamp.clear();
+    }
     const PartFormat format = m_composer->draft().value.format;
     const bool isTombstone = format == PartFormat::Null;
     (isTombstone ? m_tombstone : m_value)->setChecked(true);

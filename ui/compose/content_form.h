@@ -32,6 +32,7 @@ private:
     [[nodiscard]] std::optional<DraftPart> tombstoneKey() const;
     void chooseTombstone();
     void chooseValue();
+    void restoreTimestamp();
 
     Composer* m_composer;
     KeyWatch* m_keyWatch;
@@ -44,6 +45,7 @@ private:
     widgets::PlainLabel* m_effect;
     widgets::PlainLabel* m_check;
     std::optional<PartFormat> m_valueFormat; ///< The one that the draft had before it became a tombstone.
+    QString m_valueTimestamp;                ///< That of the original message, while a tombstone is sent without it.
     quint64 m_draftNumber = 0;
 };
 

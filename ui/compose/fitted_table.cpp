@@ -1,6 +1,7 @@
 #include "ui/compose/fitted_table.h"
 
 #include "ui/theme/text_line.h"
+#include "ui/widgets/row_links.h"
 #include "ui/widgets/table_delegate.h"
 
 #include <QHeaderView>
@@ -31,11 +32,9 @@ FittedTable::FittedTable(const QString& name, QWidget* parent)
     setSelectionMode(SingleSelection);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setCellStyle([this](const QModelIndex& index) { return styleOf(index); });
-    const auto open = [this](const QModelIndex& index) {
-        emit rowOpened(index.data(models::KeyRole).toString(), m_table.columns.value(index.column()).id);
-    };
-    connect(this, &QAbstractItemView::clicked, this, open);
-    connect(this, &QAbstractItemView::activated, this, open);
+    widgets::openRowsByClick(this);
+    connect(this, &TableView::rowActivated, this,
+            [this](const QString& key) { emit rowOpened(key, m_table.columns.value(currentIndex().column()).id); });
 }
 
 widgets::CellStyle FittedTable::styleOf(const QModelIndex& index) const {

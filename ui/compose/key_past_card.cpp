@@ -142,9 +142,13 @@ QString KeyPastCard::footText() const {
     const auto& past = m_keyWatch->past();
     if (past.state != KeyPast::State::Read)
         return {};
-    if (!past.isComplete())
-        return tr("Newer values may be missing. Samsa could not read all of the topic: %1").arg(past.history.gap);
     QStringList sentences;
+    if (std::ranges::any_of(past.messages, &models::compose::PastMessage::isMasked))
+        sentences << tr("Masked fields show substitutes.");
+    if (!past.isComplete()) {
+        sentences << tr("Newer values may be missing. Samsa could not read all of the topic: %1").arg(past.history.gap);
+        return sentences.join(u' ');
+    }
     if (!past.messages.isEmpty() && past.history.messageCount > past.messages.size())
         sentences << tr("These are the newest %1.").arg(past.messages.size());
     const auto destination = m_composer->destination();

@@ -86,6 +86,7 @@ LastSentCard::LastSentCard(Composer* composer, Library* library, QWidget* parent
             emit draftChosen(sent->id);
     });
     connect(library, &Library::loaded, this, [this] { refresh(); });
+    connect(composer, &Composer::changed, this, [this] { refreshNote(); });
     refresh();
 }
 
@@ -106,8 +107,8 @@ void LastSentCard::openMessage(const QString& key) {
 }
 
 models::PlainRow LastSentCard::rowOf(const HistoryEntry& sent) const {
-    // A rule may have been added after a stored message was edited and sent.
-    const bool isMasked = sent.draft && sent.draft->origin && m_composer->isMasked(*sent.draft->origin, sent.topic);
+    // A rule may have been added after the message was sent.
+    const bool isMasked = sent.draft && m_composer->isMasked(*sent.draft);
     models::PlainRow row{QString::number(sent.id),
                          {{sentTimeText(sent.atMs)},
                           {sent.topic},
@@ -133,9 +134,17 @@ void LastSentCard::refresh() {
     for (const auto& sent : m_library->history())
         table.rows.append(rowOf(sent));
     m_table->showTable(table, valueColumn, {u"partition"_s, u"offset"_s});
-    setNote(table.rows.isEmpty() ? QString() : tr("Click one to use it as a draft."));
+    refreshNote();
     emit summaryChanged(table.rows.isEmpty() ? QString() : table.rows.first().cells.first().text);
     refreshHeight();
+}
+
+void LastSentCard::refreshNote() {
+    const auto& draft = m_composer->draft();
+    if (!draft.topic.isEmpty() && m_composer->isMasked(draft))
+        setNote(tr("Messages with masked fields are not saved here."));
+    else
+        setNote(m_library->history().isEmpty() ? QString() : tr("Click one to use it as a draft."));
 }
 
 void LastSentCard::refreshHeight() {

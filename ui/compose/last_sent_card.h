@@ -29,6 +29,7 @@ signals:
 
 private:
     void refresh();
+    void refreshNote();
     void refreshHeight();
     [[nodiscard]] models::PlainRow rowOf(const models::compose::HistoryEntry& sent) const;
     [[nodiscard]] const models::compose::HistoryEntry* find(const QString& key) const;

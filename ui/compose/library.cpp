@@ -41,7 +41,9 @@ void Library::reload() {
         const auto history = models::compose::listHistory(*database, key);
         QHash<qint64, QString> summaries;
         for (const auto& sent : history.value_or(QList<models::compose::HistoryEntry>()))
-            if (sent.draft)
+            if (sent.message && !sent.message->value.isEmpty())
+                summaries.insert(sent.id, sent.message->value);
+            else if (sent.draft)
                 summaries.insert(sent.id, models::compose::summaryOfText(sent.draft->value.text));
         return std::tuple(models::compose::listTemplates(*database, key, TemplateKind::Compose), history, summaries);
     };
@@ -116,6 +118,10 @@ std::optional<OpenDraft> Library::historyDraft(qint64 id) const {
         return std::nullopt;
     auto open = OpenDraft::of(*found->draft);
     open.name = found->name;
+    if (open.draft.origin) { // The partition belongs to the stored message's key, and not to another one.
+        open.pinnedPartition = open.draft.partition;
+        open.pinnedKey = keyIdentity(open.draft.key);
+    }
     return open;
 }
 

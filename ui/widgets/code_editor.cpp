@@ -15,6 +15,7 @@ constexpr qsizetype kShownTextMax = 4 << 20;
 constexpr qsizetype kShownLineMax = 64 << 10; ///< Qt needs minutes to lay out a line of megabytes.
 constexpr qsizetype kUnderlinedMax = 100;
 constexpr int kBarMargin = 4;
+constexpr int kFocusRingOverlap = 1; ///< The ring is wider than the frame, and the current line must not cover it.
 constexpr int kFieldMargin = 7;
 
 /// An editor whose lines have no numbers has no gutter, and looks like any other field.
@@ -281,7 +282,9 @@ void CodeEditor::paintEvent(QPaintEvent* event) {
             current = row;
     });
     if (!current.isNull() && hasGutter(m_lineNumbers))
-        QPainter(viewport()).fillRect(current, theme::of(this).sunken);
+        QPainter(viewport())
+            .fillRect(current.intersected(viewport()->rect().adjusted(0, 0, -kFocusRingOverlap, 0)),
+                      theme::of(this).sunken);
     QPlainTextEdit::paintEvent(event);
 }
 
@@ -293,7 +296,7 @@ void CodeEditor::paintGutter(QPainter& painter) {
     forEachVisibleLine([&](const QTextBlock& block, const QRect& row) {
         const QRect box(0, row.top(), m_gutter->width(), row.height());
         if (hasFocus() && block == textCursor().block())
-            painter.fillRect(box, theme.sunken);
+            painter.fillRect(box.adjusted(kFocusRingOverlap, 0, 0, 0), theme.sunken);
         const auto problem = std::ranges::find(std::as_const(m_problemRanges), block, &QTextCursor::block);
         const bool marked = problem != m_problemRanges.cend();
         painter.setPen(marked ? theme.toneInk(m_problems.at(problem - m_problemRanges.cbegin()).tone) : theme.ink3);

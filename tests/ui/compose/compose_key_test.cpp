@@ -3,6 +3,7 @@
 #include "tests/ui/compose/compose_stage.h"
 
 #include <QRadioButton>
+#include <QSignalSpy>
 
 using namespace Qt::StringLiterals;
 using models::client::Partitioner;
@@ -98,6 +99,54 @@ private slots:
         QCOMPARE(tab.next().partition, m_stored);
     }
 
+    void theLatestValueNeverReplacesWhatWasTypedMeanwhile() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"leavers"_s) && lookUp(tab, u"C-1"_s));
+        tab.click(u"Edit the latest"_s);
+        QVERIFY(soon([&] { return tab.value().contains(u"GOLD") && tab.keyWatch->past().isComplete(); }));
+        tab.click(u"Edit the latest"_s); // Only a draft that has an original stays editable meanwhile.
+        tab.write(u"mine"_s);
+        QVERIFY(tab.settles());
+        QCOMPARE(tab.value(), u"mine"_s);
+    }
+
+    void aRowOpensOnceByClickOrEnterAndNotWithCtrl() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"leavers"_s) && lookUp(tab, u"C-1"_s));
+        auto* table = tab.named<ui::compose::FittedTable>(m_values);
+        const QSignalSpy opened(table, &ui::compose::FittedTable::rowOpened);
+        const QPoint row = table->visualRect(table->model()->index(1, 0)).center();
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, Qt::ControlModifier, row);
+        QCOMPARE(opened.size(), 0);
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, row);
+        QCOMPARE(opened.size(), 1);
+        QCOMPARE(opened.last().last().toString(), u"offset"_s);
+        QTest::keyClick(table, Qt::Key_Return);
+        QCOMPARE(opened.size(), 2);
+    }
+
+    void aTombstoneDoesNotTakeTheTimeOfTheValueThatItDeletes() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"leavers"_s, {{u"partition"_s, QString::number(m_stored)}, {u"offset"_s, u"1"_s}}));
+        const qint64 storedMs = tab.composer->draft().timestampMs;
+        QVERIFY(storedMs > 0);
+        tab.click(u"Tombstone"_s);
+        QVERIFY(tab.composer->draft().timestampMs < 0);
+        tab.click(u"Value"_s);
+        QCOMPARE(tab.composer->draft().timestampMs, storedMs);
+    }
+
+    void aRepairFromTheHistoryLetsAnotherKeyChooseItsPartition() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"people"_s, m_cluster->store("people", "bob", "old")) && tab.send());
+        QVERIFY(soon([&] { return tab.rows(u"Last sent"_s).value(0).contains(u"|bob|"); }));
+        const quint64 before = tab.composer->draftNumber();
+        tab.openFirstRow(u"Last sent"_s);
+        QVERIFY(tab.composer->draftNumber() != before && tab.composer->draft().partition >= 0);
+        tab.write(u"eve"_s, u"Key"_s);
+        QCOMPARE(tab.composer->draft().partition, -1);
+    }
+
     void aTombstoneGoesWhereTheKeyIs() {
         ComposeTab tab(*m_cluster);
         QVERIFY(tab.open(u"leavers"_s));
@@ -122,6 +171,7 @@ private slots:
         QVERIFY(tab.open(u"people"_s) && lookUp(tab, u"ada"_s));
         const QString shown = tab.rows(m_values).join(u'\n');
         QVERIFY2(tab.rows(m_values).size() == 2 && !shown.contains(u"ada@"), qPrintable(shown));
+        QVERIFY(tab.said().contains(u"Masked fields show substitutes."));
         QVERIFY(tab.open(u"users"_s) && lookUp(tab, u"ada"_s));
         QVERIFY(tab.keyWatch->past().valueCount == 1 && tab.rows(m_values).isEmpty());
     }

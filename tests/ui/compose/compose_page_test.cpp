@@ -228,6 +228,40 @@ private slots:
         QVERIFY(history && std::ranges::count(*history, u"people"_s, &models::compose::HistoryEntry::topic) == 0);
     }
 
+    void theHistoryShowsWhatPlaceholdersBecame() {
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"notes"_s));
+        tab.write(uR"({"at": "{{now}}", "id": "{{uuid}}"})"_s);
+        const auto sent = tab.send();
+        QVERIFY(sent && sent->value);
+        const QString listed = u"|id %1|"_s.arg(QJsonDocument::fromJson(*sent->value)[u"id"].toString());
+        QVERIFY(soon([&] { return tab.rows(u"Last sent"_s).value(0).contains(listed); }));
+    }
+
+    void theHistoryKeepsTypedValuesOfAMaskedTopicOutOfSight() {
+        ComposeTab before(*m_cluster);
+        QVERIFY(before.open(u"wide"_s));
+        before.write(uR"({"email": "ada@example.com"})"_s);
+        QVERIFY(before.send());
+        const auto rules = [] { return models::masking::Masks{{{u"wide"_s, u"value.email"_s}}, "key"}; };
+        models::masking::ClusterMasks masks(u"dev"_s, u"dev"_s, rules, m_cluster->audit.get());
+        QVERIFY(soon([&] { return masks.isLoaded(); }));
+        ComposeTab tab(*m_cluster, {}, &masks);
+        QVERIFY(tab.open(u"wide"_s));
+        QVERIFY(soon([&] { return tab.rows(u"Last sent"_s).value(0).contains(u"|wide||masked|"); }));
+
+        const auto history = models::compose::listHistory(*m_cluster->database, u"dev"_s);
+        tab.write(uR"({"email": "bob@example.com"})"_s);
+        QVERIFY(tab.send());
+        QVERIFY(history && models::compose::listHistory(*m_cluster->database, u"dev"_s).value() == *history);
+
+        tab.openFirstRow(u"Last sent"_s);
+        QVERIFY(!tab.value().contains(u"ada@"));
+        tab.click(u"Show originals"_s);
+        QVERIFY(soon([&] { return tab.value().contains(u"ada@"); }));
+        QVERIFY(!QJsonDocument::fromVariant(tab.keptInTab).toJson().contains("ada@"));
+    }
+
     void aDeadLetterOfAMaskedTopicNeedsPermissionToo() {
         const auto rules = [] { return models::masking::Masks{{{u"people"_s, u"value.email"_s}}, "key"}; };
         models::masking::ClusterMasks masks(u"dev"_s, u"dev"_s, rules, m_cluster->audit.get());

@@ -176,6 +176,11 @@ public:
         }
         return all;
     }
+    void openFirstRow(const QString& name) const {
+        auto* table = named<ui::compose::FittedTable>(name);
+        table->setCurrentIndex(table->model()->index(0, 0));
+        QTest::keyClick(table, Qt::Key_Return);
+    }
     [[nodiscard]] QString value() const { return named<ui::compose::PartEditor>(u"Value"_s)->text(); }
     void choose(const QString& name, const QString& text) const {
         auto* box = named<QComboBox>(name);
