@@ -21,6 +21,7 @@
 #include "ui/widgets/row_links.h"
 
 #include <QMenu>
+#include <QScrollArea>
 #include <QStackedWidget>
 
 namespace ui::maintenance {
@@ -34,6 +35,13 @@ using widgets::PlainTableView;
 namespace {
 
 const QStringList kTabs{u"directories"_s, u"settings"_s, u"quorum"_s, u"features"_s, u"moves"_s};
+constexpr int kTableHeightMin = 84;
+
+/// The table asks for no more than its header and two rows, so that the page scrolls only if it must.
+void takeRoomLeft(QWidget* table) {
+    table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    table->setMinimumHeight(theme::scaled(table, kTableHeightMin));
+}
 
 } // namespace
 
@@ -42,7 +50,12 @@ BrokersPage::BrokersPage(shell::PageContext& context, models::session::ClusterSe
     : PolledPage(u"brokers"_s, brokersOverviewQuery(), {}, context, session, changes, parent)
     , m_summary(new ui::changes::SummaryCard(tr("Summary"), this)) {
     makeActions();
-    cards()->addWidget(m_summary);
+    auto* scroll = widgets::pageScroll(this); // With large text, a low window has no room for all three cards.
+    cards()->addWidget(scroll, 1);
+    auto* column = new QVBoxLayout(scroll->widget());
+    column->setContentsMargins({});
+    column->setSpacing(theme::kCardGap);
+    column->addWidget(m_summary);
     auto* card = new widgets::Card(this);
     m_brokers = new PlainTableView(tr("Brokers"), brokerTable({}, nullptr),
                                    {{u"id"_s, 76},
@@ -55,10 +68,11 @@ BrokersPage::BrokersPage(shell::PageContext& context, models::session::ClusterSe
                                     {u"listeners"_s, 200}},
                                    u"listeners"_s, card);
     card->fill(m_brokers);
-    cards()->addWidget(card, 2);
+    takeRoomLeft(m_brokers);
+    column->addWidget(card, 2);
     watch(m_brokers, {m_move, m_balance, m_assign, m_reassign, m_unregister});
     m_listState.attach(this, m_brokers);
-    makeDetails();
+    column->addWidget(makeDetails(), 3);
     connect(session, &models::session::ClusterSession::brokersChanged, this, &BrokersPage::takeBrokerStates);
     takeBrokerStates();
 }
@@ -161,7 +175,7 @@ void BrokersPage::makeActions() {
                              [this] { flow()->start(ThrottleMoves{0}); });
 }
 
-void BrokersPage::makeDetails() {
+QWidget* BrokersPage::makeDetails() {
     auto* card = new widgets::Card(this);
     const QStringList titles{tr("Log directories"), tr("Settings that differ"), tr("Controllers"), tr("Features"),
                              tr("Moves")};
@@ -172,10 +186,10 @@ void BrokersPage::makeDetails() {
     card->body()->addLayout(bar);
     m_details = new QStackedWidget(card);
     card->body()->addWidget(m_details, 1);
-    cards()->addWidget(card, 3);
     const auto add = [&](const models::PlainTable& table, const QHash<QString, int>& widths, const QString& stretch,
                          const QList<QAction*>& actions) {
         auto* view = new PlainTableView(titles[m_details->count()], table, widths, stretch, m_details);
+        takeRoomLeft(view);
         m_details->addWidget(view);
         watch(view, actions);
         for (auto* action : actions) {
@@ -202,6 +216,7 @@ void BrokersPage::makeDetails() {
         showTab(tab);
         setView(u"show"_s, kTabs[tab]);
     });
+    return card;
 }
 
 void BrokersPage::showTab(int tab) {

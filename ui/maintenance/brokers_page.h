@@ -34,7 +34,7 @@ public:
 
 private:
     void makeActions();
-    void makeDetails();
+    [[nodiscard]] QWidget* makeDetails();
     /// Follows the session, which knows sooner and better than the report which brokers answer.
     void takeBrokerStates();
     void showSummary();
