@@ -6,6 +6,7 @@
 
 #include <QCryptographicHash>
 #include <QHash>
+#include <QRegularExpression>
 #include <QSet>
 #include <QUrl>
 #include <cmath>
@@ -72,6 +73,12 @@ QString jsonTextOf(const JsonValue& value) {
     return QString::fromStdString(text);
 }
 
+/// The same for a value of `enum` or `const`, where 1.0 and 1 are equal.
+QString symbolOf(const JsonValue& value) {
+    static const QRegularExpression zeros(uR"(\.0+$)"_s);
+    return value.kind == Json::Number ? jsonTextOf(value).remove(zeros) : jsonTextOf(value);
+}
+
 /// A subschema, and the name of the document in which its "#" references are resolved.
 struct Subschema {
     const JsonValue* json = nullptr;
@@ -95,6 +102,14 @@ public:
         return {};
     }
     [[nodiscard]] Subschema root() const { return {&m_documents.at({})}; }
+
+    /// "draft-07" or "2020-12". The draft decides which keywords count.
+    [[nodiscard]] QString draftOf(const Subschema& schema) const {
+        static const QRegularExpression name(uR"(draft-\d\d|\d{4}-\d\d)"_s);
+        const auto* declared = m_documents.at(schema.document).find("$schema");
+        const auto found = name.match(declared != nullptr ? QString::fromStdString(declared->text) : QString());
+        return found.hasMatch() ? found.captured() : u"draft-07"_s;
+    }
 
     /// The target of a subschema's $ref. Its `json` is null if there is none, or if it is not a JSON pointer.
     [[nodiscard]] Subschema target(const Subschema& from) const {
@@ -123,12 +138,36 @@ public:
     [[nodiscard]] QByteArray fingerprint(const Subschema& schema) const {
         QCryptographicHash hash(QCryptographicHash::Sha256);
         QList<Subschema> all{schema};
-        for (qsizetype i = 0; i < all.size(); ++i)
-            hash.addData(canonical(Subschema(all.at(i)), all).toUtf8());
+        QHash<const JsonValue*, qsizetype> positions{{schema.json, 0}};
+        for (qsizetype i = 0; i < all.size(); ++i) {
+            const Digest digest = digestOf(all.at(i));
+            hash.addData(digest.text);
+            for (const auto& target : digest.targets) {
+                if (!positions.contains(target.json)) {
+                    positions.insert(target.json, all.size());
+                    all.append(target);
+                }
+                hash.addData(QByteArray::number(positions.value(target.json)).append(','));
+            }
+        }
         return hash.result();
     }
 
 private:
+    /// A subschema without what it refers to. Many fingerprints can include it, so it is worked out once.
+    struct Digest {
+        QByteArray text;
+        QList<Subschema> targets;
+    };
+    Digest digestOf(const Subschema& schema) const {
+        if (!m_digests.contains(schema.json)) {
+            QList<Subschema> targets;
+            const QString text = draftOf(schema) + canonical(schema, targets);
+            m_digests.insert(schema.json, {QCryptographicHash::hash(text.toUtf8(), QCryptographicHash::Sha1), targets});
+        }
+        return m_digests.value(schema.json);
+    }
+
     /// Appends the targets of its references to `all`, and names them by their position there.
     QString canonical(const Subschema& schema, QList<Subschema>& all) const {
         static const QStringList values = words("enum const required type dependentRequired");
@@ -170,6 +209,7 @@ private:
 
     std::map<QString, JsonValue> m_documents; ///< The schema itself has an empty name.
     QByteArray m_allText;
+    mutable QHash<const JsonValue*, Digest> m_digests;
 };
 
 class JsonTreeBuilder {
@@ -239,6 +279,11 @@ private:
                 type.opaqueKeywords.append(keyword);
         if (const auto* items = schema.json->find("items"); items != nullptr && items->kind == Json::Array)
             type.opaqueKeywords.append(u"items"_s);
+        const bool isDraft4 = m_documents.draftOf(schema) == u"draft-04"; // It ignores the next two keywords.
+        if (schema.find(u"const"_s) != nullptr && (isDraft4 || schema.find(u"enum"_s) != nullptr))
+            type.opaqueKeywords.append(u"const"_s);
+        if (schema.find(u"propertyNames"_s) != nullptr && isDraft4)
+            type.opaqueKeywords.append(u"propertyNames"_s);
         const auto* choice = schema.json->find(schema.json->find("oneOf") != nullptr ? "oneOf" : "anyOf");
         if (choice != nullptr && schema.constraints() == 1 && depth < kDepthMax)
             addChoice(type, schema.child(*choice), depth);
@@ -295,12 +340,16 @@ private:
     /// Limits a type to the listed values. Returns false if none of them has that type.
     static bool keepValues(TreeType& branch, const std::vector<JsonValue>& values) {
         bool hasFractions = false;
+        QSet<QString> listed;
         for (const auto& value : values) {
             const bool isFraction = value.kind == Json::Number && !isWhole(value);
             if (familyOf(value) != familyOf(branch.name) || (isFraction && branch.name == u"integer"))
                 continue;
             hasFractions = hasFractions || isFraction;
-            branch.symbols.append({jsonTextOf(value)});
+            if (const QString symbol = symbolOf(value); !listed.contains(symbol)) {
+                listed.insert(symbol);
+                branch.symbols.append({symbol});
+            }
         }
         if (branch.symbols.isEmpty())
             return false;

@@ -140,6 +140,14 @@ private slots:
         row("behind not", hidden("{`required`:[`a`]}"), hidden("{`required`:[`b`]}"),
             "changed |?may fail; Samsa cannot tell|?may fail; Samsa cannot tell");
         row("only a title", hidden("{`title`:`a`}"), hidden("{`title`:`b`}"), "");
+        const char* unknown = "changed |?may fail; Samsa cannot tell|?may fail; Samsa cannot tell";
+        const QByteArray dependent = "`dependentRequired`:{`a`:[`b`]},`$schema`:`https://json-schema.org/";
+        row("draft", json(dependent + "draft-07/schema`"), json(dependent + "draft/2020-12/schema`"), unknown);
+        row("enum and const", draft("JSON", "{`const`:1,`enum`:[1]}"), draft("JSON", "{`const`:1,`enum`:[2]}"),
+            unknown);
+        row("equal numbers", draft("JSON", "{`enum`:[1]}"), draft("JSON", "{`enum`:[1.0]}"), "");
+        row("a value twice", draft("JSON", "{`enum`:[true,true]}"), draft("JSON", "{`type`:`boolean`}"),
+            "changed |!fail on other values|are not affected");
         row("language", avro(""), proto(""), "changed |!fail on every message|!fail on every message");
     }
     void effects() {
