@@ -636,7 +636,7 @@
   <message numerus="yes"><source>%1 message(s)</source>
     <translation><numerusform>%1 条消息</numerusform></translation></message>
   <message><source>%1 messages every %2</source>
-    <translation>每 %2 %1 条消息</translation></message>
+    <translation>%1 条消息/%2</translation></message>
   <message><source>%1 messages in this period.</source>
     <translation>此时间段内有 %1 条消息。</translation></message>
   <message numerus="yes"><source>%1 of %Ln group(s)</source>
@@ -698,7 +698,7 @@
   <message><source>By default it shows the last 24 hours. It counts offsets by message timestamp, so Samsa need not have been running. A step says why it is approximate or unknown, and an unknown one is null. A terminal shows a chart, and a pipe gets a table.</source>
     <translation>默认显示最近 24 小时。按消息时间戳统计偏移量，因此无需 Samsa 当时正在运行。近似或未知的时段会注明原因，未知时段的值为 null。在终端中显示图表，通过管道则输出表格。</translation></message>
   <message><source>Counts are approximate and the hatched time is unknown, because %1.</source>
-    <translation>数量为近似值，斜线部分的时间未知。原因：%1。</translation></message>
+    <translation>数量为近似值，斜线时段的数据未知。原因：%1。</translation></message>
   <message><source>Counts are approximate, because %1.</source>
     <translation>数量为近似值。原因：%1。</translation></message>
   <message><source>Falling behind since %1</source>
@@ -784,7 +784,7 @@
   <message><source>That is far more than a week earlier.</source>
     <translation>远多于一周前。</translation></message>
   <message><source>The burst roughly made up for the gap: about %1 fewer messages than usual, then %2 more.</source>
-    <translation>这次激增大致弥补了缺口：先比平时少约 %1 条消息，随后多出 %2 条。</translation></message>
+    <translation>这次突增大致弥补了缺口：先比平时少约 %1 条消息，随后多出 %2 条。</translation></message>
   <message><source>The client IDs stayed the same.</source>
     <translation>客户端 ID 未变。</translation></message>
   <message><source>The earlier members are not known.</source>
@@ -800,7 +800,7 @@
   <message><source>The group.</source>
     <translation>组。</translation></message>
   <message><source>The hatched time is unknown, because %1.</source>
-    <translation>斜线部分的时间未知。原因：%1。</translation></message>
+    <translation>斜线时段的数据未知。原因：%1。</translation></message>
   <message><source>The lag</source>
     <translation>积压</translation></message>
   <message><source>The lag grew in %1.</source>
@@ -2892,7 +2892,7 @@
   <message><source>Loading earlier activity was cancelled.</source>
     <translation>已取消加载早先的活动。</translation></message>
   <message><source>No data for this period.</source>
-    <translation>此时段没有数据。</translation></message>
+    <translation>此时间段内没有数据。</translation></message>
   <message><source>Partly approximate:</source>
     <translation>部分为近似值：</translation></message>
   <message><source>Reconstructed</source>
@@ -3466,7 +3466,7 @@
   <message><source>A timestamp of 0 cannot be sent. Choose a later time.</source>
     <translation>无法发送为 0 的时间戳。请选择更晚的时间。</translation></message>
   <message><source>A tombstone goes to each partition in which its key has a value.</source>
-    <translation>该键有值的每个分区都会收到一条墓碑消息。</translation></message>
+    <translation>该键在哪些分区中有值，就向哪些分区各发送一条墓碑消息。</translation></message>
   <message><source>A valid IBAN at no real bank</source>
     <translation>不属于真实银行的有效 IBAN</translation></message>
   <message><source>A whole number in the range</source>
@@ -3508,7 +3508,7 @@
   <message><source>Deletes the key %1, if it has a value.</source>
     <translation>删除键 %1（如果它有值）。</translation></message>
   <message><source>Deletes the key %1: %2 in %3.</source>
-    <translation>删除键 %1：%3 中的 %2。</translation></message>
+    <translation>删除键 %1：%3 中有 %2。</translation></message>
   <message><source>Deletes the key only if the topic is compacted, which Samsa cannot tell.</source>
     <translation>仅当主题启用了压实才会删除该键，而 Samsa 无法判断是否已启用。</translation></message>
   <message><source>Deletes the key.</source>
@@ -3554,7 +3554,7 @@
   <message><source>Samsa hashes the key with %1, but this topic’s producers use %2.</source>
     <translation>Samsa 用 %1 计算键的哈希，但此主题的生产者使用 %2。</translation></message>
   <message><source>Samsa hashes the key with %1, like Java’s producer. It has seen too few keys to tell what this topic’s producers use.</source>
-    <translation>Samsa 用 %1 计算键的哈希，与 Java 生产者相同。已见到的键太少，无法判断此主题的生产者使用哪一种。</translation></message>
+    <translation>Samsa 用 %1 计算键的哈希，与 Java 生产者相同。键的样本太少，无法判断此主题的生产者使用哪种算法。</translation></message>
   <message><source>Samsa hashes the key with %1, like this topic’s producers. It checked %2 of their keys.</source>
     <translation>Samsa 用 %1 计算键的哈希，与此主题的生产者相同。已核对其中 %2 个键。</translation></message>
   <message><source>Samsa hashes the key with %1. No known partitioner explains the %2 keys that it checked.</source>
@@ -3618,7 +3618,7 @@
   <message><source>The count must be between 1 and %1.</source>
     <translation>数量必须在 1 到 %1 之间。</translation></message>
   <message><source>The following applies only to the tombstones that arrived.</source>
-    <translation>以下内容仅适用于所在行已送达的墓碑消息。</translation></message>
+    <translation>以下内容仅适用于已送达的墓碑消息。</translation></message>
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
     <translation>键和值按原样发送。如需按 Schema 编码或生成测试数据，请使用 samsa send。如需逐行发送或发送文件，请使用 samsa produce 或 samsa import。</translation></message>
   <message><source>The key depends on the time of sending.</source>
@@ -5750,7 +5750,7 @@
   <message><source>Add a third consumer.</source>
     <translation>请添加第三个消费者。</translation></message>
   <message><source>After %1, it is not yet clear whether the lag of %2 is growing or shrinking. That takes at least 30 s and three commits.</source>
-    <translation>已观察 %1，尚不清楚 %2 的积压是在增长还是减少。这至少需要 30 秒和三次提交。</translation></message>
+    <translation>已观察 %1，尚不清楚积压（%2）是在增长还是减少。至少需要 30 秒和三次提交才能判断。</translation></message>
   <message><source>All members are stuck in %1.</source>
     <translation>所有成员都卡在 %1 中。</translation></message>
   <message><source>An open transaction is blocking the group in %1.</source>
@@ -5768,7 +5768,7 @@
   <message><source>At the moment, messages arrive faster than the group reads them.</source>
     <translation>目前消息到达的速度快于该组的读取速度。</translation></message>
   <message><source>Broker %1 holds %2 of unread messages, and producers write %3 to it. The consumers commit too rarely for Samsa to measure their rate, which is typical of throttling.</source>
-    <translation>Broker %1 上有 %2 未读消息，生产者向其写入的速率为 %3。消费者提交过少，Samsa 无法测量其速率，这是限流的典型表现。</translation></message>
+    <translation>Broker %1 上有 %2 未读消息，生产者向其写入的速率为 %3。消费者提交频率太低，Samsa 无法测量其速率，这是限流的典型表现。</translation></message>
   <message><source>By default, Kafka then forgets the group's offsets.</source>
     <translation>默认情况下，Kafka 届时会清除该组的偏移量。</translation></message>
   <message><source>Check that member's host and log.</source>
@@ -5798,7 +5798,7 @@
   <message><source>Exactly one message stays uncommitted in %1.</source>
     <translation>%1 中始终恰好有一条消息未提交。</translation></message>
   <message><source>Find the keys that fill the partition, and spread them out. More members would not help, because only one can read a partition.</source>
-    <translation>请找出挤满该分区的键，并将其打散。增加成员没有帮助，因为一个分区只能由一个成员读取。</translation></message>
+    <translation>请找出该分区的热点键，并将其打散。增加成员无济于事，因为一个分区只能由一个成员读取。</translation></message>
   <message><source>Find the transaction's producer.</source>
     <translation>请找到该事务的生产者。</translation></message>
   <message><source>If it is meant to keep running, check its log to see why it exits.</source>
@@ -5888,7 +5888,7 @@
   <message><source>Messages of %1 were deleted before the group read them.</source>
     <translation>%1 的部分消息在该组读取之前已被删除。</translation></message>
   <message><source>Never</source>
-    <translation>永不</translation></message>
+    <translation>不会</translation></message>
   <message><source>No consumer is committing offsets for this group.</source>
     <translation>没有消费者为此组提交偏移量。</translation></message>
   <message><source>No consumer of this group is running.</source>
@@ -5924,7 +5924,7 @@
   <message><source>Run %1 consumers instead of %2.</source>
     <translation>请运行 %1 个消费者，而不是 %2 个。</translation></message>
   <message><source>Samsa cannot tell whether this group is keeping up.</source>
-    <translation>Samsa 无法判断此组是否跟得上。</translation></message>
+    <translation>Samsa 无法判断此组是否跟得上写入速度。</translation></message>
   <message><source>Samsa could not check whether a quota throttles them.</source>
     <translation>Samsa 无法检查它们是否被配额限流。</translation></message>
   <message><source>Samsa has not yet seen how often this group commits.</source>
@@ -5980,7 +5980,7 @@
   <message><source>The group is catching up.</source>
     <translation>该组正在追赶。</translation></message>
   <message><source>The group is keeping up.</source>
-    <translation>该组跟得上。</translation></message>
+    <translation>该组跟得上写入速度。</translation></message>
   <message><source>The group is not behind, but it has skipped messages.</source>
     <translation>该组没有落后，但跳过了一些消息。</translation></message>
   <message><source>The group is stuck in %1, and a member has left.</source>
@@ -6028,7 +6028,7 @@
   <message><source>The hot partition gets %1, and a typical one gets %2. Its member, %3, reads %4 in total.</source>
     <translation>热点分区的写入速率为 %1，普通分区为 %2。负责它的成员 %3 总读取速率为 %4。</translation></message>
   <message><source>The lag comes in waves, and the group catches up between them.</source>
-    <translation>积压呈波浪式出现，该组在两次波峰之间能够追上。</translation></message>
+    <translation>积压时起时落，该组在两次波峰之间能够追上。</translation></message>
   <message><source>The lag is unknown because %1.</source>
     <translation>积压未知。原因：%1。</translation></message>
   <message><source>The lag may be higher because %1.</source>
@@ -6074,7 +6074,7 @@
   <message><source>They used to read %1, so something has slowed them down.</source>
     <translation>此前的读取速率为 %1，可见有某种因素拖慢了它们。</translation></message>
   <message><source>This is not urgent.</source>
-    <translation>此事并不紧急。</translation></message>
+    <translation>无需紧急处理。</translation></message>
   <message><source>Unread messages in %1 are past the retention limit.</source>
     <translation>%1 中的未读消息已超出保留限制。</translation></message>
   <message numerus="yes"><source>Up to %Ln message(s) were deleted before the group read them.</source>
@@ -6084,7 +6084,7 @@
   <message><source>at the current rates</source>
     <translation>按当前速率</translation></message>
   <message><source>at the earliest, in %1, at the current rates</source>
-    <translation>按当前速率，最早发生在 %1</translation></message>
+    <translation>按当前速率估算的最早时间，涉及 %1</translation></message>
   <message><source>behind a hot partition</source>
     <translation>受热点分区拖累</translation></message>
   <message><source>cannot commit</source>
@@ -8327,7 +8327,7 @@
   <message><source>Select at least one column.</source>
     <translation>请至少选择一列。</translation></message>
   <message><source>The file holds one object for each message, with exact values.</source>
-    <translation>文件中每条消息对应一个对象，值保持精确。</translation></message>
+    <translation>文件中每条消息对应一个对象，值原样保留。</translation></message>
   <message><source>The file holds the decoded columns. An apostrophe keeps formulas, long numbers and leading zeros as text.</source>
     <translation>文件包含解码后的各列。公式、长数字和带前导零的值会加上撇号，以保持为文本。</translation></message>
   <message><source>The file holds whole messages with all their fields, and Import can read it.</source>
@@ -12949,9 +12949,9 @@
   <message><source>No consumer groups in this cluster.</source>
     <translation>此集群中没有消费者组。</translation></message>
   <message><source>No problem ended in this period.</source>
-    <translation>此时间段内没有问题结束。</translation></message>
+    <translation>此时间段内没有已结束的问题。</translation></message>
   <message><source>No problem has ended since Samsa started watching at %1.</source>
-    <translation>自 Samsa 于 %1 开始观察以来，还没有问题结束。</translation></message>
+    <translation>自 Samsa 于 %1 开始观察以来，还没有已结束的问题。</translation></message>
   <message numerus="yes"><source>No problems in the last %n day(s).</source>
     <translation><numerusform>最近 %n 天没有问题。</numerusform></translation></message>
   <message numerus="yes"><source>No problems in the last %n hour(s).</source>
@@ -13063,7 +13063,7 @@
   <message><source>The connector %1 is running only %2 of its %3 tasks.</source>
     <translation>连接器 %1 的 %3 个任务中只有 %2 个在运行。</translation></message>
   <message><source>The first is unmuted at %1.</source>
-    <translation>最早的一个将于 %1 重新显示。</translation></message>
+    <translation>最早的一个将于 %1 取消屏蔽。</translation></message>
   <message><source>The last backup to %1 failed.</source>
     <translation>上次备份到 %1 失败。</translation></message>
   <message><source>The last backup to %1 has gaps.</source>
@@ -13425,7 +13425,7 @@
   <message><source>dead letters waiting</source>
     <translation>有死信等待处理</translation></message>
   <message><source>group falling behind</source>
-    <translation>组越来越落后</translation></message>
+    <translation>组越落越远</translation></message>
   <message><source>group has settled</source>
     <translation>组不再反复再均衡</translation></message>
   <message><source>group keeps rebalancing</source>
@@ -14209,7 +14209,7 @@
   <message><source>Give the enum a default, so that its readers accept unknown symbols.</source>
     <translation>请为枚举设置默认值，使读取方能接受未知的枚举值。</translation></message>
   <message><source>Had %1, now has %2</source>
-    <translation>原有 %1，现为 %2</translation></message>
+    <translation>原为 %1，现为 %2</translation></message>
   <message><source>Had the number %1, now has %2</source>
     <translation>编号原为 %1，现为 %2</translation></message>
   <message><source>ID</source>
@@ -14253,9 +14253,9 @@
   <message><source>No longer %1</source>
     <translation>不再包含 %1</translation></message>
   <message><source>No longer allows other properties</source>
-    <translation>不再允许其他属性</translation></message>
+    <translation>不再允许额外属性</translation></message>
   <message><source>No longer has %1</source>
-    <translation>不再有 %1</translation></message>
+    <translation>移除了 %1</translation></message>
   <message><source>No longer has a default</source>
     <translation>不再有默认值</translation></message>
   <message><source>No longer in a oneof</source>
@@ -14269,13 +14269,13 @@
   <message><source>No subject was found.</source>
     <translation>未找到 Subject。</translation></message>
   <message><source>Now allows other properties</source>
-    <translation>现在允许其他属性</translation></message>
+    <translation>现允许额外属性</translation></message>
   <message><source>Now also %1</source>
     <translation>新增 %1</translation></message>
   <message><source>Now also %1, and no longer %2</source>
     <translation>新增 %1，不再包含 %2</translation></message>
   <message><source>Now has %1</source>
-    <translation>现在有 %1</translation></message>
+    <translation>新增 %1</translation></message>
   <message><source>Now in the oneof %1</source>
     <translation>现在属于 oneof %1</translation></message>
   <message><source>Now only %1</source>
@@ -14349,7 +14349,7 @@
   <message><source>The default is now %1</source>
     <translation>默认值现为 %1</translation></message>
   <message><source>The earlier version allows other properties, so its messages may hold anything under a new name. Registries therefore accept a new property only if the compatibility is Forward or None.</source>
-    <translation>较早的版本允许其他属性，因此其消息中新名称下可能是任意内容。所以只有兼容性为“向前兼容”或“无”时，Registry 才接受新属性。</translation></message>
+    <translation>较早的版本允许额外属性，旧消息中可能已有同名属性，且内容不限。因此只有兼容性为“向前兼容”或“无”时，Registry 才接受新属性。</translation></message>
   <message><source>The enum no longer has a default</source>
     <translation>枚举不再有默认值</translation></message>
   <message><source>The file with the schema.</source>
@@ -14489,21 +14489,21 @@
   <message><source>do not know numbers outside the enum</source>
     <translation>无法识别枚举之外的编号</translation></message>
   <message><source>do not read it</source>
-    <translation>不读取它</translation></message>
+    <translation>不读取该字段</translation></message>
   <message><source>fail if a message uses this name for something else</source>
-    <translation>消息将此名称另作他用时失败</translation></message>
+    <translation>若消息将此名称另作他用，则失败</translation></message>
   <message><source>fail if it is missing</source>
-    <translation>缺少它时失败</translation></message>
+    <translation>缺少该字段时失败</translation></message>
   <message><source>fail if producers send this type</source>
-    <translation>生产者发送此类型时失败</translation></message>
+    <translation>若生产者发送此类型，则失败</translation></message>
   <message><source>fail if they look the type up by its name</source>
-    <translation>按名称查找类型时失败</translation></message>
+    <translation>若按名称查找类型，则失败</translation></message>
   <message><source>fail on %1</source>
     <translation>遇到 %1 时失败</translation></message>
   <message><source>fail on every message</source>
     <translation>读取任何消息都失败</translation></message>
   <message><source>fail on other properties</source>
-    <translation>遇到其他属性时失败</translation></message>
+    <translation>遇到额外属性时失败</translation></message>
   <message><source>fail on other values</source>
     <translation>遇到其他值时失败</translation></message>
   <message><source>fail on values that violate %1</source>
@@ -14513,13 +14513,13 @@
   <message><source>fail unless the bytes are such a message</source>
     <translation>字节不是此类消息时失败</translation></message>
   <message><source>fail without it, unless they fill in defaults</source>
-    <translation>缺少它时失败，除非会填入默认值</translation></message>
+    <translation>缺少该字段时失败，除非会填入默认值</translation></message>
   <message><source>fail, because it has no default</source>
     <translation>失败，因为没有默认值</translation></message>
   <message><source>fail, because it is required</source>
-    <translation>失败，因为它是必填的</translation></message>
+    <translation>失败，因为该字段必填</translation></message>
   <message><source>fail, because they do not allow it</source>
-    <translation>失败，因为不允许它出现</translation></message>
+    <translation>失败，因为不允许该字段</translation></message>
   <message><source>fail, or get no value</source>
     <translation>失败，或读不到值</translation></message>
   <message><source>fields</source>
@@ -14527,15 +14527,15 @@
   <message><source>fields encrypted with key %1</source>
     <translation>用密钥 %1 加密的字段</translation></message>
   <message><source>find %1 unset</source>
-    <translation>读到的 %1 为未设置</translation></message>
+    <translation>将 %1 视为未设置</translation></message>
   <message><source>find it by its alias</source>
-    <translation>通过别名找到它</translation></message>
+    <translation>可通过别名识别</translation></message>
   <message><source>find it by its number</source>
-    <translation>通过编号找到它</translation></message>
+    <translation>可通过编号识别</translation></message>
   <message><source>find it unset</source>
-    <translation>读到的是未设置</translation></message>
+    <translation>视为未设置</translation></message>
   <message><source>find it unset for %1</source>
-    <translation>遇到 %1 时读为未设置</translation></message>
+    <translation>遇到 %1 时视为未设置</translation></message>
   <message><source>garble bytes that are not UTF-8</source>
     <translation>非 UTF-8 字节会变成乱码</translation></message>
   <message><source>get %1 instead</source>
@@ -14547,7 +14547,7 @@
   <message><source>get its default, %1</source>
     <translation>读到默认值 %1</translation></message>
   <message><source>get none of the values</source>
-    <translation>一个值也读不到</translation></message>
+    <translation>读不到任何值</translation></message>
   <message><source>get only a number for %1</source>
     <translation>遇到 %1 时只能读到编号</translation></message>
   <message><source>get only one value</source>
@@ -14561,7 +14561,7 @@
   <message><source>have no type for these messages</source>
     <translation>没有这些消息对应的类型</translation></message>
   <message><source>ignore it</source>
-    <translation>忽略它</translation></message>
+    <translation>直接忽略</translation></message>
   <message><source>in use</source>
     <translation>使用中</translation></message>
   <message><source>it has more than %1 references</source>
@@ -15943,11 +15943,11 @@
 <context>
   <name>ReplayTask</name>
   <message><source>%1 Nothing was sent.</source>
-    <translation>%1 未发送任何内容。</translation></message>
+    <translation>%1未发送任何内容。</translation></message>
   <message><source>%1 Nothing was sent. You can send without transactions: no message is lost, but after a crash some may arrive twice.</source>
-    <translation>%1 未发送任何内容。可以不使用事务发送：消息不会丢失，但崩溃后部分消息可能送达两次。</translation></message>
+    <translation>%1未发送任何内容。可以不使用事务发送：消息不会丢失，但崩溃后部分消息可能送达两次。</translation></message>
   <message><source>%1 What has arrived stays, and you can continue from there.</source>
-    <translation>%1 已送达的内容会保留，可以从该处继续。</translation></message>
+    <translation>%1已送达的内容会保留，可以从该处继续。</translation></message>
   <message numerus="yes"><source>%1 message(s) arrived, %2, %3, %4 of the range.</source>
     <translation><numerusform>已送达 %1 条消息，%2，%3，占范围的 %4。</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) arrived, %2, in %3.</source>
@@ -18625,7 +18625,7 @@
   <message><source>The context of kubectl. The default is the current one.</source>
     <translation>kubectl 的上下文。默认为当前上下文。</translation></message>
   <message><source>The group has no active members.</source>
-    <translation>该组没有活动成员。</translation></message>
+    <translation>该组没有活跃成员。</translation></message>
   <message><source>The members could not be read.</source>
     <translation>无法读取成员。</translation></message>
   <message><source>The name of the cluster resource is always kafka-cluster.</source>
@@ -20000,7 +20000,7 @@
   <message><source>Added a broker to %1</source>
     <translation>已为 %1 添加一个 Broker</translation></message>
   <message><source>Adds an address for logins, where ACLs are enforced. The usual address stays open to everyone</source>
-    <translation>添加一个用于登录并执行 ACL 的地址。常用地址仍对所有人开放</translation></message>
+    <translation>添加一个需要登录并强制执行 ACL 的地址。原有地址仍对所有人开放</translation></message>
   <message><source>Also deletes all its data</source>
     <translation>同时删除其所有数据</translation></message>
   <message><source>Ask before stopping a cluster</source>
@@ -20070,7 +20070,7 @@
   <message><source>Restarts one broker at a time, so the cluster stays available</source>
     <translation>逐个重启 Broker，集群保持可用</translation></message>
   <message><source>Samsa already asks</source>
-    <translation>Samsa 已会询问</translation></message>
+    <translation>已设为停止前询问</translation></message>
   <message><source>Shut down its brokers cleanly; its data is kept</source>
     <translation>正常关闭其 Broker；数据会保留</translation></message>
   <message><source>Start a schema registry</source>
@@ -20102,7 +20102,7 @@
   <message><source>Users and passwords…</source>
     <translation>用户和密码…</translation></message>
   <message><source>When the window closes while programs are using a local cluster</source>
-    <translation>关闭窗口时仍有程序在使用本地集群的情况下</translation></message>
+    <translation>在关闭窗口而仍有程序使用本地集群时询问</translation></message>
   <message><source>Who can log in to this secure cluster</source>
     <translation>谁可以登录此安全集群</translation></message>
   <message><source>client.properties</source>
@@ -20241,7 +20241,7 @@
   <message><source>It is connected</source>
     <translation>已连接</translation></message>
   <message><source>Keep Samsa open</source>
-    <translation>保持 Samsa 打开</translation></message>
+    <translation>暂不退出</translation></message>
   <message><source>Only for connections to other clusters</source>
     <translation>仅适用于到其他集群的连接</translation></message>
   <message><source>Quit anyway</source>
@@ -22022,7 +22022,7 @@
   <message><source>Show all ACLs</source>
     <translation>显示所有 ACL</translation></message>
   <message><source>Show what this principal is allowed to do with this resource, and which ACL decides</source>
-    <translation>显示此主体有权对此资源执行哪些操作，以及由哪条 ACL 决定</translation></message>
+    <translation>显示此主体有权对此资源执行哪些操作，以及是哪条 ACL 起作用</translation></message>
   <message><source>The cluster has no authorizer</source>
     <translation>集群没有授权器</translation></message>
   <message><source>The cluster's ACLs are not known</source>
@@ -22069,7 +22069,7 @@
   <message><source>Group</source>
     <translation>组</translation></message>
   <message><source>If the client can log in, it can do the whole job</source>
-    <translation>只要客户端能登录，就能完成所有步骤</translation></message>
+    <translation>只要客户端能登录，就具备所需的全部权限</translation></message>
   <message><source>Let %1 %2 %3</source><comment>user, read or write, topic</comment>
     <translation>允许 %1 %2 %3</translation></message>
   <message><source>Name</source>
@@ -22089,11 +22089,11 @@
   <message><source>Step</source>
     <translation>步骤</translation></message>
   <message><source>The client can already do the whole job</source>
-    <translation>客户端已经能完成所有步骤</translation></message>
+    <translation>客户端已具备所需的全部权限</translation></message>
   <message><source>The client still cannot do the whole job</source>
-    <translation>客户端仍无法完成所有步骤</translation></message>
+    <translation>客户端仍缺少部分所需权限</translation></message>
   <message><source>Then the client can do the whole job</source>
-    <translation>之后客户端就能完成所有步骤</translation></message>
+    <translation>之后客户端将具备所需的全部权限</translation></message>
   <message><source>This user has no login yet. Create one, with a generated password.</source>
     <translation>此用户还没有登录身份。创建一个，并自动生成密码。</translation></message>
   <message><source>Topic</source>
@@ -22145,7 +22145,7 @@
   <message><source>Check access</source>
     <translation>检查访问权限</translation></message>
   <message><source>Enter a resource to see who is allowed to use it. Add a principal to see which ACL decides.</source>
-    <translation>输入资源即可查看谁有权使用。再加上主体，可查看由哪条 ACL 决定。</translation></message>
+    <translation>输入资源即可查看谁有权使用。再输入主体，可查看是哪条 ACL 起作用。</translation></message>
   <message><source>Host</source>
     <translation>主机</translation></message>
   <message><source>Name of the resource</source>
@@ -22263,7 +22263,7 @@
   <message><source>The passwords do not match.</source>
     <translation>两次输入的密码不一致。</translation></message>
   <message><source>This user already exists. Change its password instead.</source>
-    <translation>此用户已存在。请改为更改其密码。</translation></message>
+    <translation>此用户已存在，可直接更改其密码。</translation></message>
   <message><source>User</source>
     <translation>用户</translation></message>
   <message><source>billing</source>
@@ -22274,7 +22274,7 @@
   <message numerus="yes"><source>%Ln SCRAM user(s)</source>
     <translation><numerusform>%Ln 个 SCRAM 用户</numerusform></translation></message>
   <message numerus="yes"><source>%Ln user(s) at %1</source>
-    <translation><numerusform>%1 时有 %Ln 个用户</numerusform></translation></message>
+    <translation><numerusform>%1 上有 %Ln 个用户</numerusform></translation></message>
   <message><source>Access</source>
     <translation>访问控制</translation></message>
   <message><source>Add user</source>
@@ -22764,7 +22764,7 @@
   <message><source>Stored record</source>
     <translation>存储的记录</translation></message>
   <message><source>The same on the command line</source>
-    <translation>等效的命令行</translation></message>
+    <translation>等效命令</translation></message>
   <message><source>The same with Kafka's tools</source>
     <translation>等效的 Kafka 工具命令</translation></message>
   <message><source>The same with kubectl</source>
@@ -22889,11 +22889,11 @@
   <message><source>Requested on %1.</source>
     <translation>于 %1 发起。</translation></message>
   <message><source>Reset application %1</source>
-    <translation>重置应用 %1</translation></message>
+    <translation>已重置应用 %1</translation></message>
   <message><source>Reset cluster %1</source>
     <translation>已重置集群 %1</translation></message>
   <message><source>Reset the offsets of %1</source>
-    <translation>重置 %1 的偏移量</translation></message>
+    <translation>已重置 %1 的偏移量</translation></message>
   <message><source>Restarted broker %1</source>
     <translation>已重启 Broker %1</translation></message>
   <message><source>Restarted connector %1</source>
@@ -22933,7 +22933,7 @@
   <message><source>by %1</source>
     <translation>操作者：%1</translation></message>
   <message><source>unless changed again</source>
-    <translation>前提是未再更改</translation></message>
+    <translation>前提是此后未再更改</translation></message>
 </context>
 <context>
   <name>ui::backups::CopiesCard</name>
@@ -23390,7 +23390,7 @@
   <message><source>Go to Topics</source>
     <translation>转到主题</translation></message>
   <message><source>Go to the problem</source>
-    <translation>转到问题</translation></message>
+    <translation>转到出错处</translation></message>
   <message><source>Indent the JSON</source>
     <translation>缩进 JSON</translation></message>
   <message><source>It was sent again at %1. Sending it once more creates a duplicate.</source>
@@ -23729,11 +23729,11 @@
   <message><source>These are the newest %1.</source>
     <translation>以上是最新的 %1 条。</translation></message>
   <message><source>This key so far</source>
-    <translation>此键的过往值</translation></message>
+    <translation>此键的历史值</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
   <message><source>Type a key to see what it has held.</source>
-    <translation>输入键即可查看它有过哪些值。</translation></message>
+    <translation>输入键即可查看其历史值。</translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
   <message><source>Values of this key</source>
@@ -23913,7 +23913,7 @@
   <message><source>Partition %1</source>
     <translation>分区 %1</translation></message>
   <message><source>Where it goes</source>
-    <translation>发往何处</translation></message>
+    <translation>消息去向</translation></message>
 </context>
 <context>
   <name>ui::connect::ConfigForm</name>
@@ -25047,7 +25047,7 @@
   <message><source>No recent dead letters in %1</source>
     <translation>%1 中最近没有死信</translation></message>
   <message><source>No topic has a name that marks it as this topic's dead-letter topic</source>
-    <translation>从名称看，没有哪个主题是此主题的死信主题</translation></message>
+    <translation>从名称看，未找到此主题的死信主题</translation></message>
   <message><source>None of its newest %1 messages has the error headers of a dead letter. Older ones were not read.</source>
     <translation>最新的 %1 条消息都没有死信的错误消息头。更早的消息未读取。</translation></message>
   <message><source>Only the start of long values is searched.</source>
@@ -25057,7 +25057,7 @@
   <message><source>Open a dead-letter topic</source>
     <translation>打开死信主题</translation></message>
   <message><source>Open a topic whose name marks it as this topic's dead-letter or retry topic</source>
-    <translation>打开按名称判断属于此主题的死信主题或重试主题</translation></message>
+    <translation>打开此主题的死信主题或重试主题（按名称识别）</translation></message>
   <message><source>Open in Messages</source>
     <translation>在“消息”中打开</translation></message>
   <message><source>Read the dead letters in %1</source>
@@ -25081,7 +25081,7 @@
   <message><source>Show the message with all its fields, and compare it with others</source>
     <translation>显示消息的所有字段，并与其他消息比较</translation></message>
   <message><source>The dead letters are withheld</source>
-    <translation>死信已被隐藏</translation></message>
+    <translation>死信不予显示</translation></message>
   <message><source>The filter cannot see the original values of masked fields.</source>
     <translation>筛选无法匹配脱敏字段的原始值。</translation></message>
   <message><source>The first %1 are listed.</source>
@@ -25110,7 +25110,7 @@
 <context>
   <name>ui::deadletters::GroupTable</name>
   <message><source>Failed in</source>
-    <translation>失败于</translation></message>
+    <translation>失败的消费方</translation></message>
   <message><source>First</source>
     <translation>最早</translation></message>
   <message><source>Last</source>
@@ -25500,7 +25500,7 @@
   <message><source>Select a single member</source>
     <translation>请只选择一个成员</translation></message>
   <message><source>Show the message that the group is stuck on, or its hot partition</source>
-    <translation>显示卡住该组的消息，或其热点分区</translation></message>
+    <translation>显示使该组卡住的消息，或该组的热点分区</translation></message>
   <message><source>Show the selected partition from where the group continues reading</source>
     <translation>从该组继续读取的位置显示所选分区</translation></message>
   <message><source>Skip the message</source>
@@ -25665,7 +25665,7 @@
   <message><source>The cluster reports none.</source>
     <translation>集群未报告任何内容。</translation></message>
   <message><source>The group has no active members.</source>
-    <translation>该组没有活动成员。</translation></message>
+    <translation>该组没有活跃成员。</translation></message>
   <message><source>The group has no topology yet.</source>
     <translation>该组尚无拓扑。</translation></message>
   <message><source>Topology</source>
@@ -25759,7 +25759,7 @@
   <message><source>Dead-letter topic</source>
     <translation>死信主题</translation></message>
   <message><source>Enter the name of a dead-letter topic, or skip the message without a copy.</source>
-    <translation>请输入死信主题的名称，或不拷贝直接跳过该消息。</translation></message>
+    <translation>请输入死信主题的名称，或不复制而直接跳过该消息。</translation></message>
   <message><source>Keep the group's consumers stopped until the message has been skipped.</source>
     <translation>跳过该消息之前，请让该组的消费者保持停止。</translation></message>
   <message><source>Skip the message</source>
@@ -25776,7 +25776,7 @@
   <message><source>Lag unknown</source>
     <translation>积压未知</translation></message>
   <message><source>No data for this period.</source>
-    <translation>此时段没有数据。</translation></message>
+    <translation>此时间段内没有数据。</translation></message>
   <message><source>Reads unknown</source>
     <translation>读取量未知</translation></message>
   <message><source>This group has never committed, or its offsets are gone.</source>
@@ -27621,7 +27621,7 @@
   <message><source>%1 (masked)</source>
     <translation>%1（已脱敏）</translation></message>
   <message><source>%1 behind an open transaction.</source>
-    <translation>%1 位于未结束的事务之后。</translation></message>
+    <translation>另有 %1 条消息被未结束的事务阻塞。</translation></message>
   <message><source>%1 has no messages within these limits: %2.</source>
     <translation>%1 在以下范围内没有消息：%2。</translation></message>
   <message><source>%1 has no messages. Turn on Live to see new ones as they arrive.</source>
@@ -27913,7 +27913,7 @@
   <message><source>Sort by…</source>
     <translation>排序依据…</translation></message>
   <message><source>Sort the list by a column. Choose it again to reverse the order.</source>
-    <translation>按某一列对列表排序。再次选择可反转顺序。</translation></message>
+    <translation>按某一列排序。再次选择该列可反转顺序。</translation></message>
   <message><source>Sorting…</source>
     <translation>正在排序…</translation></message>
   <message><source>Stop</source>
@@ -28093,7 +28093,7 @@
   <message><source>Asking Prometheus…</source>
     <translation>正在查询 Prometheus…</translation></message>
   <message><source>No data for this period.</source>
-    <translation>此时段没有数据。</translation></message>
+    <translation>此时间段内没有数据。</translation></message>
   <message><source>Prometheus has no metric for this in this period.</source>
     <translation>Prometheus 在此时间段内没有该指标。</translation></message>
   <message><source>broker %1</source>
@@ -28268,7 +28268,7 @@
   <message><source>Unmute</source>
     <translation>取消屏蔽</translation></message>
   <message><source>Until each one changes</source>
-    <translation>直到各自发生变化</translation></message>
+    <translation>直到各问题发生变化</translation></message>
   <message><source>Until it changes</source>
     <translation>直到发生变化</translation></message>
   <message><source>since %1</source>
@@ -28391,7 +28391,7 @@
   <message><source>Messages per second</source>
     <translation>每秒消息数</translation></message>
   <message><source>No data for this period.</source>
-    <translation>此时段没有数据。</translation></message>
+    <translation>此时间段内没有数据。</translation></message>
   <message><source>No traffic was recorded in this period.</source>
     <translation>此时间段内没有记录到流量。</translation></message>
   <message><source>Time behind</source>
@@ -28801,7 +28801,7 @@
   <message><source>To cluster</source>
     <translation>目标集群</translation></message>
   <message><source>To the original topics</source>
-    <translation>发往原始主题</translation></message>
+    <translation>发往原主题</translation></message>
 </context>
 <context>
   <name>ui::replay::CopySource</name>
@@ -28838,7 +28838,7 @@
   <message><source>Leave out duplicates by</source>
     <translation>去重字段</translation></message>
   <message><source>Leave out duplicates…</source>
-    <translation>排除重复项…</translation></message>
+    <translation>去重…</translation></message>
   <message><source>Name a field, such as value.orderId. Of the messages with the same value in it, only the oldest is sent.</source>
     <translation>请指定一个字段，例如 value.orderId。该字段值相同的消息中，只发送最早的一条。</translation></message>
   <message><source>Production</source>
@@ -28854,7 +28854,7 @@
   <message><source>This selection is no longer available. Select the messages again.</source>
     <translation>此选择已不可用。请重新选择消息。</translation></message>
   <message><source>To leave out duplicates, name one field, such as value.orderId, key or headers.id.</source>
-    <translation>要略过重复消息，请指定一个字段，例如 value.orderId、key 或 headers.id。</translation></message>
+    <translation>要去重，请指定一个字段，例如 value.orderId、key 或 headers.id。</translation></message>
   <message><source>Use the whole topic</source>
     <translation>使用整个主题</translation></message>
 </context>
@@ -29104,7 +29104,7 @@
   <message><source>It is detected for each topic separately.</source>
     <translation>每个主题单独检测。</translation></message>
   <message><source>Keep partitions</source>
-    <translation>保留分区</translation></message>
+    <translation>保持原分区</translation></message>
   <message><source>Messages per second</source>
     <translation>每秒消息数</translation></message>
   <message><source>No rate limit</source>
@@ -29298,7 +29298,7 @@
   <message><source>Advice</source>
     <translation>建议</translation></message>
   <message><source>Backward compatibility, which this subject has, checks this direction.</source>
-    <translation>此 Subject 采用向后兼容，会检查这个方向。</translation></message>
+    <translation>此 Subject 采用向后兼容，Registry 会检查此方向。</translation></message>
   <message><source>Change</source>
     <translation>变更</translation></message>
   <message><source>Changes</source>
@@ -29308,17 +29308,17 @@
   <message><source>Field</source>
     <translation>字段</translation></message>
   <message><source>Forward compatibility, which this subject has, checks this direction.</source>
-    <translation>此 Subject 采用向前兼容，会检查这个方向。</translation></message>
+    <translation>此 Subject 采用向前兼容，Registry 会检查此方向。</translation></message>
   <message><source>No field changed.</source>
     <translation>没有字段变更。</translation></message>
   <message><source>Readers on v%1</source>
     <translation>v%1 的读取方</translation></message>
   <message><source>The registry does not check this direction.</source>
-    <translation>Registry 不检查这个方向。</translation></message>
+    <translation>Registry 不检查此方向。</translation></message>
   <message numerus="yes"><source>This change may break %n consumer group(s).</source>
     <translation><numerusform>此变更可能导致 %n 个消费者组出错。</numerusform></translation></message>
   <message><source>What</source>
-    <translation>内容</translation></message>
+    <translation>详情</translation></message>
 </context>
 <context>
   <name>ui::schemas::DifferenceCard</name>
@@ -29358,7 +29358,7 @@
   <message><source>Samsa cannot parse this version: %1</source>
     <translation>Samsa 无法解析此版本：%1</translation></message>
   <message><source>Samsa has no example that fits this schema.</source>
-    <translation>Samsa 没有符合此 Schema 的示例。</translation></message>
+    <translation>Samsa 无法生成符合此 Schema 的示例。</translation></message>
   <message><source>Schema</source>
     <translation>Schema</translation></message>
   <message><source>Source</source>
@@ -29392,7 +29392,7 @@
   <message><source>since %1</source>
     <translation>自版本 %1 起</translation></message>
   <message><source>since %1 or earlier</source>
-    <translation>自版本 %1 或更早起</translation></message>
+    <translation>版本 %1 或更早已有</translation></message>
 </context>
 <context>
   <name>ui::schemas::HeadingCard</name>
@@ -29497,7 +29497,7 @@
   <message><source>Add or change a field, and see which consumers that would break</source>
     <translation>添加或更改字段，并查看会导致哪些消费者出错</translation></message>
   <message><source>All names were searched, but fields only in the %1 of %2 subjects that are loaded.</source>
-    <translation>已搜索所有名称，但字段只在已加载的 %1 个 Subject（共 %2 个）中搜索。</translation></message>
+    <translation>已搜索所有名称；字段仅搜索了已加载的 %1 个 Subject（共 %2 个）。</translation></message>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
   <message><source>Check its address in the connection, and that it is running.</source>
@@ -29511,7 +29511,7 @@
   <message><source>Compose a message from a sample of this schema</source>
     <translation>根据此 Schema 的示例编写消息</translation></message>
   <message><source>Contacting %1</source>
-    <translation>正在联系 %1</translation></message>
+    <translation>正在连接 %1</translation></message>
   <message><source>Copy schema</source>
     <translation>复制 Schema</translation></message>
   <message><source>Default (%1)</source>
@@ -29626,7 +29626,7 @@
   <message><source>Subjects</source>
     <translation>Subject</translation></message>
   <message><source>Use unknown until Kafka answers</source>
-    <translation>Kafka 响应前使用情况未知</translation></message>
+    <translation>使用情况未知，等待 Kafka 响应</translation></message>
   <message><source>Used by other schemas</source>
     <translation>被其他 Schema 使用</translation></message>
   <message><source>Used by topics</source>
@@ -29645,7 +29645,7 @@
   <message><source>Samsa found no topic that uses this subject, so it cannot name its consumers.</source>
     <translation>Samsa 未找到使用此 Subject 的主题，因此无法列出其消费者。</translation></message>
   <message><source>Samsa has not seen all consumer groups, so there may be others.</source>
-    <translation>Samsa 未看到全部消费者组，因此可能还有其他组。</translation></message>
+    <translation>Samsa 未能获取全部消费者组，因此可能还有其他组。</translation></message>
   <message><source>Those that move to version %1 are at risk with older messages.</source>
     <translation>升级到版本 %1 的组在读取旧消息时有风险。</translation></message>
   <message><source>Those that use version %1 are at risk once producers switch.</source>
@@ -29725,7 +29725,7 @@
   <message><source>The share of the topic's latest 1,000 messages</source>
     <translation>在主题最新 1,000 条消息中的占比</translation></message>
   <message><source>Tick two to compare them.</source>
-    <translation>勾选两个即可比较。</translation></message>
+    <translation>勾选两个版本即可比较。</translation></message>
   <message><source>Version</source>
     <translation>版本</translation></message>
   <message><source>Versions</source>
@@ -30071,7 +30071,7 @@
   <message><source>It was removed, or its connection could not be read. The tab keeps its state until you close it.</source>
     <translation>集群已被移除，或无法读取其连接。标签页会保留状态，直到被关闭。</translation></message>
   <message><source>Keep Samsa open</source>
-    <translation>保持 Samsa 打开</translation></message>
+    <translation>暂不退出</translation></message>
   <message><source>Keep it open</source>
     <translation>保持打开</translation></message>
   <message><source>Keyboard shortcuts</source>
@@ -30890,7 +30890,7 @@
   <message><source>Earlier activity has not been loaded yet</source>
     <translation>早先的活动尚未加载</translation></message>
   <message><source>Earlier activity is unknown until the cluster answers.</source>
-    <translation>集群响应之前，早先的活动未知。</translation></message>
+    <translation>集群响应后才能获知早先的活动。</translation></message>
   <message><source>In this period</source>
     <translation>此时间段内</translation></message>
   <message><source>Last 15 minutes</source>
@@ -30976,7 +30976,7 @@
 <context>
   <name>ui::topics::CleanupEffect</name>
   <message><source>%1 freed</source>
-    <translation>已释放 %1</translation></message>
+    <translation>可释放 %1</translation></message>
   <message><source>%1 kept</source>
     <translation>保留 %1</translation></message>
   <message numerus="yes"><source>%Ln message(s) read for the preview at %1</source>
@@ -31202,7 +31202,7 @@
   <message><source>The cluster has not listed its groups yet.</source>
     <translation>集群尚未列出其组。</translation></message>
   <message><source>The hatched time is unknown. The group's page says why.</source>
-    <translation>斜线部分的时间未知。原因见该组的页面。</translation></message>
+    <translation>斜线时段的数据未知。原因见该组的页面。</translation></message>
   <message><source>Time behind in this period</source>
     <translation>此时间段内的落后时间</translation></message>
   <message><source>Unread messages in this topic</source>
@@ -31213,7 +31213,7 @@
 <context>
   <name>ui::topics::SelectionPanel</name>
   <message><source>Already read by</source>
-    <translation>已读取的组</translation></message>
+    <translation>已读完的组</translation></message>
   <message><source>Busiest %1</source>
     <translation>最繁忙的 %1</translation></message>
   <message><source>Clear</source>
@@ -31221,7 +31221,7 @@
   <message><source>In partition %1</source>
     <translation>分区 %1 中</translation></message>
   <message><source>Nearly all read by</source>
-    <translation>几乎已读完</translation></message>
+    <translation>基本读完的组</translation></message>
   <message><source>Selected</source>
     <translation>已选择</translation></message>
   <message><source>Selected period</source>
