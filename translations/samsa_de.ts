@@ -406,7 +406,7 @@
   <message><source>There are none.</source>
     <translation>Es gibt keine.</translation></message>
   <message><source>There is no topic %1, or this login is not allowed to describe it. The ACLs will not let %2 create it.</source>
-    <translation>Es gibt kein Topic %1, oder diese Anmeldung darf es nicht beschreiben. Die ACLs erlauben %2 nicht, es zu erstellen.</translation></message>
+    <translation>Es gibt kein Topic %1, oder dieser Anmeldung fehlt dafür die Berechtigung Describe. Die ACLs erlauben %2 nicht, es zu erstellen.</translation></message>
   <message><source>They lose access to %1.</source>
     <translation>Sie verlieren den Zugriff auf %1.</translation></message>
   <message><source>This is the first ACL for %1. If the brokers run with allow.everyone.if.no.acl.found=true, everyone else loses access.</source>
@@ -874,7 +874,7 @@
   <message><source>at least %1</source>
     <translation>mindestens %1</translation></message>
   <message><source>both groups</source>
-    <translation>beide Gruppen</translation></message>
+    <translation>beiden Gruppen</translation></message>
   <message><source>in the future</source>
     <translation>in der Zukunft</translation></message>
   <message><source>its last member left</source>
@@ -2627,7 +2627,7 @@
   <message numerus="yes"><source> and %n more</source>
     <translation><numerusform> und %n weitere</numerusform><numerusform> und %n weitere</numerusform></translation></message>
   <message><source>%1 (on the command line, name it with --registry)</source>
-    <translation>%1 (auf der Kommandozeile mit --registry angeben)</translation></message>
+    <translation>%1 (auf der Befehlszeile mit --registry angeben)</translation></message>
   <message><source>%1 This applies to each of %2.</source>
     <translation>%1 Das gilt jeweils für: %2.</translation></message>
   <message><source>%1 gets masked messages. Its consumers will take their substitutes for real values.</source>
@@ -2841,7 +2841,7 @@
   <message numerus="yes"><source>this login cannot see %Ln topic(s)</source>
     <translation><numerusform>diese Anmeldung kann %Ln Topic nicht sehen</numerusform><numerusform>diese Anmeldung kann %Ln Topics nicht sehen</numerusform></translation></message>
   <message><source>this login is not allowed to describe the cluster, so topics may be hidden from it</source>
-    <translation>diese Anmeldung darf den Cluster nicht beschreiben, daher können ihr Topics verborgen sein</translation></message>
+    <translation>dieser Anmeldung fehlt die Berechtigung Describe für den Cluster, daher sieht sie möglicherweise nicht alle Topics</translation></message>
   <message><source>through %1: %2</source>
     <translation>über %1: %2</translation></message>
   <message><source>undo</source>
@@ -3323,9 +3323,9 @@
   <message><source>The first %1 (%2 lines) are the same. The rest differs.</source>
     <translation>Die ersten %1 (%2 Zeilen) sind gleich. Der Rest weicht ab.</translation></message>
   <message><source>The message on the right is %1 earlier.</source>
-    <translation>Die rechte Nachricht ist %1 früher.</translation></message>
+    <translation>Die rechte Nachricht ist um %1 älter.</translation></message>
   <message><source>The message on the right is %1 later.</source>
-    <translation>Die rechte Nachricht ist %1 später.</translation></message>
+    <translation>Die rechte Nachricht ist um %1 neuer.</translation></message>
   <message><source>The messages are compared after masking, so masked fields may differ unseen.</source>
     <translation>Die Nachrichten werden nach der Maskierung verglichen, daher können maskierte Felder unbemerkt abweichen.</translation></message>
   <message><source>The messages are identical.</source>
@@ -3460,15 +3460,15 @@
   <message><source>A short sentence</source>
     <translation>Ein kurzer Satz</translation></message>
   <message><source>A time in that period after today</source>
-    <translation>Eine Zeit in diesem Zeitraum nach heute</translation></message>
+    <translation>Ein Zeitpunkt in diesem Zeitraum nach heute</translation></message>
   <message><source>A time in that period before today</source>
-    <translation>Eine Zeit in diesem Zeitraum vor heute</translation></message>
+    <translation>Ein Zeitpunkt in diesem Zeitraum vor heute</translation></message>
   <message><source>A timestamp of 0 cannot be sent. Choose a later time.</source>
     <translation>Der Zeitstempel 0 kann nicht gesendet werden. Wählen Sie eine spätere Zeit.</translation></message>
   <message><source>A tombstone goes to each partition in which its key has a value.</source>
     <translation>Ein Tombstone geht an jede Partition, in der sein Key einen Wert hat.</translation></message>
   <message><source>A valid IBAN at no real bank</source>
-    <translation>Eine gültige IBAN bei keiner echten Bank</translation></message>
+    <translation>Eine gültige IBAN einer fiktiven Bank</translation></message>
   <message><source>A whole number in the range</source>
     <translation>Eine ganze Zahl im Bereich</translation></message>
   <message><source>Add %1</source>
@@ -3508,13 +3508,13 @@
   <message><source>Deletes the key %1, if it has a value.</source>
     <translation>Löscht den Key %1, falls er einen Wert hat.</translation></message>
   <message><source>Deletes the key %1: %2 in %3.</source>
-    <translation>Löscht den Key %1: %2 in %3.</translation></message>
+    <translation>Löscht den Key %1 (%2 in %3).</translation></message>
   <message><source>Deletes the key only if the topic is compacted, which Samsa cannot tell.</source>
     <translation>Löscht den Key nur, wenn das Topic Compaction verwendet. Das kann Samsa nicht feststellen.</translation></message>
   <message><source>Deletes the key.</source>
     <translation>Löscht den Key.</translation></message>
   <message><source>How a key decides. Without it, as the keys in the topic show.</source>
-    <translation>Wie ein Key entscheidet. Ohne Angabe so, wie es die Keys im Topic zeigen.</translation></message>
+    <translation>Wie der Key die Partition bestimmt. Ohne Angabe wird das an den Keys im Topic erkannt.</translation></message>
   <message><source>How the value is written. Without it, with a schema if the topic has one, and else as text.</source>
     <translation>Wie der Wert geschrieben wird. Ohne Angabe mit einem Schema, falls das Topic eines hat, sonst als Text.</translation></message>
   <message><source>If the name ends at the colon, write an equals sign there.</source>
@@ -3554,11 +3554,11 @@
   <message><source>Samsa hashes the key with %1, but this topic’s producers use %2.</source>
     <translation>Samsa hasht den Key mit %1, aber die Producer dieses Topics verwenden %2.</translation></message>
   <message><source>Samsa hashes the key with %1, like Java’s producer. It has seen too few keys to tell what this topic’s producers use.</source>
-    <translation>Samsa hasht den Key mit %1, wie der Java-Producer. Es hat zu wenige Keys gesehen, um zu erkennen, was die Producer dieses Topics verwenden.</translation></message>
+    <translation>Samsa hasht den Key mit %1, wie der Java-Producer. Samsa hat zu wenige Keys gesehen, um zu erkennen, was die Producer dieses Topics verwenden.</translation></message>
   <message><source>Samsa hashes the key with %1, like this topic’s producers. It checked %2 of their keys.</source>
-    <translation>Samsa hasht den Key mit %1, wie die Producer dieses Topics. Es hat %2 ihrer Keys geprüft.</translation></message>
+    <translation>Samsa hasht den Key mit %1, wie die Producer dieses Topics. Geprüft wurden %2 ihrer Keys.</translation></message>
   <message><source>Samsa hashes the key with %1. No known partitioner explains the %2 keys that it checked.</source>
-    <translation>Samsa hasht den Key mit %1. Kein bekannter Partitioner erklärt die %2 geprüften Keys.</translation></message>
+    <translation>Samsa hasht den Key mit %1. Kein bekannter Partitioner passt zu den %2 geprüften Keys.</translation></message>
   <message><source>Send %1</source>
     <translation>%1 senden</translation></message>
   <message><source>Send %1 to %2</source>
@@ -3618,7 +3618,7 @@
   <message><source>The count must be between 1 and %1.</source>
     <translation>Die Anzahl muss zwischen 1 und %1 liegen.</translation></message>
   <message><source>The following applies only to the tombstones that arrived.</source>
-    <translation>Das Folgende gilt nur für die Tombstones, deren Zeilen angekommen sind.</translation></message>
+    <translation>Das Folgende gilt nur für die Tombstones, die angekommen sind.</translation></message>
   <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
     <translation>Key und Wert werden wie angegeben gesendet. Mit samsa send können Sie sie nach einem Schema kodieren oder Testdaten erzeugen. Zeilen oder eine Datei senden Sie mit samsa produce oder samsa import.</translation></message>
   <message><source>The key depends on the time of sending.</source>
@@ -3710,7 +3710,7 @@
   <message><source>Waiting for the brokers</source>
     <translation>Warten auf die Broker</translation></message>
   <message><source>When the message is sent</source>
-    <translation>Wann die Nachricht gesendet wird</translation></message>
+    <translation>Der Sendezeitpunkt der Nachricht</translation></message>
   <message><source>Where the key is stored</source>
     <translation>Wo der Key gespeichert ist</translation></message>
   <message><source>Where the schema's ID goes. Without it, as in the topic's newest messages.</source>
@@ -5776,7 +5776,7 @@
   <message><source>Check the brokers. The group resumes by itself once they are back.</source>
     <translation>Prüfen Sie die Broker. Sobald sie wieder laufen, arbeitet die Gruppe von selbst weiter.</translation></message>
   <message><source>Check the consumer's log for work that takes longer than max.poll.interval.ms.</source>
-    <translation>Suchen Sie im Log des Consumers nach Arbeit, die länger als max.poll.interval.ms dauert.</translation></message>
+    <translation>Suchen Sie im Log des Consumers nach Verarbeitungsschritten, die länger als max.poll.interval.ms dauern.</translation></message>
   <message><source>Check the consumer's log to see why it exits.</source>
     <translation>Sehen Sie im Log des Consumers nach, warum er sich beendet.</translation></message>
   <message><source>Check the job's schedule and its log.</source>
@@ -5786,7 +5786,7 @@
   <message><source>Check the member's log to see what it is waiting for.</source>
     <translation>Sehen Sie im Log des Mitglieds nach, worauf es wartet.</translation></message>
   <message><source>Check the members' logs for crashes, and for work that takes longer than max.poll.interval.ms.</source>
-    <translation>Suchen Sie in den Logs der Mitglieder nach Abstürzen und nach Arbeit, die länger als max.poll.interval.ms dauert.</translation></message>
+    <translation>Suchen Sie in den Logs der Mitglieder nach Abstürzen und nach Verarbeitungsschritten, die länger als max.poll.interval.ms dauern.</translation></message>
   <message><source>Check the members' logs to see what they are waiting for.</source>
     <translation>Sehen Sie in den Logs der Mitglieder nach, worauf sie warten.</translation></message>
   <message><source>Check what the members subscribe to. If they no longer need the topic, these offsets are just leftovers.</source>
@@ -5798,11 +5798,11 @@
   <message><source>Exactly one message stays uncommitted in %1.</source>
     <translation>In %1 bleibt genau eine Nachricht ohne Commit.</translation></message>
   <message><source>Find the keys that fill the partition, and spread them out. More members would not help, because only one can read a partition.</source>
-    <translation>Suchen Sie die Keys, die die Partition füllen, und verteilen Sie sie. Mehr Mitglieder helfen nicht, weil nur eines eine Partition lesen kann.</translation></message>
+    <translation>Suchen Sie die Keys, die die Partition füllen, und verteilen Sie sie. Mehr Mitglieder helfen nicht, weil jede Partition nur von einem Mitglied gelesen wird.</translation></message>
   <message><source>Find the transaction's producer.</source>
     <translation>Suchen Sie den Producer der Transaktion.</translation></message>
   <message><source>If it is meant to keep running, check its log to see why it exits.</source>
-    <translation>Falls der Consumer dauerhaft laufen soll, suchen Sie in seinem Log, warum er sich beendet.</translation></message>
+    <translation>Falls der Consumer dauerhaft laufen soll, sehen Sie in seinem Log nach, warum er sich beendet.</translation></message>
   <message><source>If that does not change, Samsa can tell in about %1.</source>
     <translation>Bleibt das so, kann Samsa es in etwa %1 sagen.</translation></message>
   <message><source>In %1, the committed offset is before the oldest remaining message.</source>
@@ -5820,7 +5820,7 @@
   <message><source>It commits a partition after every %1 messages, as a sink connector does when a file is full.</source>
     <translation>Die Gruppe committet eine Partition nach jeweils %1 Nachrichten, wie ein Sink-Connector, wenn eine Datei voll ist.</translation></message>
   <message><source>It has been rebalancing for at least %1. A rebalance waits until every member has polled again.</source>
-    <translation>Das Rebalancing dauert seit mindestens %1 an. Es wartet, bis jedes Mitglied wieder gepollt hat.</translation></message>
+    <translation>Das Rebalancing läuft seit mindestens %1. Es wartet, bis jedes Mitglied wieder gepollt hat.</translation></message>
   <message><source>It has no members, and no offset has moved for %1. Consumers that pick their own partitions and commit less often than that would look the same.</source>
     <translation>Sie hat keine Mitglieder, und seit %1 hat sich kein Offset bewegt. Consumer, die ihre Partitionen selbst wählen und noch seltener committen, sähen genauso aus.</translation></message>
   <message><source>It has not answered for at least %1, so Samsa cannot see the group or confirm that it exists.</source>
@@ -5946,7 +5946,7 @@
   <message><source>Some already have</source>
     <translation>Teils schon geschehen</translation></message>
   <message><source>Start its consumers, or check their logs if they should be running.</source>
-    <translation>Starten Sie ihre Consumer. Falls sie schon laufen sollten, prüfen Sie deren Logs.</translation></message>
+    <translation>Starten Sie die Consumer der Gruppe. Falls sie eigentlich laufen müssten, prüfen Sie ihre Logs.</translation></message>
   <message><source>That delay does not grow. The consumers of a retry topic wait like this on purpose.</source>
     <translation>Diese Verzögerung wächst nicht. Die Consumer eines Retry-Topics warten absichtlich so.</translation></message>
   <message><source>The cause is still unclear. Check the members' logs.</source>
@@ -6034,7 +6034,7 @@
   <message><source>The lag may be higher because %1.</source>
     <translation>Der Lag kann höher sein. Grund: %1.</translation></message>
   <message><source>The lag of %1 is neither growing nor shrinking.</source>
-    <translation>Der Lag von %1 steigt nicht und sinkt nicht.</translation></message>
+    <translation>Der Lag von %1 bleibt gleich.</translation></message>
   <message><source>The lag of %1 is not known.</source>
     <translation>Der Lag von %1 ist nicht bekannt.</translation></message>
   <message><source>The last member has just left, and may be restarting.</source>
@@ -6084,7 +6084,7 @@
   <message><source>at the current rates</source>
     <translation>bei den aktuellen Raten</translation></message>
   <message><source>at the earliest, in %1, at the current rates</source>
-    <translation>frühestens, in %1, bei den aktuellen Raten</translation></message>
+    <translation>frühestens; betrifft %1, bei den aktuellen Raten</translation></message>
   <message><source>behind a hot partition</source>
     <translation>hinter heißer Partition</translation></message>
   <message><source>cannot commit</source>
@@ -9221,7 +9221,7 @@
   <message><source>The share group.</source>
     <translation>Die Share-Gruppe.</translation></message>
   <message><source>These offsets are out of range, so the nearest valid ones are used: %1.</source>
-    <translation>Diese Offsets liegen außerhalb des gültigen Bereichs, daher werden die nächstliegenden gültigen verwendet: %1.</translation></message>
+    <translation>Diese Offsets liegen außerhalb des gültigen Bereichs, daher werden die nächstgelegenen gültigen verwendet: %1.</translation></message>
   <message><source>These offsets could not be read, so undo cannot restore them: %1.</source>
     <translation>Diese Offsets konnten nicht gelesen werden und lassen sich daher nicht wiederherstellen: %1.</translation></message>
   <message><source>These offsets no longer exist, so auto.offset.reset decides where consumers start: %1.</source>
@@ -9400,7 +9400,7 @@
   <message><source>this cluster does not report a KRaft quorum</source>
     <translation>dieser Cluster meldet kein KRaft-Quorum</translation></message>
   <message><source>this login is not allowed to describe the cluster</source>
-    <translation>diese Anmeldung darf den Cluster nicht beschreiben (Describe)</translation></message>
+    <translation>dieser Anmeldung fehlt die Berechtigung Describe für den Cluster</translation></message>
 </context>
 <context>
   <name>Help</name>
@@ -9409,7 +9409,7 @@
   <message><source>Close</source>
     <translation>Schließen</translation></message>
   <message><source>Samsa %1 is a workbench for Apache Kafka, and runs on Qt %2. It is free software under the GNU General Public License, version 3 or later, and comes with no warranty.</source>
-    <translation>Samsa %1 ist eine Werkbank für Apache Kafka und läuft mit Qt %2. Es ist freie Software unter der GNU General Public License, Version 3 oder später, und kommt ohne Gewährleistung.</translation></message>
+    <translation>Samsa %1 ist eine Werkbank für Apache Kafka und läuft mit Qt %2. Es ist freie Software unter der GNU General Public License, Version 3 oder später, und wird ohne Gewährleistung bereitgestellt.</translation></message>
 </context>
 <context>
   <name>InterruptedReplays</name>
@@ -9928,11 +9928,11 @@
   <message><source>Broker %1 became the leader of %2</source>
     <translation>Broker %1 wurde Leader für %2</translation></message>
   <message><source>Broker %1 began a controlled shutdown</source>
-    <translation>Broker %1 begann, kontrolliert herunterzufahren</translation></message>
+    <translation>Broker %1 begann mit dem kontrollierten Herunterfahren</translation></message>
   <message><source>Broker %1 joined the in-sync replicas of %2</source>
-    <translation>Broker %1 trat den synchronen Replikaten für %2 bei</translation></message>
+    <translation>Broker %1 wurde in die ISR für %2 aufgenommen</translation></message>
   <message><source>Broker %1 left the in-sync replicas of %2</source>
-    <translation>Broker %1 verließ die synchronen Replikate für %2</translation></message>
+    <translation>Broker %1 fiel aus den ISR für %2 heraus</translation></message>
   <message><source>Broker %1 registered with the controller</source>
     <translation>Broker %1 registrierte sich beim Controller</translation></message>
   <message><source>Broker %1 reserved a block of producer IDs</source>
@@ -10256,7 +10256,7 @@
   <message><source>The fault, as 'samsa cluster faults' lists it.</source>
     <translation>Die Störung, wie „samsa cluster faults“ sie auflistet.</translation></message>
   <message><source>The feature %1 was set to level %2</source>
-    <translation>Das Feature %1 wurde auf Stufe %2 gesetzt</translation></message>
+    <translation>Das Feature %1 wurde auf Level %2 gesetzt</translation></message>
   <message><source>The first offset to show.</source>
     <translation>Der erste anzuzeigende Offset.</translation></message>
   <message><source>The fork gets ports of its own, and runs until it is stopped.</source>
@@ -10999,7 +10999,7 @@
   <message><source>Kafka keeps a throttle after the moves end. Samsa's window removes Samsa's own; a script runs "samsa partition moves --wait" and then this command with --remove.</source>
     <translation>Kafka behält eine Drosselung nach dem Ende der Verschiebungen bei. Das Fenster von Samsa entfernt die eigene; ein Skript führt „samsa partition moves --wait“ aus und danach diesen Befehl mit --remove.</translation></message>
   <message><source>Kafka leaves out the transactional IDs that the login is not allowed to describe.</source>
-    <translation>Kafka lässt die Transaktions-IDs aus, die die Anmeldung nicht beschreiben darf (Describe).</translation></message>
+    <translation>Kafka lässt Transaktions-IDs aus, für die der Anmeldung die Berechtigung Describe fehlt.</translation></message>
   <message><source>Lag</source>
     <translation>Lag</translation></message>
   <message><source>Last fetch</source>
@@ -11027,7 +11027,7 @@
   <message><source>List the client quotas</source>
     <translation>Client-Quotas auflisten</translation></message>
   <message><source>List the cluster's feature levels</source>
-    <translation>Feature-Stufen des Clusters auflisten</translation></message>
+    <translation>Feature-Level des Clusters auflisten</translation></message>
   <message><source>List the log directories and their free space</source>
     <translation>Log-Verzeichnisse und ihren freien Platz auflisten</translation></message>
   <message><source>Listeners</source>
@@ -11283,7 +11283,7 @@
   <message><source>The brokers hold %1 now, and %2 afterwards.</source>
     <translation>Die Broker halten jetzt %1 und danach %2.</translation></message>
   <message><source>The brokers report no feature levels.</source>
-    <translation>Die Broker melden keine Feature-Stufen.</translation></message>
+    <translation>Die Broker melden keine Feature-Level.</translation></message>
   <message><source>The client ID that the quota applies to.</source>
     <translation>Die Client-ID, für die die Quota gilt.</translation></message>
   <message><source>The client's ID.</source>
@@ -11581,7 +11581,7 @@
   <message><source>leader</source>
     <translation>Leader</translation></message>
   <message><source>leaders are even, but sizes are missing</source>
-    <translation>Leader gleich verteilt, aber Größen fehlen</translation></message>
+    <translation>Leader gleichmäßig verteilt, Größen fehlen</translation></message>
   <message><source>line %1 is not valid JSON (%2)</source>
     <translation>Zeile %1 ist kein gültiges JSON (%2)</translation></message>
   <message><source>list partitions</source>
@@ -11637,7 +11637,7 @@
   <message><source>not reported</source>
     <translation>nicht gemeldet</translation></message>
   <message><source>not reported to this login</source>
-    <translation>dieser Anmeldung nicht gemeldet</translation></message>
+    <translation>für diese Anmeldung nicht sichtbar</translation></message>
   <message><source>not responding</source>
     <translation>antwortet nicht</translation></message>
   <message><source>not set</source>
@@ -11830,7 +11830,7 @@
   <message><source>Return</source>
     <translation>Zurück</translation></message>
   <message><source>“%1” is waiting in its tab.</source>
-    <translation>„%1“ ist im anderen Tab noch geöffnet.</translation></message>
+    <translation>„%1“ ist im ursprünglichen Tab noch geöffnet.</translation></message>
 </context>
 <context>
   <name>ManualPlaces</name>
@@ -12833,9 +12833,9 @@
   <message><source>%1 connectors have failed or have failed tasks, among them %2.</source>
     <translation>%1 Connectors sind fehlgeschlagen oder haben fehlgeschlagene Tasks, darunter %2.</translation></message>
   <message><source>%1 dead-letter topics hold messages, and %2 has the most: %3.</source>
-    <translation>%1 Dead-Letter-Topics enthalten Nachrichten, die meisten %2: %3.</translation></message>
+    <translation>%1 Dead-Letter-Topics enthalten Nachrichten. Die meisten liegen in %2: %3.</translation></message>
   <message><source>%1 down</source>
-    <translation>%1 aus</translation></message>
+    <translation>%1 ausgefallen</translation></message>
   <message><source>%1 failed</source>
     <translation>%1 fehlerhaft</translation></message>
   <message><source>%1 groups are falling behind, and %2 is furthest behind.</source>
@@ -12879,7 +12879,7 @@
   <message numerus="yes"><source>%Ln consumer group(s)</source>
     <translation><numerusform>%Ln Consumer-Gruppe</numerusform><numerusform>%Ln Consumer-Gruppen</numerusform></translation></message>
   <message numerus="yes"><source>%Ln problem(s) came and went in this period.</source>
-    <translation><numerusform>%Ln Problem kam und ging in diesem Zeitraum.</numerusform><numerusform>%Ln Probleme kamen und gingen in diesem Zeitraum.</numerusform></translation></message>
+    <translation><numerusform>%Ln Problem trat in diesem Zeitraum vorübergehend auf.</numerusform><numerusform>%Ln Probleme traten in diesem Zeitraum vorübergehend auf.</numerusform></translation></message>
   <message><source>A backup is overdue: %1.</source>
     <translation>Eine Sicherung ist überfällig: %1.</translation></message>
   <message><source>Alert</source>
@@ -12949,11 +12949,11 @@
   <message><source>No consumer groups in this cluster.</source>
     <translation>Keine Consumer-Gruppen in diesem Cluster.</translation></message>
   <message><source>No problem ended in this period.</source>
-    <translation>In diesem Zeitraum endete kein Problem.</translation></message>
+    <translation>In diesem Zeitraum wurde kein Problem behoben.</translation></message>
   <message><source>No problem has ended since Samsa started watching at %1.</source>
-    <translation>Seit Beginn der Beobachtung um %1 endete kein Problem.</translation></message>
+    <translation>Seit Beginn der Beobachtung um %1 wurde kein Problem behoben.</translation></message>
   <message numerus="yes"><source>No problems in the last %n day(s).</source>
-    <translation><numerusform>Keine Probleme am letzten Tag.</numerusform><numerusform>Keine Probleme in den letzten %n Tagen.</numerusform></translation></message>
+    <translation><numerusform>Keine Probleme in den letzten 24 Stunden.</numerusform><numerusform>Keine Probleme in den letzten %n Tagen.</numerusform></translation></message>
   <message numerus="yes"><source>No problems in the last %n hour(s).</source>
     <translation><numerusform>Keine Probleme in der letzten Stunde.</numerusform><numerusform>Keine Probleme in den letzten %n Stunden.</numerusform></translation></message>
   <message numerus="yes"><source>No problems in the last %n minute(s).</source>
@@ -12971,7 +12971,7 @@
   <message><source>No traffic at the moment.</source>
     <translation>Zurzeit kein Traffic.</translation></message>
   <message numerus="yes"><source>Nobody can read or write %1 partition(s), because no leader answers.</source>
-    <translation><numerusform>Niemand kann %1 Partition lesen oder beschreiben, weil kein Leader antwortet.</numerusform><numerusform>Niemand kann %1 Partitionen lesen oder beschreiben, weil kein Leader antwortet.</numerusform></translation></message>
+    <translation><numerusform>Lesen und Schreiben ist in %1 Partition nicht möglich, weil kein Leader antwortet.</numerusform><numerusform>Lesen und Schreiben ist in %1 Partitionen nicht möglich, weil kein Leader antwortet.</numerusform></translation></message>
   <message><source>Not responding</source>
     <translation>Antwortet nicht</translation></message>
   <message><source>Offline</source>
@@ -13009,7 +13009,7 @@
   <message><source>Samsa has paused the cluster for a snapshot or a rewind.</source>
     <translation>Samsa hat den Cluster für einen Snapshot oder zum Zurückspulen angehalten.</translation></message>
   <message><source>Samsa watched for only %1 of this period, and saw no problem end.</source>
-    <translation>Samsa hat nur %1 dieses Zeitraums beobachtet und kein Problem enden sehen.</translation></message>
+    <translation>Samsa hat nur %1 dieses Zeitraums beobachtet. In dieser Zeit wurde kein Problem behoben.</translation></message>
   <message><source>See activity</source>
     <translation>Aktivität ansehen</translation></message>
   <message><source>See the error</source>
@@ -13216,7 +13216,7 @@
   <message><source>the timestamps are out of order</source>
     <translation>die Zeitstempel sind nicht in zeitlicher Reihenfolge</translation></message>
   <message><source>the topic could not be described (%1)</source>
-    <translation>das Topic konnte nicht beschrieben werden (%1)</translation></message>
+    <translation>die Metadaten des Topics konnten nicht gelesen werden (%1)</translation></message>
   <message><source>the topic does not exist</source>
     <translation>das Topic existiert nicht</translation></message>
   <message><source>the topic has been recreated since</source>
@@ -14173,9 +14173,9 @@
   <message><source>Adds a version to a subject, or creates the subject. The plan fails if the registry finds the schema incompatible.</source>
     <translation>Fügt einem Subject eine Version hinzu oder erstellt das Subject. Der Plan schlägt fehl, wenn die Registry das Schema für inkompatibel hält.</translation></message>
   <message><source>Another description</source>
-    <translation>Andere Beschreibung</translation></message>
+    <translation>Beschreibung geändert</translation></message>
   <message><source>Another schema language</source>
-    <translation>Andere Schemasprache</translation></message>
+    <translation>Schemasprache geändert</translation></message>
   <message><source>Another schema that it uses, as NAME=SUBJECT:VERSION.</source>
     <translation>Ein anderes Schema, das es verwendet, als NAME=SUBJECT:VERSION.</translation></message>
   <message><source>Any schema will be accepted, even one that cannot read existing messages.</source>
@@ -14349,7 +14349,7 @@
   <message><source>The default is now %1</source>
     <translation>Standardwert ist jetzt %1</translation></message>
   <message><source>The earlier version allows other properties, so its messages may hold anything under a new name. Registries therefore accept a new property only if the compatibility is Forward or None.</source>
-    <translation>Die frühere Version erlaubt weitere Properties, daher können ihre Nachrichten unter einem neuen Namen Beliebiges enthalten. Registrys akzeptieren eine neue Property deshalb nur bei der Kompatibilität „Vorwärts“ oder „Keine“.</translation></message>
+    <translation>Die frühere Version erlaubt weitere Properties, daher können ihre Nachrichten unter einem neuen Namen Beliebiges enthalten. Registries akzeptieren eine neue Property deshalb nur bei der Kompatibilität „Vorwärts“ oder „Keine“.</translation></message>
   <message><source>The enum no longer has a default</source>
     <translation>Das Enum hat keinen Standardwert mehr</translation></message>
   <message><source>The file with the schema.</source>
@@ -14363,7 +14363,7 @@
   <message><source>The package was “%1”, and is now “%2”</source>
     <translation>Das Package war „%1“ und ist jetzt „%2“</translation></message>
   <message><source>The registry accepts the schema. Producers that use the latest version will switch to it.</source>
-    <translation>Die Registry akzeptiert das Schema. Producer, die die neueste Version verwenden, wechseln darauf.</translation></message>
+    <translation>Die Registry akzeptiert das Schema. Producer, die die neueste Version verwenden, stellen darauf um.</translation></message>
   <message><source>The registry's address must start with https:// or http://</source>
     <translation>Die Adresse der Registry muss mit https:// oder http:// beginnen</translation></message>
   <message><source>The request was cancelled.</source>
@@ -14555,7 +14555,7 @@
   <message><source>get the encoded message</source>
     <translation>erhalten die kodierte Nachricht</translation></message>
   <message><source>get wrong numbers beyond the range of %1</source>
-    <translation>erhalten falsche Zahlen außerhalb des Bereichs von %1</translation></message>
+    <translation>erhalten falsche Zahlen, wenn der Wertebereich von %1 überschritten wird</translation></message>
   <message><source>give the schema either as a file or with --text</source>
     <translation>geben Sie das Schema entweder als Datei oder mit --text an</translation></message>
   <message><source>have no type for these messages</source>
@@ -14581,7 +14581,7 @@
   <message><source>its type is %1</source>
     <translation>sein Typ ist %1</translation></message>
   <message><source>keep only one of %1 and %2</source>
-    <translation>behalten nur entweder %1 oder %2</translation></message>
+    <translation>behalten entweder %1 oder %2</translation></message>
   <message><source>latest version</source>
     <translation>neueste Version</translation></message>
   <message><source>list schemas</source>
@@ -14591,7 +14591,7 @@
   <message><source>may fail, depending on their library</source>
     <translation>können scheitern, je nach Bibliothek</translation></message>
   <message><source>may fail; Samsa cannot tell</source>
-    <translation>können scheitern; Samsa weiß es nicht</translation></message>
+    <translation>können scheitern (nicht feststellbar)</translation></message>
   <message><source>may get a removed field's value</source>
     <translation>können den Wert eines entfernten Felds erhalten</translation></message>
   <message><source>mistake %1 for another value</source>
@@ -15734,7 +15734,7 @@
   <message><source>there is no such topic</source>
     <translation>dieses Topic gibt es nicht</translation></message>
   <message><source>there is no such topic, or this login is not allowed to describe it</source>
-    <translation>dieses Topic gibt es nicht, oder diese Anmeldung darf es nicht beschreiben</translation></message>
+    <translation>dieses Topic gibt es nicht, oder dieser Anmeldung fehlt dafür die Berechtigung Describe</translation></message>
   <message><source>this is %1</source>
     <translation>dies ist %1</translation></message>
   <message><source>this is Redpanda Console's CSV, which has no headers and changes commas in values to semicolons. Save the messages as JSON with “Include raw data” instead</source>
@@ -15947,7 +15947,7 @@
   <message><source>%1 Nothing was sent. You can send without transactions: no message is lost, but after a crash some may arrive twice.</source>
     <translation>%1 Es wurde nichts gesendet. Sie können ohne Transaktionen senden: Keine Nachricht geht verloren, aber nach einem Absturz können einige doppelt ankommen.</translation></message>
   <message><source>%1 What has arrived stays, and you can continue from there.</source>
-    <translation>%1 Was angekommen ist, bleibt, und Sie können dort fortsetzen.</translation></message>
+    <translation>%1 Was angekommen ist, bleibt, und Sie können dort fortfahren.</translation></message>
   <message numerus="yes"><source>%1 message(s) arrived, %2, %3, %4 of the range.</source>
     <translation><numerusform>%1 Nachricht angekommen, %2, %3, %4 des Bereichs.</numerusform><numerusform>%1 Nachrichten angekommen, %2, %3, %4 des Bereichs.</numerusform></translation></message>
   <message numerus="yes"><source>%1 message(s) arrived, %2, in %3.</source>
@@ -15963,7 +15963,7 @@
   <message><source>Starting…</source>
     <translation>Startet…</translation></message>
   <message numerus="yes"><source>Stopped after %1 message(s). You can continue it.</source>
-    <translation><numerusform>Nach %1 Nachricht gestoppt. Sie können fortsetzen.</numerusform><numerusform>Nach %1 Nachrichten gestoppt. Sie können fortsetzen.</numerusform></translation></message>
+    <translation><numerusform>Nach %1 Nachricht gestoppt. Sie können das Senden fortsetzen.</numerusform><numerusform>Nach %1 Nachrichten gestoppt. Sie können das Senden fortsetzen.</numerusform></translation></message>
   <message><source>Stopped. Nothing was sent.</source>
     <translation>Gestoppt. Es wurde nichts gesendet.</translation></message>
   <message><source>Waiting to retry: %1</source>
@@ -16204,7 +16204,7 @@
   <message><source>Show masked fields as they are. The audit log records this.</source>
     <translation>Maskierte Felder im Original anzeigen. Das Audit-Log hält dies fest.</translation></message>
   <message><source>Stop after this many matches. The default is 10, or all messages of the tail if there is one.</source>
-    <translation>Nach so vielen Treffern stoppen. Standard ist 10, bei tail die gesamte angegebene Anzahl.</translation></message>
+    <translation>Nach so vielen Treffern stoppen. Standard ist 10; ist tail angegeben, gilt dessen Anzahl.</translation></message>
   <message><source>Stop after this many seconds.</source>
     <translation>Nach so vielen Sekunden stoppen.</translation></message>
   <message><source>The earliest timestamp, such as "2 h ago".</source>
@@ -16289,7 +16289,7 @@
   <message><source>The search is incomplete.</source>
     <translation>Die Suche ist unvollständig.</translation></message>
   <message><source>The search stopped before the end of %1.</source>
-    <translation>Die Suche hat vor dem Ende von %1 gestoppt.</translation></message>
+    <translation>Die Suche wurde vor dem Ende von %1 gestoppt.</translation></message>
   <message><source>Topic %1 of %2, %3 left.</source>
     <translation>Topic %1 von %2, noch %3.</translation></message>
   <message><source>What is missing: %1.</source>
@@ -17481,7 +17481,7 @@
   <message><source>Stop after this many seconds.</source>
     <translation>Nach so vielen Sekunden stoppen.</translation></message>
   <message><source>The dialect is SQLite's. A topic is a table of its committed messages, with the columns partition, offset, timestamp (in milliseconds; compare it with moment('2 h ago')), key, value and headers, and one for each top-level field. value-&gt;&gt;'$.customer.id' reads a field of any format. latest('topic') has the newest value of each key. The tables topics, partitions, groups and acls describe the cluster. Masks apply first. `samsa sql` prints all rows.</source>
-    <translation>Der Dialekt ist der von SQLite. Ein Topic ist eine Tabelle seiner committeten Nachrichten mit den Spalten partition, offset, timestamp (in Millisekunden; vergleichen Sie mit moment('2 h ago')), key, value und headers sowie einer Spalte für jedes Feld der obersten Ebene. value-&gt;&gt;'$.customer.id' liest ein Feld in jedem Format. latest('topic') enthält den neuesten Wert jedes Schlüssels. Die Tabellen topics, partitions, groups und acls beschreiben den Cluster. Masken gelten zuerst. `samsa sql` gibt alle Zeilen aus.</translation></message>
+    <translation>Der Dialekt ist der von SQLite. Ein Topic ist eine Tabelle seiner committeten Nachrichten mit den Spalten partition, offset, timestamp (in Millisekunden; vergleichen Sie mit moment('2 h ago')), key, value und headers sowie einer Spalte für jedes Feld der obersten Ebene. value-&gt;&gt;'$.customer.id' liest ein Feld in jedem Format. latest('topic') enthält den neuesten Wert jedes Keys. Die Tabellen topics, partitions, groups und acls beschreiben den Cluster. Masken gelten zuerst. `samsa sql` gibt alle Zeilen aus.</translation></message>
   <message><source>The difference of two times is in milliseconds.</source>
     <translation>Die Differenz zweier Zeiten wird in Millisekunden angegeben.</translation></message>
   <message><source>The field %1 has mixed types, which the sample did not show. Joins, groups and sorting may treat 7 and '7' as different values. CAST gives them one type.</source>
@@ -17644,7 +17644,7 @@
   <message><source>What is each customer's latest order?</source>
     <translation>Was ist die letzte Bestellung jedes Kunden?</translation></message>
   <message><source>What is the latest value of each key in %1?</source>
-    <translation>Was ist der neueste Wert jedes Schlüssels in %1?</translation></message>
+    <translation>Was ist der neueste Wert jedes Keys in %1?</translation></message>
   <message><source>Which groups are behind?</source>
     <translation>Welche Gruppen liegen zurück?</translation></message>
   <message><source>Which messages of %1 were sent twice?</source>
@@ -17925,7 +17925,7 @@
   <message><source>This is outside the file's prefixes (%1).</source>
     <translation>Das liegt außerhalb der Präfixe der Datei (%1).</translation></message>
   <message><source>This login is not allowed to describe the topic.</source>
-    <translation>Diese Anmeldung darf das Topic nicht beschreiben (Describe).</translation></message>
+    <translation>Dieser Anmeldung fehlt die Berechtigung Describe für das Topic.</translation></message>
   <message><source>This name differs from the connector's key, %1.</source>
     <translation>Dieser Name weicht vom Schlüssel des Connectors ab: %1.</translation></message>
   <message><source>This setting cannot be changed while brokers run.</source>
@@ -18267,7 +18267,7 @@
 <context>
   <name>SubjectReport</name>
   <message><source>Cannot be parsed</source>
-    <translation>Nicht parsbar</translation></message>
+    <translation>Nicht auswertbar</translation></message>
   <message><source>First version</source>
     <translation>Erste Version</translation></message>
   <message><source>Oldest version</source>
@@ -18309,7 +18309,7 @@
   <message><source>%1 contains no messages.</source>
     <translation>%1 enthält keine Nachrichten.</translation></message>
   <message><source>%1 does not grow beyond %2 messages in the meantime.</source>
-    <translation>%1 wächst inzwischen nicht über %2 Nachrichten hinaus.</translation></message>
+    <translation>%1 wächst in der Zwischenzeit nicht auf mehr als %2 Nachrichten an.</translation></message>
   <message><source>%1 has grown from %2 to more than %3 messages</source>
     <translation>%1 ist von %2 auf mehr als %3 Nachrichten gewachsen</translation></message>
   <message><source>%1 is no longer empty</source>
@@ -18839,7 +18839,7 @@
   <message><source>%1 partitions as planned</source>
     <translation>%1 Partitionen wie geplant</translation></message>
   <message><source>%1 replicas need %1 brokers, but the cluster has only %2 running</source>
-    <translation>%1 Replikate brauchen %1 Broker, aber der Cluster hat nur %2 in Betrieb</translation></message>
+    <translation>%1 Replikate brauchen %1 Broker, aber im Cluster sind nur %2 in Betrieb</translation></message>
   <message><source>%1 to %2</source>
     <translation>%1 bis %2</translation></message>
   <message><source>%1 unset</source>
@@ -19357,7 +19357,7 @@
   <message><source>the cleanup.policy of %1 has changed</source>
     <translation>die cleanup.policy von %1 hat sich geändert</translation></message>
   <message><source>the entry does not say which topic, broker or group it is for</source>
-    <translation>der Eintrag nennt nicht, für welches Topic, welchen Broker oder welche Gruppe er gilt</translation></message>
+    <translation>der Eintrag gibt nicht an, für welches Topic, welchen Broker oder welche Gruppe er gilt</translation></message>
   <message><source>the messages in %1 can be counted now</source>
     <translation>die Nachrichten in %1 lassen sich jetzt zählen</translation></message>
   <message><source>the messages were deleted, but %1</source>
@@ -19379,7 +19379,7 @@
   <message><source>there is no such topic</source>
     <translation>dieses Topic gibt es nicht</translation></message>
   <message><source>there is no such topic, or this login is not allowed to describe it</source>
-    <translation>dieses Topic gibt es nicht, oder diese Anmeldung darf es nicht beschreiben</translation></message>
+    <translation>dieses Topic gibt es nicht, oder dieser Anmeldung fehlt dafür die Berechtigung Describe</translation></message>
   <message><source>this value is a secret, so it cannot be an argument: write %1=VALUE into a file and pass it with --secrets-file</source>
     <translation>dieser Wert ist geheim und darf daher kein Argument sein: Schreiben Sie %1=VALUE in eine Datei und übergeben Sie sie mit --secrets-file</translation></message>
   <message><source>unknown</source>
@@ -19569,7 +19569,7 @@
   <message><source>Its data is kept. Start it to continue.</source>
     <translation>Seine Daten bleiben erhalten. Starten Sie ihn, um fortzufahren.</translation></message>
   <message><source>Kafka lists only the topics and groups that you may describe. Ask an administrator for an ACL with the Describe operation.</source>
-    <translation>Kafka listet nur die Topics und Gruppen auf, die Sie beschreiben dürfen. Bitten Sie einen Administrator um eine ACL mit der Operation Describe.</translation></message>
+    <translation>Kafka listet nur die Topics und Gruppen auf, für die Sie die Berechtigung Describe haben. Bitten Sie einen Administrator um eine ACL mit der Operation Describe.</translation></message>
   <message><source>No secure connection to %1</source>
     <translation>Keine sichere Verbindung zu %1</translation></message>
   <message><source>No topic is open</source>
@@ -19577,7 +19577,7 @@
   <message><source>Nothing is visible to this login</source>
     <translation>Für diese Anmeldung ist nichts sichtbar</translation></message>
   <message><source>The vault holds the password for %1. Unlock it to connect to %1 automatically.</source>
-    <translation>Der Tresor enthält das Passwort für %1. Entsperren Sie ihn, um automatisch mit %1 zu verbinden.</translation></message>
+    <translation>Der Tresor enthält das Passwort für %1. Entsperren Sie ihn, damit sich Samsa automatisch mit %1 verbindet.</translation></message>
   <message><source>The vault is locked</source>
     <translation>Der Tresor ist gesperrt</translation></message>
 </context>
@@ -19719,9 +19719,9 @@
 <context>
   <name>VisibilityTracker</name>
   <message><source>%1: it was deleted, or this login is no longer allowed to describe it</source>
-    <translation>%1: Es wurde gelöscht, oder diese Anmeldung darf es nicht mehr beschreiben</translation></message>
+    <translation>%1: Es wurde gelöscht, oder diese Anmeldung hat dafür die Berechtigung Describe nicht mehr</translation></message>
   <message><source>%1: this login is no longer allowed to describe it</source>
-    <translation>%1: Diese Anmeldung darf es nicht mehr beschreiben</translation></message>
+    <translation>%1: Diese Anmeldung hat dafür die Berechtigung Describe nicht mehr</translation></message>
   <message><source>group no longer visible</source>
     <translation>Gruppe nicht mehr sichtbar</translation></message>
   <message><source>group removed</source>
@@ -20008,7 +20008,7 @@
   <message><source>BOOTSTRAP_SERVERS and others, one per line, as samsa cluster env prints them</source>
     <translation>BOOTSTRAP_SERVERS und weitere, eine pro Zeile, wie samsa cluster env sie ausgibt</translation></message>
   <message><source>Broker settings, and where it listens for containers and other machines</source>
-    <translation>Broker-Einstellungen und wo er auf Container und andere Rechner lauscht</translation></message>
+    <translation>Broker-Einstellungen und die Adressen für Container und andere Rechner</translation></message>
   <message><source>Cluster settings…</source>
     <translation>Cluster-Einstellungen…</translation></message>
   <message><source>Copy address</source>
@@ -20156,13 +20156,13 @@
   <message><source>Turn on compaction</source>
     <translation>Compaction einschalten</translation></message>
   <message><source>While it is paused, the shop writes nothing, and the stalled consumer stops</source>
-    <translation>Solange es angehalten ist, schreibt der Shop nichts, und der stockende Consumer stoppt</translation></message>
+    <translation>Solange die Beispieldaten angehalten sind, schreibt der Shop nichts, und der stockende Consumer stoppt</translation></message>
   <message><source>and see everywhere it went</source>
     <translation>und ihren ganzen Weg sehen</translation></message>
   <message><source>and see first what it removes</source>
     <translation>und vorher sehen, was sie entfernt</translation></message>
   <message><source>and where it is stuck</source>
-    <translation>und wo sie feststeckt</translation></message>
+    <translation>und wo sie festhängt</translation></message>
   <message><source>from the dead letters</source>
     <translation>aus den Dead Letters</translation></message>
   <message><source>in one sentence</source>
@@ -20208,7 +20208,7 @@
   <message><source>TLS, users and ACLs</source>
     <translation>TLS, Benutzer und ACLs</translation></message>
   <message><source>This is production</source>
-    <translation>Dies ist Produktion</translation></message>
+    <translation>Dies ist ein Produktionscluster</translation></message>
   <message><source>Try the sample</source>
     <translation>Beispiel ausprobieren</translation></message>
   <message><source>Welcome to Samsa</source>
@@ -21285,7 +21285,7 @@
   <message><source>the principal of a certificate is its full name</source>
     <translation>der Principal eines Zertifikats ist sein vollständiger Name</translation></message>
   <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
-    <translation>das Profil %1 hat keine eigenen Schlüssel, und das AWS-Kommandozeilenprogramm, das sie holen könnte, ist nicht installiert</translation></message>
+    <translation>das Profil %1 hat keine eigenen Schlüssel, und das AWS-Befehlszeilenprogramm, das sie holen könnte, ist nicht installiert</translation></message>
   <message><source>the profiles %1 have different connection settings; set this variable to one of them, or remove the others from the text</source>
     <translation>die Profile %1 verbinden sich unterschiedlich; nennen Sie eines für den Befehl in dieser Variablen, oder entfernen Sie die anderen aus dem Text</translation></message>
   <message><source>the provider returned %1</source>
@@ -21589,7 +21589,7 @@
   <message><source>After</source>
     <translation>Nachher</translation></message>
   <message><source>An undo is refused if the same thing has been changed again</source>
-    <translation>Rückgängigmachen wird abgelehnt, wenn dasselbe inzwischen erneut geändert wurde</translation></message>
+    <translation>Rückgängigmachen wird abgelehnt, wenn dasselbe Objekt inzwischen erneut geändert wurde</translation></message>
   <message><source>Before</source>
     <translation>Vorher</translation></message>
   <message><source>Change</source>
@@ -21952,7 +21952,7 @@
   <message><source>Add ACL</source>
     <translation>ACL hinzufügen</translation></message>
   <message><source>Allow or deny single operations</source>
-    <translation>Einzelne Operationen erlauben oder verbieten</translation></message>
+    <translation>Einzelne Operationen erlauben oder verweigern</translation></message>
   <message><source>By principal</source>
     <translation>Nach Principal</translation></message>
   <message><source>By resource</source>
@@ -21978,7 +21978,7 @@
   <message><source>Give access…</source>
     <translation>Zugriff geben…</translation></message>
   <message><source>Let a user read or write a topic, and create its login if needed</source>
-    <translation>Einen Benutzer ein Topic lesen oder beschreiben lassen und bei Bedarf seine Anmeldung erstellen</translation></message>
+    <translation>Einem Benutzer Lese- oder Schreibzugriff auf ein Topic geben und bei Bedarf seine Anmeldung erstellen</translation></message>
   <message><source>List</source>
     <translation>Liste</translation></message>
   <message><source>List only ACLs for this principal and resource</source>
@@ -22069,7 +22069,7 @@
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
   <message><source>If the client can log in, it can do the whole job</source>
-    <translation>Kann sich der Client anmelden, gelingen ihm alle Schritte</translation></message>
+    <translation>Sobald sich der Client anmelden kann, darf er alle Schritte ausführen</translation></message>
   <message><source>Let %1 %2 %3</source><comment>user, read or write, topic</comment>
     <translation>%1 darf %2 im Topic %3</translation></message>
   <message><source>Name</source>
@@ -22089,13 +22089,13 @@
   <message><source>Step</source>
     <translation>Schritt</translation></message>
   <message><source>The client can already do the whole job</source>
-    <translation>Dem Client gelingen bereits alle Schritte</translation></message>
+    <translation>Der Client darf bereits alle Schritte ausführen</translation></message>
   <message><source>The client still cannot do the whole job</source>
-    <translation>Dem Client gelingen weiterhin nicht alle Schritte</translation></message>
+    <translation>Der Client darf weiterhin nicht alle Schritte ausführen</translation></message>
   <message><source>Then the client can do the whole job</source>
-    <translation>Danach gelingen dem Client alle Schritte</translation></message>
+    <translation>Danach darf der Client alle Schritte ausführen</translation></message>
   <message><source>This user has no login yet. Create one, with a generated password.</source>
-    <translation>Dieser Benutzer hat noch keine Anmeldung. Eine mit erzeugtem Passwort erstellen.</translation></message>
+    <translation>Dieser Benutzer hat noch keine Anmeldung. Anmeldung mit generiertem Passwort erstellen.</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Transactional ID</source>
@@ -22274,7 +22274,7 @@
   <message numerus="yes"><source>%Ln SCRAM user(s)</source>
     <translation><numerusform>%Ln SCRAM-Benutzer</numerusform><numerusform>%Ln SCRAM-Benutzer</numerusform></translation></message>
   <message numerus="yes"><source>%Ln user(s) at %1</source>
-    <translation><numerusform>%Ln Benutzer um %1</numerusform><numerusform>%Ln Benutzer um %1</numerusform></translation></message>
+    <translation><numerusform>%Ln Benutzer bei %1</numerusform><numerusform>%Ln Benutzer bei %1</numerusform></translation></message>
   <message><source>Access</source>
     <translation>Zugriff</translation></message>
   <message><source>Add user</source>
@@ -22665,7 +22665,7 @@
   <message><source>All clusters</source>
     <translation>Alle Cluster</translation></message>
   <message><source>Any time</source>
-    <translation>Jederzeit</translation></message>
+    <translation>Gesamter Zeitraum</translation></message>
   <message><source>CSV</source>
     <translation>CSV</translation></message>
   <message><source>Changes</source>
@@ -22776,7 +22776,7 @@
   <message><source>What was planned</source>
     <translation>Was geplant war</translation></message>
   <message><source>You can undo it, unless the same thing has been changed again.</source>
-    <translation>Sie können die Änderung rückgängig machen, sofern dasselbe nicht erneut geändert wurde.</translation></message>
+    <translation>Sie können die Änderung rückgängig machen, sofern dasselbe Objekt nicht erneut geändert wurde.</translation></message>
   <message numerus="yes"><source>and %n more</source>
     <translation><numerusform>und %n weiterer</numerusform><numerusform>und %n weitere</numerusform></translation></message>
   <message><source>removed</source>
@@ -22797,7 +22797,7 @@
   <message numerus="yes"><source>%Ln change(s) were applied</source>
     <translation><numerusform>%Ln Änderung angewendet</numerusform><numerusform>%Ln Änderungen angewendet</numerusform></translation></message>
   <message numerus="yes"><source>%Ln entry(s) record an unlock or a read of messages.</source>
-    <translation><numerusform>%Ln Eintrag betrifft ein Entsperren oder das Lesen von Nachrichten.</numerusform><numerusform>%Ln Einträge betreffen ein Entsperren oder das Lesen von Nachrichten.</numerusform></translation></message>
+    <translation><numerusform>%Ln Eintrag betrifft eine Entsperrung oder das Lesen von Nachrichten.</numerusform><numerusform>%Ln Einträge betreffen eine Entsperrung oder das Lesen von Nachrichten.</numerusform></translation></message>
   <message><source>Aborted a hanging transaction: %1</source>
     <translation>Hängende Transaktion abgebrochen: %1</translation></message>
   <message><source>Added connection %1</source>
@@ -22847,7 +22847,7 @@
   <message><source>Exported messages from %1</source>
     <translation>Nachrichten aus %1 exportiert</translation></message>
   <message><source>Gave access to %1</source>
-    <translation>%1 Zugriff gegeben</translation></message>
+    <translation>Zugriff gegeben: %1</translation></message>
   <message><source>History lists only what was done with Samsa on this computer.</source>
     <translation>Der Verlauf zeigt nur, was mit Samsa auf diesem Computer getan wurde.</translation></message>
   <message><source>It failed.</source>
@@ -22921,7 +22921,7 @@
   <message numerus="yes"><source>The outcome of %Ln change(s) is unknown.</source>
     <translation><numerusform>Das Ergebnis von %Ln Änderung ist unbekannt.</numerusform><numerusform>Das Ergebnis von %Ln Änderungen ist unbekannt.</numerusform></translation></message>
   <message><source>Undo is available</source>
-    <translation>Rückgängig möglich</translation></message>
+    <translation>Rückgängigmachen möglich</translation></message>
   <message><source>Undo: %1</source>
     <translation>Rückgängig: %1</translation></message>
   <message><source>Unlocked %1</source>
@@ -23368,7 +23368,7 @@
   <message><source>Fill from the schema</source>
     <translation>Aus Schema füllen</translation></message>
   <message><source>Fill the key from its schema</source>
-    <translation>Key aus seinem Schema ausfüllen</translation></message>
+    <translation>Key aus Schema füllen</translation></message>
   <message><source>Fix header %1 to send.</source>
     <translation>Korrigieren Sie Header %1, um zu senden.</translation></message>
   <message><source>Fix line %1 to send.</source>
@@ -23464,7 +23464,7 @@
   <message><source>Show as a command</source>
     <translation>Als Befehl anzeigen</translation></message>
   <message><source>Shuffle</source>
-    <translation>Mischen</translation></message>
+    <translation>Neu würfeln</translation></message>
   <message><source>Start another message for this topic</source>
     <translation>Eine weitere Nachricht für dieses Topic beginnen</translation></message>
   <message><source>Start over</source>
@@ -23508,7 +23508,7 @@
   <message><source>This draft holds masked fields, so it is not saved when you quit.</source>
     <translation>Dieser Entwurf enthält maskierte Felder und wird daher beim Beenden nicht gespeichert.</translation></message>
   <message><source>This sends the same messages.</source>
-    <translation>Dies sendet dieselben Nachrichten.</translation></message>
+    <translation>Dieser Befehl sendet dieselben Nachrichten.</translation></message>
   <message><source>Try again</source>
     <translation>Erneut versuchen</translation></message>
   <message><source>Type a key to send.</source>
@@ -23680,11 +23680,11 @@
 <context>
   <name>ui::compose::KeyForm</name>
   <message><source>Differs from %1 in the value</source>
-    <translation>Weicht von %1 im Wert ab</translation></message>
+    <translation>Weicht vom Feld %1 des Werts ab</translation></message>
   <message><source>From a field</source>
     <translation>Aus einem Feld</translation></message>
   <message><source>Matches %1 in the value</source>
-    <translation>Entspricht %1 im Wert</translation></message>
+    <translation>Entspricht dem Feld %1 des Werts</translation></message>
   <message><source>Take the key of each message from a field of its value</source>
     <translation>Den Key jeder Nachricht aus einem Feld ihres Werts übernehmen</translation></message>
   <message><source>The next key is %1</source>
@@ -23729,7 +23729,7 @@
   <message><source>These are the newest %1.</source>
     <translation>Dies sind die neuesten %1.</translation></message>
   <message><source>This key so far</source>
-    <translation>Dieser Key bisher</translation></message>
+    <translation>Bisherige Werte des Keys</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
   <message><source>Type a key to see what it has held.</source>
@@ -23840,7 +23840,7 @@
   <message><source>As in the topic's messages</source>
     <translation>Wie in den Nachrichten des Topics</translation></message>
   <message><source>As the topic's keys show</source>
-    <translation>Wie die Keys des Topics zeigen</translation></message>
+    <translation>Anhand der Keys des Topics</translation></message>
   <message><source>Partitioner</source>
     <translation>Partitioner</translation></message>
   <message><source>Schema ID</source>
@@ -25023,11 +25023,11 @@
   <message><source>Edit this message and send it to its original topic again</source>
     <translation>Diese Nachricht bearbeiten und erneut an ihr ursprüngliches Topic senden</translation></message>
   <message><source>Failed messages</source>
-    <translation>Gescheiterte Nachrichten</translation></message>
+    <translation>Fehlgeschlagene Nachrichten</translation></message>
   <message><source>Filter by key, value or error</source>
     <translation>Nach Key, Wert oder Fehler filtern</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
-    <translation>Den Namen nach gehen seine gescheiterten Nachrichten an %1.</translation></message>
+    <translation>Den Namen nach gehen seine fehlgeschlagenen Nachrichten an %1.</translation></message>
   <message><source>Long values that are cut short in the list and for the filter: %1</source>
     <translation>Lange Werte, die in der Liste und für den Filter gekürzt sind: %1</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
@@ -25110,7 +25110,7 @@
 <context>
   <name>ui::deadletters::GroupTable</name>
   <message><source>Failed in</source>
-    <translation>Gescheitert in</translation></message>
+    <translation>Fehlgeschlagen in</translation></message>
   <message><source>First</source>
     <translation>Erste</translation></message>
   <message><source>Last</source>
@@ -25490,7 +25490,7 @@
   <message><source>Open the first unread message</source>
     <translation>Erste ungelesene Nachricht öffnen</translation></message>
   <message><source>Open the messages behind the lag</source>
-    <translation>Nachrichten hinter dem Lag öffnen</translation></message>
+    <translation>Nachrichten öffnen, die den Lag verursachen</translation></message>
   <message><source>Open the topic of the selected partition</source>
     <translation>Das Topic der ausgewählten Partition öffnen</translation></message>
   <message><source>Open topic</source>
@@ -25585,7 +25585,7 @@
   <message><source>Reset offsets</source>
     <translation>Offsets zurücksetzen</translation></message>
   <message><source>Restore the offsets from before the last change made here. You see the plan first.</source>
-    <translation>Die Offsets vor der letzten hier vorgenommenen Änderung wiederherstellen. Sie sehen zuerst den Plan.</translation></message>
+    <translation>Die Offsets auf den Stand vor der letzten hier vorgenommenen Änderung zurücksetzen. Sie sehen zuerst den Plan.</translation></message>
   <message><source>Select a group first</source>
     <translation>Wählen Sie zuerst eine Gruppe aus</translation></message>
   <message><source>Select a single group</source>
@@ -25649,7 +25649,7 @@
   <message><source>Loading…</source>
     <translation>Lädt…</translation></message>
   <message><source>Messages in flight in %1. Kafka records a delivery only when it ends.</source>
-    <translation>Nachrichten in Zustellung in %1. Kafka hält eine Zustellung erst fest, wenn sie endet.</translation></message>
+    <translation>Laufende Zustellungen in %1. Kafka hält eine Zustellung erst fest, wenn sie endet.</translation></message>
   <message><source>No message is waiting to be delivered again.</source>
     <translation>Keine Nachricht wartet auf eine erneute Zustellung.</translation></message>
   <message><source>Refresh</source>
@@ -25755,7 +25755,7 @@
   <message><source>%1 will continue after offset %2 in partition %3 of %4. The message stays in the topic.</source>
     <translation>%1 macht nach Offset %2 in Partition %3 von %4 weiter. Die Nachricht bleibt im Topic.</translation></message>
   <message><source>Copy it first, so that it can be sent again</source>
-    <translation>Zuerst kopieren, damit sie sich erneut senden lässt</translation></message>
+    <translation>Nachricht zuerst kopieren, damit sie sich erneut senden lässt</translation></message>
   <message><source>Dead-letter topic</source>
     <translation>Dead-Letter-Topic</translation></message>
   <message><source>Enter the name of a dead-letter topic, or skip the message without a copy.</source>
@@ -27156,7 +27156,7 @@
   <message><source>Reassign partitions off a broker, or onto a new one</source>
     <translation>Partitionen von einem Broker abziehen oder einem neuen zuweisen</translation></message>
   <message><source>Remove a broker that will not come back from the cluster</source>
-    <translation>Einen Broker, der nicht zurückkehrt, aus dem Cluster entfernen</translation></message>
+    <translation>Einen dauerhaft ausgefallenen Broker aus dem Cluster entfernen</translation></message>
   <message><source>Remove the replication throttle from all brokers and topics</source>
     <translation>Die Drosselung der Replikation auf allen Brokern und Topics aufheben</translation></message>
   <message><source>Remove throttle</source>
@@ -27176,7 +27176,7 @@
   <message><source>Summary</source>
     <translation>Zusammenfassung</translation></message>
   <message><source>The brokers report no feature levels.</source>
-    <translation>Die Broker melden keine Feature-Stufen.</translation></message>
+    <translation>Die Broker melden keine Feature-Level.</translation></message>
   <message><source>The brokers' settings could not be read.</source>
     <translation>Die Einstellungen der Broker konnten nicht gelesen werden.</translation></message>
   <message><source>The cluster has no quorum</source>
@@ -27302,7 +27302,7 @@
   <message><source>Copy the first example in view</source>
     <translation>Das erste sichtbare Beispiel kopieren</translation></message>
   <message><source>Install Samsa again to get it back.</source>
-    <translation>Installieren Sie Samsa erneut, um es wiederherzustellen.</translation></message>
+    <translation>Installieren Sie Samsa erneut, um das Handbuch wiederherzustellen.</translation></message>
   <message><source>Manual</source>
     <translation>Handbuch</translation></message>
   <message><source>No browser could be opened for %1.</source>
@@ -27356,11 +27356,11 @@
   <message><source>Number</source>
     <translation>Zahl</translation></message>
   <message><source>Program for the keys of %1</source>
-    <translation>Programm für die Schlüssel von %1</translation></message>
+    <translation>Programm für die Keys von %1</translation></message>
   <message><source>Program for the values of %1</source>
     <translation>Programm für die Werte von %1</translation></message>
   <message><source>Samsa runs this command on your computer, and gives it the topic's messages to decrypt or convert. Help has the protocol and an example. Clear the command to stop using it.</source>
-    <translation>Samsa führt diesen Befehl auf Ihrem Computer aus und gibt ihm die Nachrichten des Topics zum Entschlüsseln oder Umwandeln. Das Protokoll und ein Beispiel finden Sie unter „Hilfe“. Leeren Sie den Befehl, um ihn nicht mehr zu verwenden.</translation></message>
+    <translation>Samsa führt diesen Befehl auf Ihrem Computer aus und übergibt ihm die Nachrichten des Topics zum Entschlüsseln oder Umwandeln. Das Protokoll und ein Beispiel finden Sie unter „Hilfe“. Leeren Sie den Befehl, um ihn nicht mehr zu verwenden.</translation></message>
   <message><source>Save</source>
     <translation>Speichern</translation></message>
   <message><source>Schema registry</source>
@@ -27376,11 +27376,11 @@
   <message><source>Text in another encoding</source>
     <translation>Text in anderer Kodierung</translation></message>
   <message><source>The value is shown as %1. Click to choose another decoder or a schema file.</source>
-    <translation>Der Wert wird als %1 angezeigt. Klicken Sie, um einen anderen Decoder oder eine Schema-Datei zu wählen.</translation></message>
+    <translation>Der Wert wird als %1 angezeigt. Klicken Sie, um einen anderen Decoder oder eine Schemadatei zu wählen.</translation></message>
   <message><source>Use a program of your own…</source>
     <translation>Eigenes Programm verwenden…</translation></message>
   <message><source>Use a schema file…</source>
-    <translation>Schema-Datei verwenden…</translation></message>
+    <translation>Schemadatei verwenden…</translation></message>
   <message><source>Used for all topics of this cluster.</source>
     <translation>Gilt für alle Topics dieses Clusters.</translation></message>
   <message><source>Value schema</source>
@@ -27645,7 +27645,7 @@
   <message numerus="yes"><source>%Ln loaded message(s)</source>
     <translation><numerusform>%Ln geladene Nachricht</numerusform><numerusform>%Ln geladene Nachrichten</numerusform></translation></message>
   <message numerus="yes"><source>%Ln result(s) of an unfinished search</source>
-    <translation><numerusform>%Ln Treffer einer unfertigen Suche</numerusform><numerusform>%Ln Treffer einer unfertigen Suche</numerusform></translation></message>
+    <translation><numerusform>%Ln Treffer einer nicht abgeschlossenen Suche</numerusform><numerusform>%Ln Treffer einer nicht abgeschlossenen Suche</numerusform></translation></message>
   <message numerus="yes"><source>%Ln search result(s)</source>
     <translation><numerusform>%Ln Treffer</numerusform><numerusform>%Ln Treffer</numerusform></translation></message>
   <message numerus="yes"><source>%Ln selected message(s)</source>
@@ -27793,7 +27793,7 @@
   <message><source>Only when a search has reached remote storage</source>
     <translation>Nur wenn eine Suche den Remote-Speicher erreicht hat</translation></message>
   <message><source>Open a topic first, then drop its schema file.</source>
-    <translation>Öffnen Sie zuerst ein Topic, und legen Sie dann seine Schema-Datei ab.</translation></message>
+    <translation>Öffnen Sie zuerst ein Topic, und legen Sie dann seine Schemadatei ab.</translation></message>
   <message><source>Originals shown</source>
     <translation>Originale sichtbar</translation></message>
   <message><source>Partition %1 could not be read: %2</source>
@@ -27961,7 +27961,7 @@
   <message><source>Trace this value</source>
     <translation>Diesen Wert verfolgen</translation></message>
   <message><source>Use a schema file</source>
-    <translation>Schema-Datei verwenden</translation></message>
+    <translation>Schemadatei verwenden</translation></message>
   <message><source>Use for</source>
     <translation>Verwenden für</translation></message>
   <message><source>Use schema</source>
@@ -27977,7 +27977,7 @@
   <message><source>by time</source>
     <translation>nach Zeit</translation></message>
   <message><source>by time, but some timestamps are out of order</source>
-    <translation>nach Zeit, aber einige Zeitstempel sind nicht in Reihenfolge</translation></message>
+    <translation>nach Zeit, aber einige Zeitstempel weichen von der Reihenfolge ab</translation></message>
   <message><source>of up to %1, sorted %2.</source>
     <translation>von bis zu %1, sortiert %2.</translation></message>
   <message><source>reading…</source>
@@ -28032,13 +28032,13 @@
   <message><source>Stop</source>
     <translation>Stoppen</translation></message>
   <message><source>The counts are from %1.</source>
-    <translation>Die Zahlen stammen von %1.</translation></message>
+    <translation>Stand der Zahlen: %1.</translation></message>
   <message><source>The profile appears once the cluster is connected.</source>
     <translation>Das Profil erscheint, sobald der Cluster verbunden ist.</translation></message>
   <message><source>The profile is incomplete: %1.</source>
     <translation>Das Profil ist unvollständig: %1.</translation></message>
   <message><source>This topic has masking rules, so type the value into the query of Messages.</source>
-    <translation>Dieses Topic hat Maskierungsregeln. Geben Sie den Wert daher in die Abfrage unter Nachrichten ein.</translation></message>
+    <translation>Dieses Topic hat Maskierungsregeln. Geben Sie den Wert daher in die Abfrage unter „Nachrichten“ ein.</translation></message>
   <message><source>sample</source>
     <translation>Stichprobe</translation></message>
 </context>
@@ -28268,7 +28268,7 @@
   <message><source>Unmute</source>
     <translation>Wieder melden</translation></message>
   <message><source>Until each one changes</source>
-    <translation>Bis sich das jeweilige ändert</translation></message>
+    <translation>Jeweils bis es sich ändert</translation></message>
   <message><source>Until it changes</source>
     <translation>Bis es sich ändert</translation></message>
   <message><source>since %1</source>
@@ -28828,7 +28828,7 @@
   <message><source>Connecting to %1…</source>
     <translation>Verbindung zu %1 wird hergestellt…</translation></message>
   <message><source>Continue without it</source>
-    <translation>Trotzdem fortfahren</translation></message>
+    <translation>Ohne Bedingung fortfahren</translation></message>
   <message><source>From cluster</source>
     <translation>Quell-Cluster</translation></message>
   <message><source>From topic</source>
@@ -29196,7 +29196,7 @@
   <message><source>Send %1 to %2</source>
     <translation>%1 an %2 senden</translation></message>
   <message><source>Send only the first messages of each topic. The rest can follow without them.</source>
-    <translation>Nur die ersten Nachrichten jedes Topics senden. Der Rest kann ohne sie folgen.</translation></message>
+    <translation>Nur die ersten Nachrichten jedes Topics senden. Die übrigen lassen sich danach senden.</translation></message>
   <message><source>Send without transactions</source>
     <translation>Ohne Transaktionen senden</translation></message>
   <message><source>Sending has already started</source>
@@ -29278,7 +29278,7 @@
   <message><source>New topic</source>
     <translation>Neues Topic</translation></message>
   <message><source>The topic does not exist. Create it before the messages are sent.</source>
-    <translation>Das Topic existiert nicht. Es vor dem Senden der Nachrichten erstellen.</translation></message>
+    <translation>Das Topic existiert nicht. Vor dem Senden der Nachrichten erstellen.</translation></message>
   <message><source>To topic</source>
     <translation>Ziel-Topic</translation></message>
   <message><source>Topic</source>
@@ -29339,7 +29339,7 @@
   <message><source>Version %1 · ID %2</source>
     <translation>Version %1 · ID %2</translation></message>
   <message><source>View of the difference</source>
-    <translation>Ansicht des Unterschieds</translation></message>
+    <translation>Ansicht der Unterschiede</translation></message>
 </context>
 <context>
   <name>ui::schemas::FieldsCard</name>
@@ -29422,7 +29422,7 @@
   <message><source>Add</source>
     <translation>Hinzufügen</translation></message>
   <message><source>Add a field or edit the schema. This card then shows what the change does to readers, and which consumer groups it may break.</source>
-    <translation>Fügen Sie ein Feld hinzu oder bearbeiten Sie das Schema. Diese Karte zeigt dann, was die Änderung für Leser bedeutet und welche Consumer-Gruppen daran scheitern können.</translation></message>
+    <translation>Fügen Sie ein Feld hinzu oder bearbeiten Sie das Schema. Hier sehen Sie dann, was die Änderung für Leser bedeutet und welche Consumer-Gruppen daran scheitern können.</translation></message>
   <message><source>Adds an optional field to the schema below</source>
     <translation>Fügt dem Schema unten ein optionales Feld hinzu</translation></message>
   <message><source>Cancel</source>
@@ -29647,9 +29647,9 @@
   <message><source>Samsa has not seen all consumer groups, so there may be others.</source>
     <translation>Samsa hat nicht alle Consumer-Gruppen gesehen, es kann also weitere geben.</translation></message>
   <message><source>Those that move to version %1 are at risk with older messages.</source>
-    <translation>Wer auf Version %1 wechselt, riskiert Probleme mit älteren Nachrichten.</translation></message>
+    <translation>Consumer, die auf Version %1 wechseln, können an älteren Nachrichten scheitern.</translation></message>
   <message><source>Those that use version %1 are at risk once producers switch.</source>
-    <translation>Wer Version %1 verwendet, riskiert Probleme, sobald die Producer umstellen.</translation></message>
+    <translation>Consumer mit Version %1 können scheitern, sobald die Producer umstellen.</translation></message>
   <message><source>Those that use version %1 keep working.</source>
     <translation>Consumer mit Version %1 funktionieren weiterhin.</translation></message>
   <message><source>Update those that use version %1 before producers switch.</source>
@@ -29671,7 +29671,7 @@
   <message><source>%1 %2</source><comment>versions, and where they were found</comment>
     <translation>%1 %2</translation></message>
   <message><source>%1; not all versions were looked for</source>
-    <translation>%1; nicht alle Versionen wurden gesucht</translation></message>
+    <translation>%1; es wurde nicht nach allen Versionen gesucht</translation></message>
   <message><source>%1; some could not be read</source>
     <translation>%1; einige konnten nicht gelesen werden</translation></message>
   <message><source>It has no messages.</source>
@@ -29933,7 +29933,7 @@
   <message><source>one of these</source>
     <translation>eines davon</translation></message>
   <message><source>payments is a production cluster and locked</source>
-    <translation>payments ist ein Produktions-Cluster und gesperrt</translation></message>
+    <translation>payments ist ein Produktionscluster und gesperrt</translation></message>
   <message><source>plain text</source>
     <translation>Klartext</translation></message>
   <message><source>quorum leader</source>
@@ -30153,7 +30153,7 @@
   <message><source>limited access: some things may be hidden from this login</source>
     <translation>eingeschränkter Zugriff: Diese Anmeldung sieht möglicherweise nicht alles</translation></message>
   <message><source>“%1” has work in progress (%2), which may be lost.</source>
-    <translation>In „%1“ gibt es unfertige Arbeit (%2), die verloren gehen kann.</translation></message>
+    <translation>In „%1“ ist noch etwas in Bearbeitung (%2), das verloren gehen kann.</translation></message>
 </context>
 <context>
   <name>ui::shell::Palette</name>
@@ -30260,7 +30260,7 @@
   <message numerus="yes"><source>%n task(s)</source>
     <translation><numerusform>%n Aufgabe</numerusform><numerusform>%n Aufgaben</numerusform></translation></message>
   <message numerus="yes"><source>%n unfinished task(s)</source>
-    <translation><numerusform>%n unfertige Aufgabe</numerusform><numerusform>%n unfertige Aufgaben</numerusform></translation></message>
+    <translation><numerusform>%n offene Aufgabe</numerusform><numerusform>%n offene Aufgaben</numerusform></translation></message>
   <message><source>Local time</source>
     <translation>Ortszeit</translation></message>
   <message><source>Stop: %1</source>
@@ -30361,7 +30361,7 @@
   <message><source>Each row must be a message of the same topic. If the query reads several, it needs the column topic.</source>
     <translation>Jede Zeile muss eine Nachricht desselben Topics sein. Liest die Abfrage mehrere, braucht sie die Spalte topic.</translation></message>
   <message><source>Each topic is a table with partition, offset, timestamp, key, value, headers and its top-level fields. latest('topic') has the newest value of each key. Press %1 to run.</source>
-    <translation>Jedes Topic ist eine Tabelle mit partition, offset, timestamp, key, value, headers und seinen Feldern der obersten Ebene. latest('topic') enthält den neuesten Wert jedes Schlüssels. %1 führt die Abfrage aus.</translation></message>
+    <translation>Jedes Topic ist eine Tabelle mit partition, offset, timestamp, key, value, headers und seinen Feldern der obersten Ebene. latest('topic') enthält den neuesten Wert jedes Keys. %1 führt die Abfrage aus.</translation></message>
   <message><source>End the running query</source>
     <translation>Die laufende Abfrage beenden</translation></message>
   <message><source>Examples</source>
@@ -30631,7 +30631,7 @@
   <message><source>There is nothing to apply.</source>
     <translation>Es gibt nichts anzuwenden.</translation></message>
   <message><source>This affects only the kinds and names that both the file and your selection cover.</source>
-    <translation>Das betrifft nur Arten und Namen, die sowohl die Datei als auch Ihre Auswahl abdeckt.</translation></message>
+    <translation>Das betrifft nur Arten und Namen, die sowohl von der Datei als auch von Ihrer Auswahl erfasst werden.</translation></message>
   <message><source>Whatever the file does not list is kept.</source>
     <translation>Was die Datei nicht aufführt, bleibt erhalten.</translation></message>
   <message><source>it is not a regular file, or it is too large</source>
@@ -30678,7 +30678,7 @@
   <message><source>Terraform for OVHcloud</source>
     <translation>Terraform für OVHcloud</translation></message>
   <message><source>Terraform for any Kafka</source>
-    <translation>Terraform für jedes Kafka</translation></message>
+    <translation>Terraform für beliebige Kafka-Cluster</translation></message>
   <message numerus="yes"><source>The comments at the top have %n note(s) on what is left out or needs your attention.</source>
     <translation><numerusform>Die Kommentare am Anfang enthalten %n Hinweis dazu, was ausgelassen wurde oder zu beachten ist.</numerusform><numerusform>Die Kommentare am Anfang enthalten %n Hinweise dazu, was ausgelassen wurde oder zu beachten ist.</numerusform></translation></message>
   <message><source>The state could not be exported</source>
@@ -30702,7 +30702,7 @@
   <message><source>%1 and %2</source>
     <translation>%1 und %2</translation></message>
   <message numerus="yes"><source>%1 and %Ln more</source>
-    <translation><numerusform>%1 und %Ln mehr</numerusform><numerusform>%1 und %Ln weitere</numerusform></translation></message>
+    <translation><numerusform>%1 und %Ln weiteres Objekt</numerusform><numerusform>%1 und %Ln weitere</numerusform></translation></message>
   <message><source>%1 could not be compared completely with %2</source>
     <translation>%1 konnte nicht vollständig mit %2 verglichen werden</translation></message>
   <message numerus="yes"><source>%1 differs from %2 in %Ln place(s)</source>
@@ -30710,9 +30710,9 @@
   <message numerus="yes"><source>%1 differs from %2 in at least %Ln place(s)</source>
     <translation><numerusform>%1 weicht an mindestens %Ln Stelle von %2 ab</numerusform><numerusform>%1 weicht an mindestens %Ln Stellen von %2 ab</numerusform></translation></message>
   <message><source>%1 has %2 to export</source>
-    <translation>%1 hat %2 zum Exportieren</translation></message>
+    <translation>Aus %1 exportierbar: %2</translation></message>
   <message><source>%1 has nothing to export yet</source>
-    <translation>%1 hat noch nichts zum Exportieren</translation></message>
+    <translation>In %1 gibt es noch nichts zu exportieren</translation></message>
   <message><source>%1 matches %2</source>
     <translation>%1 stimmt mit %2 überein</translation></message>
   <message><source>%1, %2</source><comment>topic, setting</comment>
@@ -31215,13 +31215,13 @@
   <message><source>Already read by</source>
     <translation>Schon gelesen von</translation></message>
   <message><source>Busiest %1</source>
-    <translation>Spitze in %1</translation></message>
+    <translation>Spitze pro %1</translation></message>
   <message><source>Clear</source>
     <translation>Aufheben</translation></message>
   <message><source>In partition %1</source>
     <translation>In Partition %1</translation></message>
   <message><source>Nearly all read by</source>
-    <translation>Fast gelesen von</translation></message>
+    <translation>Fast ganz gelesen von</translation></message>
   <message><source>Selected</source>
     <translation>Auswahl</translation></message>
   <message><source>Selected period</source>
@@ -31304,9 +31304,9 @@
   <message><source>%1 is not visible to this login</source>
     <translation>%1 ist für diese Anmeldung nicht sichtbar</translation></message>
   <message><source>Ask an administrator for an ACL with the Describe operation.</source>
-    <translation>Bitten Sie die Administration um eine ACL mit der Operation Describe.</translation></message>
+    <translation>Bitten Sie einen Administrator um eine ACL mit der Operation Describe.</translation></message>
   <message><source>It does not exist, or this login is not allowed to describe it.</source>
-    <translation>Es existiert nicht, oder dieser Anmeldung fehlt Describe dafür.</translation></message>
+    <translation>Es existiert nicht, oder dieser Anmeldung fehlt dafür die Berechtigung Describe.</translation></message>
   <message><source>It may have been deleted, or does not exist yet.</source>
     <translation>Es wurde vielleicht gelöscht oder existiert noch nicht.</translation></message>
   <message><source>Loading the topic from %1</source>
@@ -31378,7 +31378,7 @@
   <message><source>Add partitions</source>
     <translation>Partitionen hinzufügen</translation></message>
   <message><source>Browse the topics by the prefixes of their names</source>
-    <translation>Die Topics nach den Präfixen ihrer Namen durchblättern</translation></message>
+    <translation>Die Topics nach Namenspräfix gruppiert anzeigen</translation></message>
   <message><source>Change a setting</source>
     <translation>Einstellung ändern</translation></message>
   <message><source>Choose between retention and compaction, and see what each removes</source>
@@ -31420,7 +31420,7 @@
   <message><source>No topics yet</source>
     <translation>Noch keine Topics</translation></message>
   <message><source>No visible topic has problems any more.</source>
-    <translation>Kein sichtbares Topic hat mehr Probleme.</translation></message>
+    <translation>Keines der sichtbaren Topics hat noch Probleme.</translation></message>
   <message><source>Open in a new tab</source>
     <translation>In neuem Tab öffnen</translation></message>
   <message><source>Open the application</source>
@@ -31458,11 +31458,11 @@
   <message><source>Show this topic's leaders, replicas and offsets</source>
     <translation>Leader, Replikate und Offsets dieses Topics anzeigen</translation></message>
   <message><source>Show this topic's messages over time, and the groups that read it</source>
-    <translation>Die Nachrichten dieses Topics im Zeitverlauf und die Gruppen anzeigen, die es lesen</translation></message>
+    <translation>Den Nachrichtenverlauf dieses Topics und die lesenden Gruppen anzeigen</translation></message>
   <message><source>The cluster is not connected</source>
     <translation>Der Cluster ist nicht verbunden</translation></message>
   <message><source>This login is not allowed to describe them, so they are not listed or counted.</source>
-    <translation>Dieser Anmeldung fehlt Describe für sie, daher werden sie weder aufgeführt noch gezählt.</translation></message>
+    <translation>Dieser Anmeldung fehlt dafür die Berechtigung Describe, daher werden sie weder aufgeführt noch gezählt.</translation></message>
   <message><source>Topics</source>
     <translation>Topics</translation></message>
 </context>
