@@ -195,6 +195,10 @@ Result<void> planDraft(SendMessages& change, const QString& what, operations::Co
                             : Text::tr("Send %1 to %2").arg(topics::messagesText(count), draft.topic);
     plan.action = count == 1 ? Text::tr("Send message") : Text::tr("Send %1").arg(topics::messagesText(count));
     plan.doneText = (count == 1 ? Text::tr("Sent a message to %1") : Text::tr("Sent to %1")).arg(draft.topic);
+    if (count == 1 && draft.value.format == PartFormat::Null) {
+        plan.action = Text::tr("Send tombstone");
+        plan.doneText = Text::tr("Sent a tombstone to %1").arg(draft.topic);
+    }
     describeMessages(change, sample, plan);
     plan.lines += change.admission->lines();
     if (!change.basedOn.isEmpty())

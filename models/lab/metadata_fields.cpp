@@ -41,9 +41,10 @@ QString withoutEscapes(QStringView escaped) {
     const QByteArray text = escaped.toUtf8();
     QByteArray bytes("");
     for (qsizetype i = 0; i < text.size(); ++i) {
-        if (text[i] != '\\' || i + 1 == text.size()) {
-            bytes += text[i];
-        } else if (text[++i] == 'x') {
+        const bool isEscaped = text[i] == '\\' && i + 1 < text.size();
+        if (isEscaped)
+            ++i;
+        if (isEscaped && text[i] == 'x') {
             bytes += QByteArray::fromHex(text.mid(i + 1, 2));
             i += 2;
         } else {

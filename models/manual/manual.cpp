@@ -127,7 +127,7 @@ Result<QString> installedFolder() {
     const QDir programs(QCoreApplication::applicationDirPath());
     // These are the places in a prefix, in the build folder or the zip for Windows, and in the bundle for macOS.
     for (const QString& place : {u"../../share/samsa/manual"_s, u"manual"_s, u"../Resources/manual"_s})
-        if (const QString folder = QDir::cleanPath(programs.filePath(place)); !pageNames(folder).isEmpty())
+        if (QString folder = QDir::cleanPath(programs.filePath(place)); !pageNames(folder).isEmpty())
             return folder;
     return fail(ErrorCode::NotFound, {},
                 ManualText::tr("The manual was not installed with the programs in %1.")

@@ -117,7 +117,7 @@ private:
                                                       {u"uint32"_s, {u"int64"_s, u"uint64"_s}},
                                                       {u"sint32"_s, {u"sint64"_s}},
                                                       {u"string"_s, {u"bytes"_s}}};
-        const Effect reads{Outcome::Reads, Text::tr("read it")};
+        Effect reads{Outcome::Reads, Text::tr("read it")};
         if (reader->kind != TypeKind::Scalar)
             return reader->kind == writer->kind
                        ? reads

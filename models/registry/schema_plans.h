@@ -24,7 +24,7 @@ Result<T> askKafkaBriefly(const operations::Context& context, std::function<Resu
     const auto promise = std::make_shared<std::promise<Result<T>>>();
     auto future = promise->get_future();
     task::startThread("subject-topic",
-                      [promise, question, own = context]() mutable { promise->set_value(question(own)); });
+                      [promise, question = std::move(question), own = context]() mutable { promise->set_value(question(own)); });
     if (future.wait_for(std::chrono::seconds(2)) != std::future_status::ready)
         return fail(ErrorCode::TimedOut, {}, {});
     return future.get();

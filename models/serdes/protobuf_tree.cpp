@@ -32,7 +32,7 @@ public:
     }
 
 private:
-    static QString textOf(std::string_view utf8) { return QString::fromUtf8(utf8.data(), std::ssize(utf8)); }
+    static QString textOf(std::string_view utf8) { return QString::fromUtf8(QByteArrayView(utf8)); }
 
     /// Only a file's proto names its syntax in every release of libprotobuf.
     bool isProto2(const pb::FileDescriptor& file) {
@@ -97,7 +97,7 @@ private:
             return textOf(field.default_value_enum()->name());
         pb::FieldDescriptorProto declared;
         field.CopyTo(&declared);
-        const QString given = textOf(declared.default_value());
+        QString given = textOf(declared.default_value());
         if (field.cpp_type() == pb::FieldDescriptor::CPPTYPE_STRING)
             return u"\"%1\""_s.arg(given);
         if (!given.isEmpty())

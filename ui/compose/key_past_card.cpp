@@ -131,6 +131,11 @@ QString KeyPastCard::emptyText() const {
         return tr("Samsa does not look for generated keys.");
     if (past.history.isKeyMasked)
         return tr("The key is masked, so its values are not listed.");
+    const auto destination = m_composer->destination();
+    const bool mayHaveKeySchema =
+        destination && (!destination->profile.key.subject.isEmpty() || destination->profile.registryError);
+    if (past.isComplete() && mayHaveKeySchema && m_composer->draft().key.format == PartFormat::Text)
+        return tr("No message has this key as plain text. It may be stored with a schema.");
     if (past.isComplete())
         return tr("The topic has no message with this key.");
     if (past.state == KeyPast::State::Reading)

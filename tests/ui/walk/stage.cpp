@@ -480,7 +480,8 @@ void Stage::fillLocal() {
             log.write("[2026-11-26 16:00:00.123] INFO  partition orders-3: the high watermark is 48,812,975; <b>not bold</b> and a line that goes on for longer than any window is wide\n");
     localcluster::LocalCluster cluster;
     cluster.name = u"local"_s;
-    cluster.bootstrapServers = u"localhost:19091,localhost:19092,localhost:19093"_s;
+    // The ports lie below those of local clusters, so that the walk never reaches a real one.
+    cluster.bootstrapServers = u"localhost:18091,localhost:18092,localhost:18093"_s;
     cluster.dataDirectory = m_home.filePath(u"clusters/local"_s);
     cluster.engine = u"samsa"_s;
     cluster.up = cluster.leased = true;
@@ -489,12 +490,12 @@ void Stage::fillLocal() {
     for (const auto state : {NodeState::Running, NodeState::Killed, NodeState::Paused, NodeState::Starting, NodeState::Crashed}) {
         const int id = static_cast<int>(cluster.nodes.size()) + 1;
         const bool dead = state == NodeState::Killed || state == NodeState::Crashed;
-        cluster.nodes.append({id, dead ? 0 : 4000 + id, static_cast<quint16>(19090 + id), state, id == 1, m_home.path(), log.fileName(), since,
+        cluster.nodes.append({id, dead ? 0 : 4000 + id, static_cast<quint16>(18090 + id), state, id == 1, m_home.path(), log.fileName(), since,
             dead ? u"ended by signal 9 (Killed) while it was writing to partition orders-3"_s : QString()});
         session::Broker broker;
         broker.id = id;
         broker.host = u"localhost"_s;
-        broker.port = 19090 + id;
+        broker.port = 18090 + id;
         broker.state = dead ? session::BrokerState::Down : session::BrokerState::Up;
         broker.quorumLeader = id == 1;
         broker.leaders = dead ? 0 : 1234;
