@@ -11250,7 +11250,7 @@
     <translation>Seit ihrem Beginn; bei einer hängenden Transaktion seit ihrer letzten Nachricht</translation></message>
   <message><source>Size</source>
     <translation>Größe</translation></message>
-  <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would lose a rack, or are not allowed to move.</source>
+  <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would end up in fewer racks, or are not allowed to move.</source>
     <translation>Einige Broker weichen weiterhin um mehr als %1 % vom Mittelwert ab. Die übrigen Replikate sind zu groß, würden ein Rack verlieren oder dürfen nicht verschoben werden.</translation></message>
   <message><source>Some sizes are not known, so the duration and the disk space needed cannot be estimated.</source>
     <translation>Einige Größen sind unbekannt, daher lassen sich Dauer und benötigter Speicherplatz nicht schätzen.</translation></message>
@@ -11722,7 +11722,7 @@
     <translation>dieser Cluster akzeptiert keine Drosselung (%1)</translation></message>
   <message><source>this login is not allowed to read the brokers' settings</source>
     <translation>diese Anmeldung darf die Einstellungen der Broker nicht lesen</translation></message>
-  <message><source>this login may not see all topics</source>
+  <message><source>some topics may be hidden from this login</source>
     <translation>diese Anmeldung sieht möglicherweise nicht alle Topics</translation></message>
   <message><source>throttle</source>
     <translation>Drosselung</translation></message>
@@ -12211,7 +12211,7 @@
     <translation>%1 auf der Quelle</translation></message>
   <message><source>%1 read again</source>
     <translation>%1 erneut gelesen</translation></message>
-  <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login is not allowed to see them, or it is not the source.</source>
+  <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login is not allowed to see them, or this cluster is not the source.</source>
     <translation>%1 zeigt keinen Offset der Gruppe in %2, daher sind die Checkpoints dort möglicherweise veraltet. Die Offsets wurden gelöscht, diese Anmeldung darf sie nicht sehen, oder es ist nicht die Quelle.</translation></message>
   <message><source>%1 will be able to continue on %2.</source>
     <translation>%1 kann danach auf %2 weitermachen.</translation></message>
@@ -22846,7 +22846,7 @@
     <translation>Leader für %1 gewählt</translation></message>
   <message><source>Exported messages from %1</source>
     <translation>Nachrichten aus %1 exportiert</translation></message>
-  <message><source>Gave access to %1</source>
+  <message><source>Gave %1 access</source>
     <translation>Zugriff gegeben: %1</translation></message>
   <message><source>History lists only what was done with Samsa on this computer.</source>
     <translation>Der Verlauf zeigt nur, was mit Samsa auf diesem Computer getan wurde.</translation></message>
@@ -27155,7 +27155,7 @@
     <translation>Aus Datei neu zuweisen</translation></message>
   <message><source>Reassign partitions off a broker, or onto a new one</source>
     <translation>Partitionen von einem Broker abziehen oder einem neuen zuweisen</translation></message>
-  <message><source>Remove a broker that will not come back from the cluster</source>
+  <message><source>Unregister a broker that will not come back</source>
     <translation>Einen dauerhaft ausgefallenen Broker aus dem Cluster entfernen</translation></message>
   <message><source>Remove the replication throttle from all brokers and topics</source>
     <translation>Die Drosselung der Replikation auf allen Brokern und Topics aufheben</translation></message>
@@ -29400,7 +29400,7 @@
     <translation>Ändern…</translation></message>
   <message><source>Compatibility</source>
     <translation>Kompatibilität</translation></message>
-  <message><source>Compatibility, by default</source>
+  <message><source>Compatibility (default)</source>
     <translation>Kompatibilität (Standard)</translation></message>
   <message><source>Latest</source>
     <translation>Neueste</translation></message>

@@ -11250,7 +11250,7 @@
     <translation>自开始算起；悬挂事务则自其最后一条消息算起</translation></message>
   <message><source>Size</source>
     <translation>大小</translation></message>
-  <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would lose a rack, or are not allowed to move.</source>
+  <message><source>Some brokers stay more than %1 % from the mean. The remaining replicas are too large, would end up in fewer racks, or are not allowed to move.</source>
     <translation>部分 Broker 与平均值的偏差仍超过 %1 %。其余副本或是太大，或是迁移后会少一个机架，或是不允许迁移。</translation></message>
   <message><source>Some sizes are not known, so the duration and the disk space needed cannot be estimated.</source>
     <translation>部分大小未知，因此无法估算所需的时间和磁盘空间。</translation></message>
@@ -11722,7 +11722,7 @@
     <translation>此集群不接受限流（%1）</translation></message>
   <message><source>this login is not allowed to read the brokers' settings</source>
     <translation>此登录身份无权读取 Broker 的配置</translation></message>
-  <message><source>this login may not see all topics</source>
+  <message><source>some topics may be hidden from this login</source>
     <translation>此登录身份可能看不到全部主题</translation></message>
   <message><source>throttle</source>
     <translation>限流</translation></message>
@@ -12211,7 +12211,7 @@
     <translation>源集群上为 %1</translation></message>
   <message><source>%1 read again</source>
     <translation>重新读取 %1</translation></message>
-  <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login is not allowed to see them, or it is not the source.</source>
+  <message><source>%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets were deleted, or this login is not allowed to see them, or this cluster is not the source.</source>
     <translation>%1 上没有该组在 %2 中的偏移量，因此那里的检查点可能已过时。可能是偏移量已被删除、此登录身份无权查看，或该集群并非源集群。</translation></message>
   <message><source>%1 will be able to continue on %2.</source>
     <translation>%1 将可以在 %2 上继续。</translation></message>
@@ -22846,7 +22846,7 @@
     <translation>已为 %1 选举 Leader</translation></message>
   <message><source>Exported messages from %1</source>
     <translation>已从 %1 导出消息</translation></message>
-  <message><source>Gave access to %1</source>
+  <message><source>Gave %1 access</source>
     <translation>已为 %1 授权</translation></message>
   <message><source>History lists only what was done with Samsa on this computer.</source>
     <translation>“历史”只列出在本机上通过 Samsa 执行的操作。</translation></message>
@@ -27155,7 +27155,7 @@
     <translation>按文件重分配</translation></message>
   <message><source>Reassign partitions off a broker, or onto a new one</source>
     <translation>将分区迁出某个 Broker，或迁入新的 Broker</translation></message>
-  <message><source>Remove a broker that will not come back from the cluster</source>
+  <message><source>Unregister a broker that will not come back</source>
     <translation>从集群中移除不会再恢复的 Broker</translation></message>
   <message><source>Remove the replication throttle from all brokers and topics</source>
     <translation>移除所有 Broker 和主题的复制限流</translation></message>
@@ -29400,7 +29400,7 @@
     <translation>更改…</translation></message>
   <message><source>Compatibility</source>
     <translation>兼容性</translation></message>
-  <message><source>Compatibility, by default</source>
+  <message><source>Compatibility (default)</source>
     <translation>兼容性（默认）</translation></message>
   <message><source>Latest</source>
     <translation>最新</translation></message>

@@ -80,7 +80,7 @@ SummaryFigure loadFigure(const BrokerReport& report, const session::BrokersSnaps
     if (isControllerInDoubt(seen))
         return unknownFigure(title, Text::tr("no controller answers"));
     if (seen != nullptr && seen->visibility.isLimited())
-        return unknownFigure(title, Text::tr("this login may not see all topics"));
+        return unknownFigure(title, Text::tr("some topics may be hidden from this login"));
     QList<qint64> leaders;
     for (const auto& broker : report.brokers)
         leaders.append(broker.leaders);

@@ -199,7 +199,7 @@ Result<FailoverSurvey> surveyFailover(operations::Context& target, const Failove
     if (!unconfirmed.isEmpty())
         survey.warnings.append(
             Text::tr("%1 shows no offset of the group in %2, so the checkpoints there may be out of date. The offsets "
-                     "were deleted, or this login is not allowed to see them, or it is not the source.")
+                     "were deleted, or this login is not allowed to see them, or this cluster is not the source.")
                 .arg(request.source, changes::someOf(unconfirmed)));
     using At = client::OffsetAt;
     auto* admin = TRY(target.backend<wire::AdminClient>());

@@ -40,7 +40,7 @@ const char* pastTenseOf(const QString& kind) {
         {u"EditConnector"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Edited connector %1")},
         {u"ElectLeaders"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Elected leaders for %1")},
         {u"ExportMessages"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Exported messages from %1")},
-        {u"GrantAccess"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Gave access to %1")},
+        {u"GrantAccess"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Gave %1 access")},
         {u"PauseConnector"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Paused connector %1")},
         {u"ProduceMessage"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Sent a message to %1")},
         {u"RemoveConnection"_s, QT_TRANSLATE_NOOP("ui::audit::Wording", "Removed connection %1")},

@@ -49,6 +49,12 @@ QStringList writableTopics(const ClusterSession& session) {
     return names;
 }
 
+Purpose purposeOf(const QMap<QString, QString>& request) {
+    if (request.contains(u"tombstone"_s))
+        return Purpose::Delete;
+    return request.value(u"timestamp"_s) == u"now" ? Purpose::Update : Purpose::Repair;
+}
+
 } // namespace
 
 ComposePage::ComposePage(shell::PageContext& context, ComposeServices services, QWidget* parent)
@@ -218,7 +224,7 @@ void ComposePage::meetRequest() {
     if (wantsMessage) {
         const bool isOpen = m_composer->draft().origin == origin && m_composer->current().hasUnsentChanges();
         if (!isOpen && !movesToNewTab({m_services.session->key(), u"send"_s, topic, request}))
-            openMessage(origin, request.value(u"timestamp"_s) == u"now");
+            openMessage(origin, purposeOf(request));
     } else if (request.contains(saved)) {
         openSaved(saved, request.value(saved).toLongLong());
     } else if (request.contains(u"subject"_s) &&
@@ -237,18 +243,18 @@ bool ComposePage::movesToNewTab(const shell::Location& request) {
     return true;
 }
 
-void ComposePage::openMessage(const DraftOrigin& origin, bool isUpdate) {
+void ComposePage::openMessage(const DraftOrigin& origin, Purpose purpose) {
     const QString topic = m_composer->draft().topic;
-    if (!isUpdate) // An update keeps the typed key until its message has been read.
+    if (purpose != Purpose::Update) // An update keeps the typed key until its message has been read.
         m_composer->startBlank(topic);
     if (!m_composer->isMasked(origin, topic))
-        return m_composer->editMessage(origin, isUpdate);
+        return m_composer->editMessage(origin, purpose);
     // The audit log is not translated.
     const QString what = u"partition %1, offset %2"_s.arg(origin.partition).arg(origin.offset);
     masking::askToShowOriginals(m_services.masks, origin.topic, what, this,
-                                [this, origin, isUpdate, number = m_composer->draftNumber()] {
+                                [this, origin, purpose, number = m_composer->draftNumber()] {
                                     if (number == m_composer->draftNumber())
-                                        m_composer->editMessage(origin, isUpdate);
+                                        m_composer->editMessage(origin, purpose);
                                 });
 }
 
@@ -260,7 +266,7 @@ void ComposePage::editLatest(int partition, qint64 offset) {
     if (!hasOnlyKey && movesToNewTab({m_services.session->key(), u"send"_s, open.draft.topic, view}))
         return;
     m_card->focusValue();
-    openMessage({open.draft.topic, partition, offset}, true);
+    openMessage({open.draft.topic, partition, offset}, Purpose::Update);
 }
 
 void ComposePage::showStored(const QString& topic, int partition, qint64 offset) {

@@ -35,6 +35,7 @@ class StateStack;
 namespace ui::compose {
 
 class Composer;
+enum class Purpose;
 class DraftCard;
 class KeyWatch;
 class Library;
@@ -72,7 +73,7 @@ private:
     void followCluster();
     void showTopic(const QString& topic);
     void meetRequest();
-    void openMessage(const models::compose::DraftOrigin& origin, bool isUpdate);
+    void openMessage(const models::compose::DraftOrigin& origin, Purpose purpose);
     void editLatest(int partition, qint64 offset);
     void showStored(const QString& topic, int partition, qint64 offset);
     void openSubject(const QString& subject, int version);

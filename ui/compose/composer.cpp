@@ -238,8 +238,8 @@ void Composer::protectMaskedDrafts() {
     }
 }
 
-void Composer::editMessage(const DraftOrigin& origin, bool isUpdate) {
-    readOriginalOf(origin, isUpdate ? Purpose::Update : Purpose::Repair);
+void Composer::editMessage(const DraftOrigin& origin, Purpose purpose) {
+    readOriginalOf(origin, purpose);
     emit changed();
 }
 
@@ -266,7 +266,7 @@ void Composer::readOriginalOf(const DraftOrigin& origin, Purpose purpose) {
             m_topicsWithMaskedLetters.insert(origin.topic);
             protectMaskedDrafts();
             if (becomesDraft) {
-                emit foundMaskedLetter(origin, purpose == Purpose::Update);
+                emit foundMaskedLetter(origin, purpose);
                 return;
             }
         }
@@ -274,8 +274,12 @@ void Composer::readOriginalOf(const DraftOrigin& origin, Purpose purpose) {
         if (!becomesDraft || !original.stored)
             return update(0);
         Draft edited = original.draft;
-        if (purpose == Purpose::Update)
+        if (purpose != Purpose::Repair)
             edited.timestampMs = models::client::kUnknown;
+        if (purpose == Purpose::Delete) {
+            edited.value.format = models::compose::PartFormat::Null;
+            edited.partition = -1; // The tombstone goes to every partition in which the key has a value.
+        }
         auto open = OpenDraft::of(edited);
         open.holdsOriginals = masked;
         open.pinnedPartition = open.draft.partition;

@@ -35,6 +35,14 @@ struct DraftCheck {
     std::optional<QStringList> changes = {}; ///< From the original message, if there is one to compare with.
 };
 
+/// Why a stored message is read.
+enum class Purpose {
+    Compare, ///< The draft that started from it stays as it is.
+    Repair,  ///< It becomes the draft.
+    Update,  ///< It becomes the draft, but is sent with the current time.
+    Delete,  ///< The draft is a tombstone for its key.
+};
+
 class Composer : public QObject {
     Q_OBJECT
 public:
@@ -79,7 +87,7 @@ public:
     /// Reads a stored message and makes it the current draft. The caller has asked for permission if it is masked.
     /// An update of a key's value is sent with the current time, and a repair with the original's. An update is
     /// given up if the user edits the draft before the message has been read.
-    void editMessage(const models::compose::DraftOrigin& origin, bool isUpdate = false);
+    void editMessage(const models::compose::DraftOrigin& origin, Purpose purpose);
     [[nodiscard]] bool isReadingOriginal() const { return m_readingOriginal; }
     [[nodiscard]] const std::optional<OriginalMessage>& original() const { return m_original; }
 
@@ -106,7 +114,7 @@ public:
 signals:
     void changed();
     /// editMessage() has found a dead letter of a masked topic, and has not opened it. isMasked() now says so.
-    void foundMaskedLetter(const models::compose::DraftOrigin& origin, bool isUpdate);
+    void foundMaskedLetter(const models::compose::DraftOrigin& origin, Purpose purpose);
 
 private:
     void restore();
@@ -117,7 +125,6 @@ private:
     void takeLoaded(const models::Result<models::compose::StartedDraft>& loaded, bool started);
     void takeStart(const Draft& started);
     void loadSubjects();
-    enum class Purpose { Compare, Repair, Update };
     void readOriginalOf(const models::compose::DraftOrigin& origin, Purpose purpose);
     void protectMaskedDrafts();
     void startCheck();

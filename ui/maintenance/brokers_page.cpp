@@ -150,8 +150,8 @@ void BrokersPage::makeActions() {
         addChange(u"electUnclean"_s, tr("Elect unclean leaders"),
                   tr("Bring offline partitions back with replicas that are out of sync. Messages may be lost."),
                   destructive, [this] { flow()->start(ElectLeaders{true}); });
-    m_unregister = addChange(u"unregister"_s, tr("Unregister"),
-                             tr("Remove a broker that will not come back from the cluster"), destructive, [this] {
+    m_unregister = addChange(u"unregister"_s, tr("Unregister"), tr("Unregister a broker that will not come back"),
+                             destructive, [this] {
                                  if (const auto broker = selectedBroker())
                                      flow()->start(UnregisterBroker{broker->node.id});
                              });

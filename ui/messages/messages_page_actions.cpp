@@ -31,6 +31,12 @@ QString inAnyCase(const QString& text) {
     return expression;
 }
 
+bool isKnownUncompacted(const models::session::ClusterSession& session, const QString& name) {
+    const auto topics = session.topics();
+    const auto* topic = topics ? topics->find(name) : nullptr;
+    return topic != nullptr && topic->retention && !topic->retention->cleanupPolicy.contains(u"compact");
+}
+
 } // namespace
 
 shell::Action* MessagesPage::addCommand(QLatin1String name, const QString& text, const QKeySequence& key,
@@ -170,15 +176,18 @@ void MessagesPage::makeMessageActions() {
                    if (const auto* record = shownView()->current())
                        context().copy(linkTo(*record).toText(), tr("a link to this message"));
                });
+    const auto openInCompose = [this](QMap<QString, QString> view) {
+        if (const auto* record = shownView()->current()) {
+            view.insert(u"partition"_s, QString::number(record->partition));
+            view.insert(u"offset"_s, QString::number(record->offset));
+            context().goInNewTab({m_place.cluster, u"send"_s, shownTopic(), view});
+        }
+    };
     addCommand("edit"_L1, tr("Edit as a draft"), tr("Ctrl+E"), tr("Edit a copy of the selected message and send it"),
-               [this] {
-                   if (const auto* record = shownView()->current())
-                       context().goInNewTab({m_place.cluster,
-                                             u"send"_s,
-                                             shownTopic(),
-                                             {{u"partition"_s, QString::number(record->partition)},
-                                              {u"offset"_s, QString::number(record->offset)}}});
-               });
+               [openInCompose] { openInCompose({}); });
+    addCommand("deleteKey"_L1, tr("Delete this key…"), {},
+               tr("Prepare a tombstone for the key of the selected message"),
+               [openInCompose] { openInCompose({{u"tombstone"_s, u"1"_s}}); });
     addCommand("replayOne"_L1, tr("Send this message again…"), {},
                tr("Send again only the message that the inspector shows"), [this] {
                    if (const auto* view = shownView(); view->current() != nullptr)
@@ -230,9 +239,12 @@ void MessagesPage::refreshActions() {
     const QString noMessage = unless(current != nullptr, tr("Select a message first"));
     for (const auto name : {"copy"_L1, "link"_L1, "edit"_L1, "replayOne"_L1, "findInValue"_L1, "findValue"_L1})
         refuse(name, noMessage);
-    refuse("keyHistory"_L1, current == nullptr ? noMessage
-                                               : unless(current->key || MaskedFields::touchesKey(*current),
-                                                        tr("This message has no key")));
+    const QString noKey =
+        current == nullptr ? noMessage
+                           : unless(current->key || MaskedFields::touchesKey(*current), tr("This message has no key"));
+    refuse("keyHistory"_L1, noKey);
+    const bool keepsAllValues = current != nullptr && isKnownUncompacted(*m_session, shownTopic());
+    refuse("deleteKey"_L1, keepsAllValues ? tr("Keys can be deleted only from a compacted topic") : noKey);
     refuse("export"_L1, unless(m_tools.jobs != nullptr && view->window()->rowCount() > 0, tr("There are no messages")));
     const auto ids = view->window()->topics().size() > 1 ? view->selectedIds() : QList<MessageView::Id>();
     const QString mixed =

@@ -57,6 +57,8 @@ void MessagesPage::followSelection(MessageView* view) {
             menu->addAction(tr("Send all %1 results again…").arg(format::count(rows)), m_actions.value("replay"_L1),
                             &QAction::trigger);
         menu->addAction(m_actions.value("export"_L1));
+        menu->addSeparator();
+        menu->addAction(m_actions.value("deleteKey"_L1));
     });
 }
 

@@ -43,7 +43,7 @@ LevelWords wordsOf(const QString& level) {
 
 /// "Avro record shop.Order. An order, as confirmed at checkout."
 QString aboutSchema(const models::registry::ParsedSchema& parsed) {
-    const QString language = models::registry::typeText(parsed.version.schema.type);
+    QString language = models::registry::typeText(parsed.version.schema.type);
     if (!parsed.tree || parsed.tree->root < 0)
         return language;
     constexpr qsizetype kDescriptionMax = 300;
@@ -134,7 +134,7 @@ void HeadingCard::showSubject(const QString& subject, const models::registry::Su
     m_id->setText(latest ? id.arg(latest->version.id) : QString());
     const QString level = detail.effectiveLevel(defaultLevel);
     const bool isDefault = !level.isEmpty() && detail.level.isEmpty();
-    m_levelCaption->setText(isDefault ? tr("Compatibility, by default") : tr("Compatibility"));
+    m_levelCaption->setText(isDefault ? tr("Compatibility (default)") : tr("Compatibility"));
     m_level->setText(level.isEmpty() ? unknown : levelName(level));
     m_meaning->setText(levelMeaning(level));
 }

@@ -194,9 +194,11 @@ QWidget* SchemaDialog::makeFieldAdder() {
     m_fieldName->setAccessibleName(tr("Name of the new field"));
     m_fieldName->setPlaceholderText(tr("Name"));
     widgets::setMono(m_fieldName);
+    m_fieldName->setMinimumWidth(theme::scaled(this, 60));
     m_fieldType = new QComboBox(adder);
     m_fieldType->setAccessibleName(tr("Type of the new field"));
-    m_fieldType->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_fieldType->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_fieldType->setMinimumContentsLength(7);
     auto* add = widgets::localAction(this, tr("Add"), [this] { addField(); });
     add->setToolTip(tr("Adds an optional field to the schema below"));
     auto* row = new QHBoxLayout(adder);
