@@ -153,8 +153,8 @@
     <translation>%1 für %2 hinzugefügt</translation></message>
   <message><source>Added user %1</source>
     <translation>Benutzer %1 hinzugefügt</translation></message>
-  <message><source>Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is printed once, and is neither stored nor written to the audit log.</source>
-    <translation>Aiven und OVHcloud erzeugen das Passwort selbst, sonst tut es Samsa. Es wird einmal ausgegeben und weder gespeichert noch ins Audit-Log geschrieben.</translation></message>
+  <message><source>Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is printed once, and is neither stored nor written to the history.</source>
+    <translation>Aiven und OVHcloud erzeugen das Passwort selbst, sonst erzeugt es Samsa. Es wird einmal ausgegeben und weder gespeichert noch in den Verlauf geschrieben.</translation></message>
   <message><source>All other clients</source>
     <translation>Alle anderen Clients</translation></message>
   <message><source>Allow</source>
@@ -1012,8 +1012,8 @@
     <translation>Die Broker %1 sind ausgefallen</translation></message>
   <message><source>Brokers down</source>
     <translation>Broker ausgefallen</translation></message>
-  <message><source>Cannot be undone, because the audit log keeps no secrets.</source>
-    <translation>Kann nicht rückgängig gemacht werden, weil das Audit-Log keine Secrets speichert.</translation></message>
+  <message><source>Cannot be undone, because the history keeps no secrets.</source>
+    <translation>Kann nicht rückgängig gemacht werden, weil der Verlauf keine Secrets speichert.</translation></message>
   <message><source>Cannot check broker %1: %2</source>
     <translation>Broker %1 kann nicht geprüft werden: %2</translation></message>
   <message><source>Cannot connect: %1</source>
@@ -1731,8 +1731,8 @@
     <translation>%1 freigegeben</translation></message>
   <message numerus="yes"><source>%1 gets %n replica(s) instead of %2, because no more brokers are up.</source>
     <translation><numerusform>%1 erhält %n Replikat statt %2, weil nicht mehr Broker laufen.</numerusform><numerusform>%1 erhält %n Replikate statt %2, weil nicht mehr Broker laufen.</numerusform></translation></message>
-  <message><source>%1 gets the originals of masked fields, which the audit log records.</source>
-    <translation>%1 erhält die Originale maskierter Felder. Das Audit-Log hält das fest.</translation></message>
+  <message><source>%1 gets the originals of masked fields, which the history records.</source>
+    <translation>%1 erhält die Originale maskierter Felder. Das wird im Verlauf vermerkt.</translation></message>
   <message><source>%1 gets these settings: %2.</source>
     <translation>%1 erhält diese Einstellungen: %2.</translation></message>
   <message><source>%1 got old messages after %2, as from an undo or a restore, so some may come twice. To avoid that, choose one point (--point).</source>
@@ -2127,8 +2127,8 @@
     <translation>Die ACLs konnten nicht gelesen werden und sind nicht in der Sicherung.</translation></message>
   <message><source>The ID of a point. The default is the newest one.</source>
     <translation>Die ID eines Sicherungspunkts. Standard ist der neueste.</translation></message>
-  <message><source>The backup holds the originals of %1, which the audit log records.</source>
-    <translation>Die Sicherung enthält die Originale von %1. Das Audit-Log hält das fest.</translation></message>
+  <message><source>The backup holds the originals of %1, which the history records.</source>
+    <translation>Die Sicherung enthält die Originale von %1. Das wird im Verlauf vermerkt.</translation></message>
   <message><source>The backup is masked, so it cannot bring back the original values.</source>
     <translation>Die Sicherung ist maskiert und kann die Originalwerte daher nicht zurückholen.</translation></message>
   <message><source>The backup may hold only a part of a transaction that has written to %1.</source>
@@ -2157,8 +2157,8 @@
     <translation>Der Cluster hat die gesicherten Offsets, Gruppen und Schema-IDs und belegt %1.</translation></message>
   <message><source>The copy holds the messages that are in %1 now. If the new retention deletes later ones, undo cannot bring those back.</source>
     <translation>Die Kopie enthält die Nachrichten, die jetzt in %1 sind. Löscht die neue Retention spätere, bringt Rückgängigmachen diese nicht zurück.</translation></message>
-  <message><source>The copy holds the originals of %1, which the audit log records.</source>
-    <translation>Die Kopie enthält die Originale von %1. Das Audit-Log hält das fest.</translation></message>
+  <message><source>The copy holds the originals of %1, which the history records.</source>
+    <translation>Die Kopie enthält die Originale von %1. Das wird im Verlauf vermerkt.</translation></message>
   <message><source>The copy stays on this computer, and is not encrypted.</source>
     <translation>Die Kopie bleibt auf diesem Computer und ist nicht verschlüsselt.</translation></message>
   <message><source>The copy will be permanently deleted.</source>
@@ -2810,8 +2810,6 @@
     <translation>Einstellungen aller Broker</translation></message>
   <message><source>some groups may not be visible to this login</source>
     <translation>manche Gruppen sind für diese Anmeldung möglicherweise nicht sichtbar</translation></message>
-  <message><source>the audit log cannot be written: %1</source>
-    <translation>das Audit-Log kann nicht geschrieben werden: %1</translation></message>
   <message><source>the audit log has no change of this cluster that is still in effect</source>
     <translation>das Audit-Log enthält keine noch wirksame Änderung dieses Clusters</translation></message>
   <message><source>the batch contains no changes</source>
@@ -2828,12 +2826,14 @@
     <translation>der Eintrag kann nicht gelesen werden: %1</translation></message>
   <message><source>the entry was written by a newer Samsa</source>
     <translation>der Eintrag wurde von einem neueren Samsa geschrieben</translation></message>
+  <message><source>the history cannot be written: %1</source>
+    <translation>der Verlauf kann nicht geschrieben werden: %1</translation></message>
   <message><source>there are older entries beyond the limit of %1</source>
     <translation>es gibt ältere Einträge jenseits der Grenze von %1</translation></message>
-  <message><source>there is no audit log</source>
-    <translation>es gibt kein Audit-Log</translation></message>
-  <message><source>there is no audit log to write to</source>
-    <translation>es gibt kein Audit-Log, in das geschrieben werden kann</translation></message>
+  <message><source>there is no history</source>
+    <translation>es gibt keinen Verlauf</translation></message>
+  <message><source>there is no history to write to</source>
+    <translation>es gibt keinen Verlauf, in den geschrieben werden kann</translation></message>
   <message><source>there is nothing to change</source>
     <translation>es gibt nichts zu ändern</translation></message>
   <message><source>this is possible only for a local cluster</source>
@@ -3587,6 +3587,8 @@
     <translation>Eine Nachricht senden</translation></message>
   <message><source>Send this many messages. Without a value, they are made up from the schema.</source>
     <translation>So viele Nachrichten senden. Ohne Wert werden sie aus dem Schema erzeugt.</translation></message>
+  <message><source>Send tombstone</source>
+    <translation>Tombstone senden</translation></message>
   <message><source>Send {{ and }} as they are, instead of filling in placeholders.</source>
     <translation>{{ und }} unverändert senden, statt Platzhalter auszufüllen.</translation></message>
   <message><source>Sending to %1</source>
@@ -3595,6 +3597,8 @@
     <translation>Sendet null als Wert. Es wird nichts gelöscht.</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>Nachricht an %1 gesendet</translation></message>
+  <message><source>Sent a tombstone to %1</source>
+    <translation>Tombstone an %1 gesendet</translation></message>
   <message><source>Sent to %1</source>
     <translation>An %1 gesendet</translation></message>
   <message><source>Show</source>
@@ -4551,8 +4555,8 @@
     <translation>Dies kann nicht rückgängig gemacht werden, weil Samsa keine Kopie des vorherigen Secrets von %1 behält.</translation></message>
   <message><source>This cannot be undone, because the connector's state is not known.</source>
     <translation>Dies kann nicht rückgängig gemacht werden, weil der Status des Connectors nicht bekannt ist.</translation></message>
-  <message><source>This cannot be undone, because the secrets are gone. The audit log keeps the other settings.</source>
-    <translation>Dies kann nicht rückgängig gemacht werden, weil die Secrets verloren sind. Das Audit-Log behält die übrigen Einstellungen.</translation></message>
+  <message><source>This cannot be undone, because the secrets are gone. The history keeps the other settings.</source>
+    <translation>Das kann nicht rückgängig gemacht werden, weil die Secrets verloren sind. Die übrigen Einstellungen bleiben im Verlauf.</translation></message>
   <message><source>This changes the Connect cluster %1.</source>
     <translation>Dies ändert den Connect-Cluster %1.</translation></message>
   <message><source>This connection has no Connect cluster %1. It has: %2</source>
@@ -4969,8 +4973,8 @@
     <translation>Kann nicht rückgängig gemacht werden, weil das eine Sperre aufheben würde. Sie können die Verbindung erneut bearbeiten.</translation></message>
   <message><source>Cannot be undone, because that would lift a lock. You can remove the connection.</source>
     <translation>Kann nicht rückgängig gemacht werden, weil das eine Sperre aufheben würde. Sie können die Verbindung entfernen.</translation></message>
-  <message><source>Cannot be undone, because the audit log keeps no secrets. Edit the connection again.</source>
-    <translation>Kann nicht rückgängig gemacht werden, weil das Audit-Log keine Secrets enthält. Bearbeiten Sie die Verbindung erneut.</translation></message>
+  <message><source>Cannot be undone, because the history keeps no secrets. Edit the connection again.</source>
+    <translation>Kann nicht rückgängig gemacht werden, weil der Verlauf keine Secrets speichert. Bearbeiten Sie die Verbindung erneut.</translation></message>
   <message><source>Cannot read the file %1</source>
     <translation>Die Datei %1 ist nicht lesbar</translation></message>
   <message><source>Change access</source>
@@ -6324,8 +6328,8 @@
     <translation>Registry-API-Schlüssel</translation></message>
   <message><source>Registry API secret</source>
     <translation>Registry-API-Secret</translation></message>
-  <message><source>Remove the connection, and delete its keys in Confluent Cloud. The audit log names them.</source>
-    <translation>Entfernen Sie die Verbindung und löschen Sie ihre Schlüssel in Confluent Cloud. Das Audit-Log nennt sie.</translation></message>
+  <message><source>Remove the connection, and delete its keys in Confluent Cloud. The history names them.</source>
+    <translation>Entfernen Sie die Verbindung und löschen Sie ihre Keys in Confluent Cloud. Sie stehen im Verlauf.</translation></message>
   <message><source>Renew sign-in</source>
     <translation>Anmeldung erneuern</translation></message>
   <message><source>Renew the sign-in of %1</source>
@@ -9384,6 +9388,15 @@
     <translation>unbekannt</translation></message>
 </context>
 <context>
+  <name>GroupsPage</name>
+  <message><source>%L1 stalled</source>
+    <translation>%L1 stockend</translation></message>
+  <message><source>%L1 stopped</source>
+    <translation>%L1 gestoppt</translation></message>
+  <message numerus="yes"><source>%Ln behind</source>
+    <translation><numerusform>%Ln im Rückstand</numerusform><numerusform>%Ln im Rückstand</numerusform></translation></message>
+</context>
+<context>
   <name>HealthEvidence</name>
   <message><source>%1 of its %2 voters do not answer</source>
     <translation>%1 von %2 Votern antworten nicht</translation></message>
@@ -11078,6 +11091,8 @@
     <translation>Neue Partitionen werden nicht mehr auf ihm platziert.</translation></message>
   <message><source>No broker has a throttle.</source>
     <translation>Kein Broker hat eine Drosselung.</translation></message>
+  <message><source>No controller answers, so it is not known which replicas are in sync.</source>
+    <translation>Kein Controller antwortet. Daher ist unbekannt, welche Replikate synchron sind.</translation></message>
   <message><source>No data is copied.</source>
     <translation>Es werden keine Daten kopiert.</translation></message>
   <message><source>No further move is started.</source>
@@ -11602,6 +11617,8 @@
     <translation>kein Broker meldet seine Datenträger</translation></message>
   <message><source>no controller answers</source>
     <translation>kein Controller antwortet</translation></message>
+  <message><source>no further partition needs to move, but some are still moving</source>
+    <translation>keine weitere Partition muss verschoben werden, aber einige Verschiebungen laufen noch</translation></message>
   <message><source>no leader</source>
     <translation>kein Leader</translation></message>
   <message><source>no offline partition has a replica on a broker that is up</source>
@@ -11652,6 +11669,8 @@
     <translation>offen</translation></message>
   <message><source>open from offset %1</source>
     <translation>offen ab Offset %1</translation></message>
+  <message><source>partitions of %1 have no leader, so they cannot move</source>
+    <translation>Partitionen von %1 haben keinen Leader und können daher nicht verschoben werden</translation></message>
   <message><source>partitions on the only broker</source>
     <translation>Partitionen auf dem einzigen Broker</translation></message>
   <message><source>possibly hanging</source>
@@ -11722,8 +11741,6 @@
     <translation>dieser Cluster akzeptiert keine Drosselung (%1)</translation></message>
   <message><source>this login is not allowed to read the brokers' settings</source>
     <translation>diese Anmeldung darf die Einstellungen der Broker nicht lesen</translation></message>
-  <message><source>some topics may be hidden from this login</source>
-    <translation>diese Anmeldung sieht möglicherweise nicht alle Topics</translation></message>
   <message><source>throttle</source>
     <translation>Drosselung</translation></message>
   <message><source>throttle of broker %1</source>
@@ -12066,8 +12083,8 @@
     <translation>Originale können hier nicht angezeigt werden</translation></message>
   <message><source>read the masking rules</source>
     <translation>Maskierungsregeln lesen</translation></message>
-  <message><source>the audit log cannot be written: %1</source>
-    <translation>das Audit-Log kann nicht geschrieben werden: %1</translation></message>
+  <message><source>the history cannot be written: %1</source>
+    <translation>der Verlauf kann nicht geschrieben werden: %1</translation></message>
   <message><source>the key of the pseudonyms is damaged</source>
     <translation>der Schlüssel der Pseudonyme ist beschädigt</translation></message>
   <message><source>the matches of a search</source>
@@ -12621,8 +12638,6 @@
     <translation>Subject</translation></message>
   <message><source>the JAAS login for %1</source>
     <translation>die JAAS-Anmeldung für %1</translation></message>
-  <message><source>the audit log has no failover to %1, so give the time of the failover</source>
-    <translation>das Audit-Log enthält kein Failover nach %1, geben Sie daher den Zeitpunkt des Failovers an</translation></message>
   <message><source>the checkpoint does not fit</source>
     <translation>der Checkpoint passt nicht</translation></message>
   <message><source>the group can already continue on this cluster.</source>
@@ -12631,6 +12646,8 @@
     <translation>die Gruppe hat seit ihrem Checkpoint auf der Quelle möglicherweise mehr gelesen</translation></message>
   <message><source>the group's offset on the source is not known</source>
     <translation>der Offset der Gruppe auf der Quelle ist nicht bekannt</translation></message>
+  <message><source>the history has no failover to %1, so give the time of the failover</source>
+    <translation>der Verlauf enthält kein Failover zu %1; geben Sie den Zeitpunkt des Failovers an</translation></message>
   <message><source>the key store's password for %1</source>
     <translation>das Passwort des Keystores für %1</translation></message>
   <message><source>the password for %1, with a backslash before each quote and backslash in it</source>
@@ -14190,6 +14207,8 @@
     <translation>Schema %1 von %2 ist nicht verwendbar: %3. Verwenden Sie eine Schemadatei.</translation></message>
   <message><source>Changed %1</source>
     <translation>%1 geändert</translation></message>
+  <message><source>Compared with version %1: %2.</source>
+    <translation>Gegenüber Version %1: %2.</translation></message>
   <message><source>Compatibility</source>
     <translation>Kompatibilität</translation></message>
   <message><source>Delete schemas</source>
@@ -14226,6 +14245,8 @@
     <translation>Es verwendet kein anderes Schema.</translation></message>
   <message><source>Its metadata and ruleSet, as a JSON object.</source>
     <translation>Seine metadata und sein ruleSet, als JSON-Objekt.</translation></message>
+  <message><source>Kafka did not answer, so it is not known which consumer groups this may break.</source>
+    <translation>Kafka hat nicht geantwortet. Daher ist unbekannt, welche Consumer-Gruppen daran scheitern können.</translation></message>
   <message><source>Kafka did not answer, so it is not known which topic uses this schema.</source>
     <translation>Kafka hat nicht geantwortet, daher ist unbekannt, welches Topic dieses Schema verwendet.</translation></message>
   <message><source>Leave %1 out of “required”, because older messages lack it.</source>
@@ -14316,6 +14337,8 @@
     <translation>Samsa kann nicht feststellen, ob Version %1 jede mit Version %2 geschriebene Nachricht lesen kann.</translation></message>
   <message><source>Samsa could not compare it with version %1, so it cannot tell which readers it breaks.</source>
     <translation>Samsa konnte es nicht mit Version %1 vergleichen und kann daher nicht sagen, welche Leser daran scheitern.</translation></message>
+  <message><source>Samsa does not compare files without a message type</source>
+    <translation>Samsa vergleicht keine Dateien ohne Nachrichtentyp</translation></message>
   <message><source>Schema</source>
     <translation>Schema</translation></message>
   <message><source>Set compatibility</source>
@@ -14354,6 +14377,8 @@
     <translation>Das Enum hat keinen Standardwert mehr</translation></message>
   <message><source>The file with the schema.</source>
     <translation>Die Datei mit dem Schema.</translation></message>
+  <message><source>The first message type is now %1</source>
+    <translation>Der erste Nachrichtentyp ist jetzt %1</translation></message>
   <message><source>The level says which earlier versions a new version must be compatible with.</source>
     <translation>Die Stufe legt fest, mit welchen früheren Versionen eine neue Version kompatibel sein muss.</translation></message>
   <message><source>The new level. With DEFAULT, a subject follows the global level.</source>
@@ -14418,6 +14443,8 @@
     <translation>Die zu löschenden Versionen. Standardmäßig alle.</translation></message>
   <message><source>The versions to restore. By default, all deleted ones.</source>
     <translation>Die wiederherzustellenden Versionen. Standardmäßig alle gelöschten.</translation></message>
+  <message><source>This change may break consumer groups that read %1: %2.</source>
+    <translation>An dieser Änderung können Consumer-Gruppen scheitern, die %1 lesen: %2.</translation></message>
   <message><source>This concerns %1.</source>
     <translation>Das betrifft %1.</translation></message>
   <message><source>To undo it, delete the version.</source>
@@ -14514,16 +14541,16 @@
     <translation>scheitern, wenn die Bytes keine solche Nachricht sind</translation></message>
   <message><source>fail without it, unless they fill in defaults</source>
     <translation>scheitern, wenn es fehlt und sie keine Standardwerte einsetzen</translation></message>
+  <message><source>fail, because additionalProperties forbids it</source>
+    <translation>scheitern, weil additionalProperties es verbietet</translation></message>
   <message><source>fail, because it has no default</source>
     <translation>scheitern, weil es keinen Standardwert hat</translation></message>
   <message><source>fail, because it is required</source>
     <translation>scheitern, weil es erforderlich ist</translation></message>
-  <message><source>fail, because they do not allow it</source>
-    <translation>scheitern, weil sie es nicht erlauben</translation></message>
+  <message><source>fail, because its default does not fit its type</source>
+    <translation>scheitern, weil der Standardwert nicht zum Typ passt</translation></message>
   <message><source>fail, or get no value</source>
     <translation>scheitern oder erhalten keinen Wert</translation></message>
-  <message><source>fields</source>
-    <translation>Felder</translation></message>
   <message><source>fields encrypted with key %1</source>
     <translation>mit Schlüssel %1 verschlüsselte Felder</translation></message>
   <message><source>find %1 unset</source>
@@ -14536,8 +14563,6 @@
     <translation>sehen es als nicht gesetzt</translation></message>
   <message><source>find it unset for %1</source>
     <translation>sehen es bei %1 als nicht gesetzt</translation></message>
-  <message><source>garble bytes that are not UTF-8</source>
-    <translation>verfälschen Bytes, die kein UTF-8 sind</translation></message>
   <message><source>get %1 instead</source>
     <translation>erhalten stattdessen %1</translation></message>
   <message><source>get a plain %1</source>
@@ -14558,8 +14583,6 @@
     <translation>erhalten falsche Zahlen, wenn der Wertebereich von %1 überschritten wird</translation></message>
   <message><source>give the schema either as a file or with --text</source>
     <translation>geben Sie das Schema entweder als Datei oder mit --text an</translation></message>
-  <message><source>have no type for these messages</source>
-    <translation>haben keinen Typ für diese Nachrichten</translation></message>
   <message><source>ignore it</source>
     <translation>ignorieren es</translation></message>
   <message><source>in use</source>
@@ -14580,6 +14603,8 @@
     <translation>seine Referenz %1 kann nicht gelesen werden (%2)</translation></message>
   <message><source>its type is %1</source>
     <translation>sein Typ ist %1</translation></message>
+  <message><source>keep only one entry for each key</source>
+    <translation>behalten nur einen Eintrag je Key</translation></message>
   <message><source>keep only one of %1 and %2</source>
     <translation>behalten entweder %1 oder %2</translation></message>
   <message><source>latest version</source>
@@ -14588,6 +14613,10 @@
     <translation>Schemas auflisten</translation></message>
   <message><source>list subjects</source>
     <translation>Subjects auflisten</translation></message>
+  <message><source>may fail if producers send the first type</source>
+    <translation>können scheitern, wenn Producer den ersten Typ senden</translation></message>
+  <message><source>may fail, because its default is not of the union's first type</source>
+    <translation>können scheitern, weil der Standardwert nicht den ersten Typ der Union hat</translation></message>
   <message><source>may fail, depending on their library</source>
     <translation>können scheitern, je nach Bibliothek</translation></message>
   <message><source>may fail; Samsa cannot tell</source>
@@ -14670,6 +14699,8 @@
     <translation>Version %1 ist nicht gelöscht</translation></message>
   <message><source>with %1</source>
     <translation>mit %1</translation></message>
+  <message><source>“%1”</source>
+    <translation>„%1“</translation></message>
 </context>
 <context>
   <name>Replay</name>
@@ -21764,8 +21795,8 @@
 </context>
 <context>
   <name>models::masking::ClusterMasks</name>
-  <message><source>there is no audit log</source>
-    <translation>es gibt kein Audit-Log</translation></message>
+  <message><source>there is no history</source>
+    <translation>es gibt keinen Verlauf</translation></message>
   <message><source>they are still being read</source>
     <translation>sie werden noch gelesen</translation></message>
 </context>
@@ -22806,6 +22837,8 @@
     <translation>Maskierungsregeln zu %1 hinzugefügt</translation></message>
   <message><source>Added partitions to %1</source>
     <translation>Partitionen zu %1 hinzugefügt</translation></message>
+  <message><source>Changed ACLs: %1</source>
+    <translation>ACLs geändert: %1</translation></message>
   <message><source>Changed the offsets of connector %1</source>
     <translation>Offsets des Connectors %1 geändert</translation></message>
   <message><source>Changed the quota of %1</source>
@@ -22902,6 +22935,8 @@
     <translation>Broker %1 fortgesetzt</translation></message>
   <message><source>Resumed connector %1</source>
     <translation>Connector %1 fortgesetzt</translation></message>
+  <message><source>Rewound cluster %1</source>
+    <translation>Cluster %1 zurückgespult</translation></message>
   <message numerus="yes"><source>Samsa refused %Ln change(s).</source>
     <translation><numerusform>Samsa hat %Ln Änderung abgelehnt.</numerusform><numerusform>Samsa hat %Ln Änderungen abgelehnt.</numerusform></translation></message>
   <message><source>Samsa refused it.</source>
@@ -22910,6 +22945,8 @@
     <translation>Samsa hat die Änderung abgelehnt: %1</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>Nachricht an %1 gesendet</translation></message>
+  <message><source>Sent messages to %1</source>
+    <translation>Nachrichten an %1 gesendet</translation></message>
   <message><source>Set %1 of %2 to %3</source><comment>setting, topic, value</comment>
     <translation>%1 von %2 auf %3 gesetzt</translation></message>
   <message><source>Started broker %1</source>
@@ -22920,6 +22957,8 @@
     <translation>Der Cluster hat die Änderung angenommen und im Hintergrund weitergeführt.</translation></message>
   <message numerus="yes"><source>The outcome of %Ln change(s) is unknown.</source>
     <translation><numerusform>Das Ergebnis von %Ln Änderung ist unbekannt.</numerusform><numerusform>Das Ergebnis von %Ln Änderungen ist unbekannt.</numerusform></translation></message>
+  <message><source>Took snapshot %1</source>
+    <translation>Snapshot %1 erstellt</translation></message>
   <message><source>Undo is available</source>
     <translation>Rückgängigmachen möglich</translation></message>
   <message><source>Undo: %1</source>
@@ -23702,8 +23741,12 @@
     <translation>Neuesten bearbeiten</translation></message>
   <message><source>Look further</source>
     <translation>Weitersuchen</translation></message>
+  <message><source>Masked fields show substitutes.</source>
+    <translation>Maskierte Felder zeigen Ersatzwerte.</translation></message>
   <message><source>Newer values may be missing. Samsa could not read all of the topic: %1</source>
     <translation>Neuere Werte können fehlen. Samsa konnte nicht das ganze Topic lesen: %1</translation></message>
+  <message><source>No message has this key as plain text. It may be stored with a schema.</source>
+    <translation>Keine Nachricht hat diesen Key als reinen Text. Er kann mit einem Schema gespeichert sein.</translation></message>
   <message><source>None was found, but there may be some.</source>
     <translation>Es wurden keine gefunden, es kann aber welche geben.</translation></message>
   <message><source>Not known yet.</source>
@@ -23764,6 +23807,8 @@
     <translation>Zuletzt gesendet</translation></message>
   <message><source>Message</source>
     <translation>Nachricht</translation></message>
+  <message><source>Messages with masked fields are not saved here.</source>
+    <translation>Nachrichten mit maskierten Feldern werden hier nicht gespeichert.</translation></message>
   <message><source>Offset</source>
     <translation>Offset</translation></message>
   <message><source>Open</source>
@@ -25532,8 +25577,6 @@
     <translation>%1-Gruppe</translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>%1 Nachricht Rückstand in allen Gruppen</numerusform><numerusform>%1 Nachrichten Rückstand in allen Gruppen</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln behind</source>
-    <translation><numerusform>%Ln im Rückstand</numerusform><numerusform>%Ln im Rückstand</numerusform></translation></message>
   <message numerus="yes"><source>%Ln group(s)</source>
     <translation><numerusform>%Ln Gruppe</numerusform><numerusform>%Ln Gruppen</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
@@ -26507,6 +26550,8 @@
     <translation>Findet Topics, Partitionen, Broker und Record-Typen.</translation></message>
   <message><source>Metadata log</source>
     <translation>Metadaten-Log</translation></message>
+  <message><source>No controller answers, so the newest events may not have taken effect.</source>
+    <translation>Kein Controller antwortet. Die neuesten Ereignisse sind daher möglicherweise nicht wirksam geworden.</translation></message>
   <message><source>No event matches the filter.</source>
     <translation>Kein Ereignis passt zum Filter.</translation></message>
   <message><source>No events have been read.</source>
@@ -27155,8 +27200,6 @@
     <translation>Aus Datei neu zuweisen</translation></message>
   <message><source>Reassign partitions off a broker, or onto a new one</source>
     <translation>Partitionen von einem Broker abziehen oder einem neuen zuweisen</translation></message>
-  <message><source>Unregister a broker that will not come back</source>
-    <translation>Einen dauerhaft ausgefallenen Broker aus dem Cluster entfernen</translation></message>
   <message><source>Remove the replication throttle from all brokers and topics</source>
     <translation>Die Drosselung der Replikation auf allen Brokern und Topics aufheben</translation></message>
   <message><source>Remove throttle</source>
@@ -27189,6 +27232,8 @@
     <translation>Dieser Cluster meldet kein KRaft-Quorum.</translation></message>
   <message><source>Unregister</source>
     <translation>Austragen</translation></message>
+  <message><source>Unregister a broker that will not come back</source>
+    <translation>Einen dauerhaft ausgefallenen Broker aus dem Cluster entfernen</translation></message>
   <message><source>replicas of hidden topics are not counted</source>
     <translation>Replikate verborgener Topics werden nicht gezählt</translation></message>
   <message><source>replication is throttled</source>
@@ -27716,6 +27761,8 @@
     <translation>Erstellen Sie zuerst ein Topic.</translation></message>
   <message><source>Dead letters</source>
     <translation>Dead Letters</translation></message>
+  <message><source>Delete this key…</source>
+    <translation>Diesen Key löschen…</translation></message>
   <message><source>Edit a copy of the selected message and send it</source>
     <translation>Eine Kopie der ausgewählten Nachricht bearbeiten und senden</translation></message>
   <message><source>Edit as a draft</source>
@@ -27746,6 +27793,8 @@
     <translation>Key-Verlauf in %1</translation></message>
   <message><source>Keys</source>
     <translation>Keys</translation></message>
+  <message><source>Keys can be deleted only from a compacted topic</source>
+    <translation>Keys lassen sich nur aus einem Topic mit Compaction löschen</translation></message>
   <message><source>Latest %1 messages</source>
     <translation>Neueste %1 Nachrichten</translation></message>
   <message><source>Leave out %1</source>
@@ -27802,6 +27851,8 @@
     <translation>Partition %1 hat bei Offset %2 keine committete Nachricht. Die Liste beginnt mit der nächsten.</translation></message>
   <message><source>Partition %1 has no message at offset %2: it was deleted or compacted. The list starts at the next one.</source>
     <translation>Partition %1 hat bei Offset %2 keine Nachricht: Sie wurde gelöscht oder durch Compaction entfernt. Die Liste beginnt mit der nächsten.</translation></message>
+  <message><source>Prepare a tombstone for the key of the selected message</source>
+    <translation>Einen Tombstone für den Key der ausgewählten Nachricht vorbereiten</translation></message>
   <message><source>Press Enter to apply the edited query.</source>
     <translation>Drücken Sie die Eingabetaste, um die geänderte Abfrage anzuwenden.</translation></message>
   <message><source>Read</source>
@@ -27978,6 +28029,8 @@
     <translation>nach Zeit</translation></message>
   <message><source>by time, but some timestamps are out of order</source>
     <translation>nach Zeit, aber einige Zeitstempel weichen von der Reihenfolge ab</translation></message>
+  <message><source>compacted topic</source>
+    <translation>Topic mit Compaction</translation></message>
   <message><source>of up to %1, sorted %2.</source>
     <translation>von bis zu %1, sortiert %2.</translation></message>
   <message><source>reading…</source>
@@ -29465,6 +29518,8 @@
     <translation>Datei öffnen…</translation></message>
   <message><source>Open a schema</source>
     <translation>Schema öffnen</translation></message>
+  <message><source>Optional. Type name, subject and version, as in: %1</source>
+    <translation>Optional. Typname, Subject und Version, zum Beispiel: %1</translation></message>
   <message><source>References</source>
     <translation>Referenzen</translation></message>
   <message><source>Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2</source>
@@ -30719,6 +30774,8 @@
     <translation>%1, %2</translation></message>
   <message><source>%1, but some could not be read</source>
     <translation>%1, aber einige konnten nicht gelesen werden</translation></message>
+  <message><source>%1.</source><comment>ends a sentence</comment>
+    <translation>%1.</translation></message>
   <message><source>%1: %2 in the cluster, %3 in the file</source>
     <translation>%1: %2 im Cluster, %3 in der Datei</translation></message>
   <message><source>%1: cannot be made to match the file</source>
@@ -30795,6 +30852,10 @@
     <translation>nicht vollständig lesbar</translation></message>
   <message><source>left out by the prefix</source>
     <translation>durch das Präfix ausgeschlossen</translation></message>
+  <message><source>no Connect cluster is connected</source>
+    <translation>kein Connect-Cluster ist verbunden</translation></message>
+  <message><source>no registry is connected</source>
+    <translation>keine Registry ist verbunden</translation></message>
   <message><source>none</source>
     <translation>keine</translation></message>
 </context>
@@ -31040,6 +31101,8 @@
     <translation>Abbrechen</translation></message>
   <message><source>Cleanup</source>
     <translation>Bereinigung</translation></message>
+  <message><source>Cluster default</source>
+    <translation>Standard des Clusters</translation></message>
   <message><source>Create and send…</source>
     <translation>Erstellen und senden…</translation></message>
   <message><source>Create the topic, and then write its first message</source>
@@ -31048,6 +31111,8 @@
     <translation>Topic erstellen</translation></message>
   <message><source>Delete old messages</source>
     <translation>Alte Nachrichten löschen</translation></message>
+  <message><source>Forever</source>
+    <translation>Unbegrenzt</translation></message>
   <message><source>Keep the latest for each key</source>
     <translation>Neueste je Key behalten</translation></message>
   <message><source>Name</source>
@@ -31060,10 +31125,6 @@
     <translation>Replikate</translation></message>
   <message><source>Retention</source>
     <translation>Retention</translation></message>
-  <message><source>cluster default</source>
-    <translation>Cluster-Standard</translation></message>
-  <message><source>forever</source>
-    <translation>unbegrenzt</translation></message>
   <message><source>orders</source>
     <translation>orders</translation></message>
 </context>

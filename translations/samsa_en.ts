@@ -474,6 +474,11 @@
     <translation><numerusform>the group has %n member</numerusform><numerusform>the group has %n members</numerusform></translation></message>
 </context>
 <context>
+  <name>GroupsPage</name>
+  <message numerus="yes"><source>%Ln behind</source>
+    <translation><numerusform>%Ln behind</numerusform><numerusform>%Ln behind</numerusform></translation></message>
+</context>
+<context>
   <name>JsonNode</name>
   <message numerus="yes"><source>object, %n field(s)</source>
     <translation><numerusform>object, %n field</numerusform><numerusform>object, %n fields</numerusform></translation></message>
@@ -958,8 +963,6 @@
   <name>ui::groups::GroupsPage</name>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>%1 message behind in all groups</numerusform><numerusform>%1 messages behind in all groups</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln behind</source>
-    <translation><numerusform>%Ln behind</numerusform><numerusform>%Ln behind</numerusform></translation></message>
   <message numerus="yes"><source>%Ln group(s)</source>
     <translation><numerusform>%Ln group</numerusform><numerusform>%Ln groups</numerusform></translation></message>
   <message numerus="yes"><source>Delete %n group(s)</source>

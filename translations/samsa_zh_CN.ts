@@ -153,8 +153,8 @@
     <translation>已为 %2 添加 %1</translation></message>
   <message><source>Added user %1</source>
     <translation>已添加用户 %1</translation></message>
-  <message><source>Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is printed once, and is neither stored nor written to the audit log.</source>
-    <translation>Aiven 和 OVHcloud 自行生成密码，其他情况下由 Samsa 生成。密码只输出一次，既不保存，也不写入审计日志。</translation></message>
+  <message><source>Aiven and OVHcloud generate the password themselves; elsewhere Samsa does. It is printed once, and is neither stored nor written to the history.</source>
+    <translation>Aiven 和 OVHcloud 会自行生成密码，其他情况下由 Samsa 生成。密码只输出一次，既不保存，也不写入历史。</translation></message>
   <message><source>All other clients</source>
     <translation>所有其他客户端</translation></message>
   <message><source>Allow</source>
@@ -1012,8 +1012,8 @@
     <translation>Broker %1 已宕机</translation></message>
   <message><source>Brokers down</source>
     <translation>Broker 宕机</translation></message>
-  <message><source>Cannot be undone, because the audit log keeps no secrets.</source>
-    <translation>无法撤销，因为审计日志不保存机密。</translation></message>
+  <message><source>Cannot be undone, because the history keeps no secrets.</source>
+    <translation>无法撤销，因为历史中不保存机密。</translation></message>
   <message><source>Cannot check broker %1: %2</source>
     <translation>无法检查 Broker %1：%2</translation></message>
   <message><source>Cannot connect: %1</source>
@@ -1731,8 +1731,8 @@
     <translation>已释放 %1</translation></message>
   <message numerus="yes"><source>%1 gets %n replica(s) instead of %2, because no more brokers are up.</source>
     <translation><numerusform>由于没有更多在线的 Broker，%1 将有 %n 个副本，而不是 %2 个。</numerusform></translation></message>
-  <message><source>%1 gets the originals of masked fields, which the audit log records.</source>
-    <translation>%1 将获得脱敏字段的原始值，审计日志会记录此操作。</translation></message>
+  <message><source>%1 gets the originals of masked fields, which the history records.</source>
+    <translation>%1 将获得脱敏字段的原始值，此操作会记入历史。</translation></message>
   <message><source>%1 gets these settings: %2.</source>
     <translation>%1 将使用以下配置：%2。</translation></message>
   <message><source>%1 got old messages after %2, as from an undo or a restore, so some may come twice. To avoid that, choose one point (--point).</source>
@@ -2127,8 +2127,8 @@
     <translation>无法读取 ACL，因此备份中不含 ACL。</translation></message>
   <message><source>The ID of a point. The default is the newest one.</source>
     <translation>备份点的 ID。默认为最新的备份点。</translation></message>
-  <message><source>The backup holds the originals of %1, which the audit log records.</source>
-    <translation>备份包含 %1 的原始值，审计日志会记录此操作。</translation></message>
+  <message><source>The backup holds the originals of %1, which the history records.</source>
+    <translation>备份包含 %1 的原始值，此操作会记入历史。</translation></message>
   <message><source>The backup is masked, so it cannot bring back the original values.</source>
     <translation>备份已脱敏，因此无法找回原始值。</translation></message>
   <message><source>The backup may hold only a part of a transaction that has written to %1.</source>
@@ -2157,8 +2157,8 @@
     <translation>该集群具有备份中的偏移量、组和 Schema ID，占用 %1。</translation></message>
   <message><source>The copy holds the messages that are in %1 now. If the new retention deletes later ones, undo cannot bring those back.</source>
     <translation>数据拷贝包含 %1 中现有的消息。如果新的保留策略删除了之后的消息，撤销无法将其找回。</translation></message>
-  <message><source>The copy holds the originals of %1, which the audit log records.</source>
-    <translation>数据拷贝包含 %1 的原始值，审计日志会记录此操作。</translation></message>
+  <message><source>The copy holds the originals of %1, which the history records.</source>
+    <translation>数据拷贝包含 %1 的原始值，此操作会记入历史。</translation></message>
   <message><source>The copy stays on this computer, and is not encrypted.</source>
     <translation>数据拷贝保存在本机，且未加密。</translation></message>
   <message><source>The copy will be permanently deleted.</source>
@@ -2810,8 +2810,6 @@
     <translation>所有 Broker 的配置</translation></message>
   <message><source>some groups may not be visible to this login</source>
     <translation>部分组对此登录身份可能不可见</translation></message>
-  <message><source>the audit log cannot be written: %1</source>
-    <translation>无法写入审计日志：%1</translation></message>
   <message><source>the audit log has no change of this cluster that is still in effect</source>
     <translation>审计日志中没有此集群仍然生效的更改</translation></message>
   <message><source>the batch contains no changes</source>
@@ -2828,12 +2826,14 @@
     <translation>无法读取该条目：%1</translation></message>
   <message><source>the entry was written by a newer Samsa</source>
     <translation>该条目由更新版本的 Samsa 写入</translation></message>
+  <message><source>the history cannot be written: %1</source>
+    <translation>无法写入历史：%1</translation></message>
   <message><source>there are older entries beyond the limit of %1</source>
     <translation>在 %1 条的上限之外还有更早的条目</translation></message>
-  <message><source>there is no audit log</source>
-    <translation>没有审计日志</translation></message>
-  <message><source>there is no audit log to write to</source>
-    <translation>没有可写入的审计日志</translation></message>
+  <message><source>there is no history</source>
+    <translation>没有历史记录</translation></message>
+  <message><source>there is no history to write to</source>
+    <translation>没有可写入的历史记录</translation></message>
   <message><source>there is nothing to change</source>
     <translation>没有需要更改的内容</translation></message>
   <message><source>this is possible only for a local cluster</source>
@@ -3587,6 +3587,8 @@
     <translation>发送一条消息</translation></message>
   <message><source>Send this many messages. Without a value, they are made up from the schema.</source>
     <translation>发送指定数量的消息。未提供值时，根据 Schema 生成。</translation></message>
+  <message><source>Send tombstone</source>
+    <translation>发送墓碑消息</translation></message>
   <message><source>Send {{ and }} as they are, instead of filling in placeholders.</source>
     <translation>原样发送 {{ 和 }}，不填充占位符。</translation></message>
   <message><source>Sending to %1</source>
@@ -3595,6 +3597,8 @@
     <translation>发送 null 值，不会删除任何内容。</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>已发送一条消息到 %1</translation></message>
+  <message><source>Sent a tombstone to %1</source>
+    <translation>已向 %1 发送墓碑消息</translation></message>
   <message><source>Sent to %1</source>
     <translation>已发送到 %1</translation></message>
   <message><source>Show</source>
@@ -4551,8 +4555,8 @@
     <translation>无法撤销，因为 Samsa 不保留 %1 之前机密的副本。</translation></message>
   <message><source>This cannot be undone, because the connector's state is not known.</source>
     <translation>无法撤销，因为连接器的状态未知。</translation></message>
-  <message><source>This cannot be undone, because the secrets are gone. The audit log keeps the other settings.</source>
-    <translation>无法撤销，因为机密已丢失。审计日志会保留其他配置。</translation></message>
+  <message><source>This cannot be undone, because the secrets are gone. The history keeps the other settings.</source>
+    <translation>无法撤销，因为机密已不存在。其他配置保留在历史中。</translation></message>
   <message><source>This changes the Connect cluster %1.</source>
     <translation>这将更改 Connect 集群 %1。</translation></message>
   <message><source>This connection has no Connect cluster %1. It has: %2</source>
@@ -4969,8 +4973,8 @@
     <translation>无法撤销，因为这会解除锁定。您可以重新编辑连接。</translation></message>
   <message><source>Cannot be undone, because that would lift a lock. You can remove the connection.</source>
     <translation>无法撤销，因为这会解除锁定。您可以移除该连接。</translation></message>
-  <message><source>Cannot be undone, because the audit log keeps no secrets. Edit the connection again.</source>
-    <translation>无法撤销，因为审计日志不保存机密。请重新编辑连接。</translation></message>
+  <message><source>Cannot be undone, because the history keeps no secrets. Edit the connection again.</source>
+    <translation>无法撤销，因为历史中不保存机密。请重新编辑连接。</translation></message>
   <message><source>Cannot read the file %1</source>
     <translation>无法读取文件 %1</translation></message>
   <message><source>Change access</source>
@@ -6324,8 +6328,8 @@
     <translation>Registry API 密钥</translation></message>
   <message><source>Registry API secret</source>
     <translation>Registry API Secret</translation></message>
-  <message><source>Remove the connection, and delete its keys in Confluent Cloud. The audit log names them.</source>
-    <translation>请移除连接，并在 Confluent Cloud 中删除其密钥。审计日志中列有这些密钥。</translation></message>
+  <message><source>Remove the connection, and delete its keys in Confluent Cloud. The history names them.</source>
+    <translation>请移除连接，并在 Confluent Cloud 中删除其密钥。历史中列出了这些密钥。</translation></message>
   <message><source>Renew sign-in</source>
     <translation>更新登录</translation></message>
   <message><source>Renew the sign-in of %1</source>
@@ -9384,6 +9388,15 @@
     <translation>未知</translation></message>
 </context>
 <context>
+  <name>GroupsPage</name>
+  <message><source>%L1 stalled</source>
+    <translation>%L1 个停滞</translation></message>
+  <message><source>%L1 stopped</source>
+    <translation>%L1 个已停止</translation></message>
+  <message numerus="yes"><source>%Ln behind</source>
+    <translation><numerusform>%Ln 个落后</numerusform></translation></message>
+</context>
+<context>
   <name>HealthEvidence</name>
   <message><source>%1 of its %2 voters do not answer</source>
     <translation>其 %2 个投票者中有 %1 个没有响应</translation></message>
@@ -11078,6 +11091,8 @@
     <translation>新分区将不再放置在它上面。</translation></message>
   <message><source>No broker has a throttle.</source>
     <translation>没有 Broker 设置了限流。</translation></message>
+  <message><source>No controller answers, so it is not known which replicas are in sync.</source>
+    <translation>没有控制器响应，因此无法得知哪些副本已同步。</translation></message>
   <message><source>No data is copied.</source>
     <translation>不会复制任何数据。</translation></message>
   <message><source>No further move is started.</source>
@@ -11602,6 +11617,8 @@
     <translation>没有 Broker 报告磁盘信息</translation></message>
   <message><source>no controller answers</source>
     <translation>没有控制器响应</translation></message>
+  <message><source>no further partition needs to move, but some are still moving</source>
+    <translation>没有其他分区需要迁移，但部分分区仍在迁移中</translation></message>
   <message><source>no leader</source>
     <translation>无 Leader</translation></message>
   <message><source>no offline partition has a replica on a broker that is up</source>
@@ -11652,6 +11669,8 @@
     <translation>未结束</translation></message>
   <message><source>open from offset %1</source>
     <translation>自偏移量 %1 起未结束</translation></message>
+  <message><source>partitions of %1 have no leader, so they cannot move</source>
+    <translation>%1 的分区没有 Leader，因此无法迁移</translation></message>
   <message><source>partitions on the only broker</source>
     <translation>个分区，都在唯一的 Broker 上</translation></message>
   <message><source>possibly hanging</source>
@@ -11671,7 +11690,7 @@
   <message><source>some replicas may be hidden because %1</source>
     <translation>部分副本可能被隐藏，原因：%1</translation></message>
   <message><source>some topics may be hidden from this login</source>
-    <translation>此登录身份可能看不到某些主题</translation></message>
+    <translation>此登录身份可能看不到全部主题</translation></message>
   <message><source>somebody else changed the throttle of broker %1</source>
     <translation>其他人更改了 Broker %1 的限流</translation></message>
   <message><source>such as %1</source>
@@ -11722,8 +11741,6 @@
     <translation>此集群不接受限流（%1）</translation></message>
   <message><source>this login is not allowed to read the brokers' settings</source>
     <translation>此登录身份无权读取 Broker 的配置</translation></message>
-  <message><source>some topics may be hidden from this login</source>
-    <translation>此登录身份可能看不到全部主题</translation></message>
   <message><source>throttle</source>
     <translation>限流</translation></message>
   <message><source>throttle of broker %1</source>
@@ -12066,8 +12083,8 @@
     <translation>此处无法显示原始值</translation></message>
   <message><source>read the masking rules</source>
     <translation>读取脱敏规则</translation></message>
-  <message><source>the audit log cannot be written: %1</source>
-    <translation>无法写入审计日志：%1</translation></message>
+  <message><source>the history cannot be written: %1</source>
+    <translation>无法写入历史：%1</translation></message>
   <message><source>the key of the pseudonyms is damaged</source>
     <translation>假名的密钥已损坏</translation></message>
   <message><source>the matches of a search</source>
@@ -12621,8 +12638,6 @@
     <translation>Subject</translation></message>
   <message><source>the JAAS login for %1</source>
     <translation>%1 的 JAAS 登录配置</translation></message>
-  <message><source>the audit log has no failover to %1, so give the time of the failover</source>
-    <translation>审计日志中没有故障转移到 %1 的记录，请指定故障转移的时间</translation></message>
   <message><source>the checkpoint does not fit</source>
     <translation>检查点不匹配</translation></message>
   <message><source>the group can already continue on this cluster.</source>
@@ -12631,6 +12646,8 @@
     <translation>该组自检查点以来可能在源集群上读取了更多消息</translation></message>
   <message><source>the group's offset on the source is not known</source>
     <translation>该组在源集群上的偏移量未知</translation></message>
+  <message><source>the history has no failover to %1, so give the time of the failover</source>
+    <translation>历史中没有到 %1 的故障转移，请指定故障转移的时间</translation></message>
   <message><source>the key store's password for %1</source>
     <translation>%1 的密钥库密码</translation></message>
   <message><source>the password for %1, with a backslash before each quote and backslash in it</source>
@@ -14190,6 +14207,8 @@
     <translation>无法使用来自 %2 的 Schema %1：%3。请使用 Schema 文件。</translation></message>
   <message><source>Changed %1</source>
     <translation>更改了 %1</translation></message>
+  <message><source>Compared with version %1: %2.</source>
+    <translation>与版本 %1 相比：%2。</translation></message>
   <message><source>Compatibility</source>
     <translation>兼容性</translation></message>
   <message><source>Delete schemas</source>
@@ -14226,6 +14245,8 @@
     <translation>未引用其他 Schema。</translation></message>
   <message><source>Its metadata and ruleSet, as a JSON object.</source>
     <translation>其 metadata 和 ruleSet，格式为 JSON 对象。</translation></message>
+  <message><source>Kafka did not answer, so it is not known which consumer groups this may break.</source>
+    <translation>Kafka 未响应，因此无法得知哪些消费者组可能受到破坏。</translation></message>
   <message><source>Kafka did not answer, so it is not known which topic uses this schema.</source>
     <translation>Kafka 没有响应，因此不知道哪个主题使用此 Schema。</translation></message>
   <message><source>Leave %1 out of “required”, because older messages lack it.</source>
@@ -14316,6 +14337,8 @@
     <translation>Samsa 无法判断版本 %1 能否读取用版本 %2 写入的所有消息。</translation></message>
   <message><source>Samsa could not compare it with version %1, so it cannot tell which readers it breaks.</source>
     <translation>Samsa 未能将其与版本 %1 比较，因此无法判断会影响哪些读取方。</translation></message>
+  <message><source>Samsa does not compare files without a message type</source>
+    <translation>Samsa 不比较没有消息类型的文件</translation></message>
   <message><source>Schema</source>
     <translation>Schema</translation></message>
   <message><source>Set compatibility</source>
@@ -14354,6 +14377,8 @@
     <translation>枚举不再有默认值</translation></message>
   <message><source>The file with the schema.</source>
     <translation>包含 Schema 的文件。</translation></message>
+  <message><source>The first message type is now %1</source>
+    <translation>第一个消息类型现在是 %1</translation></message>
   <message><source>The level says which earlier versions a new version must be compatible with.</source>
     <translation>该级别规定新版本必须与哪些早期版本兼容。</translation></message>
   <message><source>The new level. With DEFAULT, a subject follows the global level.</source>
@@ -14418,6 +14443,8 @@
     <translation>要删除的版本。默认为全部。</translation></message>
   <message><source>The versions to restore. By default, all deleted ones.</source>
     <translation>要恢复的版本。默认为所有已删除的版本。</translation></message>
+  <message><source>This change may break consumer groups that read %1: %2.</source>
+    <translation>此变更可能破坏读取 %1 的消费者组：%2。</translation></message>
   <message><source>This concerns %1.</source>
     <translation>涉及 %1。</translation></message>
   <message><source>To undo it, delete the version.</source>
@@ -14514,16 +14541,16 @@
     <translation>字节不是此类消息时失败</translation></message>
   <message><source>fail without it, unless they fill in defaults</source>
     <translation>缺少该字段时失败，除非会填入默认值</translation></message>
+  <message><source>fail, because additionalProperties forbids it</source>
+    <translation>失败，因为 additionalProperties 不允许该属性</translation></message>
   <message><source>fail, because it has no default</source>
     <translation>失败，因为没有默认值</translation></message>
   <message><source>fail, because it is required</source>
     <translation>失败，因为该字段必填</translation></message>
-  <message><source>fail, because they do not allow it</source>
-    <translation>失败，因为不允许该字段</translation></message>
+  <message><source>fail, because its default does not fit its type</source>
+    <translation>失败，因为默认值与类型不符</translation></message>
   <message><source>fail, or get no value</source>
     <translation>失败，或读不到值</translation></message>
-  <message><source>fields</source>
-    <translation>字段</translation></message>
   <message><source>fields encrypted with key %1</source>
     <translation>用密钥 %1 加密的字段</translation></message>
   <message><source>find %1 unset</source>
@@ -14536,8 +14563,6 @@
     <translation>视为未设置</translation></message>
   <message><source>find it unset for %1</source>
     <translation>遇到 %1 时视为未设置</translation></message>
-  <message><source>garble bytes that are not UTF-8</source>
-    <translation>非 UTF-8 字节会变成乱码</translation></message>
   <message><source>get %1 instead</source>
     <translation>改为读到 %1</translation></message>
   <message><source>get a plain %1</source>
@@ -14558,8 +14583,6 @@
     <translation>超出 %1 的范围时读到错误的数值</translation></message>
   <message><source>give the schema either as a file or with --text</source>
     <translation>请通过文件或 --text 之一提供 Schema</translation></message>
-  <message><source>have no type for these messages</source>
-    <translation>没有这些消息对应的类型</translation></message>
   <message><source>ignore it</source>
     <translation>直接忽略</translation></message>
   <message><source>in use</source>
@@ -14580,6 +14603,8 @@
     <translation>无法读取其引用 %1（%2）</translation></message>
   <message><source>its type is %1</source>
     <translation>其类型为 %1</translation></message>
+  <message><source>keep only one entry for each key</source>
+    <translation>每个键只保留一个条目</translation></message>
   <message><source>keep only one of %1 and %2</source>
     <translation>只保留 %1 和 %2 中的一个</translation></message>
   <message><source>latest version</source>
@@ -14588,6 +14613,10 @@
     <translation>列出 Schema</translation></message>
   <message><source>list subjects</source>
     <translation>列出 Subject</translation></message>
+  <message><source>may fail if producers send the first type</source>
+    <translation>若生产者发送第一个类型，可能失败</translation></message>
+  <message><source>may fail, because its default is not of the union's first type</source>
+    <translation>可能失败，因为默认值不属于联合的第一个类型</translation></message>
   <message><source>may fail, depending on their library</source>
     <translation>可能失败，取决于所用的库</translation></message>
   <message><source>may fail; Samsa cannot tell</source>
@@ -14670,6 +14699,8 @@
     <translation>版本 %1 未被删除</translation></message>
   <message><source>with %1</source>
     <translation>含 %1</translation></message>
+  <message><source>“%1”</source>
+    <translation>“%1”</translation></message>
 </context>
 <context>
   <name>Replay</name>
@@ -21764,8 +21795,8 @@
 </context>
 <context>
   <name>models::masking::ClusterMasks</name>
-  <message><source>there is no audit log</source>
-    <translation>没有审计日志</translation></message>
+  <message><source>there is no history</source>
+    <translation>没有历史记录</translation></message>
   <message><source>they are still being read</source>
     <translation>仍在读取中</translation></message>
 </context>
@@ -22806,6 +22837,8 @@
     <translation>已为 %1 添加脱敏规则</translation></message>
   <message><source>Added partitions to %1</source>
     <translation>已为 %1 增加分区</translation></message>
+  <message><source>Changed ACLs: %1</source>
+    <translation>已更改 ACL：%1</translation></message>
   <message><source>Changed the offsets of connector %1</source>
     <translation>已更改连接器 %1 的偏移量</translation></message>
   <message><source>Changed the quota of %1</source>
@@ -22902,6 +22935,8 @@
     <translation>已恢复 Broker %1</translation></message>
   <message><source>Resumed connector %1</source>
     <translation>已恢复连接器 %1</translation></message>
+  <message><source>Rewound cluster %1</source>
+    <translation>已回退集群 %1</translation></message>
   <message numerus="yes"><source>Samsa refused %Ln change(s).</source>
     <translation><numerusform>Samsa 拒绝了 %Ln 项变更。</numerusform></translation></message>
   <message><source>Samsa refused it.</source>
@@ -22910,6 +22945,8 @@
     <translation>Samsa 已拒绝执行：%1</translation></message>
   <message><source>Sent a message to %1</source>
     <translation>已发送一条消息到 %1</translation></message>
+  <message><source>Sent messages to %1</source>
+    <translation>已向 %1 发送消息</translation></message>
   <message><source>Set %1 of %2 to %3</source><comment>setting, topic, value</comment>
     <translation>已将 %2 的 %1 设为 %3</translation></message>
   <message><source>Started broker %1</source>
@@ -22920,6 +22957,8 @@
     <translation>集群已接受，并转入后台继续执行。</translation></message>
   <message numerus="yes"><source>The outcome of %Ln change(s) is unknown.</source>
     <translation><numerusform>%Ln 项变更的结果未知。</numerusform></translation></message>
+  <message><source>Took snapshot %1</source>
+    <translation>已创建快照 %1</translation></message>
   <message><source>Undo is available</source>
     <translation>可撤销</translation></message>
   <message><source>Undo: %1</source>
@@ -23702,8 +23741,12 @@
     <translation>编辑最新值</translation></message>
   <message><source>Look further</source>
     <translation>继续查找</translation></message>
+  <message><source>Masked fields show substitutes.</source>
+    <translation>脱敏字段显示的是替代值。</translation></message>
   <message><source>Newer values may be missing. Samsa could not read all of the topic: %1</source>
     <translation>可能缺少较新的值。Samsa 未能读完整个主题：%1</translation></message>
+  <message><source>No message has this key as plain text. It may be stored with a schema.</source>
+    <translation>没有消息以纯文本形式使用此键。该键可能是按 Schema 存储的。</translation></message>
   <message><source>None was found, but there may be some.</source>
     <translation>未找到，但仍可能存在。</translation></message>
   <message><source>Not known yet.</source>
@@ -23764,6 +23807,8 @@
     <translation>最近发送</translation></message>
   <message><source>Message</source>
     <translation>消息</translation></message>
+  <message><source>Messages with masked fields are not saved here.</source>
+    <translation>含脱敏字段的消息不会保存在这里。</translation></message>
   <message><source>Offset</source>
     <translation>偏移量</translation></message>
   <message><source>Open</source>
@@ -25532,8 +25577,6 @@
     <translation>%1 组</translation></message>
   <message numerus="yes"><source>%1 message(s) behind in all groups</source>
     <translation><numerusform>所有组共落后 %1 条消息</numerusform></translation></message>
-  <message numerus="yes"><source>%Ln behind</source>
-    <translation><numerusform>%Ln 个落后</numerusform></translation></message>
   <message numerus="yes"><source>%Ln group(s)</source>
     <translation><numerusform>%Ln 个组</numerusform></translation></message>
   <message><source>A group appears when its first consumer joins or commits an offset.</source>
@@ -26507,6 +26550,8 @@
     <translation>可查找主题、分区、Broker 和记录类型。</translation></message>
   <message><source>Metadata log</source>
     <translation>元数据日志</translation></message>
+  <message><source>No controller answers, so the newest events may not have taken effect.</source>
+    <translation>没有控制器响应，因此最新的事件可能尚未生效。</translation></message>
   <message><source>No event matches the filter.</source>
     <translation>没有符合筛选条件的事件。</translation></message>
   <message><source>No events have been read.</source>
@@ -27155,8 +27200,6 @@
     <translation>按文件重分配</translation></message>
   <message><source>Reassign partitions off a broker, or onto a new one</source>
     <translation>将分区迁出某个 Broker，或迁入新的 Broker</translation></message>
-  <message><source>Unregister a broker that will not come back</source>
-    <translation>从集群中移除不会再恢复的 Broker</translation></message>
   <message><source>Remove the replication throttle from all brokers and topics</source>
     <translation>移除所有 Broker 和主题的复制限流</translation></message>
   <message><source>Remove throttle</source>
@@ -27189,6 +27232,8 @@
     <translation>此集群未报告 KRaft 仲裁。</translation></message>
   <message><source>Unregister</source>
     <translation>注销</translation></message>
+  <message><source>Unregister a broker that will not come back</source>
+    <translation>从集群中移除不会再恢复的 Broker</translation></message>
   <message><source>replicas of hidden topics are not counted</source>
     <translation>未计入隐藏主题的副本</translation></message>
   <message><source>replication is throttled</source>
@@ -27716,6 +27761,8 @@
     <translation>请先创建主题。</translation></message>
   <message><source>Dead letters</source>
     <translation>死信</translation></message>
+  <message><source>Delete this key…</source>
+    <translation>删除此键…</translation></message>
   <message><source>Edit a copy of the selected message and send it</source>
     <translation>编辑所选消息的副本并发送</translation></message>
   <message><source>Edit as a draft</source>
@@ -27746,6 +27793,8 @@
     <translation>%1 中的键历史</translation></message>
   <message><source>Keys</source>
     <translation>键</translation></message>
+  <message><source>Keys can be deleted only from a compacted topic</source>
+    <translation>只能从压实主题中删除键</translation></message>
   <message><source>Latest %1 messages</source>
     <translation>最新的 %1 条消息</translation></message>
   <message><source>Leave out %1</source>
@@ -27802,6 +27851,8 @@
     <translation>分区 %1 在偏移量 %2 处没有已提交的消息。列表从下一条开始。</translation></message>
   <message><source>Partition %1 has no message at offset %2: it was deleted or compacted. The list starts at the next one.</source>
     <translation>分区 %1 在偏移量 %2 处没有消息：它已被删除或压实。列表从下一条开始。</translation></message>
+  <message><source>Prepare a tombstone for the key of the selected message</source>
+    <translation>为所选消息的键准备墓碑消息</translation></message>
   <message><source>Press Enter to apply the edited query.</source>
     <translation>按 Enter 应用修改后的查询。</translation></message>
   <message><source>Read</source>
@@ -27978,6 +28029,8 @@
     <translation>按时间</translation></message>
   <message><source>by time, but some timestamps are out of order</source>
     <translation>按时间，但部分时间戳乱序</translation></message>
+  <message><source>compacted topic</source>
+    <translation>压实主题</translation></message>
   <message><source>of up to %1, sorted %2.</source>
     <translation>总计最多 %1 条，排序：%2。</translation></message>
   <message><source>reading…</source>
@@ -29465,6 +29518,8 @@
     <translation>打开文件…</translation></message>
   <message><source>Open a schema</source>
     <translation>打开 Schema</translation></message>
+  <message><source>Optional. Type name, subject and version, as in: %1</source>
+    <translation>可选。类型名、Subject 和版本，例如：%1</translation></message>
   <message><source>References</source>
     <translation>引用</translation></message>
   <message><source>Samsa cannot tell which readers this breaks, because it cannot parse version %1: %2</source>
@@ -30719,6 +30774,8 @@
     <translation>%1，%2</translation></message>
   <message><source>%1, but some could not be read</source>
     <translation>%1，但部分无法读取</translation></message>
+  <message><source>%1.</source><comment>ends a sentence</comment>
+    <translation>%1。</translation></message>
   <message><source>%1: %2 in the cluster, %3 in the file</source>
     <translation>%1：集群中为 %2，文件中为 %3</translation></message>
   <message><source>%1: cannot be made to match the file</source>
@@ -30795,6 +30852,10 @@
     <translation>无法完整读取</translation></message>
   <message><source>left out by the prefix</source>
     <translation>已按前缀排除</translation></message>
+  <message><source>no Connect cluster is connected</source>
+    <translation>未连接 Connect 集群</translation></message>
+  <message><source>no registry is connected</source>
+    <translation>未连接 Schema Registry</translation></message>
   <message><source>none</source>
     <translation>无</translation></message>
 </context>
@@ -31040,6 +31101,8 @@
     <translation>取消</translation></message>
   <message><source>Cleanup</source>
     <translation>清理</translation></message>
+  <message><source>Cluster default</source>
+    <translation>集群默认值</translation></message>
   <message><source>Create and send…</source>
     <translation>创建并发送…</translation></message>
   <message><source>Create the topic, and then write its first message</source>
@@ -31048,6 +31111,8 @@
     <translation>创建主题</translation></message>
   <message><source>Delete old messages</source>
     <translation>删除旧消息</translation></message>
+  <message><source>Forever</source>
+    <translation>永久</translation></message>
   <message><source>Keep the latest for each key</source>
     <translation>保留每个键的最新消息</translation></message>
   <message><source>Name</source>
@@ -31060,10 +31125,6 @@
     <translation>副本数</translation></message>
   <message><source>Retention</source>
     <translation>保留时间</translation></message>
-  <message><source>cluster default</source>
-    <translation>集群默认值</translation></message>
-  <message><source>forever</source>
-    <translation>永久</translation></message>
   <message><source>orders</source>
     <translation>orders</translation></message>
 </context>

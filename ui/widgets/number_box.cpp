@@ -11,7 +11,8 @@ namespace ui::widgets {
 std::optional<qint64> wholeNumber(const QString& text, const QLocale& locale) {
     static const QRegularExpression form(QStringLiteral("^(?:[0-9]+|[1-9][0-9]{0,2}(?: [0-9]{3})+)$"));
     // The normalization turns full-width digits and no-break spaces into plain ones.
-    QString number = text.normalized(QString::NormalizationForm_KC).trimmed().replace(locale.groupSeparator(), QStringLiteral(" "));
+    QString number =
+        text.normalized(QString::NormalizationForm_KC).trimmed().replace(locale.groupSeparator(), QStringLiteral(" "));
     if (!form.match(number).hasMatch())
         return {};
     bool fits = false;
