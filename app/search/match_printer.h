@@ -22,8 +22,8 @@ public:
     void finishStored();
 
     std::function<void()> onClosed;
-    std::atomic<int> outputError{0};  ///< The errno with which standard output refused a write.
-    std::atomic<bool> isStuck{false}; ///< A followed partition cannot be read, and waiting will not help.
+    std::atomic<int> outputError{0};           ///< The errno with which standard output refused a write.
+    std::atomic<bool> isStuck{false};          ///< A followed partition cannot be read, and waiting will not help.
     std::atomic<bool> hasPrintedBase64{false}; ///< A line of JSON has a binary key or value.
 
 private:

@@ -34,10 +34,10 @@ struct Request {
     std::optional<models::wire::Tail> tail = {}; ///< It applies to each topic.
     qint64 fromOffset = 0;
     bool follow = false;
-    bool uncommitted = false;    ///< It overrides the isolation.level of a settings file.
-    bool decodesBinary = false;  ///< Like `decode`, but plain text is left as it is.
+    bool uncommitted = false;      ///< It overrides the isolation.level of a settings file.
+    bool decodesBinary = false;    ///< Like `decode`, but plain text is left as it is.
     bool acceptsUndecoded = false; ///< A match that cannot be decoded does not make the result incomplete.
-    bool reportsProgress = true; ///< Otherwise a read that went well ends without a summary.
+    bool reportsProgress = true;   ///< Otherwise a read that went well ends without a summary.
     std::optional<models::messages::MessageFormat> format = {}; ///< Without one, it prints JSON.
 };
 

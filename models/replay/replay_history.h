@@ -33,7 +33,7 @@ Result<std::optional<SentBefore>> sentBefore(ReplayStore& store, const Order& or
 struct SentBack {
     Range range;
     qint64 whenMs = 0;
-    QString id; ///< of the replay
+    QString id;                ///< of the replay
     qint64 newestLetterMs = 0; ///< The replay's newest dead letter may be ahead of this computer's clock.
 
     /// A dead letter with a later timestamp has only reused an offset, as it does after a rewind.
