@@ -1,5 +1,6 @@
 #include "ui/overview/overview_page.h"
 
+#include "embedded-broker/platform/desktop.h"
 #include "models/base/format.h"
 #include "models/changes/change_service.h"
 #include "models/localcluster/broker_action.h"
@@ -27,6 +28,7 @@
 #include "ui/widgets/table_view.h"
 
 #include <QDateTime>
+#include <QDir>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QTimer>
@@ -61,6 +63,13 @@ BrokerAction::Kind kindOf(BrokerCommand wish) {
 bool sameHeader(const shell::PageHeader& a, const shell::PageHeader& b) {
     return std::tie(a.title, a.pills, a.actions, a.primary, a.quiet, a.tools) ==
            std::tie(b.title, b.pills, b.actions, b.primary, b.quiet, b.tools);
+}
+
+/// Shortens a path within the user's home folder, as a shell does.
+QString withTilde(const QString& path) {
+    if (const QString home = QDir::homePath(); !platform::isWindows() && path.startsWith(home + u'/'))
+        return u'~' + path.sliced(home.size());
+    return path;
 }
 
 } // namespace
@@ -578,8 +587,8 @@ QStringList OverviewPage::status() const {
             parts.append(tr("TLS, users and ACLs"));
         if (cluster->up && cluster->leased)
             parts.append(tr("stops with this window"));
-        parts.append(
-            tr("data in %1").arg(cluster->dataDirectory)); // the longest, and the first to go where there is no room
+        // This part is the longest, so it is the first to go where there is no room.
+        parts.append(tr("data in %1").arg(withTilde(cluster->dataDirectory)));
     } else if (const auto brokers = m_session->brokers()) {
         const auto all = static_cast<int>(brokers->brokers.size());
         const auto up =
