@@ -23422,6 +23422,8 @@
     <translation>Korrigieren Sie den Wert, um zu senden.</translation></message>
   <message><source>Format</source>
     <translation>Formatieren</translation></message>
+  <message><source>From %1.</source>
+    <translation>Aus %1.</translation></message>
   <message><source>From %1. It goes back without its error headers; the dead letter stays.</source>
     <translation>Aus %1. Die Nachricht geht ohne ihre Fehler-Header zurück; der Dead Letter bleibt.</translation></message>
   <message><source>From %1. Sending creates a new message; the original stays.</source>
@@ -26535,7 +26537,7 @@
   <message numerus="yes"><source>%1 and %Ln more</source>
     <translation><numerusform>%1 und %Ln weitere</numerusform><numerusform>%1 und %Ln weitere</numerusform></translation></message>
   <message><source>Any broker's copy</source>
-    <translation>Kopie eines beliebigen Brokers</translation></message>
+    <translation>Beliebiger Broker</translation></message>
   <message><source>Broker %1's copy</source>
     <translation>Kopie von Broker %1</translation></message>
   <message><source>Copy of the log</source>

@@ -23422,6 +23422,8 @@
     <translation>修正值后才能发送。</translation></message>
   <message><source>Format</source>
     <translation>格式化</translation></message>
+  <message><source>From %1.</source>
+    <translation>来自 %1。</translation></message>
   <message><source>From %1. It goes back without its error headers; the dead letter stays.</source>
     <translation>来自 %1。发回时不带错误消息头；死信仍会保留。</translation></message>
   <message><source>From %1. Sending creates a new message; the original stays.</source>

@@ -346,8 +346,12 @@ QString ComposePage::originText() const {
     const QString from = tr("%1 on %2, partition %3, offset %4")
                              .arg(origin.topic, m_services.session->name(), QString::number(origin.partition),
                                   models::format::count(origin.offset));
-    return origin.isDeadLetter ? tr("From %1. It goes back without its error headers; the dead letter stays.").arg(from)
-                               : tr("From %1. Sending creates a new message; the original stays.").arg(from);
+    if (origin.isDeadLetter)
+        return tr("From %1. It goes back without its error headers; the dead letter stays.").arg(from);
+    const auto destination = m_composer->destination();
+    const bool keepsOriginal = destination && !destination->profile.mayBeCompacted();
+    return keepsOriginal ? tr("From %1. Sending creates a new message; the original stays.").arg(from)
+                         : tr("From %1.").arg(from);
 }
 
 void ComposePage::refreshNote() {

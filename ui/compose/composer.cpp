@@ -4,6 +4,7 @@
 #include "models/base/task.h"
 #include "models/masking/cluster_masks.h"
 #include "models/messages/topic_decoding.h"
+#include "models/serdes/encoder.h"
 #include "models/session/cluster_session.h"
 #include "ui/shell/page.h"
 
@@ -279,6 +280,9 @@ void Composer::readOriginalOf(const DraftOrigin& origin, Purpose purpose) {
         if (purpose == Purpose::Delete) {
             edited.value.format = models::compose::PartFormat::Null;
             edited.partition = -1; // The tombstone goes to every partition in which the key has a value.
+            edited.headers.removeIf([](const models::compose::DraftHeader& header) {
+                return !models::serdes::isSchemaHeader(header.name.toUtf8(), true);
+            });
         }
         auto open = OpenDraft::of(edited);
         open.holdsOriginals = masked;

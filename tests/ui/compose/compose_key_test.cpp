@@ -137,12 +137,12 @@ private slots:
     }
 
     void aKeyIsDeletedFromOneOfItsMessages() {
-        auto message = m_cluster->store("leavers", "C-9", "here");
+        auto message = m_cluster->store("leavers", "C-9", "here", {{"event", "updated"}});
         const int partition = message.value(u"partition"_s).toInt();
         message.insert(u"tombstone"_s, u"1"_s);
         ComposeTab tab(*m_cluster);
         QVERIFY(tab.open(u"leavers"_s, message));
-        QVERIFY(tab.composer->draft().timestampMs < 0);
+        QVERIFY(tab.composer->draft().timestampMs < 0 && tab.composer->draft().headers.isEmpty());
         QVERIFY2(soon([&] { return tab.said().contains(u"Deletes the key C-9: 1 value"); }), qPrintable(tab.said()));
         const auto sent = tab.send();
         QVERIFY(sent && sent->key == "C-9" && !sent->value && sent->partition == partition);
