@@ -160,7 +160,7 @@ AuditLog::AuditLog(std::shared_ptr<store::Database> database, QObject* parent)
 template <class T>
 void AuditLog::announce(QFuture<T>& future) {
     // A future carries only one continuation, so the caller gets the future of this one.
-    future = task::then(future, QtFuture::Launch::Sync, [self = QPointer(this)](const T& result) {
+    future = task::then(future, [self = QPointer(this)](const T& result) {
         postChanged(self);
         return result;
     });

@@ -34,7 +34,7 @@ Result<void> removeTemplate(store::Database& database, qint64 id);
 struct SentMessage {
     int partition = 0;
     qint64 offset = 0;
-    QString key = {}; ///< One short line for people. It is empty if the key is null or not known.
+    QString key = {};   ///< One short line for people. It is empty if the key is null or not known.
     QString value = {}; ///< One line with what its placeholders became. It is empty if the draft has none.
     bool operator==(const SentMessage&) const = default;
 };

@@ -23,8 +23,9 @@ template <class T>
 Result<T> askKafkaBriefly(const operations::Context& context, std::function<Result<T>(operations::Context&)> question) {
     const auto promise = std::make_shared<std::promise<Result<T>>>();
     auto future = promise->get_future();
-    task::startThread("subject-topic",
-                      [promise, question = std::move(question), own = context]() mutable { promise->set_value(question(own)); });
+    task::startThread("subject-topic", [promise, question = std::move(question), own = context]() mutable {
+        promise->set_value(question(own));
+    });
     if (future.wait_for(std::chrono::seconds(2)) != std::future_status::ready)
         return fail(ErrorCode::TimedOut, {}, {});
     return future.get();

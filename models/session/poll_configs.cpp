@@ -36,12 +36,12 @@ client::Answer<wire::ConfigsByName> PollThread::configs(client::ResourceKind kin
                                                         const QStringList& names, const BrokersSnapshot& brokers) {
     if (!m_client) {
         if (resources.size() == 1 && names.isEmpty())
-            return task::then(m_handle->describeConfigs({kind, resources.first()}), QtFuture::Launch::Sync,
+            return task::then(m_handle->describeConfigs({kind, resources.first()}),
                               [name = resources.first()](const Result<QList<client::ConfigEntry>>& answer) {
                                   return Result<wire::ConfigsByName>(wire::ConfigsByName{{name, answer}});
                               });
         return task::then(
-            m_handle->describeTopicConfigs(resources, names), QtFuture::Launch::Sync,
+            m_handle->describeTopicConfigs(resources, names),
             [](const Result<QHash<QString, QList<client::ConfigEntry>>>& answer) -> Result<wire::ConfigsByName> {
                 if (!answer)
                     return std::unexpected(answer.error());

@@ -157,11 +157,10 @@ private:
     /// Sends the answer of a future to the queue as a message.
     template <class T, class ResponseHandler>
     void whenDone(const client::Answer<T>& answer, ResponseHandler take) {
-        task::then(answer, QtFuture::Launch::Sync,
-                   [weak = weak_from_this(), take = std::move(take)](const Result<T>& result) {
-                       if (const auto self = weak.lock())
-                           self->post([raw = self.get(), take, result] { take(raw, result); });
-                   });
+        task::then(answer, [weak = weak_from_this(), take = std::move(take)](const Result<T>& result) {
+            if (const auto self = weak.lock())
+                self->post([raw = self.get(), take, result] { take(raw, result); });
+        });
     }
 
     const std::shared_ptr<client::ClusterHandle> m_handle;

@@ -32,7 +32,7 @@ QString inAnyCase(const QString& text) {
 }
 
 bool isKnownUncompacted(const models::session::ClusterSession& session, const QString& name) {
-    const auto topics = session.topics();
+    const auto& topics = session.topics();
     const auto* topic = topics ? topics->find(name) : nullptr;
     return topic != nullptr && topic->retention && !topic->retention->cleanupPolicy.contains(u"compact");
 }

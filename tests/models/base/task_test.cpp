@@ -6,6 +6,7 @@
 #include <QTest>
 #include <QThread>
 #include <pthread.h>
+#include <thread>
 
 using namespace models;
 
@@ -99,6 +100,36 @@ private slots:
         const auto next = task::then(promise->future(), [](int value) { return value; });
         promise.reset();
         QVERIFY(next.isFinished() && next.isCanceled());
+    }
+
+    void aContextCanBeDestroyedWhileAnotherThreadFinishesItsFuture() {
+        constexpr int kRounds = 20'000;
+        std::vector<QPromise<int>> promises(kRounds);
+        std::vector<std::unique_ptr<QObject>> contexts;
+        QList<QFuture<void>> continuations;
+        int calls = 0;
+        for (auto& promise : promises) {
+            promise.start();
+            const auto& context = contexts.emplace_back(std::make_unique<QObject>());
+            continuations.append(task::then(promise.future(), context.get(), [&calls](int) { ++calls; }));
+        }
+        std::atomic<int> finishing = -1;
+        std::jthread worker([&] {
+            for (auto& promise : promises) {
+                promise.addResult(1);
+                ++finishing;
+                promise.finish();
+            }
+        });
+        for (int round = 0; round < kRounds; ++round) {
+            while (finishing < round)
+                std::this_thread::yield();
+            contexts[static_cast<std::size_t>(round)].reset();
+        }
+        worker.join();
+        QCoreApplication::processEvents();
+        QCOMPARE(calls, 0);
+        QVERIFY(std::ranges::all_of(continuations, &QFuture<void>::isCanceled));
     }
 
     void aLongThreadNameIsShortened() {

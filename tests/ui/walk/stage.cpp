@@ -490,8 +490,9 @@ void Stage::fillLocal() {
     for (const auto state : {NodeState::Running, NodeState::Killed, NodeState::Paused, NodeState::Starting, NodeState::Crashed}) {
         const int id = static_cast<int>(cluster.nodes.size()) + 1;
         const bool dead = state == NodeState::Killed || state == NodeState::Crashed;
-        cluster.nodes.append({id, dead ? 0 : 4000 + id, static_cast<quint16>(18090 + id), state, id == 1, m_home.path(), log.fileName(), since,
-            dead ? u"ended by signal 9 (Killed) while it was writing to partition orders-3"_s : QString()});
+        cluster.nodes.append(
+            {id, dead ? 0 : 4000 + id, static_cast<quint16>(18090 + id), state, id == 1, m_home.path(), log.fileName(),
+             since, dead ? u"ended by signal 9 (Killed) while it was writing to partition orders-3"_s : QString()});
         session::Broker broker;
         broker.id = id;
         broker.host = u"localhost"_s;
