@@ -166,8 +166,9 @@ private slots:
         QVERIFY2(other.code == 1 && other.err.contains("cluster down c"), other.err); // it runs with other settings
 
         QCOMPARE(samsa({u"cluster"_s, u"down"_s, u"c"_s}).code, 0);
-        QVERIFY(samsa(up).out.contains(
-            "external: " + external[u"bootstrapServers"_s].toString().toLatin1())); // as it was, without a question
+        const auto again = samsa(up); // It listens as it did, without a question.
+        QVERIFY2(again.out.contains("external: " + external[u"bootstrapServers"_s].toString().toLatin1()),
+                 again.out + again.err);
         QCOMPARE(samsa({u"cluster"_s, u"down"_s, u"c"_s}).code, 0);
         const auto back = samsa(up + QStringList{u"--listen"_s, u"localhost"_s});
         QVERIFY2(back.code == 0 && !back.out.contains("external: "), back.out + back.err);
