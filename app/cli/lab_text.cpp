@@ -3,6 +3,7 @@
 #include "app/cli/audited_lab.h"
 #include "app/cli/checkup_report.h"
 #include "app/cli/output.h"
+#include "embedded-broker/platform/system.h"
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -13,7 +14,7 @@ namespace {
 
 std::string labCell(const nlohmann::json& row, const char* field) {
     if (std::string_view(field) == "atMs")
-        return fmt::format("{:%F %T}", fmt::localtime(row.value(field, std::time_t{0}) / 1000));
+        return fmt::format("{:%F %T}", platform::localTime(row.value(field, std::time_t{0}) / 1000));
     if (row.value(field, nlohmann::json()).is_boolean())
         return row.value(field, false) ? "yes" : "no";
     std::string items;
