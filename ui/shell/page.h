@@ -36,9 +36,9 @@ struct PageHeader {
     QString crumb = {};                  ///< "Messages": shown before the title, goes to `crumbLocation`
     Location crumbLocation = {};
     QList<Pill> pills = {};
-    QList<Action*> actions = {};         ///< quiet to primary; the last may be primary, see `primary`
+    QList<Action*> actions = {};         ///< All but two must be in `quiet`. A null one draws a line in More.
     Action* primary = nullptr;           ///< painted in the accent colour; among `actions`
-    QList<Action*> quiet = {};           ///< painted without a border; among `actions`
+    QList<Action*> quiet = {};           ///< Those of `actions` that are in More.
     QWidget* tools = nullptr;            ///< e.g. a search field, before the actions; stays the page's
 };
 

@@ -73,8 +73,8 @@ public:
 
     /// Asked when a cell is painted; `index` is of the source. Must be quick.
     void setCellStyle(std::function<CellStyle(const QModelIndex& index)> look);
-    /// Widths at first, by column id. What is left goes to names and other words that are cut, from left to right, and
-    /// then to `stretch`.
+    /// The usual widths, by column ID. A column gives up what its texts do not need to those that are cut. What is left
+    /// goes to `stretch`.
     void setInitialWidths(const QHash<QString, int>& widths, const QString& stretch);
     /// In a narrow window columns shrink to these widths, others to their title (90 px at least). Where that is not
     /// enough, those of `goFirst` go, in this order, until there is room again; they are still filtered by, copied and
@@ -100,7 +100,7 @@ public:
     void restoreState(const QJsonObject& state);
 
 signals:
-    void rowActivated(const QString& key);      ///< Enter or double click
+    void rowActivated(const QString& key);      ///< Enter or a double click. For one click, see row_links.h.
     void currentKeyChanged(const QString& key);
     void stateChanged();                        ///< columns or sorting, for saveState
     void shownCountChanged(int count);
