@@ -100,7 +100,7 @@ public:
     void restoreState(const QJsonObject& state);
 
 signals:
-    void rowActivated(const QString& key);      ///< Enter or a double click. For one click, see row_links.h.
+    void rowActivated(const QString& key); ///< Enter or a double click. For one click, see row_links.h.
     void currentKeyChanged(const QString& key);
     void stateChanged();                        ///< columns or sorting, for saveState
     void shownCountChanged(int count);
