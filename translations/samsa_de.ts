@@ -29352,8 +29352,6 @@
   <name>ui::schemas::ChangesView</name>
   <message><source>Advice</source>
     <translation>Empfehlung</translation></message>
-  <message><source>Backward compatibility, which this subject has, checks this direction.</source>
-    <translation>Dieses Subject verlangt Rückwärtskompatibilität, daher wird diese Richtung geprüft.</translation></message>
   <message><source>Change</source>
     <translation>Änderung</translation></message>
   <message><source>Changes</source>
@@ -29362,12 +29360,14 @@
     <translation>Consumer</translation></message>
   <message><source>Field</source>
     <translation>Feld</translation></message>
-  <message><source>Forward compatibility, which this subject has, checks this direction.</source>
-    <translation>Dieses Subject verlangt Vorwärtskompatibilität, daher wird diese Richtung geprüft.</translation></message>
   <message><source>No field changed.</source>
     <translation>Kein Feld wurde geändert.</translation></message>
   <message><source>Readers on v%1</source>
     <translation>Leser mit v%1</translation></message>
+  <message><source>The registry checks this direction, because the subject is backward compatible.</source>
+    <translation>Dieses Subject verlangt Rückwärtskompatibilität, daher wird diese Richtung geprüft.</translation></message>
+  <message><source>The registry checks this direction, because the subject is forward compatible.</source>
+    <translation>Dieses Subject verlangt Vorwärtskompatibilität, daher wird diese Richtung geprüft.</translation></message>
   <message><source>The registry does not check this direction.</source>
     <translation>Die Registry prüft diese Richtung nicht.</translation></message>
   <message numerus="yes"><source>This change may break %n consumer group(s).</source>

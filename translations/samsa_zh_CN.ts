@@ -29352,8 +29352,6 @@
   <name>ui::schemas::ChangesView</name>
   <message><source>Advice</source>
     <translation>建议</translation></message>
-  <message><source>Backward compatibility, which this subject has, checks this direction.</source>
-    <translation>此 Subject 采用向后兼容，Registry 会检查此方向。</translation></message>
   <message><source>Change</source>
     <translation>变更</translation></message>
   <message><source>Changes</source>
@@ -29362,12 +29360,14 @@
     <translation>消费者</translation></message>
   <message><source>Field</source>
     <translation>字段</translation></message>
-  <message><source>Forward compatibility, which this subject has, checks this direction.</source>
-    <translation>此 Subject 采用向前兼容，Registry 会检查此方向。</translation></message>
   <message><source>No field changed.</source>
     <translation>没有字段变更。</translation></message>
   <message><source>Readers on v%1</source>
     <translation>v%1 的读取方</translation></message>
+  <message><source>The registry checks this direction, because the subject is backward compatible.</source>
+    <translation>此 Subject 采用向后兼容，Registry 会检查此方向。</translation></message>
+  <message><source>The registry checks this direction, because the subject is forward compatible.</source>
+    <translation>此 Subject 采用向前兼容，Registry 会检查此方向。</translation></message>
   <message><source>The registry does not check this direction.</source>
     <translation>Registry 不检查此方向。</translation></message>
   <message numerus="yes"><source>This change may break %n consumer group(s).</source>

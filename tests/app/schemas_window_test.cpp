@@ -51,7 +51,8 @@ private slots:
             const QJsonObject answer = run(u"schema diff orders-value -c dev --json"_s).json();
             QCOMPARE(answer[u"changes"_s][0][u"oldOutcome"_s].toString(), u"fails"_s);
             run(u"schema set-compatibility FULL --subject orders-value -c dev --yes"_s);
-            user.read(u"Forward compatibility, which this subject has"_s); // The page notices other clients' changes.
+            // The page notices other clients' changes.
+            user.read(u"because the subject is forward compatible"_s);
             user.press(u"Find messages with APP"_s);
             QCOMPARE(rig.main().place().name, u"orders"_s);
             QCOMPARE(rig.main().place().view.value(u"where"_s), u"value.channel == \"APP\""_s);

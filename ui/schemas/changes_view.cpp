@@ -160,8 +160,9 @@ void ChangesView::showChanges(const models::registry::SchemaChanges& changes, in
         const auto verdict = verdictFor(readers, changes, earlier, later);
         QStringList sentences{verdict.detail};
         if (level.startsWith(u"FULL") || level.startsWith(isOld ? u"FORWARD" : u"BACKWARD"))
-            sentences.append(isOld ? tr("Forward compatibility, which this subject has, checks this direction.")
-                                   : tr("Backward compatibility, which this subject has, checks this direction."));
+            sentences.append(
+                isOld ? tr("The registry checks this direction, because the subject is forward compatible.")
+                      : tr("The registry checks this direction, because the subject is backward compatible."));
         else if (!level.isEmpty() && verdict.outcome != Outcome::Reads)
             sentences.append(tr("The registry does not check this direction."));
         (isOld ? m_forward : m_backward)

@@ -17,7 +17,7 @@ struct Findings {
 struct Wording {
     Q_DECLARE_TR_FUNCTIONS(ui::state::Wording)
 public:
-    /// What an export is for. It stands in until the cluster has been read.
+    /// What an export is for. The page shows it until the cluster has been read.
     static Findings beforeExport(const QString& cluster);
     static Findings ofExport(const QString& cluster, const models::state::ClusterState& state,
                              const models::state::Scope& scope);
