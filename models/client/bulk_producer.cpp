@@ -87,10 +87,14 @@ struct BulkProducer::Private {
 
 namespace {
 
-void onReport(rd_kafka_t*, const rd_kafka_message_t* message, void* opaque) {
-    const auto& report =
-        *static_cast<std::function<void(const rd_kafka_message_t*)>*>(native::companionOf(opaque).owner);
-    report(message);
+using ReportHandler = std::function<void(const rd_kafka_message_t*)>;
+
+ReportHandler& reportHandlerOf(const rd_kafka_t* handle) {
+    return *static_cast<ReportHandler*>(native::companionOf(handle).callbackData.get());
+}
+
+void onReport(rd_kafka_t* handle, const rd_kafka_message_t* message, void*) {
+    reportHandlerOf(handle)(message);
 }
 
 } // namespace
@@ -128,20 +132,13 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
     }
     auto conf = TRY(native::makeConf(config, extra));
     auto d = std::make_unique<Private>();
-    // Outlives the handle: both are freed by the thread that destroys it.
-    auto* report = new std::function<void(const rd_kafka_message_t*)>(
+    conf.companion->callbackData = std::make_shared<ReportHandler>(
         [raw = d.get()](const rd_kafka_message_t* message) { raw->noteReport(*message); });
     rd_kafka_conf_set_dr_msg_cb(conf.get(), onReport);
     if (!config.properties.contains(
             QStringLiteral("debug"))) // What it would print also reaches the caller as an error.
         rd_kafka_conf_set_log_cb(conf.get(), nullptr);
-    conf.companion->owner = report;
-    auto handle = native::makeHandle(RD_KAFKA_PRODUCER, std::move(conf));
-    if (!handle) {
-        delete report;
-        return std::unexpected(handle.error());
-    }
-    d->handle = *handle;
+    d->handle = TRY(native::makeHandle(RD_KAFKA_PRODUCER, std::move(conf)));
     d->transactional = transactional;
     d->idempotent = transactional || (options.idempotent && allowsIdempotence(config));
     d->topicName = options.topic;
@@ -164,10 +161,9 @@ BulkProducer::~BulkProducer() {
     native::announceDeparture();
     auto* const handle = d->handle; // before d moves away
     native::destroyElsewhere(handle, [inside = std::shared_ptr<Private>(std::move(d))] {
-        auto* report =
-            static_cast<std::function<void(const rd_kafka_message_t*)>*>(native::companionOf(inside->handle).owner);
         rd_kafka_poll(inside->handle, 200);
-        *report = [](const rd_kafka_message_t*) {}; // left for what the destruction itself reports
+        // `inside` is freed before the handle, whose destruction may still report messages.
+        reportHandlerOf(inside->handle) = [](const rd_kafka_message_t*) {};
         if (inside->topic != nullptr)
             rd_kafka_topic_destroy(inside->topic);
         for (auto* other : inside->others)

@@ -42,7 +42,7 @@ QString tidy(const QString& message);
 
 /// What a handle has of ours. librdkafka's pointer for callbacks leads here, and it outlives the handle.
 struct HandleContext {
-    void* owner = nullptr;                       ///< of whoever made the handle, for callbacks of their own
+    std::shared_ptr<void> callbackData;          ///< The creator of the handle keeps what its own callbacks need here.
     std::shared_ptr<tokens::TokenSource> tokens; ///< it logs in with these; null = librdkafka needs none of us
     std::unique_ptr<RoutedSockets> sockets;      ///< null = librdkafka connects by itself
     TlsLimits tlsLimits;

@@ -17,7 +17,7 @@ namespace {
 struct Throttle {
     std::atomic<std::chrono::steady_clock::time_point> until{};
     static void note(rd_kafka_t*, const char*, std::int32_t, int ms, void* opaque) {
-        static_cast<Throttle*>(native::companionOf(opaque).owner)
+        static_cast<Throttle*>(native::companionOf(opaque).callbackData.get())
             ->until.store(std::chrono::steady_clock::now() + std::chrono::milliseconds(std::clamp(ms, 0, 60'000)));
     }
 };
@@ -112,7 +112,7 @@ Result<std::unique_ptr<RecordReader>> RecordReader::open(const ClientConfig& con
     auto consumer = std::make_unique<NativeConsumer>();
     consumer->admin = ClusterHandle::onDemand(config);
     rd_kafka_conf_set_throttle_cb(conf.get(), &Throttle::note);
-    conf.companion->owner = consumer->throttle.get();
+    conf.companion->callbackData = consumer->throttle;
     auto handle = TRY(native::makeHandle(RD_KAFKA_CONSUMER, std::move(conf)));
     consumer->handle = handle;
     consumer->name = topic;
@@ -120,7 +120,7 @@ Result<std::unique_ptr<RecordReader>> RecordReader::open(const ClientConfig& con
     if (consumer->topic == nullptr) {
         const auto error = native::makeError(Attempt::tr("read %1").arg(topic), rd_kafka_last_error(), nullptr);
         native::announceDeparture();
-        native::destroyElsewhere(consumer->handle, [throttle = consumer->throttle] {});
+        native::destroyElsewhere(consumer->handle, {});
         return std::unexpected(error);
     }
     consumer->queue = rd_kafka_queue_new(consumer->handle);
@@ -129,13 +129,13 @@ Result<std::unique_ptr<RecordReader>> RecordReader::open(const ClientConfig& con
 
 LibraryReader::~LibraryReader() {
     native::announceDeparture();
-    native::destroyElsewhere(m_consumer->handle, [topic = m_consumer->topic, queue = m_consumer->queue,
-                                                  started = m_consumer->started, throttle = m_consumer->throttle] {
-        for (const int partition : started)
-            rd_kafka_consume_stop(topic, partition);
-        rd_kafka_topic_destroy(topic);
-        rd_kafka_queue_destroy(queue);
-    });
+    native::destroyElsewhere(m_consumer->handle,
+                             [topic = m_consumer->topic, queue = m_consumer->queue, started = m_consumer->started] {
+                                 for (const int partition : started)
+                                     rd_kafka_consume_stop(topic, partition);
+                                 rd_kafka_topic_destroy(topic);
+                                 rd_kafka_queue_destroy(queue);
+                             });
 }
 
 Result<TopicState> LibraryReader::topicState(std::chrono::milliseconds timeout) {
