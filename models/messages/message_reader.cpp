@@ -352,7 +352,7 @@ QList<Piece> MessageReader::readNow(quint64 number, const QList<Range>& ranges) 
     }
     for (auto& piece : open)
         done.append(std::move(piece));
-    m_reader->assign({});
+    (void)m_reader->assign({}); // The results are complete, and the next read assigns again.
     return done;
 }
 
