@@ -14,6 +14,7 @@
 #include "ui/widgets/many.h"
 #include "ui/widgets/plan_dialog.h"
 
+#include <QPointer>
 #include <QTimer>
 
 namespace app::desktop {
@@ -59,7 +60,8 @@ ui::shell::Task continuedTask(const std::shared_ptr<ui::replay::ReplayTask>& rep
 InterruptedReplays::InterruptedReplays(Services& services, ui::shell::MainWindow& main)
     : m_services(services)
     , m_main(main) {
-    m_main.setTasks([this] { return tasks(); });
+    // The window outlives this object, and its pages hand over their tasks while it is being destroyed.
+    m_main.setTasks([self = QPointer(this)] { return self ? self->tasks() : QList<ui::shell::Task>(); });
     if (!m_services.database)
         return;
     connect(m_services.audit.get(), &audit::AuditLog::changed, this,

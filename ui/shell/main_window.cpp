@@ -366,7 +366,8 @@ bool MainWindow::isCovered() const {
 
 bool MainWindow::event(QEvent* event) {
     const bool handled = QMainWindow::event(event);
-    if (!m_restored)
+    // The constructor adds children before it has initialized all members.
+    if (event->type() == QEvent::ChildAdded || !m_restored)
         return handled;
     switch (event->type()) {
     case QEvent::Move:
