@@ -62,9 +62,20 @@ WireBroker::WireBroker(int id) : m_id(id) {
     const auto [fd, port] = listenOnLoopback();
     m_listen = fd;
     m_port = port;
+    const std::scoped_lock guard(s_allMutex);
+    s_all.insert(this);
 }
 
-WireBroker::~WireBroker() { stop(); }
+WireBroker::~WireBroker() {
+    stop();
+    // A broker that lists this one may still be answering requests.
+    const std::scoped_lock guard(s_allMutex);
+    s_all.erase(this);
+    for (auto* other : s_all) {
+        const auto otherGuard = other->lock();
+        std::erase(other->peers, this);
+    }
+}
 
 namespace {
 
