@@ -184,6 +184,12 @@ elseif(SAMSA_BUILD_TESTS)
 endif()
 
 add_subdirectory(embedded-broker)
+# With sanitizers, code compiles three times faster without optimization, so tests and the workbench's cold code get none.
+# Clang would refuse them a precompiled header that was optimized.
+if(SAMSA_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  set(SAMSA_UNOPTIMIZED -O0 -Xclang=-fno-validate-pch)
+  set(SAMSA_COLD ${SAMSA_UNOPTIMIZED})
+endif()
 if(SAMSA_BUILD_REGISTRY)
   add_subdirectory(models/protobuf)
 endif()

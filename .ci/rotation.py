@@ -102,7 +102,7 @@ class Run:
     def __init__(self, part: Part) -> None:
         self.part, self.result, self.seconds, self.repeats = part, "passed", 0.0, 0
         self.notes: list[str] = []
-        self.reports = pathlib.Path("build/sanitizer-reports").absolute()
+        self.reports = pathlib.Path("build/sanitizer-reports", part.name).absolute()
 
     def execute(self, command: str) -> int:
         """A test may not notice that a broker has reported something, so sanitizers write into files."""
@@ -111,6 +111,7 @@ class Run:
         self.reports.mkdir(parents=True)
         path = f"log_path={self.reports}/report"
         options = {"ASAN_OPTIONS": path, "UBSAN_OPTIONS": f"{path}:print_stacktrace=1",
+                   "LSAN_OPTIONS": f"suppressions={os.getcwd()}/tests/support/lsan.supp:print_suppressions=0",
                    "TSAN_OPTIONS": f"{path}:suppressions={os.getcwd()}/tests/support/tsan.supp"}
         status = subprocess.call(["bash", "-c", command], stdin=subprocess.DEVNULL, env=os.environ | options)
         for report in sorted(self.reports.iterdir()):

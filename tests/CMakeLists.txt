@@ -1,9 +1,10 @@
-# samsa_test(NAME LABEL label SOURCES x_test.cpp ... LIBS broker_base ... [ARGS function ...] [WIDGETS] [OWN_MAIN] [APART y_test.cpp ...])
+# samsa_test(NAME LABEL label SOURCES x_test.cpp ... LIBS broker_base ... [ARGS function ...] [WIDGETS] [OWN_MAIN] [SLOW] [APART y_test.cpp ...])
+# SLOW adds the label `slow`. .ci/run runs those tests, and tests/run leaves them out by default.
 # With SAMSA_UNITY the sources are compiled as one file. APART names those whose helpers clash with another file's.
 # One executable per library under test; each *_test.cpp registers its classes (support/test_registry.h).
 # Qt tells each test its own directory in a macro, which would make each test's precompiled header its own; no test looks for files that way.
 # Tests are compiled for whoever builds them, not for speed: a quarter less time than with what users run (the last of several flags counts).
-set(SAMSA_TEST_FLAGS -Og)
+set(SAMSA_TEST_FLAGS -Og ${SAMSA_UNOPTIMIZED})
 set_property(TARGET Qt6::Test PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 samsa_pch(test_pch HEADER support/pch.h LINKS Qt6::Core Qt6::Network Qt6::Test)
 target_compile_options(test_pch PRIVATE ${SAMSA_TEST_FLAGS})
@@ -21,7 +22,7 @@ if(SAMSA_BUILD_DESKTOP AND NOT WIN32)
 endif()
 
 function(samsa_test NAME)
-  cmake_parse_arguments(ARG "WIDGETS;OWN_MAIN" "LABEL;TIMEOUT" "SOURCES;LIBS;ARGS;APART" ${ARGN})
+  cmake_parse_arguments(ARG "WIDGETS;OWN_MAIN;SLOW" "LABEL;TIMEOUT" "SOURCES;LIBS;ARGS;APART" ${ARGN})
   if(ARG_OWN_MAIN)
     set(main "")
   elseif(ARG_WIDGETS)
@@ -57,6 +58,9 @@ function(samsa_test NAME)
     target_precompile_headers(${NAME} REUSE_FROM test_pch)
   endif()
   add_test(NAME ${NAME} COMMAND ${NAME} ${ARG_ARGS})
+  if(ARG_SLOW)
+    list(APPEND ARG_LABEL slow)
+  endif()
   set_tests_properties(${NAME} PROPERTIES LABELS "${ARG_LABEL}" ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8")
   if(ARG_TIMEOUT)
     if(SAMSA_SANITIZE) # Sanitizers make programs about three times slower.

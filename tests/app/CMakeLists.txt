@@ -91,6 +91,8 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
   samsa_test(app_bad_input_test LABEL cluster TIMEOUT 240 SOURCES bad_input_test.cpp LIBS test_cluster_home Qt6::Network)
   target_compile_definitions(app_bad_input_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_bad_input_test samsa samsa-broker)
+  # The test measures a broker's memory, and the address sanitizer would hold back 256 MB of what was freed.
+  set_property(TEST app_bad_input_test PROPERTY ENVIRONMENT_MODIFICATION "ASAN_OPTIONS=string_append::quarantine_size_mb=1")
   samsa_test(app_search_test LABEL cluster TIMEOUT 240 SOURCES search_command_test.cpp LIBS test_cluster_home app_search broker_protocol)
   target_compile_definitions(app_search_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_search_test samsa samsa-broker)
@@ -111,7 +113,10 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
     "SAMSA_TEST_PYTHON=\"${SAMSA_PYTHON}\"" "SAMSA_SOURCE_DIR=\"${PROJECT_SOURCE_DIR}\"")
   add_dependencies(app_commands_test samsa samsa-broker)
   add_test(NAME app_grammar_test COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/grammar_test.py" "$<TARGET_FILE:samsa>")
-  set_tests_properties(app_grammar_test PROPERTIES LABELS cluster TIMEOUT 240)
+  set_tests_properties(app_grammar_test PROPERTIES LABELS "cluster;slow" TIMEOUT 240)
+  if(SAMSA_SANITIZE) # The test starts many commands, and a sanitized program is slow to start.
+    set_tests_properties(app_grammar_test PROPERTIES TIMEOUT 2400)
+  endif()
 endif()
 
 # The real program on a screen of its own with a window manager, by keyboard alone.

@@ -1,7 +1,7 @@
 # Each program is a table of parsers; README.md has the list. With SAMSA_FUZZ it is linked with libFuzzer. In every
 # build it is also a test, which gives each parser its seed inputs and the inputs in kept/.
 if(SAMSA_FUZZ AND NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  message(FATAL_ERROR "SAMSA_FUZZ needs Clang: use the preset asan")
+  message(FATAL_ERROR "SAMSA_FUZZ needs Clang: use the preset fuzzers")
 endif()
 
 add_library(test_fuzzer OBJECT fuzzer.cpp)

@@ -5,7 +5,7 @@ samsa_test(simulation_test LABEL simulation TIMEOUT 300 SOURCES quorum_simulatio
 add_library(test_simulated_cluster STATIC ../support/simulation/sim_cluster.cpp ../support/simulation/sim_network.cpp
   ../support/simulation/sim_nodes.cpp)
 target_link_libraries(test_simulated_cluster PUBLIC broker_node test_disks PRIVATE project_warnings)
-samsa_test(operator_simulation_test LABEL simulation TIMEOUT 600
+samsa_test(operator_simulation_test LABEL simulation SLOW TIMEOUT 600
   SOURCES traffic_simulation_test.cpp flipped_bit_simulation_test.cpp older_disk_simulation_test.cpp
   LIBS test_simulated_cluster
   APART traffic_simulation_test.cpp)
@@ -17,7 +17,7 @@ add_executable(swarm
   swarm/queue.cpp swarm/admin.cpp swarm/lab.cpp swarm/damage.cpp swarm/steps.cpp swarm/run.cpp
   swarm/plan.cpp swarm/draw.cpp swarm/checker.cpp swarm/shrink.cpp swarm/main.cpp)
 target_link_libraries(swarm PRIVATE project_warnings test_simulated_cluster test_simulated_snapshots broker_control broker_lab CLI11::CLI11)
-target_compile_options(swarm PRIVATE ${SAMSA_TEST_FLAGS})
+target_compile_options(swarm PRIVATE -Og)
 target_precompile_headers(swarm REUSE_FROM broker_pch)
 add_test(NAME swarm_seeds COMMAND swarm --seeds 1..600)
 add_test(NAME swarm_windows_disks COMMAND swarm --seeds 601..700 --disk windows)

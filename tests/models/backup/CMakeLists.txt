@@ -1,5 +1,5 @@
 if(TARGET samsa-broker AND TARGET samsa)
-  samsa_test(models_backup_test LABEL cluster TIMEOUT 300
+  samsa_test(models_backup_test LABEL cluster SLOW TIMEOUT 300
     SOURCES backup_test.cpp bucket_test.cpp keep_copy_test.cpp place_test.cpp restore_test.cpp
             batches_test.cpp transaction_cut_test.cpp
             ../../ui/maintenance/raw_clients.cpp

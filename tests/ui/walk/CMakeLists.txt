@@ -3,7 +3,7 @@ target_link_libraries(test_layout PUBLIC ui_shell ui_widgets models_base samsa_t
 samsa_cold(test_layout)
 
 # One process a scale: Qt reads it once, at its start.
-samsa_test(ui_walk_test LABEL widgets WIDGETS TIMEOUT 900 SOURCES walk_test.cpp connection_states.cpp dialogs.cpp maintenance_states.cpp stage.cpp ../lab/fake_lab.cpp
+samsa_test(ui_walk_test LABEL widgets SLOW WIDGETS TIMEOUT 900 SOURCES walk_test.cpp connection_states.cpp dialogs.cpp maintenance_states.cpp stage.cpp ../lab/fake_lab.cpp
     clicks.cpp finder_states.cpp LIBS app_desktop test_layout)
 foreach(language de zh_CN)
   add_test(NAME ui_walk_test_${language} COMMAND ui_walk_test everywhere theLab)
