@@ -24,6 +24,7 @@ bool passes(std::int16_t code) {
     case 15: // COORDINATOR_NOT_AVAILABLE
     case 16: // NOT_COORDINATOR
     case kNotController:
+    case 78: // OFFSET_NOT_AVAILABLE
     case 88: // UNSTABLE_OFFSET_COMMIT
         return true;
     default:

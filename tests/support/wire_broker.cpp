@@ -312,6 +312,10 @@ std::vector<std::byte> WireBroker::answer(Connection& connection, const broker::
             offset.partitionIndex = partition.partitionIndex;
             const auto& log = logs[partition.partitionIndex];
             offset.offset = partition.timestamp == -2 ? logStart : log.empty() ? 0 : log.back().next;
+            if (unavailableOffsets > 0) {
+                --unavailableOffsets;
+                offset.errorCode = 78;
+            }
         }
         return frameOf(response, head->apiVersion, head->correlationId);
     }

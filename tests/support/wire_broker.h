@@ -70,6 +70,7 @@ public:
     std::vector<WireBroker*> peers;               ///< others that metadata names
     std::string advertisedHost = "127.0.0.1";
     std::int64_t logStart = 0;
+    int unavailableOffsets = 0; ///< So many offsets are answered with OFFSET_NOT_AVAILABLE, as by a new leader.
     std::map<std::int16_t, std::int16_t>
         lastVersions; ///< by request: older than what it speaks otherwise; below zero: it does not have it
     std::map<std::int16_t, std::pair<std::int16_t, std::int16_t>>

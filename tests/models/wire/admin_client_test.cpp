@@ -35,6 +35,16 @@ client::ClientConfig configOf(const WireBroker& broker) {
 class AdminClientTest : public QObject {
     Q_OBJECT
 private slots:
+    void aNewLeaderIsAskedAgainUntilItKnowsItsEnd() {
+        WireBroker broker;
+        broker.logs[0].push_back({0, 7, {}});
+        broker.unavailableOffsets = 2;
+        broker.start();
+        const auto ends = AdminClient(configOf(broker)).offsets({{{u"orders"_s, 0}, client::OffsetAt::Latest}});
+        QVERIFY(ends && !ends->first().error);
+        QCOMPARE(ends->first().offset, 7);
+    }
+
     /// As in Confluent's "Access control lists for Confluent Cloud", a principal comes back as a number unless the
     /// filter is UserV2:*.
     void confluentCloudsAclsHaveTheAccountsFormOfTheFile() {
