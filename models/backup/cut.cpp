@@ -109,12 +109,25 @@ private:
         BusyCut cut = TRY(findBusyCut(logs, probes, deadline));
         if (!cut.ends)
             return cut;
+        if (TRY(isBeyondOpenTransaction(*cut.ends)))
+            return BusyCut();
         m_ends = *cut.ends;
         for (auto& survey : m_surveys) {
             survey.topic.unread.removeIf([](const QString& kind) { return kind.endsWith(u"-transaction"); });
             survey.heldBack.clear();
         }
         return cut;
+    }
+
+    /// The logs do not show an open transaction whose messages have been deleted. It still keeps the last stable
+    /// offset where it was, and nothing beyond that can be saved.
+    Result<bool> isBeyondOpenTransaction(const Offsets& ends) {
+        const Offsets stable = TRY(ask(client::OffsetAt::Latest, true));
+        for (const auto& [topic, offsets] : stable.asKeyValueRange())
+            for (qsizetype i = 0; i < offsets.size(); ++i)
+                if (offsets[i] == m_before.value(topic).at(i) && offsets[i] < ends.value(topic).at(i))
+                    return true;
+        return false;
     }
 
     /// A producer whose transactions hold offsets has written to __consumer_offsets. That matters only if a group

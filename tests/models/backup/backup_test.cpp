@@ -107,6 +107,15 @@ private slots:
                       "dev backup restore o -t credit --rename credit=credited; same $(get credited) 1,2,3\n");
     }
 
+    void anOpenTransactionWhoseMessagesWerePurgedIsAGapToo() {
+        VERIFY_SCRIPT("put ledger 1 2");
+        beginTransaction(u"purged"_s, u"ledger"_s);
+        VERIFY_SCRIPT("put ledger 3 3; dev topic purge ledger --offset 0:3; put ledger 4 4 -X transactional.id=later\n"
+                      "says 'has an open transaction' dev backup create l -t ledger\n"
+                      "dev transaction abort purged\n"
+                      "says 'with 2 messages' dev backup create l -t ledger\n");
+    }
+
     void aShareGroupIsSavedAfterWhatItHasAccepted() {
         VERIFY_SCRIPT(
             "put jobs 1 20; dev group set workers share.auto.offset.reset=earliest; dev backup create j -t jobs");
