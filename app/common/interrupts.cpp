@@ -18,14 +18,12 @@ using platform::Signal;
 struct Interrupts {
     std::mutex mutex;
     std::function<void()> stop; ///< That of an InterruptScope that waits for the first signal.
-    std::future<void> stopping;
+    std::shared_future<void> stopping;
     std::optional<platform::SignalWatch> watch;
 };
 Interrupts& interrupts = *new Interrupts;
 
-} // namespace
-
-void handleInterrupts() {
+void takeSignals() {
     const std::scoped_lock lock(interrupts.mutex);
     while (interrupts.watch && interrupts.watch->take()) {
         if (!interrupts.stop) {
@@ -36,13 +34,29 @@ void handleInterrupts() {
     }
 }
 
+/// It waits without the lock, so that a second signal can end the program.
+void waitForStop() {
+    std::unique_lock lock(interrupts.mutex);
+    const auto stopping = interrupts.stopping;
+    lock.unlock();
+    if (stopping.valid())
+        stopping.wait();
+}
+
+} // namespace
+
+void handleInterrupts() {
+    takeSignals();
+    waitForStop();
+}
+
 void exitOnInterrupt() {
     std::vector watched{Signal::Interrupt, Signal::Terminate};
     if (!platform::isIgnored(Signal::HangUp))
         watched.push_back(Signal::HangUp);
     platform::startThread("signals", [arrived = interrupts.watch.emplace(watched).descriptor()] {
         while (platform::waitFor(arrived, platform::kReadable, platform::kForever))
-            handleInterrupts();
+            takeSignals();
     });
 }
 
@@ -53,10 +67,11 @@ InterruptScope::InterruptScope(std::function<void()> stop) {
 }
 
 InterruptScope::~InterruptScope() {
-    std::future<void> stopping; // It is waited for after the unlock, so that a second signal can end the program.
-    const std::scoped_lock lock(interrupts.mutex);
-    interrupts.stop = nullptr;
-    stopping = std::move(interrupts.stopping);
+    {
+        const std::scoped_lock lock(interrupts.mutex);
+        interrupts.stop = nullptr;
+    }
+    waitForStop();
 }
 
 } // namespace app::common

@@ -9,6 +9,7 @@ namespace app::common {
 void exitOnInterrupt();
 
 /// Another thread handles them, which takes a moment. Call this at the end of input, which Ctrl+C may have cut short.
+/// If a signal has arrived, it returns only after the `stop` of the InterruptScope has run.
 void handleInterrupts();
 
 /// While this object exists, the first signal calls `stop` on another thread, and only the second ends the program.
