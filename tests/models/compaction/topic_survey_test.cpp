@@ -83,10 +83,10 @@ private slots:
     }
 
     void canBeStopped() {
+        std::atomic<bool> open{false};
         WireBroker broker;
         for (int i = 0; i < 2000; ++i)
             broker.logs[0].push_back(batchOf(i * 10, 10, 50));
-        std::atomic<bool> open{false};
         broker.onFetch = [&open](int, std::int64_t offset, WireBroker::FetchAnswer& answer) {
             answer.records = broker::protocol::Records(answer.records.slice().sub(0, std::min<std::size_t>(answer.records.slice().size(), 2000)));
             while (offset > 500 && !open)

@@ -72,13 +72,13 @@ private slots:
         using protocol::ControlRecordType;
         using enum TransactionState;
         constexpr std::int64_t kStableEnd = 4;
+        std::atomic<bool> wantsCommitted{false};
         WireBroker broker;
         broker.logs[0] = {messageAt(0, "pay", 7), markerAt(1, 7, ControlRecordType::Abort),
                           messageAt(2, "pay", 7), markerAt(3, 7, ControlRecordType::Commit),
                           messageAt(4, "pay", 8), messageAt(5, "pay", 7),
                           messageAt(6, "pay"),    markerAt(7, 7, ControlRecordType::Abort),
                           messageAt(8, "pay", 7), markerAt(9, 7, ControlRecordType::Commit)};
-        std::atomic<bool> wantsCommitted{false};
         broker.rawFetch = [&](const protocol::FetchRequest& request, auto&) {
             wantsCommitted = request.isolationLevel == 1;
             return false;

@@ -56,11 +56,11 @@ class SearchTest : public QObject {
     Q_OBJECT
 private slots:
     void firstHitsComeWhileTheRestIsRead() {
-        WireBroker broker;
-        fill(broker, 2, 5);
         std::mutex mutex;
         std::condition_variable seen;
         bool shown = false;
+        WireBroker broker;
+        fill(broker, 2, 5);
         broker.onFetch = [&](int partition, std::int64_t offset, WireBroker::FetchAnswer& answer) {
             // What comes after the first answers is kept back until a hit is on screen.
             answer.records = broker::protocol::Records(answer.records.slice().sub(0, std::min<std::size_t>(answer.records.slice().size(), 300)));

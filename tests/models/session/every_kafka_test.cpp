@@ -218,13 +218,13 @@ private slots:
 
     /// Paused, out of the cluster, back again: its groups and numbers are known throughout, and fresh in the end.
     void aBrokerThatLeavesAndComesBack() {
+        std::atomic<bool> gone{false};
         WireBroker first(1), second(2);
         for (auto* broker : {&first, &second}) {
             broker->logs[0].push_back({0, 100, {}});
             broker->leaders[0] = 2;
         }
         second.groups["payments"] = {{0, 60}};
-        std::atomic<bool> gone{false};
         first.peers = {&second};
         first.onMetadata = [&gone](protocol::MetadataResponse& response) {
             if (!gone)

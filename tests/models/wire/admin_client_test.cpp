@@ -81,10 +81,10 @@ private slots:
     void aCoordinatorIsFoundAndWaitedFor() {
         const auto free = tests::listenOnLoopback();
         ::close(free.fd);
+        std::atomic<int> found{0}, asked{0};
         WireBroker old(1), fresh(2);
         old.peers = {&fresh};
         old.versions = fresh.versions = {{3, {0, 9}}, {9, {8, 9}}, {10, {0, 3}}, {18, {0, 0}}};
-        std::atomic<int> found{0}, asked{0};
         old.onOther = [&](const RequestHead& head, Reader&) -> std::vector<std::byte> {
             if (head.apiKey != FindCoordinatorRequest::kApiKey)
                 return {};
@@ -113,10 +113,10 @@ private slots:
     /// Kafka before 4.0 waits for a transaction only where the partition is named: asked for all of a group, it says
     /// that there is nothing.
     void aTransactionThatEndsIsWaitedFor() {
-        WireBroker broker;
-        broker.versions = {{3, {0, 9}}, {9, {0, 7}}, {10, {0, 3}}, {18, {0, 0}}}; // as Kafka 2.8 has them
         int pending = 3;
         bool stableAsked = true;
+        WireBroker broker;
+        broker.versions = {{3, {0, 9}}, {9, {0, 7}}, {10, {0, 3}}, {18, {0, 0}}}; // as Kafka 2.8 has them
         broker.onOther = [&](const RequestHead& head, Reader&) -> std::vector<std::byte> {
             FindCoordinatorResponse response;
             response.nodeId = broker.id();

@@ -119,8 +119,8 @@ private slots:
 
     /// Brokers close connections that are idle, and may do so just when somebody asks.
     void aKeptConnectionThatDiedIsReplaced() {
-        WireBroker broker;
         std::atomic<int> asked{0};
+        WireBroker broker;
         broker.hangsUp = [&asked](std::int16_t key) {
             return key == protocol::MetadataRequest::kApiKey && ++asked == 2;
         };
@@ -136,8 +136,8 @@ private slots:
     /// A change that may have arrived is not sent again: a topic would be there already, records would be deleted
     /// twice.
     void aChangeIsSentOnce() {
-        WireBroker broker;
         std::atomic<int> asked{0};
+        WireBroker broker;
         broker.hangsUp = [&asked](std::int16_t key) {
             return key == protocol::MetadataRequest::kApiKey && ++asked == 2;
         };
@@ -155,8 +155,8 @@ private slots:
     }
 
     void whoAlwaysHangsUpIsNotAskedForEver() {
-        WireBroker broker;
         std::atomic<int> asked{0};
+        WireBroker broker;
         broker.hangsUp = [&asked](std::int16_t key) {
             return key == protocol::MetadataRequest::kApiKey && ++asked > 0;
         };

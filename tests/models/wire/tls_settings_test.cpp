@@ -224,9 +224,9 @@ private slots:
     }
 
     void requestsCarryTheClientId() {
+        std::string seen;
         tests::WireBroker broker;
         broker.versions = {{3, {0, 12}}, {18, {0, 3}}, {29, {1, 3}}};
-        std::string seen;
         broker.onOther = [&seen](const broker::protocol::RequestHead& head, broker::protocol::Reader&) {
             seen = head.clientId.value_or("");
             return std::vector<std::byte>();

@@ -298,9 +298,9 @@ private slots:
 
     /// Every byte of a good answer changed once: never a crash, and every record of the other partition.
     void anyChangedByteIsSurvived() {
+        std::size_t place = 0;
         WireBroker broker;
         broker.logs[0] = {batchOf(0, 3), batchOf(3, 3, {.codec = Codec::Lz4})};
-        std::size_t place = 0;
         broker.onFetch = [&](int, std::int64_t, WireBroker::FetchAnswer& answer) {
             std::vector<std::byte> bytes(answer.records.slice().bytes().begin(), answer.records.slice().bytes().end());
             if (place < bytes.size())
@@ -383,9 +383,9 @@ private slots:
     }
     /// A wait that is shorter than Kafka's own cancels the reading of old segments from remote storage (3.6 and 3.7).
     void oldSegmentsHaveTimeToCome() {
+        std::atomic<int> shortest{100'000};
         WireBroker broker;
         broker.logs[0] = {batchOf(0, 10)};
-        std::atomic<int> shortest{100'000};
         broker.rawFetch = [&shortest](const broker::protocol::FetchRequest& request, std::vector<std::byte>&) {
             shortest = std::min(shortest.load(), request.maxWaitMs);
             return false;
@@ -411,10 +411,10 @@ private slots:
     }
 
     void aDistantBrokerGetsLargerFetchesUnlessReadingIsLimited() {
+        int largest = 0;
         WireBroker broker;
         for (int i = 0; i < 12; ++i)
             broker.logs[0].push_back(batchOf(i, 1));
-        int largest = 0;
         broker.onMetadata = [](auto&) { QThread::msleep(200); };
         broker.rawFetch = [&largest](const auto& request, auto&) {
             largest = std::max(largest, request.maxBytes);
@@ -461,10 +461,10 @@ private slots:
     }
 
     void cancelEndsAWaitingRun() {
-        WireBroker broker;
-        broker.logs[0] = {batchOf(0, 10)};
         std::promise<void> asked;
         std::atomic<bool> told{false};
+        WireBroker broker;
+        broker.logs[0] = {batchOf(0, 10)};
         broker.onFetch = [&](int, std::int64_t, WireBroker::FetchAnswer& answer) {
             answer.records = broker::protocol::Records(broker::Slice());
             if (!told.exchange(true))
