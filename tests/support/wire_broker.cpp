@@ -58,20 +58,27 @@ struct WireBroker::Connection {
     }
 };
 
+namespace {
+
+std::mutex allBrokersMutex;
+std::set<WireBroker*> allBrokers;
+
+} // namespace
+
 WireBroker::WireBroker(int id) : m_id(id) {
     const auto [fd, port] = listenOnLoopback();
     m_listen = fd;
     m_port = port;
-    const std::scoped_lock guard(s_allMutex);
-    s_all.insert(this);
+    const std::scoped_lock guard(allBrokersMutex);
+    allBrokers.insert(this);
 }
 
 WireBroker::~WireBroker() {
     stop();
     // A broker that lists this one may still be answering requests.
-    const std::scoped_lock guard(s_allMutex);
-    s_all.erase(this);
-    for (auto* other : s_all) {
+    const std::scoped_lock guard(allBrokersMutex);
+    allBrokers.erase(this);
+    for (auto* other : allBrokers) {
         const auto otherGuard = other->lock();
         std::erase(other->peers, this);
     }

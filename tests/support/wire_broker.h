@@ -110,9 +110,6 @@ private:
     void serve(Connection& connection);
     std::vector<std::byte> answer(Connection& connection, const broker::Slice& frame);
 
-    static inline std::mutex s_allMutex;
-    static inline std::set<WireBroker*> s_all;
-
     const int m_id;
     int m_listen = -1;
     int m_port = 0;
