@@ -18,6 +18,7 @@
 #include "models/store/backup_notes.h"
 
 #include <QDateTime>
+#include <QJsonArray>
 #include <cstdio>
 #include <thread>
 
@@ -97,15 +98,17 @@ QJsonObject unappliedJson() {
             {u"applied"_s, false},
             {u"auditId"_s, QJsonValue::Null},
             {u"verified"_s, QJsonValue::Null},
-            {u"seen"_s, false}};
+            {u"seen"_s, false},
+            {u"leftOut"_s, QJsonArray()}};
 }
 
-int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline, const Plan& plan,
+int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline, Plan plan,
                     const Parsed& parsed) {
+    plan.allowed = parsed.allowed();
     const bool json = parsed.json();
     QJsonObject document = unappliedJson();
     document.insert(u"plan"_s, toJson(plan));
-    const QString text = planText(plan, pipeline.setup().cluster);
+    const QString text = planText(plan, pipeline.setup().cluster, parsed.builtIn.flag(u"details"_s));
     // Like the other verbs of `samsa cluster`, the lab's run in scripts without --yes. At a terminal, they show their
     // plan and ask if it loses data.
     const bool isLab = parsed.builtIn.has(u"name"_s);
@@ -121,7 +124,7 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
             common::printToStderr(locked->why);
         return json ? printOutput(jsonText(document)) : kOk;
     }
-    auto allowed = common::refuseIfLocked(cluster, pipeline, plan, unlock);
+    auto allowed = common::refuseEarly(cluster, pipeline, plan, unlock);
     if (allowed && asks && !parsed.builtIn.flag(u"yes"_s))
         allowed = askUser(plan, json || !platform::isTerminal(platform::kStandardOutput) ? text : QString());
     if (!allowed)
@@ -154,10 +157,12 @@ int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::
     document.insert(u"auditId"_s, applied->auditRow);
     document.insert(u"verified"_s, applied->verified);
     document.insert(u"seen"_s, applied->seen);
+    document.insert(u"leftOut"_s, QJsonArray::fromStringList(applied->leftOut));
+    const int code = applied->leftOut.isEmpty() ? kOk : kIncomplete;
     return printOutput(
         json ? jsonText(document)
              : appliedText(plan, *applied, pipeline.setup().cluster.commandOptions).sliced(showsPlan ? 0 : 1),
-        interrupted ? kInterrupted : kOk);
+        interrupted ? kInterrupted : code);
 }
 
 } // namespace app::commands

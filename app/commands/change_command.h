@@ -7,7 +7,7 @@ namespace app::commands {
 
 /// `pipeline` is the one that made the plan. Returns the exit code.
 int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline,
-                    const models::operations::Plan& plan, const Parsed& parsed);
+                    models::operations::Plan plan, const Parsed& parsed);
 
 /// The JSON of a change that has neither a plan nor an outcome.
 QJsonObject unappliedJson();

@@ -2,6 +2,7 @@
 #include "app/common/empty_values.h"
 #include "app/common/text.h"
 #include "models/base/moment.h"
+#include "models/operations/harm.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -111,6 +112,14 @@ QString adviceForOption(const QString& name, const QString& command) {
 bool leadsToChange(const Syntax& syntax) {
     const auto* plan = syntax.named(u"--plan"_s);
     return (plan != nullptr && !plan->isHidden) || syntax.command == u"state plan";
+}
+
+constexpr QByteArrayView kAllowPrefix("--allow-");
+
+/// --allow-masked is another spelling of --allow masked.
+bool isJoinedAllowance(const QByteArray& word) {
+    return word.startsWith(kAllowPrefix) &&
+           models::operations::harmNamed(QString::fromUtf8(word.sliced(kAllowPrefix.size())));
 }
 
 class WordParser {
@@ -264,6 +273,8 @@ private:
         const auto* option = m_syntax.named(m_spelling);
         if (word == "-h" || word == "--help") {
             m_parsed.wantsHelp = true;
+        } else if (option == nullptr && isJoinedAllowance(word)) {
+            readOption("--allow=" + word.sliced(kAllowPrefix.size()));
         } else if (option == nullptr) {
             reportUnknown(m_spelling);
         } else if (option->takesValue()) {

@@ -3,6 +3,7 @@
 #include "app/commands/table_text.h"
 #include "app/common/text.h"
 #include "models/changes/operator_check.h"
+#include "models/operations/harm.h"
 #include "models/serdes/decode.h"
 
 namespace app::commands {
@@ -52,7 +53,8 @@ QString assumptionsText(const models::operations::Plan& plan) {
 
 } // namespace
 
-QString planText(const models::operations::Plan& plan, const models::operations::ClusterInfo& cluster) {
+QString planText(const models::operations::Plan& plan, const models::operations::ClusterInfo& cluster,
+                 bool withDetails) {
     QString text = safeText(plan.title) + u'\n';
     if (!cluster.name.isEmpty())
         text += (cluster.production ? Text::tr("Cluster: %1 (production)") : Text::tr("Cluster: %1"))
@@ -65,7 +67,7 @@ QString planText(const models::operations::Plan& plan, const models::operations:
     if (!rows.isEmpty())
         text += u'\n' + alignedRows(rows, {}, u"  "_s);
 
-    QStringList sentences = plan.consequences + plan.details;
+    QStringList sentences = plan.consequences + (withDetails ? plan.details : QStringList());
     if (!plan.headline.isEmpty() && !(sentences + plan.losses).contains(plan.headline)) {
         sentences.removeIf([&plan](const QString& sentence) { return plan.headline.contains(sentence); });
         sentences.prepend(plan.headline);
@@ -73,9 +75,11 @@ QString planText(const models::operations::Plan& plan, const models::operations:
     QStringList warnings;
     for (const auto& warning : plan.warnings)
         warnings.append(Text::tr("Warning: %1").arg(warning));
+    for (const auto& harm : plan.harms)
+        warnings.append(Text::tr("HARM (--allow %1): %2").arg(nameOf(harm.kind), harm.text));
     for (const auto& loss : plan.losses)
         warnings.append(Text::tr("DATA LOSS: %1").arg(loss));
-    const QString blocks = affectedText(plan) + assumptionsText(plan) + paragraphOf(warnings);
+    const QString blocks = affectedText(plan) + (withDetails ? assumptionsText(plan) : QString()) + paragraphOf(warnings);
     if (blocks.isEmpty())
         text += paragraphOf(sentences << plan.undoText);
     else

@@ -5,6 +5,7 @@
 namespace app::commands {
 
 /// A plan as text for people, safe for a terminal.
-QString planText(const models::operations::Plan& plan, const models::operations::ClusterInfo& cluster);
+QString planText(const models::operations::Plan& plan, const models::operations::ClusterInfo& cluster,
+                 bool withDetails = false);
 
 } // namespace app::commands

@@ -238,7 +238,7 @@ models::Result<int> runProduce(const Parsed& parsed) {
     if (parsed.builtIn.flag(u"plan"_s))
         return confirmAndApply(*cluster, pipeline, plan, parsed);
     const QStringList unlock = parsed.builtIn.texts(u"unlock"_s);
-    TRY(common::refuseIfLocked(*cluster, pipeline, plan, unlock));
+    TRY(common::refuseEarly(*cluster, pipeline, plan, unlock));
     for (const auto& warning : plan.warnings)
         printProduceWarning(warning);
     if (!plan.warnings.isEmpty() && !parsed.builtIn.flag(u"yes"_s) && !common::continuesAfterWarnings())

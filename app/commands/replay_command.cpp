@@ -308,7 +308,7 @@ public:
             return kOk;
         QStringList unlock = m_parsed.builtIn.texts(u"unlock"_s);
         unlock.removeAll(QString());
-        TRY(common::refuseIfLocked(*m_target, pipeline, plan, unlock));
+        TRY(common::refuseEarly(*m_target, pipeline, plan, unlock));
         if (!plan.warnings.isEmpty() && !m_parsed.builtIn.flag(u"yes"_s) && !common::continuesAfterWarnings())
             return fail(ErrorCode::Refused, {}, u"not confirmed; nothing was sent"_s);
         keepPipedInput(*m_context, m_parsed.has("quiet"));

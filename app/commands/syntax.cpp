@@ -2,6 +2,7 @@
 
 #include "app/commands/option_groups.h"
 #include "app/common/text.h"
+#include "models/operations/harm.h"
 
 namespace app::commands {
 namespace {
@@ -154,6 +155,18 @@ void Syntax::addOutputOptions(bool isChange) {
     options.append(
         {{u"yes"_s, flag, Text::tr("Apply the plan without asking.")}, {u"-y"_s, u"--yes"_s}, true, !isChange});
     options.last().alias("--execute,--no-confirm");
+    options.append(
+        {{u"details"_s, flag, Text::tr("Also print the plan's details.")}, {u"--details"_s}, true, !isChange});
+    Parameter allow{.name = u"allow"_s,
+                    .help = Text::tr("Apply the plan although it does this harm. A refusal says which name it needs."),
+                    .repeated = true};
+    for (const auto kind : models::operations::allHarmKinds())
+        allow.choices.append(nameOf(kind));
+    options.append({.parameter = allow,
+                    .spellings = {u"--allow"_s},
+                    .isBuiltIn = true,
+                    .isHidden = !isChange,
+                    .valueName = u"HARM"_s});
     options.append({{.name = u"unlock"_s,
                      .help = Text::tr("The connection's name, if the cluster is marked production or read-only."),
                      .repeated = true},
@@ -215,6 +228,14 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
         syntax.addClusterOptions();
     syntax.addOutputOptions(operation.change != nullptr);
     return syntax;
+}
+
+QList<models::operations::HarmKind> Parsed::allowed() const {
+    QList<models::operations::HarmKind> kinds;
+    for (const auto& name : builtIn.texts(u"allow"_s))
+        if (const auto kind = models::operations::harmNamed(name))
+            kinds.append(*kind);
+    return kinds;
 }
 
 models::workbench::ClusterAddress Parsed::address() const {

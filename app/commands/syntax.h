@@ -64,8 +64,8 @@ struct Syntax {
     void addClusterOptions();
     /// Adds NAME, which the verbs of `samsa cluster` take first.
     void addClusterName(bool required);
-    /// Adds --json, --plan, --yes and --unlock. A query accepts the last three but does not list them, so that a script
-    /// can pass the same options to all of its commands.
+    /// Adds --json, --plan, --yes, --details, --allow and --unlock. A query accepts them all but lists only --json, so
+    /// that a script can pass the same options to all of its commands.
     void addOutputOptions(bool isChange);
 
     /// The words of an example, with the cluster where this command takes it.
@@ -109,6 +109,8 @@ struct Parsed {
     }
 
     [[nodiscard]] models::workbench::ClusterAddress address() const;
+    /// The harms that --allow names.
+    [[nodiscard]] QList<models::operations::HarmKind> allowed() const;
     [[nodiscard]] bool json() const { return builtIn.flag(QStringLiteral("json")); }
 };
 

@@ -2,14 +2,15 @@
 
 namespace app::common {
 
-models::Result<void> refuseIfLocked(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline,
-                                    const models::operations::Plan& plan, const QStringList& unlock) {
-    if (!pipeline.lockOf(plan))
-        return {};
-    if (const auto lock = cluster.lock(plan.servers); lock && *lock && unlock.contains((*lock)->connection))
-        return {};
-    // A pipeline that is locked applies nothing, and records the attempt.
-    return std::unexpected(pipeline.apply(plan).error());
+models::Result<void> refuseEarly(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline,
+                                 const models::operations::Plan& plan, const QStringList& unlock) {
+    if (pipeline.lockOf(plan)) {
+        const auto lock = cluster.lock(plan.servers);
+        // A pipeline that is locked applies nothing, and records the attempt.
+        if (!lock || !*lock || !unlock.contains((*lock)->connection))
+            return std::unexpected(pipeline.apply(plan).error());
+    }
+    return pipeline.checkHarms(plan);
 }
 
 models::Result<models::changes::Applied>

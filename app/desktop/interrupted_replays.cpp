@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/task.h"
+#include "models/operations/harm.h"
 #include "models/replay/edits.h"
 #include "models/replay/facts.h"
 #include "models/replay/piped_input.h"
@@ -303,7 +304,7 @@ void InterruptedReplays::plan(const Copy& copy, bool startOver) {
             shown.action = startOver ? tr("Start over") : tr("Continue");
             auto* dialog = ui::changes::openPlan(shown, service, m_main, &m_main);
             connect(dialog, &ui::widgets::PlanDialog::approved, this,
-                    [this, service, plan = *plan, copy, startOver, dialog] {
+                    [this, service, plan = withHarmsAllowed(*plan), copy, startOver, dialog] {
                         dialog->dismiss();
                         if (!service)
                             return;

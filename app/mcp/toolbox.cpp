@@ -2,6 +2,7 @@
 
 #include "app/mcp/bounded_answer.h"
 #include "app/mcp/tool_schema.h"
+#include "models/changes/outcome_text.h"
 #include "models/changes/undo_entry.h"
 #include "models/connect/connect_settings.h"
 #include "models/workbench/all_operations.h"
@@ -25,6 +26,8 @@ constexpr auto kPlanLifetime = std::chrono::minutes(15);
 constexpr qsizetype kStoredPlansMax = 1000;
 const QString kLockedText =
     u"The cluster is locked. Only the user can apply this change, in Samsa's window or on the command line."_s;
+const QString kHarmText =
+    u"The plan lists harms. Only the user can allow them, in Samsa's window or on the command line."_s;
 
 /// The operations that have a tool of their own, by the tool's name.
 const QMap<QString, QString> kNamedTools{
@@ -297,6 +300,10 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
         answer.insert(u"cannotApply", reason.code == ErrorCode::ReadOnly ? kLockedText : reason.why);
         return answer;
     }
+    if (!plan.harms.isEmpty()) {
+        answer.insert(u"cannotApply", kHarmText);
+        return answer;
+    }
     const std::lock_guard lock(m_mutex);
     m_plans.removeIf([](const QHash<QString, StoredPlan>::iterator& each) { return each->expiry.hasExpired(); });
     if (m_plans.size() >= kStoredPlansMax)
@@ -330,6 +337,8 @@ Result<QJsonObject> Toolbox::applyPlan(Call& call) {
     if (!outcome && outcome.error().code == ErrorCode::ReadOnly && outcome.error().changedNothing)
         return fail(ErrorCode::ReadOnly, stored.plan.title, kLockedText);
     const auto applied = TRY(outcome);
+    if (!applied.leftOut.isEmpty())
+        return fail(ErrorCode::Refused, {}, models::changes::outcomeText(stored.plan, applied));
     return QJsonObject{
         {u"applied"_s, true},      {u"result"_s, stored.plan.doneText}, {u"verified"_s, applied.verified},
         {u"seen"_s, applied.seen}, {u"auditId"_s, applied.auditRow},    {u"undo"_s, stored.plan.undoText}};

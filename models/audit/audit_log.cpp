@@ -12,7 +12,7 @@ namespace models::audit {
 namespace {
 
 Outcome outcomeOf(const QString& text) {
-    for (const auto outcome : {Outcome::Intended, Outcome::Done, Outcome::Failed, Outcome::Refused})
+    for (const auto outcome : {Outcome::Intended, Outcome::Done, Outcome::Failed, Outcome::Refused, Outcome::Incomplete})
         if (text == toString(outcome))
             return outcome;
     return Outcome::Unknown;
@@ -130,8 +130,14 @@ QString toString(Outcome outcome) {
     case Outcome::Unknown: return QStringLiteral("Unknown");
     case Outcome::Refused:
         return QStringLiteral("Refused");
+    case Outcome::Incomplete:
+        return QStringLiteral("Incomplete");
     }
     return QStringLiteral("Unknown");
+}
+
+bool isApplied(Outcome outcome) {
+    return outcome == Outcome::Done || outcome == Outcome::Incomplete;
 }
 
 AuditEntry newEntry(const QString& clusterKey, const QString& clusterName, const QString& kind, const QString& target) {

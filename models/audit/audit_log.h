@@ -12,8 +12,11 @@
 namespace models::audit {
 
 /// Refused means that Samsa itself sent nothing, because of the lock or because the plan was out of date.
-enum class Outcome { Intended, Done, Failed, Unknown, Refused };
+/// Incomplete means that the change was applied, but has left something out.
+enum class Outcome { Intended, Done, Failed, Unknown, Refused, Incomplete };
 QString toString(Outcome outcome);
+/// Whether the change is in effect, in whole or in part, so that it can be undone.
+bool isApplied(Outcome outcome);
 
 struct AuditEntry {
     qint64 id = 0;

@@ -25,6 +25,7 @@ QString stateOf(const AuditEntry& entry) {
         return u"error"_s;
     case Outcome::Unknown:
     case Outcome::Refused:
+    case Outcome::Incomplete:
         return u"warning"_s;
     case Outcome::Intended:
         break;

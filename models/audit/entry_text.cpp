@@ -22,6 +22,8 @@ QString outcomeText(const AuditEntry& entry) {
         return AuditLog::tr("failed");
     case Outcome::Refused:
         return AuditLog::tr("refused");
+    case Outcome::Incomplete:
+        return AuditLog::tr("incomplete");
     case Outcome::Unknown:
         break;
     }
@@ -51,7 +53,7 @@ QString undoRefusal(const AuditEntry& entry) {
         return AuditLog::tr("It failed, so there is nothing to undo.");
     if (entry.outcome == Outcome::Refused)
         return AuditLog::tr("It was refused, so there is nothing to undo.");
-    if (entry.outcome != Outcome::Done)
+    if (!isApplied(entry.outcome))
         return AuditLog::tr("It is not known whether the change was applied. Check the cluster first.");
     if (entry.undo.isEmpty())
         return entry.undoText.isEmpty()

@@ -4,6 +4,7 @@
 #include "models/changes/bulk_batch.h"
 #include "models/changes/cluster_reads.h"
 #include "models/changes/text.h"
+#include "models/operations/harm.h"
 #include "models/operations/operation.h"
 
 #include <QJsonArray>
@@ -108,6 +109,22 @@ QStringList sentencesOf(const QList<Plan>& plans, const std::function<QStringLis
     return sentences;
 }
 
+QList<operations::Harm> harmsOf(const QList<Plan>& plans) {
+    QList<operations::Harm> harms;
+    for (const auto kind : operations::allHarmKinds()) {
+        const auto textsOfKind = [kind](const Plan& plan) {
+            QStringList texts;
+            for (const auto& harm : plan.harms)
+                if (harm.kind == kind)
+                    texts.append(harm.text);
+            return texts;
+        };
+        for (const auto& text : sentencesOf(plans, textsOfKind))
+            harms.append({kind, text});
+    }
+    return harms;
+}
+
 QString batchTitle(const QList<Plan>& plans) {
     const auto count = static_cast<int>(plans.size());
     const auto titleBy = [count](const Plan& plan) { return plan.titleOfMany ? plan.titleOfMany(count) : QString(); };
@@ -138,6 +155,7 @@ void addWords(Plan& batch, const QList<Plan>& plans) {
     batch.losses = sentencesOf(plans, &Plan::losses);
     batch.lossesWithCopy = sentencesOf(
         plans, [](const Plan& plan) { return plan.lossesWithCopy.isEmpty() ? plan.losses : plan.lossesWithCopy; });
+    batch.harms = harmsOf(plans);
     batch.warnings = sentencesOf(plans, &Plan::warnings);
     batch.headline = batchHeadline(plans, batch);
     batch.details = sentencesOf(plans, [&plans](const Plan& plan) {

@@ -31,9 +31,14 @@ QString outcomeText(const operations::Plan& plan, const Applied& applied) {
     QString seen = applied.verified;
     if (const QString named = plan.target + QStringLiteral(": "); seen.startsWith(named))
         seen.remove(0, named.size());
-    if (!applied.seen) {
+    if (!applied.seen && applied.leftOut.isEmpty()) {
         const QString text = Text::tr("%1: accepted, but the cluster does not show it yet").arg(plan.title);
         return seen.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, seen);
+    }
+    if (!applied.leftOut.isEmpty()) {
+        const QString text = seen.isEmpty() ? Text::tr("%1: incomplete.").arg(plan.title)
+                                            : Text::tr("%1: incomplete (%2).").arg(plan.title, seen);
+        return text + u' ' + applied.leftOut.join(u' ');
     }
     // A sentence about the target, such as "orders is gone", only confirms what was done.
     const bool addsNothing = seen.startsWith(plan.target + u' ') || repeatsWords(plan.doneText, seen);

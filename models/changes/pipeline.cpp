@@ -13,6 +13,7 @@
 #include "models/changes/text.h"
 #include "models/changes/undo_entry.h"
 #include "models/changes/undo_record.h"
+#include "models/operations/harm.h"
 #include "models/operations/shell_text.h"
 
 #include <QJsonDocument>
@@ -37,13 +38,16 @@ std::unique_lock<std::mutex> lockIfExclusive(const Pipeline::Setup& setup, const
     return change->type().exclusive ? std::unique_lock(*setup.exclusive) : std::unique_lock<std::mutex>();
 }
 
-QString samsaLines(const QList<QStringList>& commands, const Change& change, const operations::ClusterInfo& cluster) {
-    const bool needsCluster = change->type().needs.cluster();
+QString samsaLines(const QList<QStringList>& commands, const Plan& plan, const operations::ClusterInfo& cluster) {
+    const bool needsCluster = plan.change->type().needs.cluster();
+    QStringList allowances;
+    for (const auto kind : operations::kindsOf(plan.harms))
+        allowances << u"--allow"_s << nameOf(kind);
     QStringList lines;
     for (const auto& words : commands) {
         const bool withOptions = needsCluster && words.value(0) != u"cluster";
         const qsizetype end = words.contains(u"--") ? words.indexOf(u"--") : words.size(); // No option may follow "--".
-        lines.append(operations::shellLine(QStringList{u"samsa"_s} + words.first(end) +
+        lines.append(operations::shellLine(QStringList{u"samsa"_s} + words.first(end) + allowances +
                                            (withOptions ? cluster.commandOptions : QStringList()) + words.sliced(end)));
     }
     return lines.join(u'\n');
@@ -66,7 +70,7 @@ Result<Plan> makePlan(const Pipeline::Setup& setup, const Change& change) {
     if (plan.headline.isEmpty())
         plan.headline = (plan.losses + plan.consequences).value(0);
     if (plan.samsaCommand.isEmpty())
-        plan.samsaCommand = samsaLines(plan.change->commands(), plan.change, setup.cluster);
+        plan.samsaCommand = samsaLines(plan.change->commands(), plan, setup.cluster);
     assumeServers(plan, setup.cluster.config);
     return plan;
 }
@@ -237,12 +241,18 @@ Result<Plan> Pipeline::planUndo(const audit::AuditEntry& entry) const {
     if (const QString difference = changedSince(entry.leftBehind, undo); !difference.isEmpty())
         return fail(ErrorCode::ChangedMeanwhile, undo.title, difference);
     undo.undoes = entry.id;
-    undo.samsaCommand = samsaLines({{u"undo"_s, QString::number(entry.id)}}, change, m_setup.cluster);
+    undo.samsaCommand = samsaLines({{u"undo"_s, QString::number(entry.id)}}, undo, m_setup.cluster);
     return undo;
 }
 
 std::optional<Error> Pipeline::lockOf(const Plan& plan) const {
     return m_setup.locked && !plan.change->type().needs.onlySavedSettings() ? m_setup.locked : plan.serverLock;
+}
+
+Result<void> Pipeline::checkHarms(const Plan& plan) const {
+    if (const auto allowed = operations::checkAllowed(plan.harms, plan.allowed); !allowed)
+        return refuse(m_setup, plan, allowed.error());
+    return {};
 }
 
 Result<Applied> Pipeline::apply(const Plan& plan) const {
@@ -255,6 +265,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     if (m_setup.audit == nullptr)
         return refuse(m_setup, plan, {ErrorCode::Storage, {}, Text::tr("there is no history to write to")});
     audit::AuditLog& log = *m_setup.audit;
+    TRY(checkHarms(plan));
 
     const auto alone = lockIfExclusive(m_setup, plan.change);
     const Plan recorded = forAuditLog(m_setup, plan);
@@ -263,6 +274,9 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
         return refuse(m_setup, recorded, again.error());
     if (const QString difference = changedSincePlan(plan, *again); !difference.isEmpty())
         return refuse(m_setup, recorded, {ErrorCode::ChangedMeanwhile, {}, difference});
+    if (!operations::checkAllowed(again->harms, plan.allowed))
+        return refuse(m_setup, recorded,
+                      {ErrorCode::ChangedMeanwhile, {}, Text::tr("the change would now do harm that its plan lacked")});
 
     const Protection protection = protectionFor(m_setup, *again);
     if (protection.refusal)
@@ -280,6 +294,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     approved.m_auditRow = *row;
 
     Context context(m_setup.cluster, m_setup.backends, false);
+    context.setAllowed(plan.allowed);
     // The first call covers a change that is killed halfway, and the second one the topics that the change creates.
     rememberMaskedTopics(context, *again);
     const auto report = plan.change->apply(approved, context);
@@ -295,13 +310,17 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
 
     Applied applied = verifyChange(m_setup, plan);
     applied.auditRow = *row;
+    applied.leftOut = context.leftOut();
     // A report with this mark holds a secret, which the user sees once and the log never does.
     const bool isSecret = report->startsWith(kShownOnce);
     if (!report->isEmpty() && !isSecret)
         applied.verified = *report;
-    const QString detail = auditDetail(m_setup, recorded, applied, !report->isEmpty() && !isSecret);
-    log.close(*row, audit::Outcome::Done, {}, detail).waitForFinished();
-    recordForOwners(m_setup, recorded, protection, audit::Outcome::Done, detail, *row);
+    QString detail = auditDetail(m_setup, recorded, applied, !report->isEmpty() && !isSecret);
+    if (!applied.leftOut.isEmpty())
+        detail.prepend(applied.leftOut.join(u' ') + u' ');
+    const auto outcome = applied.leftOut.isEmpty() ? audit::Outcome::Done : audit::Outcome::Incomplete;
+    log.close(*row, outcome, {}, detail).waitForFinished();
+    recordForOwners(m_setup, recorded, protection, outcome, detail, *row);
     applied.verified = applied.verified.section(u'\n', 0, 0); // Further lines, such as links, are only for the log.
     if (isSecret)
         applied.verified = report->sliced(1);

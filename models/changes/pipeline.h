@@ -14,6 +14,7 @@ struct Applied {
     qint64 auditRow = 0;
     QString verified;  ///< What was seen afterwards: "6 partitions, 3 replicas".
     bool seen = false; ///< Whether the cluster shows the change yet.
+    QStringList leftOut = {}; ///< If the change is incomplete, these sentences say what is missing.
 };
 
 /// How the locks of other connections bear on a plan, and whether the plan may still run.
@@ -47,8 +48,10 @@ public:
     [[nodiscard]] Result<operations::Plan> planUndo(const audit::AuditEntry& entry) const;
     /// Why the plan cannot be applied without an unlock.
     [[nodiscard]] std::optional<Error> lockOf(const operations::Plan& plan) const;
-    /// ReadOnly if the cluster is locked, and ChangedMeanwhile if an assumption no longer holds. The audit log records
-    /// both refusals. When the call returns, the audit entry is complete.
+    /// Refused if the plan does a harm that it does not allow. The audit log records that. apply() checks it, too.
+    [[nodiscard]] Result<void> checkHarms(const operations::Plan& plan) const;
+    /// ReadOnly if the cluster is locked, Refused if a harm is not allowed, and ChangedMeanwhile if an assumption no
+    /// longer holds or a new harm has appeared. The audit log records each refusal. When the call returns, the audit entry is complete.
     [[nodiscard]] Result<Applied> apply(const operations::Plan& plan) const;
 
     /// Records that the user unlocked the cluster. `duration` is a phrase such as "for 15 minutes".

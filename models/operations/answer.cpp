@@ -1,7 +1,7 @@
 #include "models/operations/answer.h"
 
 #include "models/base/moment.h"
-#include "models/operations/change.h"
+#include "models/operations/harm.h"
 #include "models/operations/text.h"
 
 #include <QJsonArray>
@@ -102,6 +102,9 @@ QJsonObject toJson(const Plan& plan) {
                                     {u"name"_s, each.name},
                                     {u"effect"_s, each.effect},
                                     {u"isHarmed"_s, each.isHarmed}});
+    QJsonArray harms;
+    for (const auto& harm : plan.harms)
+        harms.append(QJsonObject{{u"name"_s, nameOf(harm.kind)}, {u"text"_s, harm.text}});
     QJsonObject json{{u"kind"_s, plan.change ? QJsonValue(plan.change->auditKind()) : QJsonValue()},
                      {u"title"_s, plan.title},
                      {u"target"_s, plan.target},
@@ -109,6 +112,7 @@ QJsonObject toJson(const Plan& plan) {
                      {u"headline"_s, plan.headline},
                      {u"lines"_s, lines},
                      {u"affected"_s, affected},
+                     {u"harms"_s, harms},
                      {u"losses"_s, QJsonArray::fromStringList(plan.losses)},
                      {u"warnings"_s, QJsonArray::fromStringList(plan.warnings)},
                      {u"consequences"_s, QJsonArray::fromStringList(plan.consequences + plan.details)},

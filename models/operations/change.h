@@ -131,6 +131,13 @@ struct Affected {
     bool operator==(const Affected&) const = default;
 };
 
+/// What a change would do although the user did not ask for it. See harm.h.
+struct Harm {
+    HarmKind kind;
+    QString text; ///< What would happen, and how to avoid it, in translated sentences.
+    bool operator==(const Harm&) const = default;
+};
+
 /// The page of the window that shows the result of a change.
 struct ResultLink {
     QString page = {}; ///< The kind of page, as in a samsa: link. It is empty if there is nothing to show.
@@ -151,10 +158,11 @@ struct Plan {
     QList<PlanLine> lines;
     QList<Affected> affected;
     ResultLink result;
-    QStringList details;      ///< Sentences that few readers need. The window folds them away.
+    QList<Harm> harms;        ///< The pipeline applies the plan only if all of their kinds are `allowed`.
+    QStringList warnings;     ///< Sentences that could change a careful person's mind.
+    QStringList details;      ///< All other remarks. They are shown on request.
     QStringList consequences; ///< Sentences about what follows.
-    QStringList losses;       ///< Sentences about data that is gone afterwards.
-    QStringList warnings;     ///< Sentences about what the user may not expect.
+    QStringList losses;       ///< Sentences about data that is gone afterwards, as the user asked.
     /// Replaces `losses` if a copy of the messages is kept first, so these sentences do not say "for good".
     QStringList lossesWithCopy;
     QList<Assumption> assumptions;
@@ -185,6 +193,8 @@ struct Plan {
     QString copyNote;                ///< The space that a copy of the messages takes. Empty if none can be kept.
     bool keepsCopy = false;          ///< The change keeps that copy first.
     qint64 undoes = 0;               ///< The audit entry that this plan takes back.
+
+    QList<HarmKind> allowed; ///< The user has named these with --allow, or has ticked their check boxes.
 };
 
 /// What a change's verify() found.

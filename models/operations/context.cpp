@@ -13,4 +13,15 @@ QString Context::kafkaCommand(const char* tool, const QString& options) const {
                                                   settings, options);
 }
 
+void Context::noteLeftOut(const QString& sentence) const {
+    const std::scoped_lock lock(m_leftOut->mutex);
+    if (!m_leftOut->sentences.contains(sentence))
+        m_leftOut->sentences.append(sentence);
+}
+
+QStringList Context::leftOut() const {
+    const std::scoped_lock lock(m_leftOut->mutex);
+    return m_leftOut->sentences;
+}
+
 } // namespace models::operations

@@ -6,8 +6,11 @@
 
 #include <QHash>
 #include <any>
+#include <mutex>
 
 namespace models::operations {
+
+enum class HarmKind : int; // See harm.h.
 
 /// What must be reachable for an operation to run. Every operation can use the user's profile: samsa.db and the vault.
 struct Needs {
@@ -64,11 +67,28 @@ public:
     /// "kafka-topics.sh --bootstrap-server a:9092 --command-config client.properties OPTIONS"
     [[nodiscard]] QString kafkaCommand(const char* tool, const QString& options) const;
 
+    /// The pipeline calls this before a change's apply().
+    void setAllowed(QList<HarmKind> harms) { m_allowed = std::move(harms); }
+    /// For checkAllowed(), when apply() meets a harm that its plan could not see, such as in a later line of a pipe.
+    [[nodiscard]] const QList<HarmKind>& allowed() const { return m_allowed; }
+
+    /// Records that apply() did its work, but without a part of it. The change then ends as incomplete, and its command
+    /// exits with 3. The sentence says what is missing and how to continue. Any thread may call it.
+    void noteLeftOut(const QString& sentence) const;
+    [[nodiscard]] QStringList leftOut() const;
+
 private:
+    struct LeftOut {
+        std::mutex mutex;
+        QStringList sentences;
+    };
+
     ClusterInfo m_cluster;
     std::shared_ptr<Backends> m_backends;
     bool m_remembers;
     QHash<QString, std::any> m_answers;
+    QList<HarmKind> m_allowed;
+    std::shared_ptr<LeftOut> m_leftOut = std::make_shared<LeftOut>(); ///< Copies of a context share it.
 };
 
 } // namespace models::operations

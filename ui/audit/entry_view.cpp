@@ -79,7 +79,7 @@ void EntryView::addValues(const AuditEntry& entry) {
     const auto values = Wording::valuesOf(entry);
     if (values.isEmpty())
         return;
-    addHeading(entry.outcome == Outcome::Done ? tr("What changed") : tr("What was planned"));
+    addHeading(isApplied(entry.outcome) ? tr("What changed") : tr("What was planned"));
     QStringList lines;
     for (const auto& value : values.mid(0, kLinesMax))
         lines.append(value.what.isEmpty() ? beforeAndAfter(value)
@@ -112,7 +112,7 @@ void EntryView::show(const AuditEntry& entry) {
     addText(Wording::originOf(entry), theme::Face::Text, theme::Ink::Secondary);
     addText(Wording::resultOf(entry), theme::Face::Text,
             entry.outcome == Outcome::Failed ? theme::Ink::Bad : theme::Ink::Primary);
-    if (entry.outcome == Outcome::Done) {
+    if (isApplied(entry.outcome)) {
         const QString refusal = undoRefusal(entry);
         addText(refusal.isEmpty() ? tr("You can undo it, unless the same thing has been changed again.") : refusal);
     }

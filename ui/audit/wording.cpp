@@ -136,6 +136,8 @@ QString Wording::resultOf(const AuditEntry& entry) {
     case Outcome::Done:
         return entry.continues ? tr("The cluster accepted it, and continued the work in the background.")
                                : tr("It succeeded.");
+    case Outcome::Incomplete:
+        return tr("It is incomplete: %1").arg(detail);
     case Outcome::Refused:
         return detail.isEmpty() ? tr("Samsa refused it.") : tr("Samsa refused it: %1").arg(detail);
     case Outcome::Failed:
@@ -181,6 +183,8 @@ models::Summary Wording::summaryOf(const QList<AuditEntry>& entries, qint64 nowM
         summary.headline = tr("%L1 of %Ln change(s) were applied", nullptr, changes).arg(applied);
     if (const int count = counts.value(Outcome::Failed); count > 0)
         summary.sentences.append(tr("%Ln change(s) failed.", nullptr, count));
+    if (const int count = counts.value(Outcome::Incomplete); count > 0)
+        summary.sentences.append(tr("%Ln change(s) left something out.", nullptr, count));
     if (const int count = counts.value(Outcome::Refused); count > 0)
         summary.sentences.append(tr("Samsa refused %Ln change(s).", nullptr, count));
     if (const int count = counts.value(Outcome::Unknown); count > 0)

@@ -4,6 +4,7 @@
 #include "models/base/flag_hints.h"
 #include "models/changes/operator_check.h"
 #include "models/changes/outcome_text.h"
+#include "models/operations/harm.h"
 #include "ui/changes/plan_progress.h"
 #include "ui/changes/plan_view.h"
 #include "ui/shell/error_text.h"
@@ -39,13 +40,18 @@ shell::Notice outcomeNotice(const Plan& plan, const models::Result<Applied>& out
     if (!outcome)
         return {QString(shell::failureSentence(outcome.error()) + u' ' + extentOf(plan, outcome.error())).trimmed(),
                 theme::Tone::Bad};
-    shell::Notice notice{models::changes::outcomeText(plan, *outcome),
-                         outcome->seen ? theme::Tone::Good : theme::Tone::Warn};
+    shell::Notice notice{models::withoutFlagHints(models::changes::outcomeText(plan, *outcome)),
+                         outcome->seen && outcome->leftOut.isEmpty() ? theme::Tone::Good : theme::Tone::Warn};
     if (!plan.result.page.isEmpty() && !clusterKey.isEmpty()) {
         notice.linkText = plan.result.text;
         notice.link = {clusterKey, plan.result.page, plan.result.name, plan.result.view};
     }
     return notice;
+}
+
+/// Such a plan is shown even if its change is safe.
+bool needsAttention(const Plan& plan) {
+    return !plan.harms.isEmpty() || !models::changes::operatorWarnings(plan).isEmpty();
 }
 
 /// Closes a plan without closing the form behind it.
@@ -163,7 +169,7 @@ void ChangeFlow::begin(const Request& request, bool askIfSafe, const QString& ch
         const bool harmless = request.review.approved
                                   ? plan->warnings.isEmpty() && plan->losses.isEmpty() && plan->typeToConfirm.isEmpty()
                                   : plan->safety == models::operations::Safety::Safe;
-        if (!askIfSafe && harmless && !isLocked(*plan) && models::changes::operatorWarnings(*plan).isEmpty())
+        if (!askIfSafe && harmless && !isLocked(*plan) && !needsAttention(*plan))
             return apply(*plan, request, nullptr);
         if (!movedOn) {
             show(*plan, request, changed);
@@ -188,7 +194,7 @@ void ChangeFlow::beginFrom(widgets::Dialog* form, Request request, const Refused
         if (!plan)
             return refused ? refused(plan.error()) : request.form->setProblem(shell::whatFailed(plan.error()));
         if (request.failed && plan->safety == models::operations::Safety::Safe && !isLocked(*plan) &&
-            models::changes::operatorWarnings(*plan).isEmpty())
+            !needsAttention(*plan))
             return apply(*plan, request, nullptr);
         show(*plan, request);
     });
@@ -224,7 +230,7 @@ widgets::PlanDialog* ChangeFlow::show(const Plan& plan, const Request& request, 
     }
     connect(dialog, &widgets::PlanDialog::approved, this, [this, plan, request, dialog] {
         dialog->setBusy(tr("Applying\u2026"));
-        apply(plan, request, dialog);
+        apply(withHarmsAllowed(plan), request, dialog);
     });
     return dialog;
 }

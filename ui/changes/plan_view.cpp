@@ -3,6 +3,7 @@
 #include "models/backup/keep_copy.h"
 #include "models/base/flag_hints.h"
 #include "models/changes/operator_check.h"
+#include "models/operations/harm.h"
 #include "ui/changes/operator_notice.h"
 
 #include <QBoxLayout>
@@ -48,6 +49,8 @@ widgets::PlanText planText(const models::operations::Plan& plan) {
         text.lines.append({line.what, line.before,
                            plan.keepsCopy && line.isInCopy ? widgets::PlanBody::tr("only in your copy") : line.after,
                            line.note});
+    for (const auto& harm : plan.harms)
+        text.harms.append({withoutFlagHints(harm.text), consentText(harm.kind)});
     text.losses = besideHeadline(plan.losses);
     text.consequences = besideHeadline(plan.consequences);
     for (const auto& warning : plan.warnings) {

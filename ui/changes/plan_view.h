@@ -11,7 +11,8 @@ namespace ui::changes {
 /// For a widgets::PlanBody. It says no sentence twice, and names options only under Details.
 widgets::PlanText planText(const models::operations::Plan& plan);
 
-/// Opens the dialog, which follows the cluster's lock. Connect to its approved() signal to apply the plan.
+/// Opens the dialog, which follows the cluster's lock. When it emits approved(), the user has allowed every
+/// harm, so apply the plan withHarmsAllowed().
 widgets::PlanDialog* openPlan(const models::operations::Plan& plan, models::changes::ChangeService* service,
                               shell::PageContext& context, QWidget* near);
 /// The same with a `text` that the caller has added to.

@@ -3,6 +3,7 @@
 #include "models/base/flag_hints.h"
 #include "models/base/format.h"
 #include "models/base/task.h"
+#include "models/operations/harm.h"
 #include "models/replay/edits.h"
 #include "models/replay/replay_command.h"
 #include "ui/changes/plan_view.h"
@@ -350,14 +351,14 @@ void ReplayPage::confirm(const Plan& plan) {
     auto* service = target().changes;
     if (service == nullptr || isRunning())
         return;
-    if (plan.typeToConfirm.isEmpty() && !service->locked() && !formWasSent(m_tried))
+    if (plan.typeToConfirm.isEmpty() && plan.harms.isEmpty() && !service->locked() && !formWasSent(m_tried))
         return begin(plan);
     auto* dialog = changes::openPlan(plan, service, context(), this);
     connect(dialog, &widgets::PlanDialog::approved, this, [this, dialog, plan, edits = m_edits] {
         if (edits != m_edits)
             return dialog->setOutdated(tr("The form has changed since this plan was made."));
         dialog->dismiss();
-        begin(plan);
+        begin(withHarmsAllowed(plan));
     });
 }
 

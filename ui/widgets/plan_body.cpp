@@ -235,6 +235,8 @@ void PlanBody::setPlan(const PlanText& plan) {
         column->addWidget(planSentence(tr("The list continues under Details with %n more line(s).", nullptr, more),
                                        m_content, Ink::Secondary, Face::Small));
     const QString warning = QStringLiteral("warning");
+    for (const auto& harm : plan.harms)
+        column->addLayout(besideIcon(warning, Ink::Bad, planSentence(harm.text, m_content, Ink::Bad, Face::Strong)));
     for (const auto& text : plan.losses)
         column->addLayout(besideIcon(warning, Ink::Bad, planSentence(text, m_content, Ink::Bad, Face::Strong)));
     for (const auto& text : plan.warnings)

@@ -1,7 +1,7 @@
 #pragma once
 // The one shape of a plan: its consequence in a sentence, before and after, who is affected, and whether it can be
-// undone. Commands and checks fold under Details, but losses and warnings never do. It knows nothing about Kafka;
-// ui/changes/plan_view.h makes the text of a plan.
+// undone. Commands and checks fold under Details, but harms, losses and warnings never do. It knows nothing about
+// Kafka; ui/changes/plan_view.h makes the text of a plan.
 
 #include <QStringList>
 #include <QWidget>
@@ -26,10 +26,17 @@ struct PlanParty {
     bool isHarmed = false;
 };
 
+/// Something that the change would do although nobody asked for it.
+struct PlanHarm {
+    QString text;
+    QString consent; ///< The check box that allows it: "Allow duplicates".
+};
+
 /// Every part may be empty.
 struct PlanText {
     QString headline = {};
     QList<PlanLine> lines = {};
+    QList<PlanHarm> harms = {}; ///< PlanDialog applies nothing until the user has allowed each.
     QStringList losses = {};
     QStringList warnings = {};
     QStringList consequences = {};

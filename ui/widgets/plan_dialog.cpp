@@ -10,6 +10,7 @@
 #include <QCheckBox>
 #include <QLineEdit>
 #include <QVBoxLayout>
+#include <algorithm>
 
 namespace ui::widgets {
 namespace {
@@ -43,7 +44,10 @@ struct PlanDialog::Parts {
     enum class State { Open, Busy, Outdated };
 
     [[nodiscard]] bool isConfirmed() const { return name == nullptr || name->text() == typeToConfirm; }
-    [[nodiscard]] bool canApply() const { return state == State::Open && lockText->text().isEmpty() && isConfirmed(); }
+    [[nodiscard]] bool canApply() const {
+        return state == State::Open && lockText->text().isEmpty() && isConfirmed() &&
+               std::ranges::all_of(consents, &QCheckBox::isChecked);
+    }
     void enter(State next) {
         state = next;
         apply->setEnabled(canApply());
@@ -51,6 +55,8 @@ struct PlanDialog::Parts {
             back->setEnabled(state != State::Busy);
         if (keepCopy != nullptr)
             keepCopy->setEnabled(state == State::Open);
+        for (auto* consent : std::as_const(consents))
+            consent->setEnabled(state == State::Open);
     }
 
     QString typeToConfirm;
@@ -58,6 +64,7 @@ struct PlanDialog::Parts {
     QWidget* lock = nullptr;
     PlainLabel* lockText = nullptr;
     QCheckBox* keepCopy = nullptr;
+    QList<QCheckBox*> consents = {}; ///< There is one for each kind of harm.
     QLineEdit* name = nullptr;
     QAction* apply = nullptr;
     QAction* back = nullptr;
@@ -93,6 +100,16 @@ PlanDialog::PlanDialog(const PlanText& plan, QWidget* near)
         new QSpacerItem(theme::scaled(this, kPlanWidth), 0, QSizePolicy::Preferred, QSizePolicy::Expanding));
     setAccessibleDescription(plan.headline);
 
+    QStringList consents;
+    for (const auto& harm : plan.harms)
+        consents.append(harm.consent);
+    consents.removeDuplicates();
+    for (const auto& text : std::as_const(consents)) {
+        auto* consent = new QCheckBox(text, this);
+        connect(consent, &QCheckBox::toggled, this, [&parts] { parts.apply->setEnabled(parts.canApply()); });
+        parts.consents.append(consent);
+        pin(consent);
+    }
     if (!plan.typeToConfirm.isEmpty()) {
         auto* confirmation = new QWidget(this);
         auto* prompt = new PlainLabel(tr("Type \u201c%1\u201d to confirm.").arg(plan.typeToConfirm), confirmation);

@@ -1,6 +1,6 @@
 #pragma once
 // Asks the user to approve a plan. plan_body.h draws the plan and declares its text; the dialog adds the cluster, the
-// lock, a name to type if the change does harm, and the buttons.
+// lock, a check box for each harm, a name to type if data is lost, and the buttons.
 
 #include "ui/widgets/dialog.h"
 
