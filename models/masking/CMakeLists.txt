@@ -8,7 +8,7 @@ samsa_qt_library(models_masking_rewriters SOURCES ${hot} letter_maskers.cpp mask
 samsa_qt_library(models_masking
   OPERATIONS mask_changes.cpp mask_queries.cpp
   SOURCES cluster_masks.cpp cluster_masks.h cluster_rules.cpp fork_rules.cpp personal_data.cpp saved_masks.cpp
-          substitute_finder.cpp suggestions.cpp topic_sample.cpp
+          stored_content.cpp substitute_finder.cpp suggestions.cpp topic_sample.cpp
   LINKS models_masking_rewriters models_audit models_base models_client models_operations models_serdes models_store
         Qt6::Core
   PRIVATE_LINKS models_connections models_localcluster models_registry models_wire)
