@@ -17,11 +17,27 @@ struct OffsetRow {
     qint64 offset = 0;
 };
 
-/// Only a group's name can contain a separator, so the last three columns are found from the end of the line.
-QRegularExpression rowPattern(const QString& topic, const QString& partition, const QString& offset) {
-    return QRegularExpression(uR"re(^(?:(.+?)%1)??"?(%2)"?%1"?(%3)"?%1"?(%4)"?$)re"_s.arg(uR"((?:\s*[,;]\s*|\s+))"_s,
-                                                                                          topic, partition, offset),
-                              QRegularExpression::CaseInsensitiveOption);
+/// Matches a row of three or four cells. All of them have the same separator, and only a cell in quotes may contain it.
+/// So the groups of digits in 1,200 are never taken for two cells of a row that has a group.
+QRegularExpressionMatch matchRow(const QString& line, const QList<QRegularExpression>& patterns) {
+    for (const auto& pattern : patterns)
+        if (auto match = pattern.match(line); match.hasMatch())
+            return match;
+    return {};
+}
+
+/// One pattern for each separator. They capture the group, the topic, the partition and the offset.
+QList<QRegularExpression> rowPatterns(const QString& topic, const QString& partition, const QString& offset) {
+    const auto cell = [](const QString& content) { return uR"re((?|"(%1)"|(%1)))re"_s.arg(content); };
+    QList<QRegularExpression> patterns;
+    for (const auto& sign : {u","_s, u";"_s, uR"(\t)"_s, uR"(\s)"_s}) {
+        const QString separator = uR"(\s*%1\s*)"_s.arg(sign);
+        const QString group = uR"re(("(?:[^"]|"")*"|[^"%1]+?))re"_s.arg(sign);
+        const QString rest = QStringList{cell(topic), cell(partition), cell(offset)}.join(separator);
+        patterns.append(QRegularExpression(u"^(?:%1%2)?%3$"_s.arg(group, separator, rest),
+                                           QRegularExpression::CaseInsensitiveOption));
+    }
+    return patterns;
 }
 
 QString unquoted(const QString& cell) {
@@ -30,8 +46,8 @@ QString unquoted(const QString& cell) {
 }
 
 std::optional<OffsetRow> parseOffsetRow(const QString& line) {
-    static const auto pattern = rowPattern(uR"([\w.-]+)"_s, uR"(\d{1,9})"_s, uR"(\d{1,18})"_s);
-    const auto match = pattern.match(line);
+    static const auto patterns = rowPatterns(uR"([\w.-]+)"_s, uR"(\d{1,9})"_s, uR"(\d{1,18})"_s);
+    const auto match = matchRow(line, patterns);
     if (!match.hasMatch())
         return std::nullopt;
     return OffsetRow{match.hasCaptured(1) ? std::optional(unquoted(match.captured(1))) : std::nullopt,
@@ -54,18 +70,19 @@ QString offsetsFileText(const QList<client::CommittedOffset>& offsets) {
 
 Result<QList<client::CommittedOffset>> parseOffsetsFile(const QString& text, const QString& group) {
     static const QRegularExpression lineBreak(u"\r\n|\r|\n"_s), blank(uR"(^[\s,;]*$)"_s);
-    static const auto header = rowPattern(u"topic"_s, u"partition"_s, u"(?:(?:new|current)[-_ ])?offset"_s);
+    static const auto header = rowPatterns(u"topic"_s, u"partition"_s, u"(?:(?:new|current)[-_ ])?offset"_s);
     QMap<client::TopicPartition, client::CommittedOffset> offsets;
     QStringList otherGroups;
     std::optional<bool> hasGroupColumn; // The first row decides.
     const QStringList lines = text.split(lineBreak);
     for (qsizetype number = 1; number <= lines.size(); ++number) {
         const QString line = lines[number - 1].trimmed();
-        if (line.contains(blank) || (!hasGroupColumn && line.contains(header)))
+        if (line.contains(blank) || (!hasGroupColumn && matchRow(line, header).hasMatch()))
             continue;
         const auto row = parseOffsetRow(line);
         if (!row)
-            return badOffsetsFile(Text::tr("line %1 is not TOPIC,PARTITION,OFFSET, such as orders,0,42").arg(number));
+            return badOffsetsFile(
+                Text::tr("line %1 is not TOPIC,PARTITION,OFFSET with plain digits, such as orders,0,1200").arg(number));
         if (hasGroupColumn && *hasGroupColumn != row->group.has_value())
             return badOffsetsFile(
                 Text::tr("line %1 does not have the same columns as the lines before it").arg(number));

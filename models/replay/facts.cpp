@@ -455,6 +455,7 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
         source.clusterId == prepared.target.clusterId && order.source.bootstrapServers == order.target.bootstrapServers;
 
     auto reader = TRY(wire::openReader(order.source, order.sourceTopic, true, true));
+    TRY(recognizeTimes(order, *reader, *topic));
     const bool resumes = TRY(
         resumeEarlier(prepared, store, source.clusterId.isEmpty() ? order.source.bootstrapServers : source.clusterId));
     if (resumes)

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/task.h"
+#include "models/base/time_as_offset.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/message_selection.h"
 #include "models/replay/replay_control.h"
@@ -41,6 +42,23 @@ Result<QMap<int, qint64>> startOffsets(wire::AdminClient& cluster, const QString
 }
 
 } // namespace
+
+Result<void> recognizeTimes(Order& order, client::RecordReader& reader, const client::TopicState& topic) {
+    for (Bound* bound : {&order.from, &order.until}) {
+        if (bound->kind != Bound::Kind::Offset || !timeBeyondEnd(bound->value, 0))
+            continue;
+        QList<int> partitions;
+        for (const auto& partition : topic.partitions)
+            partitions.append(partition.partition);
+        const auto edges = TRY(wire::committedExtents(reader, order.sourceTopic, partitions, kExtentTimeout));
+        qint64 end = 0;
+        for (const auto& edge : edges)
+            end = std::max(end, edge.second);
+        if (const auto ms = timeBeyondEnd(bound->value, end))
+            *bound = {Bound::Kind::Time, *ms};
+    }
+    return {};
+}
 
 Result<void> fillRanges(Order& order, wire::AdminClient& cluster, client::RecordReader& reader,
                         const client::TopicState& topic) {
@@ -119,6 +137,7 @@ QFuture<Result<EditPreview>> previewOf(const Order& order) {
             if (wanted.ranges.isEmpty()) {
                 wire::AdminClient cluster(wanted.source);
                 const auto topic = TRY(reader->topicState(kExtentTimeout));
+                TRY(recognizeTimes(wanted, *reader, topic));
                 TRY(fillRanges(wanted, cluster, *reader, topic));
                 if (ReplayControl control; selectsByContent(wanted)) {
                     wanted.options.limit = EditPreview::kExamplesMax + 1;

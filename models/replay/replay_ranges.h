@@ -10,6 +10,9 @@ class AdminClient;
 
 namespace models::replay {
 
+/// Turns a from or until that was read as an offset into a time, if it can only be one.
+Result<void> recognizeTimes(Order& order, client::RecordReader& reader, const client::TopicState& topic);
+
 /// Sets the offsets that can hold messages between from and until, or checks that the selected ones exist. A time does
 /// not end a range: selectMessages narrows the ranges afterwards.
 Result<void> fillRanges(Order& order, wire::AdminClient& cluster, client::RecordReader& reader,

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/reason.h"
+#include "models/base/time_as_offset.h"
 
 #include <QCoreApplication>
 #include <algorithm>
@@ -165,6 +166,10 @@ Result<SearchEnd> SearchRun::run(const QString& topic, const SearchOptions& opti
 Result<QList<wire::ScanRange>> SearchRun::rangesIn(const Spans& spans, const QString& topic,
                                                    const SearchOptions& options) {
     QList<wire::ScanRange> ranges;
+    qint64 end = 0;
+    for (const auto& span : spans)
+        end = std::max(end, span.end);
+    TRY(checkIsNoTime(options.fromOffset, end, QStringLiteral("--from")));
     std::optional<Error> first;
     for (const int partition : options.partitions) {
         if (spans.contains(partition))

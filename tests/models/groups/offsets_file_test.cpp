@@ -32,6 +32,13 @@ private slots:
                                         {u"orders,0,1.2E+10"_s, u"line 1 is not"_s},
                                         {u"orders,0,"_s, u"line 1 is not"_s},
                                         {u"orders,0,1\norders,1,1,234"_s, u"line 2 does not have the same columns"_s},
+                                        {u"billing,orders,1,45\nbilling,orders,0,\"1,200\""_s, u"line 2 is not"_s},
+                                        {u"billing,orders,1,45\nbilling,orders,0,1,200"_s, u"line 2 is not"_s},
+                                        {u"billing;orders;1;45\nbilling;orders;0;1,200"_s, u"line 2 is not"_s},
+                                        {u"billing;orders;1;45\nbilling;orders;0;1 200"_s, u"line 2 is not"_s},
+                                        {u"billing;orders;1;45\nbilling;orders;0;1.200"_s, u"line 2 is not"_s},
+                                        {u"billing\torders\t1\t45\nbilling\torders\t0\t1 200"_s, u"line 2 is not"_s},
+                                        {u"billing orders 1 45\nbilling orders 0 1,200"_s, u"line 2 is not"_s},
                                         {u"orders,0,1\norders,0,2"_s, u"gives orders-0 a second offset"_s},
                                         {u"audit,orders,0,1"_s, u"no offsets of billing"_s}})
             QVERIFY2(read(text).contains(why), qPrintable(read(text)));
