@@ -2,7 +2,6 @@
 #include "app/common/quit_signals.h"
 #include "app/desktop/check.h"
 #include "app/desktop/opened_links.h"
-#include "app/desktop/picture.h"
 #include "app/desktop/state_socket.h"
 #include "app/desktop/turn_probe.h"
 #include "app/desktop/window.h"
@@ -18,6 +17,7 @@
 #include "ui/shell/window_language.h"
 #include "ui/shell/window_state.h"
 #include "ui/theme/appearance.h"
+#include "ui/widgets/picture_file.h"
 
 #include <QApplication>
 #include <QCommandLineParser>
@@ -192,10 +192,12 @@ int runDesktop(int argc, char** argv) {
     } else {
         if (parser.isSet(picture)) {
             QTimer::singleShot(std::clamp(parser.value(after).toInt(), 0, 600000), &window, [&] {
-                const bool saved = app::desktop::savePicture(&window.main(), parser.value(picture));
-                result = saved
-                             ? 0
-                             : refuse(QStringLiteral("could not save the screenshot to %1").arg(parser.value(picture)));
+                const QString path = parser.value(picture);
+                const auto saved = ui::widgets::writePicture(path, window.main().grab().toImage());
+                result =
+                    saved ? 0
+                          : refuse(
+                                QStringLiteral("could not save the screenshot to %1: %2").arg(path, saved.error().why));
                 QCoreApplication::quit();
             });
         }

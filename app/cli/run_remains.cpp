@@ -3,6 +3,7 @@
 #include "app/cli/audit_note.h"
 #include "app/cli/options.h"
 #include "app/cli/output.h"
+#include "embedded-broker/cluster/files.h"
 #include "embedded-broker/cluster/home.h"
 #include "embedded-broker/cluster/kept_run.h"
 #include "embedded-broker/platform/desktop.h"
@@ -62,15 +63,9 @@ std::string newFiredFile(const std::string& runId) {
 }
 
 Result<void> writeOutput(const std::string& path, const std::string& text) {
-    std::error_code ignored; // Opening the file reports what is wrong.
-    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
-    std::FILE* const file = std::fopen(path.c_str(), platform::isWindows() ? "wb" : "we");
-    if (!file)
-        return std::unexpected(broker::systemError("write", path, errno));
-    const bool written = std::fwrite(text.data(), 1, text.size(), file) == text.size();
-    if (std::fclose(file) != 0 || !written)
-        return std::unexpected(broker::systemError("write", path, errno));
-    return {};
+    // If this fails, writing the file reports what is wrong.
+    platform::makeDirectories(std::filesystem::path(path).parent_path().string());
+    return broker::cluster::replaceFile(path, text);
 }
 
 std::string keepCluster(AuditedLab& lab, const std::string& runId, const nlohmann::json& findings) {

@@ -12,6 +12,7 @@
 #include "app/common/terminal.h"
 #include "app/common/text.h"
 #include "embedded-broker/platform/terminal.h"
+#include "models/base/file_writer.h"
 #include "models/serdes/decode.h"
 #include "models/workbench/all_operations.h"
 #include "models/workbench/local_settings.h"
@@ -19,7 +20,6 @@
 #include <QFileInfo>
 #include <QJsonDocument>
 #include <QRegularExpression>
-#include <QSaveFile>
 
 namespace app::commands {
 namespace {
@@ -30,24 +30,6 @@ int printNothingToDo(const models::Error& reason, bool json) {
     document.insert(QStringLiteral("nothingToDo"), reason.why);
     return printOutput(json ? jsonText(document)
                             : models::serdes::safeText(Text::tr("Nothing to change: %1.").arg(reason.why)) + u'\n');
-}
-
-/// An existing file is replaced only by a complete one.
-models::Result<void> writeOutputFile(const QString& path, const QString& text) {
-    const QByteArray bytes = text.toUtf8();
-    const auto failure = [&path](const QIODevice& file) {
-        return models::fail(models::ErrorCode::Storage, Text::tr("write %1").arg(path), file.errorString());
-    };
-    if (const QFileInfo info(path); info.exists() && !info.isFile()) { // A pipe or a device cannot be replaced.
-        QFile stream(path);
-        if (!stream.open(QIODevice::WriteOnly) || stream.write(bytes) != bytes.size() || !stream.flush())
-            return failure(stream);
-        return {};
-    }
-    QSaveFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.commit())
-        return failure(file);
-    return {};
 }
 
 /// NAME means a local cluster, even if a saved connection has the same name. Snapshots and files also work while the
@@ -134,11 +116,11 @@ models::Result<int> runParsed(const models::operations::Operation& operation, co
         if (!saved && !parsed.json()) // The drift says why there is no plan.
             (void)printOutput(answerText(answer));
         const QString text = TRY(saved);
-        TRY(writeOutputFile(parsed.builtIn.text(QStringLiteral("out")), text));
+        TRY(models::writeFile(parsed.builtIn.text(QStringLiteral("out")), text.toUtf8()));
     }
     const bool writesFile = !output.isEmpty() && output != u"-";
     if (writesFile)
-        TRY(writeOutputFile(output, answer.sections.first().table.rows.first().cells.first().text));
+        TRY(models::writeFile(output, answer.sections.first().table.rows.first().cells.first().text.toUtf8()));
     if (!parsed.json() && answer.sections.size() == 1 && isBareText(answer.sections.first())) {
         for (const auto& note : answer.notes) // Standard output may be going to a file.
             common::printToStderr(note);

@@ -11,6 +11,7 @@
 #include "app/common/text.h"
 #include "embedded-broker/platform/descriptor.h"
 #include "embedded-broker/platform/terminal.h"
+#include "models/base/file_writer.h"
 #include "models/changes/outcome_text.h"
 #include "models/compose/header_text.h"
 #include "models/compose/line_feed.h"
@@ -18,8 +19,8 @@
 #include "models/operations/shell_text.h"
 
 #include <QDir>
+#include <QRandomGenerator>
 #include <QRegularExpression>
-#include <QTemporaryFile>
 
 namespace app::commands {
 namespace {
@@ -70,11 +71,9 @@ QString remainderArgument(const LineFeed& lines) {
     const QByteArray text = u"# These lines did not arrive: %1\n# These lines may have arrived: %2\n%3\n"_s
                                 .arg(left.notSent.text(), left.unknown.text(), list)
                                 .toUtf8();
-    QTemporaryFile file(QDir::temp().filePath(u"samsa-lines-XXXXXX.txt"_s));
-    if (!file.open() || file.write(text) != text.size() || !file.flush())
-        return list;
-    file.setAutoRemove(false);
-    return u'@' + file.fileName();
+    const QString path =
+        QDir::temp().filePath(u"samsa-lines-%1.txt"_s.arg(QRandomGenerator::system()->generate64(), 0, 36));
+    return models::writeFile(path, text) ? QString(u'@' + path) : list;
 }
 
 /// Says which lines are missing, and how to send them.

@@ -3,10 +3,11 @@
 #include "app/common/open_cluster.h"
 #include "app/common/terminal.h"
 #include "app/common/text.h"
+#include "models/base/file_writer.h"
 #include "models/operations/shell_text.h"
 #include "models/store/state_paths.h"
 
-#include <QSaveFile>
+#include <QFile>
 #include <atomic>
 
 namespace app::common {
@@ -65,10 +66,7 @@ CurrentCluster currentCluster() {
 }
 
 models::Result<void> storeCurrentCluster(const QString& name) {
-    QSaveFile file(currentClusterPath());
-    if (!file.open(QIODevice::WriteOnly) || file.write(name.toUtf8() + '\n') < 0 || !file.commit())
-        return models::fail(models::ErrorCode::Storage, Text::tr("write %1").arg(file.fileName()), file.errorString());
-    return {};
+    return models::writeFile(currentClusterPath(), name.toUtf8().append('\n'));
 }
 
 models::Error currentClusterError(const CurrentCluster& current, models::Error error) {

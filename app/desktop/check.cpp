@@ -1,7 +1,7 @@
 #include "app/desktop/check.h"
 
-#include "app/desktop/picture.h"
 #include "app/desktop/window.h"
+#include "ui/widgets/picture_file.h"
 
 #include <QDateTime>
 #include <QTimer>
@@ -58,9 +58,12 @@ void Check::end(bool good, const QString& why) {
     m_over = true;
     m_timer->stop();
     std::fprintf(good ? stdout : stderr, "samsa: %s\n", qPrintable(why));
-    const bool saved = savePicture(&m_window.main(), m_picture);
-    std::fprintf(saved ? stdout : stderr, "samsa: %s %s\n", saved ? "picture:" : "could not save the screenshot to",
-                 qPrintable(m_picture));
+    const auto saved = ui::widgets::writePicture(m_picture, m_window.main().grab().toImage());
+    if (saved)
+        std::fprintf(stdout, "samsa: picture: %s\n", qPrintable(m_picture));
+    else
+        std::fprintf(stderr, "samsa: could not save the screenshot to %s: %s\n", qPrintable(m_picture),
+                     qPrintable(saved.error().why));
     emit finished(good && saved);
 }
 

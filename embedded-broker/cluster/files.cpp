@@ -1,6 +1,7 @@
 #include "embedded-broker/cluster/files.h"
 
 #include "embedded-broker/cluster/clocks.h"
+#include "embedded-broker/platform/file_writer.h"
 #include "embedded-broker/platform/socket.h"
 #include "embedded-broker/platform/system.h"
 
@@ -39,17 +40,8 @@ Result<std::string> readFile(const std::string& path, std::size_t bytesMax) {
 }
 
 Result<void> replaceFile(const std::string& path, const std::string& text) {
-    const std::string beside = path + ".new";
-    Descriptor file = platform::openFile(beside, platform::Open::Truncate);
-    if (!file)
-        return std::unexpected(systemError("create", beside, errno));
-    if (!platform::writeAll(file.get(), text))
-        return std::unexpected(systemError("write", beside, errno));
-    if (!platform::syncFile(file.get())) // else a power cut may leave the new name without the text
-        return std::unexpected(systemError("sync", beside, errno));
-    file.reset();
-    if (!platform::rename(beside, path))
-        return std::unexpected(systemError("rename", beside, errno));
+    if (!platform::writeFile(path, text))
+        return std::unexpected(systemError("write", path, errno));
     return {};
 }
 

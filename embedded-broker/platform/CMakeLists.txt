@@ -25,7 +25,7 @@ else()
     windows/signals.cpp windows/socket.cpp windows/system.cpp windows/terminal.cpp)
 endif()
 
-samsa_library(platform SOURCES descriptor.cpp files.cpp process.cpp socket.cpp system.cpp tcp_table.cpp ${sources}
+samsa_library(platform SOURCES descriptor.cpp file_writer.cpp files.cpp process.cpp socket.cpp system.cpp tcp_table.cpp ${sources}
   LINKS Threads::Threads PRIVATE_LINKS ${libraries})
 # A program gets only the files that it uses: `samsa` then loads no library.
 set_target_properties(platform PROPERTIES UNITY_BUILD OFF)

@@ -2,15 +2,13 @@
 
 #include "embedded-broker/platform/files.h"
 #include "models/backup/text.h"
+#include "models/base/file_writer.h"
 #include "models/http/endpoint.h"
 
 #include <QDir>
-#include <QRandomGenerator>
 #include <QRegularExpression>
-#include <QSaveFile>
 #include <QUrlQuery>
 #include <cstring>
-#include <filesystem>
 #include <openssl/evp.h>
 
 namespace models::backup {
@@ -39,42 +37,13 @@ public:
     }
 
     Result<void> write(const QString& name, const QByteArray& bytes) override {
-        QSaveFile file(pathOf(name));
-        const QString folder = QFileInfo(file.fileName()).path();
-        if (!platform::isDirectory(native(folder))) {
-            if (!platform::makeDirectories(native(folder)))
-                return systemError(folder);
-            platform::syncDirectory(native(QFileInfo(folder).path()));
-        }
-        if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
-            return fail(ErrorCode::Storage, file.fileName(), file.errorString());
-        // Qt gives no reason for a write that was cut short, only for the next one.
-        for (QByteArrayView rest = bytes; !rest.isEmpty();) {
-            const qint64 written = file.write(rest.data(), rest.size());
-            if (written <= 0)
-                return fail(ErrorCode::Storage, file.fileName(), file.errorString());
-            rest = rest.sliced(written);
-        }
-        // QSaveFile ignores a sync that fails, as it does on a full network disk.
-        if (!platform::kHasWindowsFileRules && !platform::syncFile(file.handle()))
-            return systemError(file.fileName());
-        if (!file.commit())
-            return fail(ErrorCode::Storage, file.fileName(), file.errorString());
-        platform::syncDirectory(native(folder)); // Some network file systems refuse this, and need none.
-        return {};
+        TRY(makeFolder(QFileInfo(pathOf(name)).path()));
+        return writeFile(pathOf(name), bytes);
     }
 
     Result<void> create(const QString& name, const QByteArray& bytes) override {
-        const QString draft = name + u'.' + QString::number(QRandomGenerator::system()->generate64(), 16);
-        TRY(write(draft, bytes));
-        // Unlike a rename, a link never replaces a file.
-        std::error_code error;
-        std::filesystem::create_hard_link(pathOf(draft).toStdU16String(), pathOf(name).toStdU16String(), error);
-        TRY(remove(draft));
-        if (error && !platform::exists(native(pathOf(name)))) // This file system has no links.
-            return write(name, bytes);
-        platform::syncDirectory(native(QFileInfo(pathOf(name)).path()));
-        return {};
+        TRY(makeFolder(QFileInfo(pathOf(name)).path()));
+        return writeFile(pathOf(name), bytes, FileWriter::Existing::Keep);
     }
 
     Result<QList<StoredFile>> list(const QString& folder) override {

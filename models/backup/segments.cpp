@@ -71,7 +71,7 @@ Result<void> SegmentWriter::roll() {
             folder.remove(name);
         auto& file = *m_files.emplace_back(
             std::make_unique<QFile>(folder.filePath(u"%1.log"_s.arg(m_next, 20, 10, QChar(u'0')))));
-        if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered))
+        if (!file.open(QIODevice::WriteOnly | QIODevice::Unbuffered, QFile::ReadOwner | QFile::WriteOwner))
             return fail(ErrorCode::Storage, file.fileName(), file.errorString());
     }
     m_segmentStart = m_next;

@@ -1,11 +1,11 @@
 #include "models/connections/local_services.h"
 
+#include "models/base/file_writer.h"
 #include "models/connections/text.h"
 #include "models/store/state_paths.h"
 
-#include <QDir>
+#include <QFileInfo>
 #include <QJsonDocument>
-#include <QSaveFile>
 
 namespace models::connections {
 
@@ -128,10 +128,9 @@ Result<operations::Plan> SetLocalServices::plan(operations::Context& context) co
 }
 
 Result<QString> SetLocalServices::apply(const client::ApprovedPlan&, operations::Context& context) const {
-    QSaveFile file(servicesFileOf(TRY(localClusterOf(context))));
-    QDir().mkpath(QFileInfo(file.fileName()).path());
-    if (!file.open(QIODevice::WriteOnly) || file.write(QJsonDocument(urlsToJson(urls)).toJson()) < 0 || !file.commit())
-        return fail(ErrorCode::Storage, file.fileName(), file.errorString());
+    const QString path = servicesFileOf(TRY(localClusterOf(context)));
+    TRY(makeFolder(QFileInfo(path).path()));
+    TRY(writeFile(path, QJsonDocument(urlsToJson(urls)).toJson()));
     return QString();
 }
 

@@ -1,10 +1,10 @@
 #include "models/masking/handed_out.h"
 
+#include "models/base/file_writer.h"
 #include "models/masking/pseudonyms.h"
 #include "models/masking/rule_path.h"
 
 #include <QFileInfo>
-#include <QTemporaryFile>
 #include <algorithm>
 #include <atomic>
 #include <ctime>
@@ -46,10 +46,8 @@ std::uint64_t digestOf(HandedOut::Kind kind, std::string_view text) {
 
 /// All bytes are written, because a hole in a mapped file would crash the program on a full disk.
 void createTable(const QString& path) {
-    QTemporaryFile file(path + QStringLiteral(".XXXXXX"));
-    // The rename fails if another process was quicker, and then its table counts.
-    if (file.open() && file.write(QByteArray(kFileBytes, '\0')) == kFileBytes && file.flush() && file.rename(path))
-        file.setAutoRemove(false);
+    // If another process was quicker, its table counts.
+    (void)writeFile(path, QByteArray(kFileBytes, '\0'), FileWriter::Existing::Keep);
 }
 
 } // namespace

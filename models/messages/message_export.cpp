@@ -1,6 +1,7 @@
 #include "models/messages/message_export.h"
 
 #include "models/base/csv.h"
+#include "models/base/file_writer.h"
 #include "models/masking/mask_column.h"
 #include "models/messages/json_lines.h"
 #include "models/wire/topic_scan.h"
@@ -10,7 +11,6 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 #include <QStringDecoder>
 
 namespace models::messages {
@@ -18,10 +18,6 @@ namespace models::messages {
 namespace {
 
 constexpr std::size_t kChunk = 1 << 18;
-
-struct ExportText {
-    Q_DECLARE_TR_FUNCTIONS(Export)
-};
 
 struct Shown {
     QString text;
@@ -162,11 +158,7 @@ Result<qint64> exportMessages(const QList<client::Record>& records, const QList<
                               JobControl& control) {
     const bool lines = format == ExportFormat::JsonLines || format == ExportFormat::DecodedLines;
     const serdes::Decoder plain;
-    const QString what = ExportText::tr("write %1").arg(path);
-    QSaveFile file(path);
-    const auto refused = [&] { return fail(ErrorCode::Storage, what, file.errorString()); };
-    if (!file.open(QIODevice::WriteOnly))
-        return refused();
+    FileWriter file(path);
     std::string chunk;
     const bool hasMaskColumn = std::ranges::any_of(
         records, [](const client::Record& each) { return each.mask && !each.mask->fields.isEmpty(); });
@@ -175,11 +167,6 @@ Result<qint64> exportMessages(const QList<client::Record>& records, const QList<
         chunk = "topic,partition,offset,time,key,keyEncoding,value,valueEncoding,headers" +
                 std::string(hasTransactionColumn ? ",transaction" : "") +
                 (hasMaskColumn ? ',' + QString(masking::kMaskColumn).toStdString() : "") + "\r\n";
-    const auto flush = [&] {
-        const bool written = file.write(chunk.data(), static_cast<qint64>(chunk.size())) == static_cast<qint64>(chunk.size());
-        chunk.clear();
-        return written;
-    };
     qint64 done = 0;
     for (const auto& record : records) {
         if (control.cancelled())
@@ -202,12 +189,12 @@ Result<qint64> exportMessages(const QList<client::Record>& records, const QList<
         ++done;
         if (chunk.size() < kChunk)
             continue;
-        if (!flush())
-            return refused();
+        TRY(file.write(chunk));
+        chunk.clear();
         control.setProgress(done, records.size());
     }
-    if (!flush() || !file.commit())
-        return refused();
+    TRY(file.write(chunk));
+    TRY(file.commit());
     return done;
 }
 

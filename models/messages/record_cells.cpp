@@ -1,6 +1,7 @@
 #include "models/messages/record_cells.h"
 
 #include "models/base/csv.h"
+#include "models/base/file_writer.h"
 #include "models/base/moment.h"
 #include "models/messages/envelope_path.h"
 #include "models/messages/json_lines.h"
@@ -9,7 +10,6 @@
 #include "models/serdes/wrapped_fields.h"
 
 #include <QCoreApplication>
-#include <QSaveFile>
 
 namespace models::messages {
 
@@ -275,25 +275,19 @@ QString rowsAsText(const RowSet& rows, const QList<Column>& columns) {
 Result<qint64> exportColumns(const RowSet& rows, const QList<Column>& chosen, const QString& path, TableFormat format,
                              JobControl& control) {
     const QList<Column> columns = withTransactionColumn(rows, chosen);
-    QSaveFile file(path);
-    const auto refused = [&] {
-        return fail(ErrorCode::Storage, CellText::tr("write %1").arg(path), file.errorString());
-    };
+    FileWriter file(path);
     const bool isCsv = format == TableFormat::Spreadsheet;
     // Excel reads a file without a byte order mark in the system's legacy encoding.
-    if (!file.open(QIODevice::WriteOnly) ||
-        (isCsv && file.write("\xEF\xBB\xBF" + titleLine(columns, u',').toUtf8() + "\r\n") < 0))
-        return refused();
+    if (isCsv)
+        TRY(file.write(titleLine(columns, u',').toUtf8().prepend("\xEF\xBB\xBF").append("\r\n")));
     for (qsizetype row = 0; row < rows.records.size(); ++row) {
         if (control.cancelled())
             return JobControl::cancelledError();
-        if (file.write(isCsv ? rowLine(rows, row, columns, u',').toUtf8().append("\r\n")
-                             : objectLine(rows, row, columns).toUtf8().append('\n')) < 0)
-            return refused();
+        TRY(file.write(isCsv ? rowLine(rows, row, columns, u',').toUtf8().append("\r\n")
+                             : objectLine(rows, row, columns).toUtf8().append('\n')));
         control.setProgress(row + 1, rows.records.size());
     }
-    if (!file.commit())
-        return refused();
+    TRY(file.commit());
     return rows.records.size();
 }
 

@@ -1,12 +1,12 @@
 #include "models/secrets/vault_file.h"
 
 #include "embedded-broker/platform/files.h"
+#include "models/base/file_writer.h"
 #include "models/base/reason.h"
 #include "models/secrets/password_forms.h"
 
 #include <QDataStream>
 #include <QFile>
-#include <QFileInfo>
 #include <QIODevice>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -118,8 +118,6 @@ std::optional<Secrets> fromJson(const QByteArray& json) {
     }
     return secrets;
 }
-
-std::unexpected<Error> fileError(const QString& path, int error) { return fail(ErrorCode::Storage, path, QString::fromLocal8Bit(std::strerror(error))); }
 
 } // namespace
 
@@ -254,22 +252,7 @@ Result<QByteArray> readVaultFile(const QString& path) {
 }
 
 Result<void> writeVaultFile(const QString& path, const QByteArray& bytes) {
-    const std::string target = QFile::encodeName(path).toStdString();
-    const std::string beside = target + ".new";
-    platform::removeFile(beside); // of a Samsa that crashed here
-    auto file = platform::openFile(beside, platform::Open::CreateNew, platform::Links::DoNotFollow);
-    if (!file)
-        return fileError(path, errno);
-    const bool whole = platform::writeAll(file.get(), {bytes.constData(), static_cast<std::size_t>(bytes.size())}) &&
-                       platform::syncFile(file.get());
-    file.reset();
-    if (!whole || !platform::rename(beside, target)) {
-        const int error = errno;
-        platform::removeFile(beside);
-        return fileError(path, error);
-    }
-    platform::syncDirectory(QFile::encodeName(QFileInfo(path).path()).toStdString());
-    return {};
+    return writeFile(path, bytes);
 }
 
 } // namespace models::secrets

@@ -1,5 +1,6 @@
 #include "models/serdes/decoder_program.h"
 
+#include "models/base/file_writer.h"
 #include "models/base/leash.h"
 #include "models/serdes/decode.h"
 #include "models/serdes/text.h"
@@ -37,10 +38,13 @@ QByteArray approvalLine(const QStringList& program) {
     return QJsonDocument(QJsonArray::fromStringList(program)).toJson(QJsonDocument::Compact);
 }
 
-bool isApproved(const QStringList& program) {
+QByteArray approvals() {
     QFile file(approvedProgramsPath());
-    return file.open(QIODevice::ReadOnly | QIODevice::Text) &&
-           file.readAll().split('\n').contains(approvalLine(program));
+    return file.open(QIODevice::ReadOnly | QIODevice::Text) ? file.readAll() : QByteArray();
+}
+
+bool isApproved(const QStringList& program) {
+    return approvals().split('\n').contains(approvalLine(program));
 }
 
 /// The program's own words get a line of their own, which Unread leaves out.
@@ -67,11 +71,8 @@ Result<QStringList> approveProgram(const QString& command) {
         if (const QFileInfo file(word); file.isFile())
             word = file.absoluteFilePath();
     program.first() = path;
-    QFile file(approvedProgramsPath());
-    if (!isApproved(program) &&
-        (!file.open(QIODevice::Append) || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner) ||
-         file.write(approvalLine(program) + '\n') < 0 || !file.flush()))
-        return fail(ErrorCode::Invalid, file.fileName(), file.errorString());
+    if (!isApproved(program))
+        TRY(writeFile(approvedProgramsPath(), approvalLine(program).append('\n').append(approvals())));
     return program;
 }
 

@@ -1,5 +1,6 @@
 #include "models/store/backup_notes.h"
 
+#include "models/base/file_writer.h"
 #include "models/base/utc.h"
 #include "models/store/state_paths.h"
 #include "models/store/stuck_backups.h"
@@ -11,7 +12,6 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLocale>
-#include <QSaveFile>
 
 namespace models::store {
 
@@ -34,9 +34,8 @@ QJsonObject readNoteFile(const QString& path) {
 }
 
 void writeNoteFile(const QString& path, const QJsonObject& json) {
-    QDir().mkpath(backupStateDirectory());
-    if (QSaveFile file(path); file.open(QIODevice::WriteOnly) && file.write(QJsonDocument(json).toJson()) > 0)
-        file.commit();
+    if (makeFolder(backupStateDirectory()))
+        (void)writeFile(path, QJsonDocument(json).toJson());
 }
 
 /// Whether a folder has the point of this time, or a later one. The names of manifests start with their time in UTC.

@@ -256,6 +256,34 @@ private slots:
         QVERIFY2(bad.isEmpty(), qPrintable(bad.join(u'\n')));
     }
 
+    /// Qt's own writers overlook a full disk, and create files and folders that everybody can read.
+    void filesAreWrittenInOneWay() {
+        static const QRegularExpression otherWay(
+            uR"(\b(QSaveFile|QTemporaryFile|QSettings|QPdfWriter|QPrinter|QSvgGenerator|QImageWriter|QFile::copy|)"
+            R"(std::o?fstream|f(re)?open|copy_file|filesystem::copy|create_director(y|ies)|mkpath|mkdir|)"
+            R"(setStandard(Output|Error)File\((?!QProcess::nullDevice))\b|(\.|->)save(Png|Pdf|Jpg|Bmp|Rastered)\(|)"
+            R"(([iI]mage|[pP]icture|[pP]ixmap|grab)(\(\))?(\.|->)save\(|Open::(Truncate|CreateNew|Append)|)"
+            R"(^(?!.*QDataStream \w+\(&).*(QIODevice|QIODeviceBase|QFile)::(WriteOnly|ReadWrite|Append|Truncate|NewOnly))"_s);
+        static const QMap<QString, QString> exceptions{
+            {u"app/cli/audit_note.cpp"_s, u"Several programs append to the notes."_s},
+            {u"app/desktop/turn_probe.cpp"_s, u"A benchmark reads the log while it grows."_s},
+            {u"app/install/render_icon.cpp"_s, u"It is a tool of the build."_s},
+            {u"models/backup/segments.cpp"_s, u"It writes the segments of a new broker."_s},
+            {u"models/changes/command_notes.cpp"_s, u"It shortens the notes under the lock of those who append."_s},
+            {u"models/masking/handed_out.cpp"_s, u"Several programs map the table."_s},
+            {u"models/replay/piped_input.cpp"_s, u"The system copies the input, which has no older version."_s},
+            {u"ui/widgets/picture_file.cpp"_s, u"It encodes into memory."_s}};
+        QStringList bad;
+        for (const auto& source : sources()) {
+            // The engine's nodes write through the interface Disk, which the simulation fills up.
+            if (source.path.startsWith(u"embedded-broker/") || exceptions.contains(source.path))
+                continue;
+            for (const auto& line : source.lines.filter(otherWay))
+                bad.append(u"%1: use models/base/file_writer.h instead of: %2"_s.arg(source.path, line.trimmed()));
+        }
+        QVERIFY2(bad.isEmpty(), qPrintable(bad.join(u'\n')));
+    }
+
     /// Any header that ends in .h is a system's, unless it is one of these libraries'.
     void onlyThePlatformLayerKnowsTheSystem() {
         static const QRegularExpression header(u"^\\s*#\\s*include\\s*<(csignal|.*\\.h)>"_s);

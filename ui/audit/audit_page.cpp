@@ -3,6 +3,7 @@
 #include "models/audit/audit_export.h"
 #include "models/audit/audit_table_model.h"
 #include "models/audit/entry_text.h"
+#include "models/base/file_writer.h"
 #include "models/base/future_then.h"
 #include "models/base/task.h"
 #include "models/changes/change_service.h"
@@ -23,7 +24,6 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QMenu>
-#include <QSaveFile>
 #include <QScrollArea>
 #include <QTimer>
 
@@ -42,12 +42,6 @@ const auto kColumnsKey = u"table"_s;
 
 QString commandOf(const AuditEntry& entry) {
     return entry.samsaCommand.isEmpty() ? entry.command : entry.samsaCommand;
-}
-
-QString problemOfWriting(const QString& path, const QByteArray& bytes) {
-    QSaveFile file(path);
-    return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit() ? QString()
-                                                                                                 : file.errorString();
 }
 
 } // namespace
@@ -427,15 +421,15 @@ void AuditPage::exportFile() {
     models::task::run(
         this,
         [path = path, json = kind == 1, rows = m_model->entries()] {
-            return problemOfWriting(path, json ? models::audit::toJson(rows) : models::audit::toCsv(rows));
+            return models::writeFile(path, json ? models::audit::toJson(rows) : models::audit::toCsv(rows));
         },
-        [this, path = path, count = m_model->rowCount()](const QString& problem) {
-            if (problem.isEmpty())
+        [this, path = path, count = m_model->rowCount()](const models::Result<void>& written) {
+            if (written)
                 context().notify({tr("Exported %n change(s) to %1", nullptr, count).arg(path), theme::Tone::Good});
             else
-                context().notify(
-                    {tr("The history could not be written to %1: %2. Choose another folder.").arg(path, problem),
-                     theme::Tone::Bad});
+                context().notify({tr("The history could not be written to %1: %2. Choose another folder.")
+                                      .arg(path, written.error().why),
+                                  theme::Tone::Bad});
         });
 }
 

@@ -1,10 +1,10 @@
 #include "ui/changes/save_text.h"
 
+#include "models/base/file_writer.h"
 #include "models/base/task.h"
 
 #include <QCoreApplication>
 #include <QFileDialog>
-#include <QSaveFile>
 
 namespace ui::changes {
 
@@ -16,12 +16,11 @@ void saveText(QWidget* parent, const QString& title, const QString& suggestedNam
     dialog->selectFile(suggestedName);
     QObject::connect(dialog, &QFileDialog::fileSelected, parent, [parent, text, done](const QString& path) {
         const auto write = [path, text]() -> std::pair<bool, QString> {
-            const QByteArray bytes = text.toUtf8();
-            QSaveFile file(path);
-            if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit())
+            const auto written = models::writeFile(path, text.toUtf8());
+            if (written)
                 return {true, QCoreApplication::translate("SaveText", "Saved as %1.").arg(path)};
             return {false,
-                    QCoreApplication::translate("SaveText", "%1 cannot be written: %2").arg(path, file.errorString())};
+                    QCoreApplication::translate("SaveText", "%1 cannot be written: %2").arg(path, written.error().why)};
         };
         models::task::run(parent, write,
                           [done](const std::pair<bool, QString>& outcome) { done(outcome.first, outcome.second); });

@@ -1,5 +1,6 @@
 // A chart as a file: what it shows as a picture, and its numbers.
 #include "models/base/csv.h"
+#include "models/base/file_writer.h"
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
 #include "ui/charts/chart_legend.h"
@@ -8,15 +9,14 @@
 #include "ui/charts/time_chart.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/column_menu.h"
+#include "ui/widgets/picture_file.h"
 
 #include <QDateTime>
 #include <QImage>
-#include <QImageWriter>
 #include <QPainter>
 #include <QPixmap>
 #include <QPointer>
 #include <QRegularExpression>
-#include <QSaveFile>
 #include <cmath>
 
 namespace ui::charts {
@@ -109,18 +109,11 @@ QString TimeChart::csv() const {
 }
 
 QString TimeChart::saveTo(const QString& path, Format format) {
-    QSaveFile file(path);
-    bool good = file.open(QIODevice::WriteOnly);
-    if (good && format == Format::Png) {
-        QImageWriter writer(&file, "png");
-        good = writer.write(picture());
-    } else if (good) {
-        const QByteArray bytes = csv().toUtf8();
-        good = file.write(bytes) == bytes.size();
-    }
-    if (good && file.commit())
+    const auto written =
+        format == Format::Png ? widgets::writePicture(path, picture()) : models::writeFile(path, csv().toUtf8());
+    if (written)
         return {};
-    return tr("Could not write %1: %2. Choose another folder.").arg(path, file.errorString());
+    return tr("Could not write %1: %2. Choose another folder.").arg(path, written.error().why);
 }
 
 void TimeChart::saveAs(Format format) {

@@ -9,11 +9,11 @@
 #include "ui/widgets/button.h"
 #include "ui/widgets/column_menu.h"
 #include "ui/widgets/fields.h"
+#include "ui/widgets/picture_file.h"
 #include "ui/widgets/state_view.h"
 
 #include <QDateTime>
 #include <QMenu>
-#include <QSaveFile>
 
 namespace ui::flow {
 
@@ -169,19 +169,12 @@ void FlowPage::exportPicture(const QString& path) {
         caption << tr("The map is filtered.");
     const QImage picture = pictureOf(m_map->scene(), theme::of(this), (caption + notes()).join(u' '));
     models::task::run(
-        this,
-        [picture, path] {
-            QSaveFile file(path);
-            if (picture.isNull())
-                return tr("there is not enough memory");
-            return file.open(QIODevice::WriteOnly) && picture.save(&file, "PNG") && file.commit() ? QString()
-                                                                                                  : file.errorString();
-        },
-        [this, path](const QString& problem) {
-            if (problem.isEmpty())
+        this, [picture, path] { return widgets::writePicture(path, picture); },
+        [this, path](const models::Result<void>& written) {
+            if (written)
                 context().notify({tr("Saved the map as %1").arg(path), theme::Tone::Good});
             else
-                context().notify({tr("Could not save %1: %2").arg(path, problem), theme::Tone::Bad});
+                context().notify({tr("Could not save %1: %2").arg(path, written.error().why), theme::Tone::Bad});
         });
 }
 

@@ -1,5 +1,6 @@
 #include "ui/lab/lab_page.h"
 
+#include "models/base/file_writer.h"
 #include "models/base/format.h"
 #include "models/base/task.h"
 #include "models/changes/change_service.h"
@@ -13,7 +14,6 @@
 
 #include <QFileDialog>
 #include <QLineEdit>
-#include <QSaveFile>
 #include <QVBoxLayout>
 
 namespace ui::lab {
@@ -285,15 +285,10 @@ void LabPage::saveScript(const QString& text, const QString& suggestion,
         QFileDialog::getSaveFileName(window(), tr("Save the script"), suggestion, tr("Fault scripts (*.faults)"));
     if (path.isEmpty() || !self)
         return;
-    const auto write = [path, bytes = text.toUtf8()] {
-        QSaveFile file(path);
-        return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit()
-                   ? QString()
-                   : file.errorString();
-    };
-    models::task::run(this, write, [this, path, saved](const QString& problem) {
-        if (!problem.isEmpty())
-            return context().notify({tr("Could not save %1: %2").arg(path, problem), theme::Tone::Bad});
+    const auto write = [path, text] { return models::writeFile(path, text.toUtf8()); };
+    models::task::run(this, write, [this, path, saved](const models::Result<void>& written) {
+        if (!written)
+            return context().notify({tr("Could not save %1: %2").arg(path, written.error().why), theme::Tone::Bad});
         context().notify({tr("Saved %1").arg(path), theme::Tone::Good});
         if (saved)
             saved(path);

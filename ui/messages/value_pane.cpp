@@ -1,5 +1,6 @@
 #include "ui/messages/value_pane.h"
 
+#include "models/base/file_writer.h"
 #include "models/base/format.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/button.h"
@@ -14,7 +15,6 @@
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QPlainTextEdit>
-#include <QSaveFile>
 #include <QScrollBar>
 
 namespace ui::messages {
@@ -27,10 +27,9 @@ constexpr qsizetype kPart = 200'000; ///< characters, and lines: laid out in a f
 constexpr int kPartLines = 4000;
 
 QString written(const QString& path, const QByteArray& bytes) {
-    QSaveFile file(path);
-    const bool saved = file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit();
+    const auto saved = models::writeFile(path, bytes);
     return saved ? ValuePane::tr("Saved to %1").arg(path)
-                 : ValuePane::tr("Could not write %1: %2").arg(path, file.errorString());
+                 : ValuePane::tr("Could not write %1: %2").arg(path, saved.error().why);
 }
 } // namespace
 

@@ -1,3 +1,4 @@
+#include "models/base/file_writer.h"
 #include "models/base/task.h"
 #include "models/changes/poller.h"
 #include "ui/mirrors/dialogs.h"
@@ -12,7 +13,6 @@
 #include <QFileDialog>
 #include <QFormLayout>
 #include <QRegularExpression>
-#include <QSaveFile>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -124,10 +124,9 @@ private:
         models::task::run(
             this,
             [path, bytes = m_text->text().toUtf8()] {
-                QSaveFile file(path);
-                return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit()
-                           ? tr("Saved as %1.").arg(path)
-                           : tr("%1 cannot be written: %2").arg(path, file.errorString());
+                const auto written = models::writeFile(path, bytes);
+                return written ? tr("Saved as %1.").arg(path)
+                               : tr("%1 cannot be written: %2").arg(path, written.error().why);
             },
             [this](const QString& outcome) { setFooterText(outcome); });
     }

@@ -1,5 +1,6 @@
 #include "ui/replay/replay_page.h"
 
+#include "models/base/file_writer.h"
 #include "models/base/flag_hints.h"
 #include "models/base/format.h"
 #include "models/base/task.h"
@@ -18,7 +19,6 @@
 
 #include <QFileDialog>
 #include <QProgressBar>
-#include <QSaveFile>
 #include <QScrollArea>
 #include <QSpinBox>
 #include <QTimer>
@@ -58,11 +58,8 @@ bool formWasSent(const QMap<QString, QList<models::replay::Range>>& tried) {
     return !tried.isEmpty() && std::ranges::all_of(tried, [](const auto& ranges) { return ranges.isEmpty(); });
 }
 
-QString saveOffsets(const QString& path, const QList<models::replay::Range>& ranges) {
-    QSaveFile file(path);
-    const QByteArray text = models::replay::offsetsText(ranges, u'\n').toLatin1() + '\n';
-    return file.open(QIODevice::WriteOnly) && file.write(text) == text.size() && file.commit() ? QString()
-                                                                                               : file.errorString();
+models::Result<void> saveOffsets(const QString& path, const QList<models::replay::Range>& ranges) {
+    return models::writeFile(path, models::replay::offsetsText(ranges, u'\n').toLatin1().append('\n'));
 }
 } // namespace
 
@@ -539,9 +536,9 @@ void ReplayPage::showCommand() {
                 return;
             models::task::run(
                 dialog, [path, ranges] { return saveOffsets(path, ranges); },
-                [dialog, path](const QString& problem) {
-                    dialog->setFooterText(problem.isEmpty() ? tr("Saved %1").arg(path)
-                                                            : tr("Could not save %1: %2").arg(path, problem));
+                [dialog, path](const models::Result<void>& written) {
+                    dialog->setFooterText(written ? tr("Saved %1").arg(path)
+                                                  : tr("Could not save %1: %2").arg(path, written.error().why));
                 });
         });
     dialog->addChoice(tr("Close"), theme::ButtonKind::Primary, [dialog] { dialog->dismiss(); });

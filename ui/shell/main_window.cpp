@@ -86,6 +86,12 @@ MainWindow::MainWindow(ActionRegistry& actions, const PageRegistry& pages, Windo
     m_saveTimer->setSingleShot(true);
     m_saveTimer->setInterval(200);
     connect(m_saveTimer, &QTimer::timeout, this, &MainWindow::saveTabs);
+    connect(&state, &WindowState::saveFailed, this, [this](const QString& why) {
+        notify({tr("Samsa cannot save your tabs, drafts and preferences (%1). If you close the window now, their "
+                   "latest changes are lost.")
+                    .arg(why),
+                theme::Tone::Bad});
+    });
     connect(m_tasks, &TaskList::finished, this, [this](Notice outcome) {
         if (outcome.cluster != place().cluster) // The user must hear of it, whichever cluster is shown.
             outcome.cluster.clear();
@@ -438,12 +444,15 @@ bool MainWindow::confirmQuit() {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-    if (!m_closingNow && !qApp->isSavingSession() && !confirmQuit()) {
+    const bool wasFailing = m_state.isFailing();
+    saveTabs();
+    m_state.saveNow();
+    // The window stays open once, so that the user can read why nothing was saved.
+    const bool hasNewFailure = m_state.isFailing() && !wasFailing;
+    if (!m_closingNow && !qApp->isSavingSession() && (hasNewFailure || !confirmQuit())) {
         event->ignore();
         return;
     }
-    saveTabs();
-    m_state.saveNow();
     m_tasks->stopAll();
     event->accept();
     QApplication::quit();

@@ -1,8 +1,9 @@
 #include "ui/shell/window_state.h"
 
+#include "models/base/file_writer.h"
+
 #include <QFile>
 #include <QJsonDocument>
-#include <QSaveFile>
 #include <QTimer>
 
 namespace ui::shell {
@@ -86,10 +87,10 @@ void WindowState::saveNow() {
     m_timer->stop();
     m_root.insert(QStringLiteral("version"), kVersion);
     const QJsonDocument stored(merged(filtered(m_root, kRecentSearches, false), m_read));
-    QSaveFile file(m_path);
-    // A disk that is full must not take the window with it: what was saved before stays.
-    if (file.open(QIODevice::WriteOnly) && file.write(stored.toJson(QJsonDocument::Compact)) >= 0)
-        file.commit();
+    const auto written = models::writeFile(m_path, stored.toJson(QJsonDocument::Compact));
+    const bool wasFailing = std::exchange(m_isFailing, !written);
+    if (!written && !wasFailing)
+        emit saveFailed(written.error().why);
 }
 
 } // namespace ui::shell

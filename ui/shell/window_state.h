@@ -28,8 +28,15 @@ public:
     /// Removes every value whose key has `part` in it, in all groups, from the file, too.
     void forget(const QString& part);
     void saveNow();
+    /// The last attempt to write the file has failed. It keeps what was saved before.
+    [[nodiscard]] bool isFailing() const { return m_isFailing; }
+
+signals:
+    /// Further failures are not reported until a save has succeeded.
+    void saveFailed(const QString& why);
 
 private:
+    bool m_isFailing = false;
     QString m_path;
     QJsonObject m_root;
     QJsonObject m_read; ///< The file as it was read, with only its recent searches.

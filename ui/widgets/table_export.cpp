@@ -2,6 +2,7 @@
 #include "ui/widgets/table_export.h"
 
 #include "models/base/csv.h"
+#include "models/base/file_writer.h"
 #include "models/base/format.h"
 #include "models/base/language.h"
 #include "models/base/moment.h"
@@ -20,7 +21,6 @@
 #include <QJsonDocument>
 #include <QMessageBox>
 #include <QRegularExpression>
-#include <QSaveFile>
 #include <optional>
 
 namespace ui::widgets {
@@ -32,6 +32,14 @@ QString oneLine(QString text, QChar instead) {
         if (c == u'\t' || c == u'\n' || c == u'\r')
             c = instead;
     return text;
+}
+
+/// Keeps a text from becoming HTML, a link, a picture, emphasis or another cell. An underscore inside a word is inert,
+/// and is common in names. Many viewers would also turn a bare address into a link.
+QString markdownCell(const QString& text) {
+    static const QRegularExpression active(
+        QStringLiteral(R"(([\\`*\[\]<>&|~$@]|(?<![[:alnum:]])_|_(?![[:alnum:]])|:(?=//)|(?<=[wW]{3})\.))"));
+    return oneLine(text, u' ').replace(active, QStringLiteral("\\\\1"));
 }
 
 /// Many tables show settings, IDs and counts without saying that they are numbers. A spreadsheet shows a short whole
@@ -98,11 +106,6 @@ struct CopiedCells : models::RowFacts {
                                             : found->text;
     }
 };
-
-QByteArray problemOfWriting(const QString& path, const QByteArray& bytes) {
-    QSaveFile file(path);
-    return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.commit() ? QByteArray() : file.errorString().toUtf8();
-}
 
 } // namespace
 
@@ -196,7 +199,7 @@ QString TableView::textOf(const Excerpt& excerpt, Format format) {
         const auto line = [&](auto&& text) {
             QStringList cells;
             for (qsizetype i = 0; i < excerpt.columns.size(); ++i)
-                cells.append(oneLine(text(i), u' ').replace(u'|', QStringLiteral("\\|")));
+                cells.append(markdownCell(text(i)));
             lines.append(QStringLiteral("| ") + cells.join(QStringLiteral(" | ")) + QStringLiteral(" |"));
         };
         line([&](qsizetype i) { return titles[i]; });
@@ -253,16 +256,16 @@ void TableView::exportRows() {
     const auto& [path, kind] = *where;
     const Format format = kind == 1 ? Format::Json : kind == 2 ? Format::Markdown : Format::Csv;
     models::task::run(
-        this, [rows, format, path = path] { return problemOfWriting(path, textOf(*rows, format).toUtf8()); },
-        [this, origin, count = rows->rows.size(), path = path](const QByteArray& problem) {
+        this, [rows, format, path = path] { return models::writeFile(path, textOf(*rows, format).toUtf8()); },
+        [this, origin, count = rows->rows.size(), path = path](const models::Result<void>& written) {
             const QString done =
                 tr("Exported %Ln row(s) to %1.", nullptr, static_cast<int>(count)).arg(QFileInfo(path).fileName());
-            if (problem.isEmpty() && origin.confirm)
+            if (written && origin.confirm)
                 origin.confirm(QString(done + u' ' + origin.caveat).trimmed(), origin.caveat.isEmpty());
-            if (!problem.isEmpty())
-                QMessageBox::warning(this, tr("Export failed"),
-                                     tr("Could not write the rows to %1: %2. Choose another folder.")
-                                         .arg(path, QString::fromUtf8(problem)));
+            if (!written)
+                QMessageBox::warning(
+                    this, tr("Export failed"),
+                    tr("Could not write the rows to %1: %2. Choose another folder.").arg(path, written.error().why));
         });
 }
 

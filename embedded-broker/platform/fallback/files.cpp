@@ -1,5 +1,6 @@
 #include "embedded-broker/platform/files.h"
 
+#include "embedded-broker/platform/file_writer.h"
 #include "embedded-broker/platform/socket.h"
 
 #include <algorithm>
@@ -12,6 +13,16 @@ namespace {
 constexpr std::size_t kCopyBytes = 256 << 10;
 
 } // namespace
+
+Descriptor unnamedFile(const std::string&) {
+    errno = ENOTSUP;
+    return {};
+}
+
+bool nameFile(int, const std::string&) {
+    errno = ENOTSUP;
+    return false;
+}
 
 Descriptor openDurable(const std::string&) {
     errno = ENOSYS;

@@ -1,5 +1,6 @@
 #include "embedded-broker/platform/files.h"
 
+#include "embedded-broker/platform/file_writer.h"
 #include "embedded-broker/platform/posix/native.h"
 
 #include <array>
@@ -40,6 +41,17 @@ Descriptor openDurable(const std::string& path) {
 bool stopBypassingCache(int file) {
     const int flags = ::fcntl(file, F_GETFL);
     return flags >= 0 && (flags & O_DIRECT) != 0 && ::fcntl(file, F_SETFL, flags & ~O_DIRECT) == 0;
+}
+
+Descriptor unnamedFile(const std::string& folder) {
+    Descriptor file(::open(folder.c_str(), O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600));
+    const bool canBeNamed = file && exists("/proc/self/fd/" + std::to_string(file.get()));
+    return canBeNamed ? std::move(file) : Descriptor();
+}
+
+bool nameFile(int file, const std::string& path) {
+    const std::string link = "/proc/self/fd/" + std::to_string(file);
+    return ::linkat(AT_FDCWD, link.c_str(), AT_FDCWD, path.c_str(), AT_SYMLINK_FOLLOW) == 0;
 }
 
 Descriptor anonymousFile() {

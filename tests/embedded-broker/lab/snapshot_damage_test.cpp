@@ -210,7 +210,8 @@ private slots:
         LAB_OK(m_rig->fault("disk 3 full"));
         const auto faults = [this] { return m_rig->call("faults").value_or(nlohmann::json())["faults"].size(); };
         // A rewind writes this file after it has stopped the brokers.
-        const auto obstacle = paths().directory + '/' + broker::cluster::kRewindMarksFile + ".new";
+        const auto obstacle = paths().directory + '/' + broker::cluster::kRewindMarksFile;
+        LAB_OK(broker::cluster::removeTree(obstacle));
         LAB_OK(broker::makeOneDirectory(obstacle));
         const auto refused = refusal(rewind("blocked"));
         LAB_OK(broker::cluster::removeTree(obstacle));

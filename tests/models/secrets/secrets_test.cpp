@@ -2,6 +2,7 @@
 #include "models/secrets/secret_service.h"
 
 #include "tests/support/fake_keychain.h"
+#include "tests/support/full_disk.h"
 #include "tests/support/test_registry.h"
 
 #include <QCryptographicHash>
@@ -108,13 +109,11 @@ private slots:
         const QString path = m_dir->filePath(u"vault"_qs);
         QVERIFY(readVaultFile(path).error().code == ErrorCode::NotFound);
         QVERIFY(writeVaultFile(path, "first").has_value());
-        QFile left(path + u".new"_qs); // of a crash
-        QVERIFY(left.open(QIODevice::WriteOnly));
-        left.close();
         QVERIFY(writeVaultFile(path, "second").has_value());
         QCOMPARE(readVaultFile(path).value(), QByteArray("second"));
-        QCOMPARE(QFileInfo(path).permissions() & (QFile::ReadGroup | QFile::ReadOther | QFile::WriteGroup | QFile::WriteOther), QFile::Permissions());
-        QVERIFY(!QFileInfo::exists(path + u".new"_qs));
+        QCOMPARE(QFileInfo(path).permissions() &
+                     (QFile::ReadGroup | QFile::ReadOther | QFile::WriteGroup | QFile::WriteOther),
+                 QFile::Permissions());
         QVERIFY(writeVaultFile(m_dir->filePath(u"no/such/folder"_qs), "x").error().code == ErrorCode::Storage);
     }
 
@@ -209,8 +208,8 @@ private slots:
         SecretService service(nullptr, path, nullptr, kCheap);
         make(service);
         keep(service, u"c-1"_qs, {{u"a"_qs, u"1"_qs}});
-        QVERIFY(QDir().mkpath(path + u".new/in the way"_qs)); // where the new file is written first
-        QVERIFY(change(service, u"master"_qs, u"other"_qs).error().code == ErrorCode::Storage);
+        const auto changed = tests::onFullDisk([&] { return change(service, u"master"_qs, u"other"_qs); });
+        QVERIFY(changed.error().code == ErrorCode::Storage);
         QVERIFY(service.vault() == VaultState::Open);
         QCOMPARE(openVault(readVaultFile(path).value(), u"master"_qs)->secrets.keys(), QStringList{u"c-1"_qs});
     }

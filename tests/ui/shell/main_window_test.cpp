@@ -1,5 +1,6 @@
 // The window with pages of its own making: places, history, header, keys, palette.
 #include "models/base/job.h"
+#include "tests/support/full_disk.h"
 #include "tests/support/test_registry.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/gallery_page.h"
@@ -11,6 +12,7 @@
 
 #include <QAbstractButton>
 #include <QAccessible>
+#include <QLabel>
 #include <QLineEdit>
 #include <QListView>
 #include <QMenu>
@@ -171,6 +173,17 @@ private slots:
         const QPoint page = m_window->page()->mapTo(m_window.get(), QPoint(0, 0));
         const int contentEnd = page.y() + m_window->page()->height() - ui::theme::kPad;
         QVERIFY2(corner.y() >= contentEnd, qPrintable(QStringLiteral("%1 < %2").arg(corner.y()).arg(contentEnd)));
+    }
+
+    void aFullDiskKeepsTheSavedStateAndIsReported() {
+        const QString drafts = QStringLiteral("drafts"), key = QStringLiteral("a");
+        m_state->setValue(drafts, key, 1);
+        m_state->saveNow();
+        m_state->setValue(drafts, key, 2);
+        QVERIFY(!tests::onFullDisk([this] { return m_window->close(); }));
+        const auto labels = m_window->findChild<ui::widgets::NoticeBar*>()->findChildren<QLabel*>();
+        QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) { return label->text().contains(u"too large"); }));
+        QCOMPARE(WindowState(m_dir.filePath(QStringLiteral("window.json"))).value(drafts, key).toInt(), 1);
     }
 
     void anActionMayReplaceItsOwnNotice() {

@@ -14,6 +14,7 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
+#include <QTextDocument>
 #include <QTimer>
 #include <QWindow>
 
@@ -281,6 +282,18 @@ private slots:
         const auto json = QJsonDocument::fromJson(m_view->textOf(TableView::Format::Json, false).toUtf8()).array();
         QCOMPARE(json.size(), 3);
         QVERIFY(json[0].toObject().value(QStringLiteral("count")).isDouble());
+    }
+
+    void markdownShowsCellsAsText() {
+        const QString active = QStringLiteral("<img src=x> ![a](https://example.org/p) [b](c) www.example.org "
+                                              "a@example.org *d* _e_ `f` ~~g~~ &lt; \\[h] i|j group_id");
+        m_model->setRows({{active, 1}});
+        const QString markdown = m_view->textOf(TableView::Format::Markdown, false);
+        QTextDocument shown;
+        shown.setMarkdown(markdown);
+        QVERIFY2(shown.toPlainText().contains(active), qPrintable(shown.toPlainText()));
+        QVERIFY2(!shown.toHtml().contains(u"<a ") && !shown.toHtml().contains(u"<img"), qPrintable(shown.toHtml()));
+        QVERIFY(markdown.contains(u"group_id"));
     }
 
     void manyRowsAreCopiedByAnotherThread() {
