@@ -172,13 +172,16 @@ QList<ui::shell::Task> InterruptedReplays::tasks() const {
         task.state = crashed ? tr("interrupted") : failed ? tr("failed") : tr("stopped");
         task.tone = crashed || failed ? Tone::Warn : Tone::Neutral;
         const bool wasPiped = replay::isPipedInput(replay.sourceServers);
-        const bool known = !wasPiped && !keyOf(replay.targetServers).isEmpty() &&
+        const bool lacksEdits = replay.edits && !replay.edits->withheld.isEmpty();
+        const bool known = !wasPiped && !lacksEdits && !keyOf(replay.targetServers).isEmpty() &&
                            (replay.isOfFile() || !keyOf(replay.sourceServers).isEmpty());
         QString detail = tr("%1 message(s) arrived as of %2.", nullptr, ui::widgets::many(sentBy(copy)))
                              .arg(format::count(sentBy(copy)),
                                   format::dateTime(std::ranges::max_element(copy, {}, &Stored::updatedMs)->updatedMs));
         if (wasPiped)
             detail += u' ' + replay::howToContinuePiped(replay, replay::ReplayStore(m_services.database));
+        else if (lacksEdits)
+            detail += u' ' + tr("Its changes were not stored. To continue, repeat it with the same changes.");
         else if (!known)
             detail += u' ' + tr("To continue, run its command again.");
         task.detail = [detail] { return detail; };

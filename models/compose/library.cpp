@@ -31,7 +31,10 @@ QJsonObject formOfText(const QVariant& text) {
     return QJsonDocument::fromJson(text.toString().toUtf8()).object();
 }
 
-QJsonObject historyForm(const Draft& draft, const std::optional<SentMessage>& message) {
+QJsonObject historyForm(Draft draft, const std::optional<SentMessage>& message) {
+    for (const bool ofKey : {true, false}) // A null part still has the text that the form hides.
+        if (draft.part(ofKey).format == PartFormat::Null)
+            draft.part(ofKey) = {.format = PartFormat::Null};
     QJsonObject form = draft.toJson();
     if (message)
         form.insert(kSentMessageKey, QJsonObject{{u"partition"_s, message->partition},

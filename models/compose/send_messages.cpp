@@ -7,6 +7,7 @@
 #include "models/compose/next_message.h"
 #include "models/compose/send_run.h"
 #include "models/compose/text.h"
+#include "models/masking/stored_content.h"
 #include "models/sending/admission.h"
 #include "models/sending/dead_letter_check.h"
 #include "models/store/database.h"
@@ -331,7 +332,8 @@ Result<QString> SendMessages::apply(const client::ApprovedPlan& approved, operat
     auto progress = control->progress();
     progress.phase = replay::Progress::Phase::Over;
     control->tell(progress);
-    if (const auto database = historyName ? context.backend<store::Database>().value_or(nullptr) : nullptr)
+    const bool isRemembered = historyName && masking::mayStoreContent(context);
+    if (const auto database = isRemembered ? context.backend<store::Database>().value_or(nullptr) : nullptr)
         (void)addToHistory(*database, context.cluster().key, // The messages are sent, even if this fails.
                            {0, *historyName, draft.topic, draft, startedMs, draft.count, progress.tally.sent,
                             report ? QString() : report.error().why, sentMessageOf(*this)});

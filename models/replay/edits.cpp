@@ -12,6 +12,7 @@
 #include "models/serdes/field_lookup.h"
 #include "models/serdes/wrapped_fields.h"
 
+#include <QCryptographicHash>
 #include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -326,7 +327,19 @@ QByteArray Edits::toJson() const {
         object.insert(QStringLiteral("value"), value.toJson());
     if (!registry.isEmpty() && mayBeKept(registry))
         object.insert(QStringLiteral("registry"), registry);
+    if (!withheld.isEmpty())
+        object.insert(QStringLiteral("withheld"), withheld);
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
+}
+
+QString Edits::digest() const {
+    if (!withheld.isEmpty())
+        return withheld;
+    return QString::fromLatin1(QCryptographicHash::hash(toJson(), QCryptographicHash::Sha256).toHex());
+}
+
+Edits Edits::withoutValues() const {
+    return list.isEmpty() ? *this : Edits{{}, toOriginal, {}, {}, {}, digest()};
 }
 
 std::shared_ptr<const Edits> Edits::fromJson(const QByteArray& json) {
@@ -345,6 +358,7 @@ std::shared_ptr<const Edits> Edits::fromJson(const QByteArray& json) {
     edits->key = serdes::Choice::fromJson(object.value(QLatin1String("key")).toObject());
     edits->value = serdes::Choice::fromJson(object.value(QLatin1String("value")).toObject());
     edits->registry = object.value(QLatin1String("registry")).toString();
+    edits->withheld = object.value(QLatin1String("withheld")).toString();
     return edits;
 }
 

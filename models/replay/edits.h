@@ -34,7 +34,12 @@ struct Edits {
         false; ///< each back to the topic and partition where it failed, without the headers of the failure
     serdes::Choice key, value; ///< how they are read
     QString registry;          ///< where the connection names none; never with a password
-    [[nodiscard]] bool isEmpty() const { return list.isEmpty() && !toOriginal; }
+    QString withheld = {};     ///< If it is not empty, `list` was left out, and this is the digest() of the whole edits.
+    [[nodiscard]] bool isEmpty() const { return list.isEmpty() && !toOriginal && withheld.isEmpty(); }
+    /// Identifies the edits without revealing their values. withoutValues() does not change it.
+    [[nodiscard]] QString digest() const;
+    /// What is stored where content may not be. Such edits cannot be applied, only recognized.
+    [[nodiscard]] Edits withoutValues() const;
     /// Stable: it is stored, and part of what tells one replay from another.
     [[nodiscard]] QByteArray toJson() const;
     static std::shared_ptr<const Edits> fromJson(const QByteArray& json); ///< null: there are none

@@ -65,6 +65,7 @@ struct Order {
     // The plan sets these.
     CopyDecisions decided;
     QString replaces;            ///< The ID of an unfinished replay of the same request whose target topic is gone.
+    bool storesContent = false;  ///< Whether its filter, edits and piped input may be stored (masking/stored_content.h).
     bool planned = false;        ///< The ranges and decisions are final, even if the ranges are empty.
     bool needsSelection = false; ///< The times, the filter and the limit have yet to be applied to the ranges.
     /// What becomes of a dead letter whose headers name a masked topic.

@@ -31,6 +31,7 @@ QStringList asTargetOptions(const QStringList& options) {
 
 QStringList selectionWords(const Order& order, Literals literals) {
     const CopyOptions& options = order.options;
+    const bool showsFilter = literals == Literals::Shown || order.storesContent;
     QStringList words;
     if (order.chosen && options.allTopics.isEmpty()) {
         if (order.ranges.size() > kInlineRangesMax)
@@ -52,9 +53,9 @@ QStringList selectionWords(const Order& order, Literals literals) {
         words << (options.filter.kind == MessageFilter::Kind::Text    ? u"--text"_s
                   : options.filter.kind == MessageFilter::Kind::Regex ? u"--regex"_s
                                                                       : u"--where"_s)
-              << (literals == Literals::Shown ? options.filter.text : shownFilter(order));
+              << (showsFilter ? options.filter.text : withoutLiterals(options.filter));
     if (!options.cause.isEmpty())
-        words << u"--cause"_s << options.cause;
+        words << u"--cause"_s << (showsFilter ? options.cause : u"…"_s);
     if (options.onlyOpen)
         words << u"--open"_s;
     if (!options.distinct.isEmpty())
@@ -87,12 +88,6 @@ QStringList changeWords(const Order& order, Literals literals) {
 }
 
 } // namespace
-
-QString shownFilter(const Order& order) {
-    const bool isMasked =
-        !order.options.masks.isEmpty() || !order.sourceMasks.rules.isEmpty() || !order.sourceMasks.problem.isEmpty();
-    return isMasked ? withoutLiterals(order.options.filter) : order.options.filter.text;
-}
 
 QStringList replayWords(const Order& order, Literals literals) {
     const CopyOptions& options = order.options;

@@ -8,15 +8,12 @@ namespace models::replay {
 
 enum class Literals {
     Shown,  ///< The command does exactly what the order says.
-    Hidden, ///< An ellipsis replaces the values of edits, and those of the filter if anything is masked.
+    Hidden, ///< An ellipsis replaces the values of edits, and those of the filter unless they may be stored.
 };
 
 /// A command names a longer selection by this file, which holds offsetsText().
 inline constexpr qsizetype kInlineRangesMax = 100;
 inline constexpr QLatin1StringView kOffsetsFileName("offsets.txt");
-
-/// The order's filter as plans and the audit log show it.
-QString shownFilter(const Order& order);
 
 /// The words after "samsa", without the clusters. For a copy of several topics, any of its orders gives all of it.
 QStringList replayWords(const Order& order, Literals literals);

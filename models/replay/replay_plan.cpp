@@ -5,6 +5,7 @@
 #include "models/changes/cluster_reads.h"
 #include "models/client/service_settings.h"
 #include "models/masking/saved_masks.h"
+#include "models/masking/stored_content.h"
 #include "models/replay/copy_text.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/message_selection.h"
@@ -163,7 +164,7 @@ void describeSourceTopic(const Prepared& prepared, const QString& cluster, opera
     if (const auto times = timeRangeOf(order); times.isLimited() && !prepared.earlier)
         plan.lines.append({Text::tr("timestamps"), {}, timesText(times)});
     if (!order.options.filter.text.isEmpty())
-        plan.lines.append({Text::tr("matching"), {}, shownFilter(order)});
+        plan.lines.append({Text::tr("matching"), {}, order.options.filter.text, {}, !order.storesContent});
     if (const QString field = order.options.distinct; !field.isEmpty())
         plan.lines.append({Text::tr("duplicates"),
                            {},
@@ -296,9 +297,12 @@ QString unmaskedWarning(const Order& order, const QString& field) {
     return text.arg(field);
 }
 
-Result<QList<Prepared>> prepareParts(const ReplayMessages& change, const operations::ClusterInfo& source) {
+Result<QList<Prepared>> prepareParts(const ReplayMessages& change, const operations::ClusterInfo& source,
+                                     const operations::Context& target) {
     auto& progress = *change.progress;
     const auto masks = TRY(sourceMasksOf(change, source));
+    const bool storesContent = change.order.options.masks.isEmpty() &&
+                               masking::mayStoreContent(source.production, masks) && masking::mayStoreContent(target);
     auto& memory = *progress.memory;
     if (!change.order.planned) {
         memory.samples.clear();
@@ -315,6 +319,7 @@ Result<QList<Prepared>> prepareParts(const ReplayMessages& change, const operati
     QList<Prepared> parts;
     for (auto order : QList<Order>{change.order} + change.further) {
         order.sourceMasks = masks;
+        order.storesContent = storesContent;
         parts.append(TRY(prepareReplay(order, progress.store, progress.control, &memory)));
     }
     const auto resumed = std::ranges::find_if(parts, [](const Prepared& part) { return part.earlier.has_value(); });
@@ -338,7 +343,7 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
         return fail(ErrorCode::Invalid, Text::tr("replay"),
                     Text::tr("start it with samsa replay, samsa import or the Copy page"));
     const auto from = sourceCluster(context.cluster());
-    progress->parts = TRY(prepareParts(*this, from));
+    progress->parts = TRY(prepareParts(*this, from, context));
     const auto& parts = std::as_const(progress->parts);
     operations::Plan plan;
     nameReplay(parts, from, context.cluster(), plan);

@@ -87,9 +87,9 @@ Result<void> insertReplay(Connection& connection, const Order& order, const QStr
                                {order.id, range.partition, range.first, range.until}));
     if (!order.edits)
         return {};
-    return connection.execute(
-        "INSERT INTO replay_edits VALUES(?,?,?,?)",
-        {order.id, order.sourceCluster, order.edits->toOriginal, QString::fromUtf8(order.edits->toJson())});
+    const Edits edits = order.storesContent ? *order.edits : order.edits->withoutValues();
+    return connection.execute("INSERT INTO replay_edits VALUES(?,?,?,?)",
+                              {order.id, order.sourceCluster, edits.toOriginal, QString::fromUtf8(edits.toJson())});
 }
 
 } // namespace
@@ -204,12 +204,21 @@ Result<void> ReplayStore::setState(const QString& id, ReplayState state, const Q
                                          {toString(state), detail, QDateTime::currentMSecsSinceEpoch(), id}));
     })));
     if (state == ReplayState::Done)
-        QFile::remove(inputPath(id));
+        removeInput(id);
     return {};
 }
 
 QString ReplayStore::inputPath(const QString& id) const {
     return QFileInfo(m_database->path()).absolutePath() + QStringLiteral("/piped/import-%1.input").arg(id);
+}
+
+QString ReplayStore::digestsPath(const QString& id) const {
+    return QFileInfo(m_database->path()).absolutePath() + QStringLiteral("/piped/import-%1.digests").arg(id);
+}
+
+void ReplayStore::removeInput(const QString& id) const {
+    QFile::remove(inputPath(id));
+    QFile::remove(digestsPath(id));
 }
 
 QString ReplayStore::lockPath(const QString& id) const { return QFileInfo(m_database->path()).absolutePath() + QStringLiteral("/replay-%1.lock").arg(id); }

@@ -73,8 +73,12 @@ public:
     [[nodiscard]] store::Database& database() const { return *m_database; }
     /// Beside the database; held by who works at it.
     [[nodiscard]] QString lockPath(const QString& id) const;
-    /// Where an import from a pipe keeps its input. setState() removes the file when the import is done.
+    /// Where an import from a pipe keeps its input.
     [[nodiscard]] QString inputPath(const QString& id) const;
+    /// Where it keeps the digests of the input's lines instead, if their content may not be stored.
+    [[nodiscard]] QString digestsPath(const QString& id) const;
+    /// Removes both files. setState() calls it when the import is done.
+    void removeInput(const QString& id) const;
 
 private:
     std::shared_ptr<store::Database> m_database;

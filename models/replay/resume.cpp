@@ -86,6 +86,11 @@ QString whyNameIsTaken(const Order& order, const StoredReplay& earlier, const Re
     return sentences.join(u' ');
 }
 
+std::unexpected<Error> editsAreMissing(const Order& order) {
+    return fail(ErrorCode::Invalid, Text::tr("replay %1").arg(order.id),
+                Text::tr("its changes to the messages were not stored. Repeat it with the same changes to continue it"));
+}
+
 } // namespace
 
 Result<void> restoreOptions(Order& order) {
@@ -113,6 +118,8 @@ Result<void> restoreOptions(Order& order) {
 
 Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString& sourceIdentity) {
     Order& order = prepared.order;
+    if (order.edits && !order.edits->withheld.isEmpty())
+        return editsAreMissing(order);
     if (order.request.isEmpty()) {
         const QString& target =
             prepared.target.clusterId.isEmpty() ? order.target.bootstrapServers : prepared.target.clusterId;
@@ -139,23 +146,27 @@ Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString
         return false;
     const bool same =
         prepared.earlier->request == order.request || prepared.earlier->request == digestOf(order.request);
+    const auto& storedEdits = prepared.earlier->edits;
+    const bool hasItsEdits = !order.edits == !storedEdits && (!order.edits || order.edits->digest() == storedEdits->digest());
     // The command that the window shows for an interrupted replay has its offsets in place of the original request.
     const bool hasItsOffsets =
         order.file.isEmpty() && order.chosen && order.ranges == prepared.earlier->ranges &&
         order.sourceTopic == prepared.earlier->sourceTopic && order.targetTopic == prepared.earlier->targetTopic &&
         order.source.bootstrapServers == prepared.earlier->sourceServers &&
-        order.target.bootstrapServers == prepared.earlier->targetServers && !order.edits == !prepared.earlier->edits &&
-        (!order.edits || order.edits->toJson() == prepared.earlier->edits->toJson());
+        order.target.bootstrapServers == prepared.earlier->targetServers && hasItsEdits;
     if (order.named && !same && !hasItsOffsets)
         return fail(ErrorCode::Invalid, Text::tr("replay %1").arg(order.id),
                     whyNameIsTaken(order, *prepared.earlier, store));
     if (!order.file.isEmpty() && !same)
         return fail(ErrorCode::ChangedMeanwhile, Text::tr("replay %1").arg(order.id),
                     whyOther(order, *prepared.earlier));
+    if (!storedEdits || storedEdits->withheld.isEmpty())
+        order.edits = storedEdits;
+    else if (!hasItsEdits)
+        return editsAreMissing(order);
     order.id = prepared.earlier->id;
     order.request = prepared.earlier->request;
     order.job = same ? order.job : 0;
-    order.edits = prepared.earlier->edits;
     order.storedOptions = prepared.earlier->options;
     TRY(restoreOptions(order));
     order.needsSelection = false;

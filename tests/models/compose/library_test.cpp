@@ -36,6 +36,15 @@ private slots:
         QCOMPARE(list().first().name, u"Paid"_s);
     }
 
+    void aTombstoneLosesItsHiddenValue() {
+        const Draft tombstone{.key = {.text = u"C-1"_s},
+                              .value = {.format = PartFormat::Null, .text = u"planted"_s, .original = "planted"}};
+        QVERIFY(addToHistory(*m_database, u"t"_s, {.draft = tombstone}));
+        const Draft stored = listHistory(*m_database, u"t"_s)->first().draft.value();
+        QCOMPARE(stored.key, tombstone.key);
+        QCOMPARE(stored.value, DraftPart{.format = PartFormat::Null});
+    }
+
     void theHistoryIsBounded() {
         const Draft draft{.topic = u"orders"_s, .value = {.text = u"v"_s}};
         QVERIFY(addToHistory(*m_database, u"b"_s, {.draft = Draft{.value = {.text = QString(300'000, u'x')}}}));

@@ -141,8 +141,9 @@ private slots:
                       {Edit::Kind::Replace, u"key"_s, u"planted"_s, u"planted"_s}};
         order.edits = std::make_shared<const Edits>(edits);
         order.options.filter.text = u"value.id == 4417 && value.email in ['planted']"_s;
+        order.storesContent = true;
         QVERIFY(replayWords(order, Literals::Hidden).contains(order.options.filter.text));
-        order.sourceMasks.rules = {{u"*"_s, u"value.email"_s, Method::Hide}};
+        order.storesContent = false;
         const QString logged = replayWords(order, Literals::Hidden).join(u' ');
         QVERIFY2(!logged.contains(u"planted") && !logged.contains(u"4417") && logged.contains(u"value.email in"),
                  qPrintable(logged));
