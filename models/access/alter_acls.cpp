@@ -10,6 +10,7 @@
 #include "models/base/names.h"
 #include "models/base/refusal.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/operations/shell_text.h"
 #include "models/providers/provider_admin_acls.h"
 #include "models/wire/access_client.h"
@@ -299,7 +300,7 @@ void describeEffects(const AlterAcls& change, const QList<AclRule>& before, cons
         plan.warnings.append(Text::tr("The change may affect more than is listed, because %1.").arg(visible.reason));
 }
 
-/// Warns if the login takes away its own permission to change ACLs.
+/// Adds a harm if the login takes away its own permission to change ACLs.
 void noteLockOut(const QString& user, const QList<AclRule>& before, const QList<AclRule>& after, Plan& plan) {
     const Question question{u"User:"_s + user, u"-"_s, AclResource::Cluster, kClusterName};
     const auto may = [&](const QList<AclRule>& rules) {
@@ -307,9 +308,10 @@ void noteLockOut(const QString& user, const QList<AclRule>& before, const QList<
     };
     if (user.isEmpty() || !may(before) || may(after))
         return;
-    plan.warnings.prepend(Text::tr("You are connected as %1 and would lose permission to change ACLs, unless that is a "
-                                   "super user.")
-                              .arg(shown(question.principal)));
+    plan.harms.append({operations::HarmKind::Lockout,
+                       Text::tr("You are connected as %1 and would lose permission to change ACLs, unless that is a "
+                                "super user.")
+                           .arg(shown(question.principal))});
     plan.undoText = Text::tr("Only a super user, or another user who may change ACLs, can undo this.");
     plan.safety = operations::Safety::Destructive; // The user may have no way back.
 }

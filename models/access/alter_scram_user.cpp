@@ -8,6 +8,7 @@
 #include "models/changes/batch_change.h"
 #include "models/changes/principal.h"
 #include "models/changes/shown_once.h"
+#include "models/operations/harm.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
 #include "models/providers/provider_admin.h"
@@ -20,6 +21,19 @@ using client::ScramMechanism;
 using operations::Plan;
 
 namespace {
+
+/// Says what follows when the plan's user is the one that this connection logs in as.
+void noteOwnLogin(bool isRemoved, Plan& plan) {
+    if (isRemoved)
+        plan.harms.append(
+            {operations::HarmKind::Lockout,
+             Text::tr("You are connected as %1. This connection may not be able to log in again.").arg(plan.target)});
+    else
+        plan.warnings.append(
+            Text::tr("You are connected as %1. Edit this connection afterwards: its next login needs the "
+                     "new password.")
+                .arg(plan.target));
+}
 
 Result<QList<client::ScramCredential>> credentialsOf(const QString& name, operations::Context& context) {
     const auto users = TRY(readUsers(context));
@@ -145,8 +159,7 @@ Result<Plan> planAtProvider(const AlterScramUser& change, const QString& what, o
     }
     const QString self = changes::principalOf(context.cluster().config);
     if (exists && (self == name || self.split(u',').contains(u"CN="_s + name)))
-        plan.warnings.append(
-            Text::tr("You are connected as %1. This connection may not be able to log in again.").arg(user));
+        noteOwnLogin(change.deletes(), plan);
     TRY(provider.describe(providers::Area::Users, plan));
     return plan;
 }
@@ -319,11 +332,7 @@ Result<Plan> AlterScramUser::plan(operations::Context& context) const {
                                      .arg(plan.target, kept.join(u", "_s)));
     }
     if (!now.isEmpty() && loginUser(context) == wanted.user)
-        plan.warnings.append(
-            (removes ? Text::tr("You are connected as %1. This connection may not be able to log in again.")
-                     : Text::tr("You are connected as %1. Edit this connection afterwards: its next login needs the "
-                                "new password."))
-                .arg(plan.target));
+        noteOwnLogin(removes, plan);
     return plan;
 }
 

@@ -1,6 +1,7 @@
 #include "models/compaction/survey_estimator.h"
 
 #include "models/base/format.h"
+#include "models/operations/harm.h"
 #include "models/topics/topic_plans.h"
 
 #include <QCoreApplication>
@@ -105,9 +106,10 @@ topics::CleanupSentences compareCompaction(const TopicSurvey& survey, const Comp
     const qint64 keyless = survey.keyless();
     sentences.allHaveKeys = complete && keyless == 0;
     if (keyless > 0 && !inForce.compacts)
-        sentences.warnings.append(EstimateText::tr("The topic holds %1 without a key. A compacted topic refuses such "
-                                                   "messages, and the cleaner removes existing ones.")
-                                      .arg(topics::messagesText(keyless)));
+        sentences.harms.append({operations::HarmKind::DataLoss,
+                                EstimateText::tr("The topic holds %1 without a key. A compacted topic refuses such "
+                                                 "messages, and the cleaner removes existing ones.")
+                                    .arg(topics::messagesText(keyless))});
     return sentences;
 }
 

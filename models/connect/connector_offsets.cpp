@@ -253,7 +253,7 @@ Result<Plan> AlterOffsets::plan(operations::Context& context) const {
                 ? Text::tr("The sink starts over, and usually delivers every message of its topics again.")
                 : Text::tr("The source starts over, and usually writes all its data to Kafka again."));
     if (!isIdle(connector))
-        plan.warnings.append(Text::tr("The connector is running, so its offsets may move on until it has stopped."));
+        plan.details.append(Text::tr("The connector is running, so its offsets may move on until it has stopped."));
     plan.safety = operations::Safety::Disruptive;
     plan.undo = undo;
     plan.undoText = Text::tr(

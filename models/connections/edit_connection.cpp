@@ -210,8 +210,8 @@ Result<operations::Plan> EditConnection::plan(operations::Context& context) cons
             plan.warnings.append(
                 Text::tr("The login that is saved for %1 will be sent to the new address.").arg(setting));
         if (isRoute && now.contains(u"kubernetes.context"_s))
-            plan.warnings.append(Text::tr("Samsa still asks the context %1 what Strimzi manages (kubernetes.context).")
-                                     .arg(now.value(u"kubernetes.context"_s)));
+            plan.details.append(Text::tr("Samsa still asks the context %1 what Strimzi manages (kubernetes.context).")
+                                    .arg(now.value(u"kubernetes.context"_s)));
     }
     if (decided.confirmed && !confirmed)
         return std::unexpected(confirmationNeeded(profile));

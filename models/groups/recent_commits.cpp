@@ -4,6 +4,7 @@
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/text.h"
+#include "models/operations/harm.h"
 #include "models/past/offsets_walk.h"
 #include "models/wire/admin_client.h"
 
@@ -112,10 +113,11 @@ void warnIfStillCommitting(operations::Context& context, const QString& group, o
     if (commitRunOf(history.records, group).isOngoing(nowMs))
         removeOwnCommits(context, group, history.records);
     if (const auto run = commitRunOf(history.records, group); run.isOngoing(nowMs))
-        plan.warnings.append(
-            Text::tr("The group has no members but still commits, last at %1. A job such as Flink's is probably "
-                     "running. Stop it first, or its next commit overwrites this change.")
-                .arg(format::dateTime(run.lastMs)));
+        plan.harms.append(
+            {operations::HarmKind::Overwriting,
+             Text::tr("The group has no members but still commits, last at %1. A job such as Flink's is probably "
+                      "running. Stop it first, or its next commit overwrites this change.")
+                 .arg(format::dateTime(run.lastMs))});
     else if (!history.isComplete && onlyStoresOffsets(context, group))
         plan.warnings.append(
             Text::tr("The consumers of this group commit without joining it, as Flink's do, and Samsa could not check "

@@ -457,8 +457,8 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
             Text::tr("The group forgets its delivery counts, and which later messages were acknowledged."));
     if (done.share &&
         std::ranges::any_of(moves, [](const Move& move) { return move.mayHaveAcknowledged() && move.from->lag < 0; }))
-        plan.warnings.append(Text::tr("The cluster does not report this group's lag, so the numbers ignore messages "
-                                      "that were acknowledged after the start offset."));
+        plan.details.append(Text::tr("The cluster does not report this group's lag, so the numbers ignore messages "
+                                     "that were acknowledged after the start offset."));
     assumeSameTopics(metadata, done.targets, plan);
     if (to != To::Given && topic.isEmpty() && partitions.isEmpty())
         if (const Certainty visible = assumeVisibility(context, plan); !visible.isExact())

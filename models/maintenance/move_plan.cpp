@@ -8,6 +8,7 @@
 #include "models/maintenance/placement.h"
 #include "models/maintenance/text.h"
 #include "models/maintenance/throttles.h"
+#include "models/operations/harm.h"
 #include "models/wire/maintenance_client.h"
 
 namespace models::maintenance {
@@ -113,9 +114,9 @@ void describeTraffic(const Traffic& traffic, const QList<RateDecision>& rates,
             if (each.usableBytes >= 0)
                 free = std::max<qint64>(free, 0) + each.usableBytes;
         if (free >= 0 && bytes > free)
-            plan.warnings.append(Text::tr("Broker %1 needs %2 but has only %3 free.")
-                                     .arg(broker)
-                                     .arg(format::bytes(bytes), format::bytes(free)));
+            plan.harms.append({operations::HarmKind::FullDisk, Text::tr("Broker %1 needs %2 but has only %3 free.")
+                                                                   .arg(broker)
+                                                                   .arg(format::bytes(bytes), format::bytes(free))});
     }
 }
 

@@ -5,6 +5,7 @@
 #include "models/maintenance/cluster_lookup.h"
 #include "models/maintenance/partition_text.h"
 #include "models/maintenance/text.h"
+#include "models/operations/harm.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
 #include "models/wire/maintenance_client.h"
@@ -146,7 +147,8 @@ Result<Plan> MoveToDirectory::plan(Context& context) const {
         const auto directory = TRY(onlineDirectory(directories, broker, path));
         plan.consequences.append(Text::tr("Copies %1 to %2.").arg(format::bytes(bytes), path));
         if (directory.usableBytes >= 0 && bytes > directory.usableBytes)
-            plan.warnings.append(Text::tr("%1 has only %2 free.").arg(path, format::bytes(directory.usableBytes)));
+            plan.harms.append({operations::HarmKind::FullDisk,
+                               Text::tr("%1 has only %2 free.").arg(path, format::bytes(directory.usableBytes))});
     }
     assumeTopicsOf(back.targets.keys(), metadata, plan);
     plan.doneText = Text::tr("Started %Ln move(s)", nullptr, static_cast<int>(list.size()));

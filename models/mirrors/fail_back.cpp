@@ -8,6 +8,7 @@
 #include "models/mirrors/other_clusters.h"
 #include "models/mirrors/standby_writes.h"
 #include "models/mirrors/text.h"
+#include "models/operations/harm.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
 #include "models/wire/admin_client.h"
@@ -316,19 +317,20 @@ Result<void> decideTargets(FailBackGroup& change, Context& home, Plan& found) {
         const qint64 old = committed.value(partition, -1);
         const qint64 translated = sync ? sync->upstream + (sync->downstream < offset ? 1 : 0) : -1;
         const qint64 target = std::max({translated, old <= ends.value(partition) ? old : -1, begins.value(partition)});
-        if (!sync)
-            unsynced.append(client::partitionName(partition));
-        else
+        if (sync)
             again += std::max<qint64>(0, offset - sync->downstream - 1);
+        else if (offset > 0) // At 0, the group has read nothing on the standby.
+            unsynced.append(client::partitionName(partition));
         if (target != old)
             change.targets.append({partition, target, -1, {}, {}});
     }
     if (unsynced.size() < read.size())
         found.consequences.append(Text::tr("Messages read again: up to %1.").arg(format::count(again)));
     if (!unsynced.isEmpty())
-        found.warnings.append(
-            Text::tr("No offset sync leads back to %1, so the group reads there again what it has read on %2.")
-                .arg(changes::someOf(unsynced), standby.name));
+        found.harms.append(
+            {operations::HarmKind::Duplicates,
+             Text::tr("No offset sync leads back to %1, so the group reads there again what it has read on %2.")
+                 .arg(changes::someOf(unsynced), standby.name)});
     return {};
 }
 
@@ -339,7 +341,7 @@ Result<Plan> FailBackGroup::plan(Context& context) const {
         TRY(decideTargets(decided, context, found));
     if (decided.targets.isEmpty())
         return fail(ErrorCode::NothingToDo, {},
-                    (QStringList{Text::tr("the group can already continue on this cluster.")} + found.warnings)
+                    (QStringList{Text::tr("the group can already continue on this cluster.")} + textsOf(found.harms))
                         .join(u' ')
                         .chopped(1));
     Plan plan = TRY(decided.reset().plan(context));
@@ -352,7 +354,7 @@ Result<Plan> FailBackGroup::plan(Context& context) const {
     for (auto& line : plan.lines) // The reset would count what the group has read on the standby as skipped.
         line.note.clear();
     plan.consequences = found.consequences;
-    plan.warnings += found.warnings;
+    plan.harms += found.harms;
     return plan;
 }
 

@@ -5,6 +5,7 @@
 #include "models/groups/reset_offsets.h"
 #include "models/mirrors/mirror_text.h"
 #include "models/mirrors/text.h"
+#include "models/operations/harm.h"
 #include "models/operations/operation.h"
 #include "models/wire/admin_client.h"
 
@@ -111,14 +112,20 @@ void explainStarts(const FailoverSurvey& survey, Plan& plan) {
         if (!partitions.isEmpty())
             plan.warnings.append(sentence.arg(changes::someOf(partitions)));
     };
+    const auto addHarm = [&plan](operations::HarmKind kind, const QStringList& partitions, const QString& sentence) {
+        if (!partitions.isEmpty())
+            plan.harms.append({kind, sentence.arg(changes::someOf(partitions))});
+    };
     warn(names.value(Basis::NoCheckpoint), Text::tr("Without a checkpoint, the group starts at the beginning of %1."));
-    warn(names.value(Basis::Recreated),
-         Text::tr("The checkpoints do not fit the messages in %1, so the group starts at the beginning there. Either "
-                  "the topic was recreated, or its timestamps are in the future."));
+    addHarm(
+        operations::HarmKind::Duplicates, names.value(Basis::Recreated),
+        Text::tr("The checkpoints do not fit the messages in %1, so the group starts at the beginning there. Either "
+                 "the topic was recreated, or its timestamps are in the future."));
     warn(names.value(Basis::MovedBack),
          Text::tr("The group was moved back on the source after its checkpoints, so it starts earlier in %1."));
-    warn(names.value(Basis::Expired), Text::tr("This cluster has already deleted messages of %1 that the group may not "
-                                               "have read. It starts at the oldest one that is left."));
+    addHarm(operations::HarmKind::Skipping, names.value(Basis::Expired),
+            Text::tr("This cluster has already deleted messages of %1 that the group may not "
+                     "have read. It starts at the oldest one that is left."));
     warn(movedBackHere, Text::tr("The group's offsets on this cluster move back in %1. What it has read here is read "
                                  "again, too."));
     if (const QString kept = keptOffsetsText(survey); !kept.isEmpty())
@@ -211,7 +218,7 @@ Result<Plan> FailOverGroup::plan(operations::Context& context) const {
     if (decided.targets.isEmpty())
         return fail(ErrorCode::NothingToDo, what,
                     (QStringList{Text::tr("the group can already continue on this cluster."), keptOffsetsText(survey)} +
-                     survey.warnings)
+                     textsOf(survey.harms) + survey.warnings)
                         .join(u' ')
                         .simplified());
 
@@ -227,6 +234,7 @@ Result<Plan> FailOverGroup::plan(operations::Context& context) const {
                                  .arg(context.cluster().name, changes::someOf(copies)));
     explainStarts(survey, plan);
     plan.warnings += survey.warnings;
+    plan.harms += survey.harms;
     return plan;
 }
 

@@ -5,6 +5,7 @@
 #include "models/mirrors/other_clusters.h"
 #include "models/mirrors/text.h"
 #include "models/mirrors/topic_reader.h"
+#include "models/operations/harm.h"
 #include "models/wire/admin_client.h"
 
 namespace models::mirrors {
@@ -88,9 +89,10 @@ Result<void> choosePartitions(const FailoverRequest& request, const GroupCheckpo
     missing.sort();
     missing.removeDuplicates();
     if (!missing.isEmpty())
-        survey.warnings.append(Text::tr("The group reads partitions that this cluster does not have: %1. Their unread "
-                                        "messages are only on the source.")
-                                   .arg(changes::someOf(missing)));
+        survey.harms.append({operations::HarmKind::Skipping,
+                             Text::tr("The group reads partitions that this cluster does not have: %1. Their unread "
+                                      "messages are only on the source.")
+                                 .arg(changes::someOf(missing))});
     for (const auto& topic : flow.topics)
         if (!names.contains(topic.target) && (!source || !source->rulesOut(topic.source)))
             others.append(topic.target);
@@ -166,11 +168,11 @@ Result<FailoverSurvey> surveyFailover(operations::Context& target, const Failove
     }
     survey.sourceAnswered = source.has_value();
     if (source && source->members > 0)
-        survey.warnings.append(
-            Text::tr("The group still has %n member(s) on %1. Stop them, or both clusters' consumers "
-                     "will process the same messages.",
-                     nullptr, static_cast<int>(source->members))
-                .arg(request.source));
+        survey.harms.append({operations::HarmKind::Duplicates,
+                             Text::tr("The group still has %n member(s) on %1. Stop them, or both clusters' consumers "
+                                      "will process the same messages.",
+                                      nullptr, static_cast<int>(source->members))
+                                 .arg(request.source)});
     // Without checkpoints, the names that the user or the source gives are all that shows how copies are named.
     if (survey.flow.policy == Policy::Unknown && survey.flow.topics.isEmpty() &&
         std::ranges::any_of(request.topics, [&metadata](const auto& name) { return changes::topicIn(metadata, name); }))

@@ -27,6 +27,7 @@ struct FailoverSurvey {
     QMap<client::TopicPartition, SurveyedPartition> partitions = {};
     bool sourceAnswered = false;
     QStringList warnings = {}; ///< Sentences about what is missing or could not be read.
+    QList<operations::Harm> harms = {};
 };
 
 Result<FailoverSurvey> surveyFailover(operations::Context& target, const FailoverRequest& request);

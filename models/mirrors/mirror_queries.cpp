@@ -7,6 +7,7 @@
 #include "models/mirrors/other_clusters.h"
 #include "models/mirrors/text.h"
 #include "models/mirrors/topic_reader.h"
+#include "models/operations/harm.h"
 
 namespace models::mirrors {
 
@@ -126,7 +127,7 @@ Result<Answer> listGroupCheckpoints(const FailoverRequest& request, operations::
                     .title = Text::tr("Checkpoints"),
                     .table = table,
                     .emptyText = Text::tr("The group has no checkpoints.")}},
-                  survey.warnings};
+                  textsOf(survey.harms) + survey.warnings};
 }
 
 Result<Answer> listCheckpoints(const Arguments& arguments, operations::Context& context) {

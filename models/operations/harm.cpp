@@ -21,13 +21,14 @@ constexpr std::array kHarmWords{
     HarmWords{HarmKind::DataLoss, "data-loss", QT_TRANSLATE_NOOP("Operations", "Allow this loss of data")},
     HarmWords{HarmKind::Skipping, "skipping", QT_TRANSLATE_NOOP("Operations", "Allow messages to be skipped")},
     HarmWords{HarmKind::Duplicates, "duplicates", QT_TRANSLATE_NOOP("Operations", "Allow duplicates")},
-    HarmWords{HarmKind::Overwriting, "overwriting", QT_TRANSLATE_NOOP("Operations", "Overwrite newer values")},
+    HarmWords{HarmKind::Overwriting, "overwriting", QT_TRANSLATE_NOOP("Operations", "Allow values to be overwritten")},
     HarmWords{HarmKind::Masked, "masked", QT_TRANSLATE_NOOP("Operations", "Allow masked messages")},
     HarmWords{HarmKind::Leak, "leak", QT_TRANSLATE_NOOP("Operations", "Allow this data to be exposed")},
     HarmWords{HarmKind::Unreadable, "unreadable", QT_TRANSLATE_NOOP("Operations", "Allow unreadable messages")},
     HarmWords{HarmKind::WrongPartition, "wrong-partition",
               QT_TRANSLATE_NOOP("Operations", "Allow keys to change their partition")},
     HarmWords{HarmKind::Lockout, "lockout", QT_TRANSLATE_NOOP("Operations", "Allow this login to lose its access")},
+    HarmWords{HarmKind::FullDisk, "full-disk", QT_TRANSLATE_NOOP("Operations", "Allow the disk to fill up")},
 };
 
 const HarmWords& wordsOf(HarmKind kind) {
@@ -66,6 +67,13 @@ QList<HarmKind> kindsOf(const QList<Harm>& harms) {
     return kinds;
 }
 
+QStringList textsOf(const QList<Harm>& harms) {
+    QStringList texts;
+    for (const auto& harm : harms)
+        texts.append(harm.text);
+    return texts;
+}
+
 Plan withHarmsAllowed(Plan plan) {
     plan.allowed = kindsOf(plan.harms);
     return plan;
@@ -76,9 +84,7 @@ Result<void> checkAllowed(const QList<Harm>& harms, const QList<HarmKind>& allow
     refused.removeIf([&allowed](const Harm& harm) { return allowed.contains(harm.kind); });
     if (refused.isEmpty())
         return {};
-    QStringList sentences;
-    for (const auto& harm : refused)
-        sentences.append(harm.text);
+    QStringList sentences = textsOf(refused);
     QStringList options;
     for (const auto kind : kindsOf(refused))
         options.append(u"--allow "_s + nameOf(kind));

@@ -20,6 +20,7 @@ enum class HarmKind : int {
     Unreadable,     ///< Consumers cannot decode messages, or decode them wrongly.
     WrongPartition, ///< A message misses the partition of its key.
     Lockout,        ///< The user's own login loses the access that it needs to take the change back.
+    FullDisk,       ///< A broker runs out of disk space, which takes its log directory offline.
 };
 
 QList<HarmKind> allHarmKinds();
@@ -31,6 +32,7 @@ QString consentText(HarmKind kind);
 
 /// The kinds of these harms, each one once.
 QList<HarmKind> kindsOf(const QList<Harm>& harms);
+QStringList textsOf(const QList<Harm>& harms);
 /// Returns the plan with all of its harms allowed. Only a caller that has asked the user about each may use it.
 Plan withHarmsAllowed(Plan plan);
 /// Refused if one of the harms is not allowed. The error says what would happen, and names the option.

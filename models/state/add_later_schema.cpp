@@ -44,7 +44,7 @@ Result<operations::Plan> AddLaterSchema::plan(operations::Context& context) cons
     plan.lines.append({registry::versionText(version), {}, schema.schema.type});
     plan.linesOmitTarget = true;
     if (!isHistory) {
-        plan.warnings.append(
+        plan.details.append(
             Text::tr("The registry can check its new version only when the earlier steps are applied."));
         plan.safety = operations::Safety::Disruptive;
     } else if (version > 1) {

@@ -2,6 +2,7 @@
 #include "models/connect/connect_changes.h"
 #include "models/connect/connect_client.h"
 #include "models/connect/secret_masking.h"
+#include "models/operations/harm.h"
 #include "models/state/bulk_topics.h"
 #include "models/state/read_state.h"
 #include "models/state/saved_plan.h"
@@ -100,7 +101,7 @@ operations::Section lossesOf(operations::Context& context, QList<operations::Cha
         section.certainty = Certainty::unknown(plan.error().toString());
         return section;
     }
-    QStringList texts = plan->losses;
+    QStringList texts = plan->losses + textsOf(plan->harms);
     if (plan->safety == operations::Safety::Destructive ||
         std::ranges::any_of(steps, [](const auto& step) { return step->auditKind().startsWith(u"Delete"); }))
         texts += plan->warnings;

@@ -2,8 +2,10 @@
 
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/providers/provider_admin.h"
 #include "models/topics/text.h"
+#include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
 #include "models/wire/admin_client.h"
 
@@ -52,6 +54,13 @@ Result<operations::Plan> AddPartitions::plan(operations::Context& context) const
     plan.linesOmitTarget = true;
     plan.consequences.append(Text::tr("New messages may go to a different partition than older ones with the same "
                                       "key, so their order is no longer guaranteed."));
+    if (topicSetting(context, topic, u"cleanup.policy"_s).value_or(QString()).contains(u"compact") &&
+        contentsOf(context, state).messages().value > 0)
+        plan.harms.append(
+            {operations::HarmKind::WrongPartition,
+             Text::tr("%1 is compacted. A key that moves keeps its old value in the old partition, and no "
+                      "tombstone will reach it. Copy the messages to a larger topic instead.")
+                 .arg(topic)});
     plan.assumptions.append(changes::assumeSameTopic(state));
     plan.safety = operations::Safety::Disruptive;
     plan.undoText = Text::tr("Cannot be undone: partitions cannot be removed.");

@@ -205,6 +205,7 @@ void describeCompaction(operations::Context& context, const client::TopicState& 
         sentences.losses += estimate->losses;
         sentences.consequences += estimate->consequences;
         sentences.warnings += estimate->warnings;
+        sentences.harms += estimate->harms;
         sentences.allHaveKeys = estimate->allHaveKeys;
     } else if (policyIncludes(after, u"compact") && !policyIncludes(before, u"compact")) {
         sentences.losses.append(Text::tr("Compaction will permanently remove all but the newest message of each key. "
@@ -394,6 +395,7 @@ void describeCleanup(operations::Context& context, const client::ConfigResource&
     plan.losses += sentences.losses;
     plan.consequences += sentences.consequences;
     plan.warnings += sentences.warnings;
+    plan.harms += sentences.harms;
     if (!sentences.losses.isEmpty())
         plan.safety = operations::Safety::Destructive;
 }

@@ -16,6 +16,7 @@ struct CleanupSentences {
     QStringList losses = {}; ///< About messages that will be removed.
     QStringList consequences = {};
     QStringList warnings = {};
+    QList<operations::Harm> harms = {};
     QHash<QString, QString> withCopy = {}; ///< By loss, what is said instead if a copy of the messages is kept.
     bool allHaveKeys = false;              ///< The whole topic was read, and no message lacks a key.
 };

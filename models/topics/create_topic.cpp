@@ -170,7 +170,7 @@ Result<operations::Plan> CreateTopic::plan(operations::Context& context) const {
         if (other.name.size() == folded.size() && QString(other.name).replace(u'.', u'_') == folded)
             plan.warnings.append(Text::tr("%1 differs only in '.' and '_': their metrics collide, and Kafka refuses it")
                                      .arg(other.name));
-    if (decided.replicationFactor == 1)
+    if (decided.replicationFactor == 1 && metadata.brokers.size() > 1)
         plan.warnings.append(Text::tr("With a single replica, losing one broker loses messages."));
     plan.undo = DeleteTopic{name};
     plan.undoText = Text::tr("To undo it, delete the topic.");

@@ -191,7 +191,7 @@ Result<operations::Plan> DeleteRecords::plan(operations::Context& context) const
     plan.assumptions.append(changes::assumeSameTopic(state));
     plan.assumptions.append(settings.assumption());
     warnOfReaders(context, topic, plan);
-    warnOfRegistryTopic(topic, plan);
+    protectRegistryTopic(topic, plan);
     plan.safety = operations::Safety::Destructive;
     plan.undoText = Text::tr("Cannot be undone.");
     // Retention may move the first offsets meanwhile, which only means that less is deleted.

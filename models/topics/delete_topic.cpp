@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/providers/provider_admin.h"
 #include "models/topics/text.h"
 #include "models/topics/topic_contents.h"
@@ -121,9 +122,10 @@ Result<operations::Plan> DeleteTopic::plan(operations::Context& context) const {
     plan.linesOmitTarget = true;
     plan.details.append(Text::tr("ACLs and schemas that name the topic are not deleted."));
     warnOfWriters(context, topic, contents, plan);
-    warnOfRegistryTopic(topic, plan);
+    protectRegistryTopic(topic, plan);
     if (state.internal)
-        plan.warnings.append(Text::tr("Kafka keeps its own state in this topic."));
+        plan.harms.append({operations::HarmKind::DataLoss,
+                           Text::tr("Kafka keeps its own state in this topic, such as the offsets of all groups.")});
     plan.safety = operations::Safety::Destructive;
     plan.undoText = Text::tr("Cannot be undone.");
     plan.expectation =

@@ -51,8 +51,8 @@ void warnOfTierRules(const SettingValues& after, operations::Plan& plan) {
                 Text::tr("Kafka refuses this: without copying, %1 must equal %2 or be -2.").arg(name, total));
     }
     if (keepsAllLocally && copies)
-        plan.warnings.append(Text::tr("Brokers keep every message on their disks as well, until you set "
-                                      "local.retention.ms or local.retention.bytes."));
+        plan.details.append(Text::tr("Brokers keep every message on their disks as well, until you set "
+                                     "local.retention.ms or local.retention.bytes."));
 }
 
 } // namespace

@@ -4,6 +4,7 @@
 #include "models/base/names.h"
 #include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/operations/shell_text.h"
 #include "models/topics/text.h"
 #include "models/topics/topic_contents.h"
@@ -129,11 +130,11 @@ void warnOfReaders(operations::Context& context, const QString& topic, operation
             Text::tr("Groups that are not listed here may read it, because %1.").arg(visibility.reason));
 }
 
-void warnOfRegistryTopic(const QString& topic, operations::Plan& plan) {
+void protectRegistryTopic(const QString& topic, operations::Plan& plan) {
     if (ownerOfTopic(topic) == TopicOwner::Registry)
-        plan.warnings.append(
-            Text::tr("The schema registry keeps its schemas in this topic. Without them, messages that "
-                     "were written with a schema can no longer be decoded."));
+        plan.harms.append({operations::HarmKind::Unreadable,
+                           Text::tr("The schema registry keeps its schemas in this topic. Without them, messages that "
+                                    "were written with a schema can no longer be decoded.")});
 }
 
 QString messagesText(qint64 count) {

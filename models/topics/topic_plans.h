@@ -20,8 +20,8 @@ void startLookingForReaders(operations::Context& context);
 /// Lists the groups that have offsets in the topic as affected, warns about them, and says so if there may be others.
 void warnOfReaders(operations::Context& context, const QString& topic, operations::Plan& plan);
 
-/// Warns if the topic is the one in which a schema registry keeps its data.
-void warnOfRegistryTopic(const QString& topic, operations::Plan& plan);
+/// Adds a harm if the topic is the one in which a schema registry keeps its data.
+void protectRegistryTopic(const QString& topic, operations::Plan& plan);
 
 /// "1 message", "1,204 messages"
 QString messagesText(qint64 count);

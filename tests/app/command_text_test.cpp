@@ -50,7 +50,8 @@ private slots:
                          {Kind::Producers, u"Producers"_s, u"They write."_s, true, plan.warnings.first()}};
         plan.assumptions = {{u"key"_s, u"value"_s, u"It is empty."_s, {}}};
         plan.undoText = u"Cannot be undone."_s;
-        QCOMPARE(app::commands::planText(plan, {}),
+        QVERIFY(!app::commands::planText(plan, {}).contains(u"It is empty."));
+        QCOMPARE(app::commands::planText(plan, {}, true),
                  u"Delete\n\nWho is affected:\n  billing  It is running.\n\nThis plan assumes:\n  It is empty.\n\n"
                  "Warning: It is written to.\n\nCannot be undone.\n"_s);
     }
@@ -80,8 +81,9 @@ private slots:
         plan.lines = {{hostile, hostile, u"new"_s, hostile}};
         plan.warnings = plan.losses = plan.consequences = plan.details = {hostile};
         const QJsonObject json{{hostile, hostile}};
-        for (const auto& text : {app::commands::answerText({{groups({hostile}), record}, {hostile}}),
-                                 app::commands::planText(plan, {u"key"_s, hostile}), app::commands::jsonText(json)})
+        for (const auto& text :
+             {app::commands::answerText({{groups({hostile}), record}, {hostile}}),
+              app::commands::planText(plan, {u"key"_s, hostile}, true), app::commands::jsonText(json)})
             for (const QChar character : text)
                 QVERIFY2(character == u'\n' || character.isPrint(), qPrintable(text));
         QCOMPARE(QJsonDocument::fromJson(app::commands::jsonText(json).toUtf8()).object(), json);
@@ -94,11 +96,12 @@ private slots:
         plan.details = {u"Keep a copy (--keep-copy)."_s};
         for (const QStringList& losses : {QStringList(), QStringList{plan.headline}}) {
             plan.losses = losses;
-            for (const auto& text : {app::commands::planText(plan, {}), app::commands::jsonText(toJson(plan))})
+            for (const auto& text : {app::commands::planText(plan, {}, true), app::commands::jsonText(toJson(plan))})
                 QVERIFY2(text.contains(plan.headline) && text.contains(u"It is running.") &&
                              text.contains(plan.details.first()),
                          qPrintable(text));
             QCOMPARE(app::commands::planText(plan, {}).count(plan.headline), 1);
+            QVERIFY(!app::commands::planText(plan, {}).contains(plan.details.first()));
         }
     }
 

@@ -2,6 +2,7 @@
 // What every operation, change and plan must declare, and which of their texts the window shows.
 
 #include "models/base/flag_hints.h"
+#include "models/operations/harm.h"
 #include "models/operations/operation.h"
 
 #include <algorithm>
@@ -19,7 +20,7 @@ inline QStringList namingOptions(QStringList texts) {
 
 /// All that the window shows of a plan outside its details.
 inline QStringList unfoldedTexts(const models::operations::Plan& plan) {
-    QStringList texts = plan.losses + plan.lossesWithCopy + plan.warnings + plan.consequences;
+    QStringList texts = plan.losses + plan.lossesWithCopy + plan.warnings + plan.consequences + textsOf(plan.harms);
     texts << plan.title << plan.headline << plan.action << plan.doneText << plan.undoText << plan.copyNote
           << plan.result.text;
     for (const auto& line : plan.lines)

@@ -2,6 +2,7 @@
 #include "app/commands/inputs.h"
 #include "models/changes/masked_messages.h"
 #include "models/changes/undo_entry.h"
+#include "models/operations/harm.h"
 #include "models/store/state_paths.h"
 #include "models/workbench/all_operations.h"
 #include "tests/app/operations/declared_parts.h"
@@ -347,6 +348,12 @@ class EveryOperationTest : public QObject {
         const auto pipeline = cluster->pipeline().value();
         QCOMPARE(tests::comparedPartsInAnotherLanguage(pipeline, plan->change),
                  tests::comparedPartsOf(pipeline, plan->change));
+        QCOMPARE(textsOf(plan->harms), QStringList()); // Ordinary work needs no --allow.
+        auto harmful = *plan;
+        harmful.harms.append({operations::HarmKind::DataLoss, u"Something else is lost."_s});
+        harmful.allowed = {operations::HarmKind::Duplicates};
+        const auto refused = pipeline.apply(harmful);
+        QVERIFY2(!refused && refused.error().why.contains(u"--allow data-loss"), "It does a harm that is not allowed.");
         if (plan->undo)
             QCOMPARE(missingParts(plan->undo, allOperations()), QStringList());
         // A file that happens to have an invented name would make the command do something else.
@@ -553,6 +560,8 @@ private slots:
         const auto applied = run(words + consent, onCluster);
         VERIFY_EXIT(applied, 0);
         const QJsonValue plan = applied.json().value(u"plan");
+        QVERIFY2(plan[u"harms"] == QJsonArray(), "It has done a harm without --allow.");
+        QVERIFY2(applied.json().value(u"leftOut") == QJsonArray(), "It exits with 0 after leaving something out.");
         QCOMPARE(plan[u"lines"], planned.json().value(u"plan")[u"lines"]); // Nothing before has changed anything.
         QVERIFY(plan[u"consequences"].isArray() && plan[u"details"].isUndefined());
         const auto entry = newestEntry();

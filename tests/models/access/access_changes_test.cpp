@@ -2,6 +2,7 @@
 // trail, and how it is undone.
 #include "models/access/alter_acls.h"
 #include "models/access/alter_scram_user.h"
+#include "models/operations/harm.h"
 #include "tests/support/operation_rig.h"
 #include "tests/support/ruled_cluster.h"
 #include "tests/support/test_registry.h"
@@ -224,11 +225,11 @@ private slots:
         auto all = alter;
         all.operation = AclOperation::All;
         m_cluster->rules = {alter};
-        QVERIFY(planned(AlterAcls{{}, {alter}})->warnings.join(u' ').contains(u"You are connected as User:bob"_s));
+        QCOMPARE(kindsOf(planned(AlterAcls{{}, {alter}})->harms), QList{operations::HarmKind::Lockout});
         QVERIFY(planned(AlterAcls{{}, {alter}})->undoText.startsWith(u"Only a super user"_s));
         QCOMPARE(planned(AlterAcls{{}, {alter}})->typeToConfirm, u"User:bob"_s);
         m_cluster->rules = {alter, all};
-        QVERIFY(planned(AlterAcls{{}, {alter}})->warnings.isEmpty());
+        QVERIFY(planned(AlterAcls{{}, {alter}})->harms.isEmpty());
     }
 
     void badCredentialsAreRefusedBefore() {

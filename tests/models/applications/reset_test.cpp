@@ -3,6 +3,7 @@
 #include "models/client/streams_commits.h"
 #include "models/groups/delete_group.h"
 #include "models/groups/recent_commits.h"
+#include "models/operations/harm.h"
 #include "models/session/observer.h"
 #include "models/topics/create_topic.h"
 #include "tests/support/operation_rig.h"
@@ -96,9 +97,9 @@ private slots:
         QVERIFY(m_rig->plan(ResetApplication{u"billing"_s}).error().code == ErrorCode::NotFound);
     }
 
-    void aGroupThatStillCommitsGetsAWarning() {
+    void aGroupThatStillCommitsIsNoticed() {
         const auto warns = [this](const operations::Change& change) {
-            return m_rig->plan(change).value().warnings.join(u' ').contains(u"still commits");
+            return textsOf(m_rig->plan(change).value().harms).join(u' ').contains(u"still commits");
         };
         const groups::ResetOffsets reset{u"copier"_s};
         qint64 offset = 1;

@@ -4,6 +4,7 @@
 #include "models/changes/cluster_reads.h"
 #include "models/changes/outcome_text.h"
 #include "models/changes/undo_entry.h"
+#include "models/operations/harm.h"
 #include "tests/support/counter_change.h"
 #include "tests/support/test_registry.h"
 
@@ -16,6 +17,27 @@ using namespace Qt::StringLiterals;
 using operations::Safety;
 using tests::CounterRig;
 using tests::SetCounter;
+
+namespace {
+
+/// It repeats a message once the counters hold any.
+struct SetRepeatingCounter : SetCounter {
+    Result<operations::Plan> plan(operations::Context& context) const {
+        auto plan = TRY(SetCounter::plan(context));
+        if (TRY(context.backend<tests::Counters>())->messages > 0)
+            plan.harms.append({operations::HarmKind::Duplicates, u"A message arrives twice."_s});
+        return plan;
+    }
+};
+
+struct SetCounterInPart : SetCounter {
+    Result<QString> apply(const client::ApprovedPlan& approved, operations::Context& context) const {
+        context.noteLeftOut(u"Its history is missing."_s);
+        return SetCounter::apply(approved, context);
+    }
+};
+
+} // namespace
 
 class PipelineTest : public QObject {
     Q_OBJECT
@@ -49,6 +71,44 @@ private slots:
         QCOMPARE(typed(Safety::Disruptive, true, one), u"a"_s);
         QCOMPARE(typed(Safety::Destructive, false, one), u"a"_s);
         QCOMPARE(typed(Safety::Destructive, false, makeBatch({one, SetCounter{u"b"_s, 1}})), u"dev"_s);
+    }
+
+    void aHarmIsRefusedUntilItIsAllowed() {
+        CounterRig rig;
+        rig.counters->messages = 1;
+        const SetRepeatingCounter repeating{{u"a"_s, 1}};
+        for (const auto& change : {operations::Change(repeating), makeBatch({SetCounter{u"b"_s, 1}, repeating})}) {
+            auto plan = rig.plan(change).value();
+            plan.allowed = {operations::HarmKind::Expiry};
+            const Error refusal = rig.apply(plan).error();
+            QVERIFY(refusal.code == ErrorCode::Refused && refusal.changedNothing);
+            QVERIFY(refusal.why.endsWith(u"arrives twice. Samsa does this only if you allow it (--allow duplicates)."));
+            QVERIFY(rig.entries().first().outcome == audit::Outcome::Refused);
+        }
+        QCOMPARE(rig.counters->writes, 0);
+        QVERIFY(rig.apply(withHarmsAllowed(rig.plan(repeating).value())).has_value());
+        QCOMPARE(rig.lastEntry().samsaCommand, u"samsa counter set a 1 --allow duplicates -c dev"_s);
+    }
+
+    void aHarmThatAppearsAfterThePlanIsRefused() {
+        CounterRig rig;
+        rig.counters->messages = 0;
+        const auto plan = withHarmsAllowed(rig.plan(SetRepeatingCounter{{u"a"_s, 1}}).value());
+        rig.counters->messages = 1;
+        QVERIFY(rig.apply(plan).error().code == ErrorCode::ChangedMeanwhile);
+        QCOMPARE(rig.counters->writes, 0);
+    }
+
+    void aChangeThatLeavesSomethingOutIsIncomplete() {
+        CounterRig rig;
+        const auto plan = rig.plan(makeBatch({SetCounter{u"a"_s, 1}, SetCounterInPart{{u"b"_s, 1}}})).value();
+        const auto applied = rig.apply(plan).value();
+        QCOMPARE(applied.leftOut, QStringList{u"Its history is missing."_s});
+        QVERIFY(outcomeText(plan, applied).contains(u"incomplete"));
+        const auto entry = rig.entries().first();
+        QVERIFY(entry.outcome == audit::Outcome::Incomplete && entry.detail.contains(u"history is missing"));
+        QVERIFY(rig.apply(rig.pipeline().planUndo(entry).value()).has_value());
+        QCOMPARE(rig.counters->values[u"b"_s], 0);
     }
 
     void aLockedClusterIsPlannedButNotChanged() {

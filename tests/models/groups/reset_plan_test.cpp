@@ -221,7 +221,7 @@ private slots:
         m_cluster->now.first().lag = 50; // Nothing is acknowledged.
         QVERIFY(planned(reset(To::Earliest)).error().code == ErrorCode::NothingToDo);
         m_cluster->now.first().lag = client::kUnknown;
-        QVERIFY(planned(reset(To::Earliest))->warnings.join(u' ').contains(u"does not report this group's lag"));
+        QVERIFY(planned(reset(To::Earliest))->details.join(u' ').contains(u"does not report this group's lag"));
     }
 
     void aRecreatedTopicStopsThePlan() {

@@ -150,7 +150,11 @@ private slots:
         VERIFY_HAS(steps, u"samsa mirror generate west --topic orders --source-alias west --target-alias east");
         VERIFY_HAS(steps, u"samsa mirror fail-back returning --standby west -c east");
 
-        const auto back = run(u"mirror fail-back returning --standby west -c east --yes"_s);
+        const QString failBack = u"mirror fail-back returning --standby west -c east --yes"_s;
+        QVERIFY(!run(failBack + u" --plan"_s).out.contains("HARM"));
+        Clusters::commit(*m_clusters->west, u"returning"_s, u"east.orders"_s, 1, 3);
+        QCOMPARE(run(failBack).code, 3);
+        const auto back = run(failBack + u" --allow duplicates"_s);
         VERIFY_HAS(QString::fromUtf8(back.out), u"Messages read again: up to 75.");
         VERIFY_HAS(QString::fromUtf8(back.out), u"No offset sync leads back to orders-1");
         // The last sync before 480 pairs 404 with 412. Partition 1 keeps its old offset.

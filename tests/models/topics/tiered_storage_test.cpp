@@ -47,7 +47,8 @@ private slots:
             changed.insert(setting.section(u'=', 0, 0), setting.section(u'=', 1));
         operations::Plan plan;
         topics::describeTiers(before, changed, plan);
-        const QString text = (plan.warnings + plan.losses + plan.consequences).join(u' ') + plan.undoText;
+        const QString text =
+            (plan.warnings + plan.details + plan.losses + plan.consequences).join(u' ') + plan.undoText;
         QVERIFY2(says.isEmpty() ? text.isEmpty() : text.contains(says), qPrintable(text));
         QCOMPARE(plan.safety == operations::Safety::Destructive, destructive);
     }

@@ -1,4 +1,5 @@
 // Creating, listing, purging and deleting topics, through the pipeline.
+#include "models/operations/harm.h"
 #include "models/topics/add_partitions.h"
 #include "models/topics/create_topic.h"
 #include "models/topics/delete_records.h"
@@ -135,7 +136,7 @@ private slots:
 
     void deletingTheRegistrysTopicSaysSo() {
         QVERIFY(m_rig->create(u"_schemas"_s));
-        VERIFY_SAYS(m_rig->plan(DeleteTopic{u"_schemas"_s})->warnings, u"schema registry");
+        VERIFY_SAYS(textsOf(m_rig->plan(DeleteTopic{u"_schemas"_s})->harms), u"schema registry");
     }
 
     void anEmptyTopicMustStillBeEmpty() {

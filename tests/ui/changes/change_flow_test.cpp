@@ -1,5 +1,6 @@
 // From a request to its outcome: the sign of work, the plan's dialog, Undo, and the generated form.
 #include "models/changes/batch_change.h"
+#include "models/operations/harm.h"
 #include "tests/support/counter_change.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/test_registry.h"
@@ -43,6 +44,17 @@ struct SetBusyCounter : SetCounter {
         plan.affected = {{{}, u"billing"_s, u"It is running."_s, true, plan.warnings.first()}};
         plan.details = {u"Few need --this."_s};
         plan.result = {.page = u"counters"_s, .name = name, .text = u"Open counter"_s};
+        return plan;
+    }
+};
+
+struct SetHarmfulCounter : SetCounter {
+    models::Result<models::operations::Plan> plan(models::operations::Context& context) const {
+        using models::operations::HarmKind;
+        auto plan = TRY(SetCounter::plan(context));
+        plan.harms = {{HarmKind::Duplicates, u"One message arrives twice."_s},
+                      {HarmKind::Duplicates, u"So does another."_s},
+                      {HarmKind::Expiry, u"Both expire (--retention)."_s}};
         return plan;
     }
 };
@@ -133,6 +145,22 @@ private slots:
         QCOMPARE(stage.notice.link, (ui::shell::Location{stage.service.clusterKey(), u"counters"_s, u"a"_s, {}}));
         QCOMPARE(stage.notice.actionText, u"Undo"_s);
         QVERIFY(!stage.shown<ui::widgets::Dialog>());
+    }
+
+    void eachKindOfHarmNeedsItsCheckBox() {
+        FlowStage stage;
+        stage.flow->start(SetHarmfulCounter{{u"a"_s, 1}}, false); // A safe change would skip the dialog.
+        QTRY_VERIFY_WITH_TIMEOUT(stage.shown<PlanDialog>(), kWaitMs);
+        QVERIFY2(stage.text().contains(u"One message arrives twice.|So does another.|Both expire."),
+                 qPrintable(stage.text()));
+        const auto consents = stage.shown<PlanDialog>()->findChildren<QCheckBox*>();
+        QCOMPARE(consents.size(), 2);
+        for (auto* consent : consents) {
+            QVERIFY(!stage.button(u"Set counter"_s)->isEnabled());
+            consent->click();
+        }
+        stage.button(u"Set counter"_s)->click();
+        QTRY_COMPARE_WITH_TIMEOUT(stage.notice.text, u"Changed a: value=1"_s, kWaitMs);
     }
 
     void aBatchKeepsThePartsOfItsPlans() {

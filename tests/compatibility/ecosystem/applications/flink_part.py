@@ -53,7 +53,7 @@ INSERT INTO copies SELECT `value` FROM `lines`;
     def warned(*words):
         dev.send("lines", [(None, "more")])
         return (any(group["group"] == "copier" for group in dev.json("group", "list")["groups"]) and
-                any("still commits" in each for each in dev.json(*words, "--plan")["plan"]["warnings"]))
+                any("still commits" in each["text"] for each in dev.json(*words, "--plan")["plan"]["harms"]))
 
     wait("a reset warns", lambda: warned("group", "reset", "copier", "--to-earliest"))
     wait("deleting warns", lambda: warned("group", "delete", "copier"))
