@@ -55,11 +55,10 @@ void addDecodingByTopic(Syntax& syntax) {
 
 void addReading(Syntax& syntax, bool readsRemoteByDefault) {
     syntax.add("--show-originals", "Use masked fields as they are stored. The audit log records this.");
-    syntax.add("--remote", "With tiered storage, also read what is only in remote storage.").isHidden =
-        readsRemoteByDefault;
-    syntax.add("--local-only", "With tiered storage, skip what is only in remote storage.")
-        .excludes("remote")
-        .isHidden = !readsRemoteByDefault;
+    if (readsRemoteByDefault)
+        syntax.add("--local-only", "With tiered storage, skip what is only in remote storage.");
+    else
+        syntax.add("--remote", "With tiered storage, also read what is only in remote storage.");
     syntax.add("--bytes-max SIZE", "Stop after reading this much, such as 2GB. Fetches in flight add to it.");
     syntax.add("--rate SIZE", "Read at most this much per second, such as 20MB.");
     syntax.add("-q,--quiet", "Print no progress on standard error.");

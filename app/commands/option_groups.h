@@ -31,7 +31,7 @@ common::DecodingOptions decodingOf(const Parsed& parsed);
 /// Adds --schema and --decoder for commands that read several topics; common::choicesByTopic() reads them.
 void addDecodingByTopic(Syntax& syntax);
 
-/// Adds --show-originals, --remote, --local-only, --bytes-max, --rate and --quiet.
+/// Adds --show-originals, --remote or --local-only, --bytes-max, --rate and --quiet.
 void addReading(Syntax& syntax, bool readsRemoteByDefault);
 
 /// Adds what `search` and `consume` share: the topics, --text, --regex, --where, --partition, --limit, --latest,

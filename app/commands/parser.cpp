@@ -225,8 +225,6 @@ private:
     [[nodiscard]] const Option* otherMeaning(const QByteArray& value) const {
         static const QRegularExpression setting(uR"(^[a-z]\w*((?:\.[\w-]+)*)=)"_s);
         const QString text = QString::fromUtf8(value);
-        if (m_spelling == u"--partition" && (value == "keep" || value == "key"))
-            return m_syntax.named(u"--placement"_s);
         if (m_spelling == u"-c" && m_syntax.command == u"consume" && text.toLongLong() > 0) // It is kcat's count.
             return m_syntax.named(u"--limit"_s);
         const bool isSetting = m_spelling == u"--config"

@@ -126,7 +126,7 @@ Result<replay::Order> withSending(replay::Order order, const Parsed& parsed) {
         order.options.schemaIds = replay::SchemaIds::Keep;
     if (parsed.has("partitioner"))
         order.options.partitioner = client::partitionerFromId(parsed.text("partitioner"));
-    const bool keepsPartitions = parsed.has("keep-partitions") || parsed.text("placement") == u"keep";
+    const bool keepsPartitions = parsed.has("keep-partitions");
     order.placement = keepsPartitions ? replay::Placement::Keep : replay::Placement::ByKey;
     order.messagesPerSecond = parsed.number("rate");
     order.withoutTransactions = parsed.has("without-transactions");

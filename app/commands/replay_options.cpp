@@ -13,7 +13,6 @@ void addSending(Syntax& syntax) {
     syntax.add("--create-topics", "Create the target topic if it is missing.");
     syntax.add("--keep-schema-ids", "Send schema IDs unchanged, even if they mean another schema on the target.");
     syntax.add("--keep-partitions", "Send each message to the partition that it has. Without this, its key decides.");
-    syntax.add("--placement keep|key", "").alias("--partition").excludes("keep-partitions").hidden();
     syntax.add("--partitioner murmur2|crc32|fnv1a", "The hash of Java, librdkafka or Sarama. The default is the one "
                                                     "that the topic's keys show, or else murmur2.");
     syntax.add("--rate COUNT", "Send at most this many messages per second.");
@@ -69,7 +68,7 @@ Syntax replaySyntax() {
     syntax.add("--from TIME|OFFSET", "Only messages from this time or offset on, such as 2026-11-26T14:00.")
         .alias("--since");
     syntax.add("--until TIME|OFFSET", "Only messages before this time or offset.").alias("--before");
-    syntax.add("-p,--partition NUMBER,...", "Read only these partitions.").alias("--from-partitions,--partitions");
+    syntax.add("-p,--partition NUMBER,...", "Read only these partitions.").alias("--partitions");
     const char* filters = "where,text,regex,from,until,partition";
     syntax.add("--offsets RANGES", "Exactly these messages, such as 0:5-9,2:17.").excludes(filters);
     syntax.add("--offsets-file PATH", "The same from a file, which may have one per line.")

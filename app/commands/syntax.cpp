@@ -114,7 +114,7 @@ void Syntax::addClusterOptions() {
     // The commands that stream have always called a missing file wrong usage.
     addBuiltIn(printsLines || sendsMany ? "-F,--config PATH" : "-F,--config FILE", u"settings"_s,
                Text::tr("A client.properties file, for Java or librdkafka."))
-        .alias("--command-config,--settings,--consumer.config,--producer.config");
+        .alias("--command-config,--consumer.config,--producer.config");
     addBuiltIn("--registry URL", u"registry"_s,
                Text::tr("The URL of the schema registry, instead of the cluster's own."))
         .alias("--schema-registry");
@@ -201,8 +201,6 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
         syntax.addParameter(parameter);
         addHabits(syntax.options.last(), operation);
     }
-    if (syntax.named(u"--remote"_s) != nullptr)
-        syntax.add("--local-only", "").excludes("remote").hidden().isBuiltIn = true;
     if (operation.id == u"topic create")
         syntax.add("--if-not-exists", "Succeed without a change if the topic exists.").isBuiltIn = true;
     if (operation.id == kProfileOperation) {
@@ -211,11 +209,10 @@ Syntax syntaxOf(const models::operations::Operation& operation) {
             syntax.options[i].isBuiltIn = true;
     }
     if (operation.id == kExportOperation || operation.id == u"group export")
-        syntax.add("-o,--output FILE", "Write to this file instead of standard output.").alias("--out").isBuiltIn =
-            true;
+        syntax.add("-o,--output FILE", "Write to this file instead of standard output.").isBuiltIn = true;
     if (operation.id == u"state plan") {
         auto& output = syntax.add("-o,--output FILE", "Save the plan in this file, for state apply --saved.");
-        output.alias("--out").isBuiltIn = true;
+        output.isBuiltIn = true;
         output.parameter.name = u"out"_s;
     }
     for (auto& example : syntax.examples) // The help shows no alias.

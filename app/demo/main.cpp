@@ -133,7 +133,7 @@ int runDemo(int argc, char** argv) {
         ->type_name("NAME")
         ->excludes(local);
     app.add_option("-b,--bootstrap-servers,--bootstrap-server", wanted.servers, "any cluster: HOST:PORT,...");
-    app.add_option("-F,--settings,--config,--command-config", wanted.settingsFile,
+    app.add_option("-F,--config,--command-config", wanted.settingsFile,
                    "a file of librdkafka client properties, KEY=VALUE lines (a secure local cluster needs none)")
         ->type_name("TEXT:FILE");
     app.add_option("-X,--property", properties, "a librdkafka client property, KEY=VALUE; may be repeated")

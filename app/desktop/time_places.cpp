@@ -8,10 +8,9 @@
 namespace app::desktop {
 
 QList<ui::shell::PaletteItem> messagesAt(const ui::shell::Location& shown, const QString& words) {
-    static const QStringList ofTopics{QStringLiteral("messages"),      QStringLiteral("topics"),
-                                      QStringLiteral("send"),          QStringLiteral("deadletters"),
-                                      QStringLiteral("partitions"),    QStringLiteral("activity"),
-                                      QStringLiteral("topic-settings")};
+    static const QStringList ofTopics{QStringLiteral("messages"),    QStringLiteral("send"),
+                                      QStringLiteral("deadletters"), QStringLiteral("partitions"),
+                                      QStringLiteral("activity"),    QStringLiteral("topic-settings")};
     if (shown.cluster.isEmpty())
         return {};
     auto moment = models::parseMoment(words);

@@ -261,8 +261,7 @@ void Supervisor::publish(Event event) {
     m_lab->announce(event);
     const std::string line = encodeEvent(event);
     for (auto& [fd, client] : m_clients) {
-        if (!client.subscribed || (event.kind == EventKind::NodeNotice && !client.notices) ||
-            (event.kind == EventKind::RegistryChanged && !client.registry))
+        if (!client.subscribed)
             continue;
         if (client.out.size() > kMessageLineMax) {
             dropClient(fd); // it does not read: it will find the state when it comes again
@@ -300,8 +299,6 @@ void Supervisor::handle(int clientFd, const IncomingRequest& request) {
     switch (request.request.action) {
     case Action::Subscribe:
         client.subscribed = true;
-        client.notices = request.notices;
-        client.registry = request.registry;
         [[fallthrough]];
     case Action::Status:
         answer(clientFd, {request.id, status()});

@@ -70,8 +70,6 @@ private:
         bool owesProof = false; ///< On Windows, a client's first bytes prove that it is trusted.
         bool lease = false;
         bool subscribed = false;
-        bool notices = false;
-        bool registry = false;
         bool lab = false; ///< The lab takes the connection over at the end of this turn.
     };
     /// A request that is answered when its node, or every node, has got there.

@@ -222,8 +222,6 @@ std::string encodeRequest(const IncomingRequest& request) {
                  {"call", nameOf(kActions, request.request.action)},
                  {"node", request.request.node},
                  {"keep", request.keep},
-                 {"notices", request.notices},
-                 {"registry", request.registry},
                  {"port", request.request.port},
                  {"lease", request.lease}});
 }
@@ -244,8 +242,6 @@ Result<IncomingRequest> decodeRequest(std::string_view text) {
         request.request.action = *action;
         request.request.node = value.value("node", kNoNode);
         request.keep = value.value("keep", false);
-        request.notices = value.value("notices", false);
-        request.registry = value.value("registry", false);
         request.request.port = value.value("port", std::uint16_t{0});
         request.lease = value.value("lease", false);
         return request;

@@ -13,9 +13,6 @@ struct IncomingRequest {
     Request request;
     bool keep = false;  ///< Start: the cluster shall outlive the connection
     bool lease = false; ///< Start: the connection holds a lease
-    bool notices =
-        true; ///< Subscribe: knows EventKind::NodeNotice; an older client does not, and would take it for garbage
-    bool registry = true; ///< the same of EventKind::RegistryChanged
 };
 
 std::string encodeRequest(const IncomingRequest& request); ///< with the newline, as all below

@@ -2,6 +2,7 @@
 
 #include "models/changes/cluster_reads.h"
 #include "models/compaction/survey_estimator.h"
+#include "models/operations/harm.h"
 #include "models/topics/setting_arguments.h"
 #include "models/topics/topic_plans.h"
 
@@ -17,10 +18,8 @@ struct QueryText {
     Q_DECLARE_TR_FUNCTIONS(Compaction)
 };
 
-/// The columns that are not shown mix compaction and retention. They are in the JSON because scripts may read them.
 operations::Section forecastSection(const TopicSurvey& survey, const CompactionSettings& inForce,
                                     const CompactionSettings& wanted) {
-    const auto mixed = forecast(survey.partitions, inForce, wanted, survey.takenMs).partitions;
     const auto compaction = compactionForecast(survey.partitions, inForce, wanted, survey.takenMs).partitions;
     const auto retention = retentionForecast(survey.partitions, inForce, wanted, survey.takenMs).partitions;
     const auto column = [](const QString& id, const QString& title, bool isShown = true) {
@@ -35,10 +34,7 @@ operations::Section forecastSection(const TopicSurvey& survey, const CompactionS
                       column(u"nextCompactionMs"_s, QueryText::tr("Next compaction"), wanted.compacts),
                       column(u"beyondRetentionMessages"_s, QueryText::tr("Beyond retention"), wanted.deletes),
                       column(u"beyondRetentionBytes"_s, QueryText::tr("Freed by retention"), wanted.deletes),
-                      column(u"nextDeletionMs"_s, QueryText::tr("Next deletion"), wanted.deletes),
-                      column(u"removableMessages"_s, QueryText::tr("Removable now"), false),
-                      column(u"removableBytes"_s, QueryText::tr("Freed now"), false),
-                      column(u"nextCleanupMs"_s, QueryText::tr("Next cleanup"), false)}};
+                      column(u"nextDeletionMs"_s, QueryText::tr("Next deletion"), wanted.deletes)}};
     const auto whenCell = [](const PartitionForecast& one) {
         return PlainCell{whenText(one.when, one.inMs), static_cast<double>(one.inMs)};
     };
@@ -51,9 +47,7 @@ operations::Section forecastSection(const TopicSurvey& survey, const CompactionS
                             countCell(std::llround(compaction[i].eventualRecords)),
                             bytesCell(std::llround(compaction[i].eventualBytes)), whenCell(compaction[i]),
                             countCell(std::llround(retention[i].removableRecords)),
-                            bytesCell(std::llround(retention[i].removableBytes)), whenCell(retention[i]),
-                            countCell(std::llround(mixed[i].removableRecords)),
-                            bytesCell(std::llround(mixed[i].removableBytes)), whenCell(mixed[i])}});
+                            bytesCell(std::llround(retention[i].removableBytes)), whenCell(retention[i])}});
     }
     return {.id = u"partitions"_s,
             .title = QueryText::tr("What cleanup removes"),
@@ -94,7 +88,7 @@ Result<operations::Answer> describeCompaction(const operations::Arguments& argum
                                           "both figures."));
     if (wanted != inForce) {
         const auto sentences = compareCompaction(survey, inForce, wanted, survey.takenMs);
-        answer.notes += sentences.losses + sentences.consequences + sentences.warnings;
+        answer.notes += sentences.losses + sentences.consequences + textsOf(sentences.harms) + sentences.warnings;
         answer.notes.append(QueryText::tr("Nothing was changed: samsa topic set applies settings."));
     }
     answer.notes.append(QueryText::tr("Kafka does not report segment boundaries or how far the cleaner got, so both "

@@ -182,7 +182,7 @@ void declareApplyState(operations::Registry& registry) {
     parameters.append(
         {.name = u"saved"_s,
          .type = operations::Parameter::Type::File,
-         .help = Text::tr("Apply exactly the plan that state plan --out has saved, instead of FILE. It is "
+         .help = Text::tr("Apply exactly the plan that state plan --output has saved, instead of FILE. It is "
                           "refused if the cluster has changed since.")});
     registry.add(
         {.id = u"state apply"_s,

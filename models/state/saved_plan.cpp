@@ -56,7 +56,7 @@ Result<QString> savedPlanText(operations::Context& context, const ApplyState& ch
                             {u"source"_s, stored}};
     // A mask keeps the secret that a connector has, so the steps differ only if the plan sets one.
     if (change.state.connectors && !checkSavedPlan(context, saved, TRY(ApplyState::fromJson(stored)).plan(context)))
-        return fail(ErrorCode::Refused, u"--out"_s,
+        return fail(ErrorCode::Refused, u"--output"_s,
                     Text::tr("the plan sets a connector's secret, and a saved plan holds none. Use a reference such as "
                              "${file:PATH:KEY}, or apply the connectors separately"));
     return QString::fromUtf8(QJsonDocument(saved).toJson());
@@ -67,7 +67,8 @@ Result<ApplyState> readSavedPlan(const QString& text) {
     if (saved[u"samsaPlan"].toInt() > kSavedPlanVersion)
         return fail(ErrorCode::Invalid, u"--saved"_s, Text::tr("a newer version of Samsa saved this plan"));
     if (saved[u"samsaPlan"] != kSavedPlanVersion || !saved[u"plan"].isObject() || !saved[u"reliesOn"].isObject())
-        return fail(ErrorCode::Invalid, u"--saved"_s, Text::tr("this is not a file that state plan --out has written"));
+        return fail(ErrorCode::Invalid, u"--saved"_s,
+                    Text::tr("this is not a file that state plan --output has written"));
     auto change = TRY(ApplyState::fromJson(saved[u"source"].toObject()));
     change.saved = saved;
     return change;

@@ -1,6 +1,6 @@
 #pragma once
-// The file that `state plan --out` writes and `state apply --saved` reads. It holds the plan for reviewers, the state
-// without secrets, and what the plan relies on.
+// The file that `state plan --output` writes and `state apply --saved` reads. It holds the plan for reviewers, the
+// state without secrets, and what the plan relies on.
 
 #include "models/state/apply_state.h"
 

@@ -182,7 +182,7 @@ private slots:
 
     void uncheckedCertificatesGetAWarning() {
         const QString settings = written(u"trusting.properties"_s, "enable.ssl.certificate.verification=false\n");
-        for (const auto& option : {u"-F"_s, u"--config"_s, u"--settings"_s}) {
+        for (const auto& option : {u"-F"_s, u"--config"_s}) {
             const auto outcome = typed(u"topic list --json -b %1 %2 %3"_s.arg(m_servers, option, settings));
             QVERIFY2(outcome.code == 0 && outcome.json()[u"ok"_s].toBool(), outcome.err);
             QCOMPARE(outcome.err.count("turns off certificate verification"), 1);

@@ -88,7 +88,7 @@ class GrammarTest(unittest.TestCase):
             listed = spellings(command)
             with self.subTest(command=name):
                 self.assertTrue(command.examples)
-                self.assertFalse(listed & {"--dry-run", "--out", "--settings"}, "The help lists an alias.")
+                self.assertFalse(listed & {"--dry-run", "--brokers"}, "The help lists an alias.")
                 self.assertFalse({"--since", "--until"} <= listed, "A range of time begins with --from.")
             options = ["--json"]
             if "-b" in listed:
@@ -99,26 +99,10 @@ class GrammarTest(unittest.TestCase):
                 options += ["--from,--since=now", "--until,--before=now"]
             if listed & {"--partition", "--partitions"}:
                 options.append("-p=1")
-            if listed & {"--remote", "--local-only"}:
-                options.append("--remote,--local-only")
             if "--output" in listed:
-                options.append("-o,--out=1")
+                options.append("-o=1")
             lines += [(name, words) for words in tries(options)]
         self.assertGreater(len(lines), 150)
-        self.assert_accepted(lines)
-
-    def test_released_spellings_are_accepted(self):
-        rows = [line.split(":", 1) for line in (HERE / "released_spellings.txt").read_text().splitlines()
-                if not line.startswith("#")]
-        released = {name: options.split() for name, options in rows}
-        common = list(tries(released.pop("*")))
-        lines = []
-        for index, (name, options) in enumerate(released.items()):
-            if name.startswith(OTHER_PROGRAMS):  # These have another parser, and list all of their spellings.
-                names = {each for option in options for each in option.partition("=")[0].split(",")}
-                self.assertLessEqual(names - {"--dry-run"}, spellings(COMMANDS[name]), name)
-            else:  # One function declares the common options, so the commands take turns with their spellings.
-                lines += [(name, words + (common[index % len(common)] if " " in name else [])) for words in tries(options)]
         self.assert_accepted(lines)
 
     def test_a_change_refuses_an_empty_value(self):
@@ -191,7 +175,7 @@ class GrammarTest(unittest.TestCase):
             "replay a --replace key x": "--replace needs PLACE TEXT WITH",
             "replay a --to-topic b --text --plan": "--text needs a value",
             "replay a --to-topic b --text=": "--text needs a value",
-            "replay a --offsets 0:1 --from-partitions 0": "cannot be combined",
+            "replay a --offsets 0:1 --partition 0": "cannot be combined",
             "import 1 -t a --partition 0": "one of keep, key",
             "watch --once --for 1s": "--once cannot be combined with --for",
             "watch --no-alerts": "--no-alerts needs --metrics",

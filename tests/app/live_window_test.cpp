@@ -191,7 +191,7 @@ private slots:
     }
 
     void aDroppedSchemaIsOfferedForTheTopic() {
-        m_desk->main().go({m_key, u"topics"_s, u"prices"_s, {}});
+        m_desk->main().go({m_key, u"partitions"_s, u"prices"_s, {}});
         QMimeData data;
         data.setUrls({QUrl::fromLocalFile(m_home->path() + u"/price.avsc"_s)});
         QDragEnterEvent enter({9, 9}, Qt::CopyAction, &data, Qt::LeftButton, {});

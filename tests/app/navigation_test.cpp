@@ -71,7 +71,7 @@ private slots:
         QCOMPARE(at("local:dev", "traffic", "billing-1"), u"client-checkup traffic client-connections"_s);
     }
 
-    void releasedLinksAndStoredTabsOpen() {
+    void storedTabsOpen() {
         const QStringList kinds =
             u"overview topics messages deadletters partitions consumers topic-settings profile sql trace send copy "
             "import flow flow-list groups transactions applications connectors mirrors ksql schemas brokers settings "
@@ -91,11 +91,6 @@ private slots:
             m_rig->window->showTab(m_rig->window->tabs()[i]);
             QVERIFY(m_rig->page() != nullptr);
             QCOMPARE(m_rig->window->place().kind, shownFor(kinds[i]));
-        }
-        for (const QString& kind : kinds) {
-            const QString link = u"samsa:prod/%1?filter=x"_s;
-            m_rig->window->openLink(ui::shell::Location::fromText(link.arg(kind)).value());
-            QCOMPARE(m_rig->window->place().toText(), link.arg(shownFor(kind)));
         }
     }
 

@@ -187,7 +187,7 @@ private slots:
             agrees(u"configs @ --describe --entity-type users --entity-name mailer"_s,
                    u"SCRAM-SHA-512=iterations=8192"_s);
             undo(u"Change user"_s, u"mailer"_s);
-            m_desk->main().go({m_key, u"access"_s, {}, {{u"show"_s, u"users"_s}}});
+            m_desk->main().go({m_key, u"users"_s, {}, {}});
             UNTIL(user.rows("Users").filter(u"mailer"_s).isEmpty());
         });
     }

@@ -157,7 +157,7 @@ private slots:
                                 u"--from"_s,  u"2023-11-14T22:13:20Z"_s,
                                 u"--until"_s, u"2023-11-14T22:14:20Z"_s};
         const auto replay =
-            tests::samsa(QStringList{u"replay"_s, u"--to-topic"_s, u"to"_s, u"--partition"_s, u"keep"_s} + range);
+            tests::samsa(QStringList{u"replay"_s, u"--to-topic"_s, u"to"_s, u"--keep-partitions"_s} + range);
         QVERIFY2(replay.code == 0, replay.err);
         QVERIFY2(replay.err.simplified().contains("messages at most 300 "), replay.err);
         const ClientConfig config{servers, {}, {}};
@@ -221,9 +221,8 @@ private slots:
             replay.start(QStringLiteral(SAMSA_TEST_PROGRAM),
                          {QStringLiteral("replay"), QStringLiteral("-b"), QString::fromLatin1(servers),
                           QStringLiteral("-t"), QStringLiteral("from"), QStringLiteral("--to-topic"),
-                          QStringLiteral("to"), QStringLiteral("--partition"), QStringLiteral("keep"),
-                          QStringLiteral("--rate"), QStringLiteral("4000"), QStringLiteral("--until"),
-                          QStringLiteral("2 h ago")});
+                          QStringLiteral("to"), QStringLiteral("--keep-partitions"), QStringLiteral("--rate"),
+                          QStringLiteral("4000"), QStringLiteral("--until"), QStringLiteral("2 h ago")});
             QVERIFY(replay.waitForStarted());
             if (kills < kKills) {
                 // Each time while new messages arrive, so that something is on its way.

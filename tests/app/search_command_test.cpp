@@ -115,7 +115,7 @@ private slots:
         QVERIFY(trusting.open(QIODevice::WriteOnly));
         trusting.write("enable.ssl.certificate.verification=false\n");
         trusting.close();
-        const auto warned = samsa(both + QStringList{u"--settings"_s, trusting.fileName(), u"-q"_s});
+        const auto warned = samsa(both + QStringList{u"--config"_s, trusting.fileName(), u"-q"_s});
         QCOMPARE(warned.code, 0);
         QCOMPARE(warned.err.count("turns off certificate verification"), 1);
 

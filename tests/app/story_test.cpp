@@ -311,7 +311,7 @@ private slots:
         QUICK();
         QFile state(m_desktop->environment().value(u"SAMSA_HOME"_s) + u"/window.json"_s);
         QVERIFY(state.open(QIODevice::ReadOnly));
-        QVERIFY2(state.readAll().contains("samsa:local%3Amany/topics"), "the place of the window is not kept");
+        QVERIFY2(state.readAll().contains(R"("kind":"topics")"), "the place of the window is not kept");
     }
 };
 

@@ -12,7 +12,7 @@ class TimePlacesTest : public QObject {
     Q_OBJECT
 private slots:
     void aTimeLeadsToTheMessages() {
-        const ui::shell::Location orders{u"c-1"_s, u"topics"_s, u"orders"_s, {}};
+        const ui::shell::Location orders{u"c-1"_s, u"partitions"_s, u"orders"_s, {}};
         const auto items = messagesAt(orders, u"2026-11-26 14:00"_s);
         QCOMPARE(items.size(), 1);
         QCOMPARE(items[0].location.kind, u"messages"_s);

@@ -86,7 +86,7 @@ private slots:
         const auto up = samsa(u"cluster up dev --secure --port %1"_s.arg(port));
         QVERIFY2(up.code == 0, up.err);
         const QString watch =
-            u"watch -b localhost:%1 --settings \"%2/clusters/dev/security/admin.conf\" "_s.arg(port, home.path());
+            u"watch -b localhost:%1 --config \"%2/clusters/dev/security/admin.conf\" "_s.arg(port, home.path());
 
         const auto once = samsa(watch + u"--once --limit certificate=36500 --lag nobody=1"_s);
         QVERIFY2(once.code == 3, once.err);

@@ -8,13 +8,6 @@ namespace ui::access {
 using namespace Qt::StringLiterals;
 
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
-    const auto redirect = [](shell::Location place) { // The users used to be a view of this page.
-        if (place.view.value(u"show"_s) == u"users") {
-            place.kind = u"users"_s;
-            place.view.remove(u"show"_s);
-        }
-        return place;
-    };
     return {
         {.kind = u"access"_s,
          .title = AccessPage::tr("Access"),
@@ -26,7 +19,6 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
          .section = shell::Section::Services,
          .icon = u"access"_s,
          .subTab = {u"access"_s, AccessPage::tr("ACLs"), 0},
-         .redirect = redirect,
          .keywords = u"acl acls grant permission permissions authorize allow deny principal"_s,
          .topicLink = {AccessPage::tr("Give access…"), true, u"grant"_s}},
         {.kind = u"users"_s,

@@ -134,7 +134,8 @@ QWidget* AlertsPage::makeHistoryCard() {
 void AlertsPage::goToSubject(const Rule& rule) {
     const bool ofTopics = watchesTopics(rule.kind) || rule.kind == Kind::Offline || rule.kind == Kind::UnderMinIsr ||
                           rule.kind == Kind::UnderReplicated;
-    const QString otherPage = ofTopics ? u"topics"_s : u"overview"_s;
+    const QString topicPage = rule.subject().isEmpty() ? u"topics"_s : u"partitions"_s;
+    const QString otherPage = ofTopics ? topicPage : u"overview"_s;
     context().go({m_place.cluster, watchesGroups(rule.kind) ? u"groups"_s : otherPage, rule.subject(), {}});
 }
 

@@ -12,10 +12,6 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
         return new ComposePage(context, {session, services.changes(key), services.database, services.masks(key)},
                                parent);
     };
-    const auto redirect = [](const shell::Location& place) {
-        return place.view.contains(u"selection"_s) ? shell::Location{place.cluster, u"copy"_s, place.name, place.view}
-                                                   : place;
-    };
     return {{.kind = u"send"_s,
              .title = {},
              .make = shell::clusterPage(services, make),
@@ -23,7 +19,6 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
              .requiresName = true,
              .icon = u"send"_s,
              .subTab = {u"send"_s, ComposePage::tr("Compose"), 0},
-             .redirect = redirect,
              .savesWork = true,
              .keywords = u"send produce producer publish write"_s,
              .topicLink = {ComposePage::tr("Send…"), true}}};

@@ -335,8 +335,6 @@ void MainWindow::saveTabs() {
         open.append(tab->toJson(m_commands.savesQueries));
     m_state.setValue(u"tabs"_s, u"open"_s, open);
     m_state.setValue(u"tabs"_s, u"current"_s, tabs().indexOf(m_tabs.lastUsed([](const Tab&) { return true; })));
-    if (const auto last = lastLocation()) // An older Samsa reads only this.
-        m_state.setValue(u"window"_s, u"place"_s, last->withoutSearch().toText());
 }
 
 } // namespace ui::shell

@@ -84,17 +84,10 @@ QList<const PageSpec*> PageRegistry::sidebarEntries() const {
 }
 
 std::optional<Location> PageRegistry::resolve(Location place) const {
-    for (qsizetype hops = 0; hops <= m_entries.size(); ++hops) {
-        const PageSpec* spec = find(place.kind);
-        if (spec == nullptr)
-            break;
-        const QString kind = place.kind;
-        if (spec->redirect)
-            place = spec->redirect(place);
-        if (place.kind == kind)
-            return spec->make ? std::optional(place) : std::nullopt;
-    }
-    return std::nullopt;
+    const PageSpec* spec = find(place.kind);
+    if (spec == nullptr || !spec->make)
+        return std::nullopt;
+    return spec->redirect ? spec->redirect(place) : std::move(place);
 }
 
 } // namespace ui::shell

@@ -1,5 +1,6 @@
 #include "ui/shell/tab.h"
 
+#include "ui/shell/stored_places.h"
 #include "ui/shell/window_language.h"
 #include "ui/widgets/table_export.h"
 
@@ -330,7 +331,7 @@ bool Tab::restore(const QJsonObject& json) {
     const QJsonArray history = json[u"history"].toArray();
     const int at = json[u"at"].toInt();
     for (int i = 0; i < history.size(); ++i) {
-        const auto place = m_specs.resolve(placeFromJson(m_cluster, history[i].toObject()));
+        const auto place = m_specs.resolve(migratedPlace(placeFromJson(m_cluster, history[i].toObject())));
         if (!place || place->cluster != m_cluster)
             continue;
         m_history.append(*place);

@@ -14,30 +14,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// topics/NAME used to show the topic's partitions.
-shell::Location redirectFromTopics(shell::Location place) {
-    if (place.name.isEmpty())
-        return place;
-    place.kind = u"partitions"_s;
-    if (place.view.contains(u"partition"_s))
-        place.view.insert(u"selected"_s, place.name + u'-' + place.view.take(u"partition"_s));
-    return place;
-}
-
-shell::Location redirectFromCompaction(shell::Location place) {
-    if (place.name.isEmpty())
-        return {place.cluster, u"topics"_s, {}, {}};
-    place.kind = u"topic-settings"_s;
-    place.view.insert(u"compaction"_s, u"1"_s);
-    return place;
-}
-
-/// Activity has taken over the sub-tab Consumers.
-shell::Location redirectFromConsumers(shell::Location place) {
-    place.kind = u"activity"_s;
-    return place;
-}
-
 shell::PageSpec topicSubTab(const QString& kind, const shell::PageSpec::Factory& make, const shell::SubTab& subTab,
                             const QString& keywords, const QString& linkText = {}) {
     return {.kind = kind,
@@ -107,8 +83,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                           {u"topics.copyFlink"_s, TopicsPage::tr("Copy as Flink SQL"), true},
                           {u"topics.copySpark"_s, TopicsPage::tr("Copy as Spark"), true},
                           {u"topics.delete"_s, TopicsPage::tr("Delete topic"), true}},
-             .icon = u"topic"_s,
-             .redirect = redirectFromTopics},
+             .icon = u"topic"_s},
             topicSubTab(u"activity"_s, shell::clusterPage<ActivityPage>(services),
                         {u"topic"_s, TopicsPage::tr("Activity"), 1},
                         u"consumers lag offset offsets readers throughput traffic skew"_s),
@@ -116,9 +91,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
                         {u"topic"_s, TopicsPage::tr("Partitions"), 3, partitions}, u"replicas leader isr"_s),
             topicSubTab(u"topic-settings"_s, settings, {u"topic"_s, TopicsPage::tr("Settings"), 4},
                         u"compact compaction retention cleanup.policy ttl config"_s,
-                        TopicsPage::tr("Cleanup and settings")),
-            {.kind = u"consumers"_s, .title = {}, .make = {}, .redirect = redirectFromConsumers},
-            {.kind = u"compaction"_s, .title = {}, .make = {}, .redirect = redirectFromCompaction}};
+                        TopicsPage::tr("Cleanup and settings"))};
 }
 
 } // namespace ui::topics

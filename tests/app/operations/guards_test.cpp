@@ -191,8 +191,8 @@ private slots:
         write(u"subject.yaml"_s,
               "schemas:\n  subjects:\n    saved-value:\n      versions:\n        - schema: '\"string\"'\n");
         const QString other = u" --registry "_s + QString(m_registry).replace(u"localhost"_s, u"127.0.0.1"_s);
-        VERIFY_SAYS(u"state plan subject.yaml -c staging --out subject.yaml"_s, 2, "cannot write it");
-        VERIFY_SAYS(u"state plan subject.yaml -c staging --out subject.json"_s, 3, "saved-value");
+        VERIFY_SAYS(u"state plan subject.yaml -c staging --output subject.yaml"_s, 2, "cannot write it");
+        VERIFY_SAYS(u"state plan subject.yaml -c staging --output subject.json"_s, 3, "saved-value");
         const QString edit = u"connection edit staging --yes --registry-url "_s;
         VERIFY_SAYS(edit + other.section(u' ', -1), 0, "staging");
         VERIFY_SAYS(u"state apply --saved subject.json -c staging --yes --unlock prod"_s, 3, "no longer leads to");
@@ -415,7 +415,7 @@ private slots:
         VERIFY_SAYS(u"send -c staging -t shop.old --yes x"_s, 0, "shop.old");
         VERIFY_SAYS(u"group reset audit --topic shop.old --to-earliest --yes -c staging"_s, 0, "audit");
         write(u"shop.yaml"_s, "topics:\n  shop.new: {partitions: 2}\n");
-        const QString plan = u"state plan shop.yaml --prefix shop. --prune -c staging --out plan.json"_s;
+        const QString plan = u"state plan shop.yaml --prefix shop. --prune -c staging --output plan.json"_s;
         for (const char* loss :
              {"1 message will be permanently deleted", "1 group reads it: audit", "may still be writing"})
             VERIFY_SAYS(plan + u" --json"_s, 3, loss);
@@ -467,12 +467,12 @@ private slots:
         exported.out.replace("h2:old", "h2:new")
             .append("topics:\n  orders: {partitions: 1, config: {retention.ms: 30d}}\n");
         write(u"kept.yaml"_s, exported.out);
-        VERIFY_SAYS(u"state plan kept.yaml -c staging --out kept.json"_s, 3, "h2:new");
+        VERIFY_SAYS(u"state plan kept.yaml -c staging --output kept.json"_s, 3, "h2:new");
         write(u"new.yaml"_s,
               QString::fromUtf8(exported.out)
                   .replace(QRegularExpression(u"connection.password: .*"_s), u"connection.password: marker-7"_s)
                   .toUtf8());
-        VERIFY_SAYS(u"state plan new.yaml -c staging --out new.json"_s, 3, "a saved plan holds none");
+        VERIFY_SAYS(u"state plan new.yaml -c staging --output new.json"_s, 3, "a saved plan holds none");
         QVERIFY(!QFile::exists(u"new.json"_s));
         VERIFY_SAYS(u"state apply new.yaml -c staging --yes"_s, 0, "except connection.password");
         VERIFY_SAYS(u"undo -c staging --yes"_s, 0, "The new secret in connection.password stays");

@@ -234,7 +234,7 @@ private slots:
         const QJsonValue forecast =
             m_rig->json(u"topic compaction", {{"topic", m_topic}, {"set", "cleanup.policy=compact"}})
                 .value(u"partitions")[0];
-        QCOMPARE(forecast[u"removableMessages"].toInt(-1), 0);
+        QCOMPARE(forecast[u"compactableMessages"].toInt(-1), 0);
         QCOMPARE(forecast[u"compactedMessages"].toInt(), 90);
 
         // A message with a later timestamp rolls the segment.
@@ -256,7 +256,6 @@ private slots:
         QCOMPARE(row[u"compactableMessages"].toInt(-1), 0);
         QCOMPARE(row[u"compactedMessages"].toInt(), 20);
         QCOMPARE(row[u"beyondRetentionMessages"].toInt(), 30);
-        QCOMPARE(row[u"removableMessages"].toInt(), 30);
     }
 
     void aCompactedTopicIsPurgedAndGetsItsSettingsBack() {

@@ -65,10 +65,6 @@ public:
         add(u"send"_qs, u"Send"_qs, {u"send"_qs, u"Compose"_qs, 0});
         add(u"copy"_qs, {}, {u"send"_qs, u"Copy"_qs, 1});
         add(u"welcome"_qs, {}, {});
-        pages.add({.kind = u"topics"_qs, .title = {}, .make = {}, .redirect = [](Location place) {
-                       place.kind = u"partitions"_qs;
-                       return place;
-                   }});
         start();
     }
     ~ShellRig() { quit(); }

@@ -170,7 +170,7 @@ private slots:
         rig.start();
         rig.restart(); // Nothing is lost by quitting before a tab has been shown.
         QCOMPARE(rig.window->tabs().size(), 1);
-        QCOMPARE(rig.window->place().toText(), u"samsa:local%3Adev/partitions/orders?partition=3"_s);
+        QCOMPARE(rig.window->place().toText(), u"samsa:local%3Adev/partitions/orders?selected=orders-3"_s);
         QCOMPARE(rig.window->state(Rig::at("local:dev", "messages"), u"columns"_s).toInt(), 7);
         QCOMPARE(ui::shell::Preferences::load(*rig.state).theme, u"dark"_s);
         QVERIFY(!QFile::exists(rig.path() + u".aside"_s));

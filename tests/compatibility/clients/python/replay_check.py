@@ -77,7 +77,7 @@ print(f"     {count} messages in {time.monotonic() - begin:.1f} s", flush=True)
 positions = lambda: {g.group_id for g in admin.list_consumer_groups().result(30).valid if g.group_id.startswith("samsa-replay-")}
 left_by_others = positions()
 os.environ.setdefault("SAMSA_HOME", tempfile.mkdtemp())
-command = [samsa, "replay", "-b", servers, "-t", source, "--to-topic", target, "--partition", "keep"]
+command = [samsa, "replay", "-b", servers, "-t", source, "--to-topic", target, "--keep-partitions"]
 plan = subprocess.run(command + ["--plan"], capture_output=True, text=True, timeout=60)
 check("the plan is shown", plan.returncode == 0 and f"at most {count:,}" in plan.stderr, plan.stderr)
 check("it is to be in transactions", "get each message once" in plan.stderr, plan.stderr)

@@ -68,7 +68,7 @@ class Run:
         self.world, self.seed = world, seed
         properties = pathlib.Path(os.environ["SAMSA_HOME"], f"alice-{seed}.properties")
         properties.write_text("".join(f"{key}={value}\n" for key, value in world.login("alice").items()))
-        self.command = [watch_program, "watch", "--settings", properties, *RULES]
+        self.command = [watch_program, "watch", "--config", properties, *RULES]
         self.watch = None
         self.waiting = {}  # group -> its commits, and since when they have not moved although messages wait
         self.last_fault = None  # what the current step has waited for
