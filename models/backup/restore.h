@@ -19,7 +19,6 @@ struct RestoreBackup {
     bool isUndo = false;                  ///< A deleted topic gets its settings back even if it was created again.
     /// For an undo: the topics that were not deleted.
     QStringList survivors = {};
-    bool allowsMasked = false; ///< A protected cluster may get masked messages.
     std::shared_ptr<Stopper> stopper = std::make_shared<Stopper>();
     QJsonArray differences = {}; ///< What its plan has found, for the plan's JSON.
     QStringList shortened = {};  ///< Those of `survivors` that get their saved retention back before the restore.

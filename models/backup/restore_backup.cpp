@@ -321,8 +321,7 @@ Result<bool> describeTopic(Context& context, const RestoreBackup& request, const
                                {.topics = {topic.target},
                                 .areMasked = topic.chosen.isMasked,
                                 .sourceTopicId = saved.id,
-                                .isWithinCluster = clusterId == topic.chosen.clusterId,
-                                .isAllowed = request.allowsMasked}));
+                                .isWithinCluster = clusterId == topic.chosen.clusterId}));
     if (!TRY(reveals(context, topic, clusterId)))
         return true;
     if (!request.mayReveal)
@@ -346,7 +345,6 @@ Result<operations::Change> makeRestore(const operations::Arguments& arguments, C
     change.skipped = arguments.texts(u"skip"_s);
     change.appends = arguments.flag(u"append"_s);
     change.mayReveal = arguments.flag(masking::kShowOriginals);
-    change.allowsMasked = arguments.flag(u"allow-masked"_s);
     return change;
 }
 
@@ -366,7 +364,6 @@ QJsonObject RestoreBackup::toJson() const {
                      {u"append"_s, appends},
                      {u"originals"_s, mayReveal},
                      {u"undo"_s, isUndo},
-                     {u"allowMasked"_s, allowsMasked},
                      {u"differences"_s, differences}};
     choice.addTo(json);
     return json;
@@ -377,7 +374,6 @@ Result<RestoreBackup> RestoreBackup::fromJson(const QJsonObject& json) {
     RestoreBackup change{{json[u"place"].toString()}, Choice::fromJson(json), valuesOf(list(u"renames")),
                          valuesOf(list(u"settings")), list(u"skipped"),       json[u"append"].toBool(),
                          json[u"originals"].toBool(), json[u"undo"].toBool(), list(u"survivors")};
-    change.allowsMasked = json[u"allowMasked"].toBool();
     change.differences = json[u"differences"].toArray();
     return change;
 }
@@ -392,8 +388,6 @@ QList<QStringList> RestoreBackup::commands() const {
         words << u"--append"_s;
     if (mayReveal)
         words << u"--"_s + masking::kShowOriginals;
-    if (allowsMasked)
-        words << u"--allow-masked"_s;
     return {words};
 }
 
@@ -531,10 +525,6 @@ void declareRestoreBackup(operations::Registry& registry) {
                   .help = Text::tr("Restore the originals of masked fields although no rule covers them here. "
                                    "The audit log records that."),
                   .label = Text::tr("Restore the originals")},
-                 {.name = u"allow-masked"_s,
-                  .type = Parameter::Type::Flag,
-                  .help = Text::tr("Restore masked messages even if the cluster is marked production or read-only."),
-                  .label = Text::tr("Allow masked messages")},
                  {.name = u"append"_s,
                   .type = Parameter::Type::Flag,
                   .help = Text::tr("Add to the end of a topic that already has messages."),

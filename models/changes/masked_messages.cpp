@@ -2,6 +2,7 @@
 
 #include "models/changes/cluster_reads.h"
 #include "models/changes/text.h"
+#include "models/operations/harm.h"
 #include "models/store/database.h"
 
 #include <algorithm>
@@ -13,7 +14,7 @@ namespace {
 constexpr QLatin1String kMaskedMessagesKey("masked-messages:");
 constexpr QLatin1String kUnmaskedMessagesKey("unmasked-messages:");
 
-QString maskedRefusalText(const ArrivingMessages& messages, bool isFromMaskedCopy, const QString& cluster) {
+QString maskedHarmText(const ArrivingMessages& messages, bool isFromMaskedCopy, const QString& cluster) {
     QStringList sentences;
     if (isFromMaskedCopy)
         sentences << Text::tr("The source holds a masked copy, and %1 is protected.").arg(cluster);
@@ -25,7 +26,6 @@ QString maskedRefusalText(const ArrivingMessages& messages, bool isFromMaskedCop
     sentences << Text::tr("Its consumers would take the substitutes for real values.");
     if (messages.mayBeRepair)
         sentences << Text::tr("To repair messages and keep their real values, use samsa replay --set.");
-    sentences << Text::tr("To send the substitutes anyway, allow masked messages (--allow-masked).");
     return sentences.join(u' ');
 }
 
@@ -39,14 +39,9 @@ Result<bool> admitMessages(operations::Context& context, operations::Plan& plan,
     const auto& cluster = context.cluster();
     if (!areMasked || !cluster.isProtected || (messages.isWithinCluster && !messages.areMasked))
         return false;
-    if (!messages.isAllowed)
-        return fail(ErrorCode::Refused, plan.title, maskedRefusalText(messages, isFromMaskedCopy, cluster.name));
-    const QString warning =
-        Text::tr("%1 gets masked messages. Its consumers will take their substitutes for real values.")
-            .arg(cluster.name);
-    if (!plan.warnings.contains(warning))
-        plan.warnings.prepend(warning);
-    plan.safety = operations::Safety::Destructive;
+    const operations::Harm harm{operations::HarmKind::Masked, maskedHarmText(messages, isFromMaskedCopy, cluster.name)};
+    if (!plan.harms.contains(harm))
+        plan.harms.prepend(harm);
     return true;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// The one rule for masked messages: a protected cluster takes them only if the user allows it. Under its real key, a
-// masked message can replace the real one, and consumers cannot tell substitutes from real values.
+// The one rule for masked messages: sending them to a protected cluster is a harm. Under its real key, a masked message
+// can replace the real one, and consumers cannot tell substitutes from real values.
 //
 // Every plan that writes messages calls admitMessages(): a restore does so itself, and all others through
 // models/sending. The test that walks all operations fails for one that does not. The calls block.
@@ -18,13 +18,12 @@ struct ArrivingMessages {
     bool areMasked = false;       ///< They are masked on their way, or come from a masked file or backup.
     QString sourceTopicId = {};   ///< The topic that they come from. It may hold a masked copy.
     bool isWithinCluster = false; ///< That topic is on this cluster, which has taken its messages already.
-    bool isAllowed = false;       ///< The user has given --allow-masked, or the window will ask.
     bool mayBeRepair = false;     ///< They come from a pipe, a file or a form, where the user may have edited them.
     QStringList fields = {};      ///< Those in which substitutes were recognized.
 };
 
-/// Refuses masked messages that a protected cluster was not allowed to take. Otherwise it adds to the plan what has to
-/// be said about them, and returns whether the permission was needed.
+/// Notes in the plan whether the messages are masked. If they are, and the cluster is protected, it adds that harm and
+/// returns true.
 Result<bool> admitMessages(operations::Context& context, operations::Plan& plan, const ArrivingMessages& messages);
 /// Whether admitMessages() has seen the plan.
 bool hasAdmittedMessages(const operations::Plan& plan);

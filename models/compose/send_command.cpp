@@ -134,7 +134,6 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
         draft.topic = arguments.text(u"topic"_s);
     TRY(readSendOptions(arguments, draft, change.warnings));
     change.isFromFile = arguments.has(u"input"_s) || arguments.has(u"value-file"_s);
-    change.allowsMasked = arguments.flag(u"allow-masked"_s);
 
     auto value = TRY(givenText(arguments, u"value"_s));
     if (arguments.has(u"input"_s)) {
@@ -404,9 +403,6 @@ void declareSendCommand(operations::Registry& registry) {
          .type = Type::Flag,
          .help = Text::tr("Send a null key with made-up values or with a template.")}};
     const QList<Parameter> rest{
-        {.name = u"allow-masked"_s,
-         .type = Type::Flag,
-         .help = Text::tr("Send masked input even if the cluster is marked production or read-only.")},
         {.name = u"header"_s,
          .help = Text::tr("A header as NAME=VALUE. The value may have placeholders."),
          .repeated = true},

@@ -30,7 +30,6 @@ Result<operations::Change> makeTopicSend(const operations::Arguments& arguments,
                                   part(u"value"_s), TRY(headersOf(arguments, warnings)));
     change.warnings = warnings;
     change.isFromFile = arguments.has(u"value-file"_s);
-    change.allowsMasked = arguments.flag(u"allow-masked"_s);
     change.draft.partitioner = client::partitionerFromId(arguments.text(u"partitioner"_s));
     if (arguments.has(u"timestamp"_s))
         change.draft.timestampMs = TRY(parseMoment(arguments.text(u"timestamp"_s)));
@@ -99,9 +98,6 @@ void declareTopicSend(operations::Registry& registry) {
               {.name = u"partitioner"_s,
                .help = Text::tr("How a key decides. Without it, as the keys in the topic show."),
                .choices = {u"murmur2"_s, u"crc32"_s, u"fnv1a"_s}},
-              {.name = u"allow-masked"_s,
-               .type = Type::Flag,
-               .help = Text::tr("Send masked input even if the cluster is marked production or read-only.")},
               {.name = u"timestamp"_s,
                .help = Text::tr("The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.")}},
          .examples = {{u"payments"_s, uR"({"amount": 12.5})"_s, u"--key"_s, u"A-1042"_s, u"--header"_s,

@@ -97,14 +97,11 @@ Result<void> Admission::inspect(const operations::Context& context) {
 void Admission::admitMasks(operations::Context& context, operations::Plan& plan) {
     const Transfer& transfer = m_transfer;
     const QStringList& fields = m_inspection.substitutes;
-    // A resumed transfer was approved with its masks, but substitutes may be the reason why it stopped.
-    const bool wasApproved = transfer.isResumed && fields.isEmpty();
     const auto admitted = changes::admitMessages(context, plan,
                                                  {.topics = {transfer.target.topic},
                                                   .areMasked = transfer.areMasked || !fields.isEmpty(),
                                                   .sourceTopicId = transfer.source.topicId,
                                                   .isWithinCluster = transfer.source.isWithinCluster,
-                                                  .isAllowed = transfer.allowsMasked || wasApproved,
                                                   .mayBeRepair = transfer.source.topic.isEmpty(),
                                                   .fields = fields});
     m_needsPermission = admitted.value_or(false);

@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/changes/masked_messages.h"
 #include "models/masking/substitute_finder.h"
+#include "models/operations/harm.h"
 #include "models/sending/checks.h"
 #include "models/sending/text.h"
 #include "models/sending/tombstones.h"
@@ -158,11 +159,12 @@ Result<void> Sender::admitMasked(Route& route, const QStringList& fields) {
     const auto admitted = changes::admitMessages(m_context, plan,
                                                  {.topics = {transfer.target.topic},
                                                   .areMasked = true,
-                                                  .isAllowed = transfer.allowsMasked,
                                                   .mayBeRepair = transfer.source.topic.isEmpty(),
                                                   .fields = fields});
     if (!admitted)
         return refuse(admitted.error().code, admitted.error().why);
+    if (const auto allowed = operations::checkAllowed(plan.harms, m_context.allowed()); !allowed)
+        return refuse(allowed.error().code, allowed.error().why);
     changes::rememberMaskedTopics(m_context, plan);
     for (const auto& warning : std::as_const(plan.warnings))
         warn(warning);

@@ -186,7 +186,6 @@ void BackupsPage::restore() {
     auto change = m_panel->change();
     change.address = m_reader->catalog().address;
     change.choice.point = m_point.id;
-    change.allowsMasked = true; // The plan then warns, and asks for the name.
     QStringList targets;
     for (const auto& name : std::as_const(change.choice.topics))
         targets.append(change.renames.value(name, name));

@@ -218,7 +218,6 @@ void ComposePage::send(bool all) {
     const Draft shown = open.draft;
     models::compose::SendMessages change{.draft = shown, .destination = m_composer->destination()};
     change.firstDelivery = std::make_shared<models::client::Delivery>();
-    change.allowsMasked = true; // The plan then warns, and asks for the name.
     if (!all)
         change.draft.count = 1;
     if (!open.holdsOriginals && !m_composer->isMasked(shown))
