@@ -21,7 +21,7 @@ void keepPipedInput(replay::ReplayContext& context, bool isQuiet) {
         common::printToStderr(
             u"warning: if this import is interrupted, it can be continued only with exactly the same input (%1)"_s.arg(
                 kept.error().toString()));
-    else if (!isQuiet)
+    else if (!isQuiet && prepared.order.storesContent)
         common::printToStderr(
             u"until everything has arrived, the input is kept in %1"_s.arg(context.store.inputPath(prepared.order.id)));
 }
@@ -37,7 +37,7 @@ UnfinishedImport settleImport(replay::ReplayContext& context, const models::oper
     if (order.file.isEmpty() || replay::isWorkedAt(store, order.id))
         return {};
     if (found && !*found)
-        QFile::remove(kept);
+        store.removeInput(order.id);
     if (!found || !*found || (*found)->state == replay::ReplayState::Done)
         return {};
 
@@ -61,8 +61,7 @@ UnfinishedImport settleImport(replay::ReplayContext& context, const models::oper
                 QString::number(replay::kInputKeptDays), command);
         unfinished.json.insert(u"keptInput"_s, kept);
     } else {
-        unfinished.advice =
-            u"the input could not be kept, so this import can be continued only with exactly the same input"_s;
+        unfinished.advice = u"the input is not kept; to continue, run the same command with exactly the same input"_s;
     }
     return unfinished;
 }

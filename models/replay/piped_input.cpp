@@ -1,6 +1,7 @@
 #include "models/replay/piped_input.h"
 
 #include "embedded-broker/platform/files.h"
+#include "models/base/file_writer.h"
 #include "models/base/format.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/replay_position.h"
@@ -8,8 +9,10 @@
 #include "models/replay/text.h"
 #include "models/wire/admin_client.h"
 
+#include <QCryptographicHash>
 #include <QDateTime>
 #include <QDir>
+#include <QtEndian>
 #include <cerrno>
 #include <cstring>
 #include <unordered_set>
@@ -20,6 +23,7 @@ namespace {
 constexpr qint64 kHourMs = 3'600'000;
 constexpr qint64 kInputKeptMs = kHourMs * 24 * kInputKeptDays;
 constexpr int kUnfinishedExaminedMax = 200;
+constexpr qsizetype kCopiedAtOnce = 1 << 20;
 
 /// The reverse of ReplayStore::inputPath().
 QString idOfInput(const QFileInfo& file) {
@@ -36,28 +40,59 @@ std::optional<ImportFormat> formatOfKept(const StoredReplay& stored, const Repla
     return format ? std::optional(*format) : std::nullopt;
 }
 
+/// A file of digests is a sequence of these, in the byte order of the computer that wrote it.
+struct LineDigest {
+    qint64 number = 0;
+    quint64 digest = 0;
+};
+
+quint64 digestOfLine(std::string_view text) {
+    const QByteArray hash = QCryptographicHash::hash(QByteArrayView(text), QCryptographicHash::Sha256);
+    return qFromLittleEndian<quint64>(hash.constData());
+}
+
+Result<void> writeDigests(const QString& input, const ImportFormat& format, const QString& path) {
+    ImportUnits units(input, format.framing, format.separator);
+    if (!units.open())
+        return fail(ErrorCode::Storage, input, units.error());
+    QByteArray bytes;
+    for (ImportUnit unit; units.next(unit);) {
+        const LineDigest line{unit.number, digestOfLine(unit.text)};
+        bytes.append(reinterpret_cast<const char*>(&line), sizeof line);
+    }
+    TRY(makeFolder(QFileInfo(path).path()));
+    return writeFile(path, bytes);
+}
+
+/// The digests of the first `count` lines of an import.
+std::unordered_set<quint64> digestsOfFirstLines(const StoredReplay& stored, qint64 count, const ReplayStore& store) {
+    std::unordered_set<quint64> digests;
+    if (const auto format = formatOfKept(stored, store)) {
+        ImportUnits units(store.inputPath(stored.id), format->framing, format->separator);
+        if (units.open())
+            for (ImportUnit unit; units.next(unit) && unit.number <= count;)
+                digests.insert(digestOfLine(unit.text));
+    } else if (QFile file(store.digestsPath(stored.id)); file.open(QIODevice::ReadOnly)) {
+        LineDigest line;
+        while (file.read(reinterpret_cast<char*>(&line), sizeof line) == sizeof line && line.number <= count)
+            digests.insert(line.digest);
+    }
+    return digests;
+}
+
 /// Counts the messages of the new input that are among the lines that an earlier import has sent.
 qint64 countRepeated(const Prepared& prepared, const StoredReplay& earlier, qint64 linesSent,
                      const ReplayStore& store) {
-    const auto earlierFormat = formatOfKept(earlier, store);
-    if (!earlierFormat)
-        return 0;
-    const std::hash<std::string_view> hash;
-    std::unordered_set<std::size_t> sent;
-    ImportUnit unit;
-    ImportUnits before(store.inputPath(earlier.id), earlierFormat->framing, earlierFormat->separator);
-    if (before.open())
-        while (before.next(unit) && unit.number <= linesSent)
-            sent.insert(hash(unit.text));
-
+    const auto sent = digestsOfFirstLines(earlier, linesSent, store);
     const ImportFormat& format = prepared.source.file.format;
     const auto isSentMessage = [&](const ImportUnit& each) {
         QStringList caveats;
         ExportNotes notes;
-        return sent.contains(hash(each.text)) && messageOf(each, format, caveats, notes).value_or(std::nullopt) &&
+        return sent.contains(digestOfLine(each.text)) && messageOf(each, format, caveats, notes).value_or(std::nullopt) &&
                notes.transaction == TransactionState::Committed;
     };
     qint64 repeated = 0;
+    ImportUnit unit;
     ImportUnits now(prepared.order.file, format.framing, format.separator);
     if (now.open())
         while (now.next(unit))
@@ -72,28 +107,47 @@ bool isPipedInput(const QString& file) {
 }
 
 Result<void> keepInput(const Prepared& prepared, ReplayStore& store) {
-    const QFileInfo kept(store.inputPath(prepared.order.id));
+    const Order& order = prepared.order;
+    if (!order.storesContent)
+        return writeDigests(order.file, prepared.source.file.format, store.digestsPath(order.id));
+    const QFileInfo kept(store.inputPath(order.id));
     if (prepared.earlier && kept.size() == prepared.source.file.sizeBytes)
         return {};
-    const std::string folder = kept.path().toStdString(), path = kept.filePath().toStdString();
-    const auto copy = [&] {
-        const auto from = platform::openFile(prepared.order.file.toStdString(), platform::Open::Read);
-        if (!from || !platform::makeDirectories(folder))
-            return false;
-        const auto to = platform::openFile(path, platform::Open::Truncate);
-        return to && platform::copyFrom(from.get(), 0, to.get()) >= 0 && platform::syncFile(to.get()) &&
-               platform::syncDirectory(folder);
+    const auto unreadable = [&order] {
+        return fail(ErrorCode::Storage, order.sourceTopic, QString::fromLocal8Bit(std::strerror(errno)));
     };
-    if (copy())
+    const auto input = platform::openFile(order.file.toStdString(), platform::Open::Read);
+    if (!input)
+        return unreadable();
+    TRY(makeFolder(kept.path()));
+    FileWriter copy(kept.filePath());
+    QByteArray piece(kCopiedAtOnce, Qt::Uninitialized);
+    for (quint64 offset = 0;;) {
+        const qint64 size = platform::readAt(input.get(), offset, piece.data(), kCopiedAtOnce);
+        if (size < 0)
+            return unreadable();
+        if (size == 0)
+            return copy.commit();
+        TRY(copy.write(QByteArrayView(piece).first(size)));
+        offset += static_cast<quint64>(size);
+    }
+}
+
+Result<void> withholdInput(const StoredReplay& stored, const ReplayStore& store) {
+    QFile kept(store.inputPath(stored.id));
+    if (!kept.exists())
         return {};
-    const QString why = QString::fromLocal8Bit(std::strerror(errno));
-    platform::removeFile(path);
-    return fail(ErrorCode::Storage, Text::tr("keep the input in %1").arg(kept.path()), why);
+    // Without its digests, another input gets only a warning. That is no reason to keep the content.
+    if (const auto format = formatOfKept(stored, store))
+        (void)writeDigests(kept.fileName(), *format, store.digestsPath(stored.id));
+    if (!kept.remove())
+        return fail(ErrorCode::Storage, kept.fileName(), kept.errorString());
+    return {};
 }
 
 void removeOldInputs(ReplayStore& store) {
     const QDir folder = QFileInfo(store.inputPath({})).dir();
-    for (const auto& file : folder.entryInfoList({QStringLiteral("*.input")}, QDir::Files)) {
+    for (const auto& file : folder.entryInfoList({QStringLiteral("*.input"), QStringLiteral("*.digests")}, QDir::Files)) {
         const auto found = store.find(idOfInput(file));
         if (!found)
             continue;

@@ -1,7 +1,8 @@
 #pragma once
 // Imports from a pipe. An import is known by its bytes, and a pipe rarely gives the same bytes twice. So the input is
-// kept in the profile while it is being sent, and importing that file continues the import. ReplayStore removes the
-// file when the import is done or forgotten. All functions block.
+// kept in the profile while it is being sent, and importing that file continues the import. If its content may not be
+// stored, only digests of its lines are kept: the same input continues the import, and another one that repeats lines
+// is refused. ReplayStore removes the files when the import is done or forgotten. All functions block.
 
 #include "models/replay/facts.h"
 
@@ -13,8 +14,10 @@ inline constexpr int kInputKeptDays = 7;
 /// Whether the file is this process's copy of its standard input, or was that of an earlier process.
 bool isPipedInput(const QString& file);
 
-/// Copies the input of a planned import to ReplayStore::inputPath(), which only the user can read.
+/// Copies the input of a planned import to ReplayStore::inputPath(), or writes its digests.
 Result<void> keepInput(const Prepared& prepared, ReplayStore& store);
+/// Replaces the input that an import has kept, if any, by its digests.
+Result<void> withholdInput(const StoredReplay& stored, const ReplayStore& store);
 /// Removes the inputs that have expired, and those that belong to no unfinished import.
 void removeOldInputs(ReplayStore& store);
 /// If the order's file is a kept input, this makes the order continue its import, with the options that it began with.
