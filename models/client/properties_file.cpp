@@ -14,6 +14,7 @@
 #include "models/client/spring_settings.h"
 #include "models/client/token_settings.h"
 
+#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -70,10 +71,9 @@ bool isKnown(const QString& name) {
            native::judge(name, {}) != native::PropertyValidity::Unknown;
 }
 
-SettingsText readJava(const QString& from, const QProcessEnvironment& environment) {
+QList<SettingsDocument> javaDocuments(const QString& from, SettingsText& unreadable) {
     static const QRegularExpression springSeparator(QStringLiteral("^[#!]---$"), QRegularExpression::MultilineOption);
     QList<SettingsDocument> documents;
-    SettingsText unreadable;
     int earlierLines = 0;
     for (const QString& part : from.split(springSeparator)) {
         auto& document = documents.emplaceBack();
@@ -95,7 +95,13 @@ SettingsText readJava(const QString& from, const QProcessEnvironment& environmen
         }
         earlierLines += static_cast<int>(part.count(u'\n'));
     }
-    SettingsText read = readSpring(documents, environment);
+    return documents;
+}
+
+SettingsText readJava(const QString& from, const QProcessEnvironment& environment,
+                      const ReadProfileFiles& readProfileFiles) {
+    SettingsText unreadable;
+    SettingsText read = readSpring(javaDocuments(from, unreadable), environment, readProfileFiles);
     read.unused += unreadable.unused;
     read.problems += unreadable.problems;
     return read;
@@ -119,7 +125,7 @@ void addLocalLogin(SettingsText& read, const QString& path) {
     if (!content)
         return read.problems.append({ErrorCode::NotFound, path, Reason::tr("this file with the login cannot be read")});
     const bool hasRegistry = std::ranges::any_of(read.settings, isServiceSetting, &Setting::name);
-    for (const auto& setting : readJava(*content, {}).settings) {
+    for (const auto& setting : readJava(*content, {}, {}).settings) {
         if (!isConnectionSetting(setting.name) || isServiceSetting(setting.name) || setting.name == kServersSetting)
             continue;
         read.settings.append(setting);
@@ -131,14 +137,38 @@ void addLocalLogin(SettingsText& read, const QString& path) {
     read.notes.append(Reason::tr("The login comes from %1.").arg(path));
 }
 
-SettingsText readAnyFormat(QString from, const QProcessEnvironment& environment) {
-    from.replace(QLatin1String("\r\n"), QLatin1String("\n")).replace(u'\r', u'\n');
-    if (from.startsWith(QChar::ByteOrderMark))
-        from.remove(0, 1);
+QString withPlainLines(QString text) {
+    text.replace(QLatin1String("\r\n"), QLatin1String("\n")).replace(u'\r', u'\n');
+    return text.startsWith(QChar::ByteOrderMark) ? text.sliced(1) : text;
+}
+
+/// Reads the files such as application-dev.yml beside application.yml. Spring prefers properties to YAML.
+Result<QList<SettingsDocument>> profileDocuments(const QString& path, const QString& profile) {
+    const QFileInfo file(path);
+    const QString stem = file.dir().filePath(file.completeBaseName() + u'-' + profile);
+    QList<SettingsDocument> documents;
+    for (const char* suffix : {".yaml", ".yml", ".properties"}) {
+        const QString its = stem + QLatin1String(suffix);
+        if (!QFileInfo::exists(its))
+            continue;
+        const QString content = withPlainLines(TRY(textOfFile(its)));
+        SettingsText unreadable;
+        const auto read = its.endsWith(u".properties") ? javaDocuments(content, unreadable) : yamlDocuments(content);
+        if (!read || !unreadable.problems.isEmpty())
+            return fail(ErrorCode::Invalid, its, read ? unreadable.problems.first().why : read.error().why);
+        documents += *read;
+    }
+    return documents;
+}
+
+SettingsText readAnyFormat(const QString& content, const QProcessEnvironment& environment, const QString& path) {
+    const QString from = withPlainLines(content);
+    const ReadProfileFiles readProfileFiles =
+        QFileInfo(path).isFile() ? std::bind_front(profileDocuments, path) : ReadProfileFiles();
     if (isSpringYaml(from))
-        return readSpringYaml(from, environment);
+        return readSpringYaml(from, environment, readProfileFiles);
     if (!isEnvText(from))
-        return readJava(from, environment);
+        return readJava(from, environment, readProfileFiles);
     EnvSettings read = readEnv(from, environment);
     if (!read.loginFile.isEmpty())
         addLocalLogin(read.text, read.loginFile);
@@ -428,19 +458,21 @@ bool concernsSecurity(const QString& name) {
 }
 
 QStringList warningsAbout(const PropertiesRead& read, const QString& file) {
+    // A variable that was exported long ago can lead to another cluster than the file names.
+    QStringList warnings = read.notes.filter(QStringLiteral("SPRING_"));
     QStringList names = read.ignored;
     names.removeIf(std::not_fn(concernsSecurity));
     if (!names.isEmpty())
-        return {Reason::tr("Warning: Samsa does not use these settings of %1: %2.").arg(file, names.join(u", "))};
-    if (read.config == ClientConfig() && !read.ignored.isEmpty())
-        return {Reason::tr("Warning: %1 has no setting that Samsa uses.").arg(file)};
-    return {};
+        warnings << Reason::tr("Warning: Samsa does not use these settings of %1: %2.").arg(file, names.join(u", "));
+    else if (read.config == ClientConfig() && !read.ignored.isEmpty())
+        warnings << Reason::tr("Warning: %1 has no setting that Samsa uses.").arg(file);
+    return warnings;
 }
 
 } // namespace
 
-PropertiesRead readProperties(const QString& text, const QProcessEnvironment& environment) {
-    return Translation(readAnyFormat(text, environment)).run();
+PropertiesRead readProperties(const QString& text, const QProcessEnvironment& environment, const QString& path) {
+    return Translation(readAnyFormat(text, environment, path)).run();
 }
 
 std::optional<Error> PropertiesRead::firstProblem(bool needsServers) const {
@@ -452,7 +484,7 @@ std::optional<Error> PropertiesRead::firstProblem(bool needsServers) const {
 
 Result<ClientConfig> parseProperties(const QString& text, const QString& name, bool needsServers,
                                      QStringList* warnings) {
-    auto read = readProperties(text, QProcessEnvironment::systemEnvironment());
+    auto read = readProperties(text, QProcessEnvironment::systemEnvironment(), name);
     auto problem = read.firstProblem(needsServers);
     if (warnings != nullptr)
         *warnings += warningsAbout(read, name);

@@ -27,8 +27,10 @@ struct PropertiesRead {
 };
 
 /// Nothing in a file of settings is a reason to refuse the others. `environment` fills in placeholders and chooses a
-/// profile. Leave it empty for text that may be a stranger's, which could send any variable to its own server.
-PropertiesRead readProperties(const QString& text, const QProcessEnvironment& environment = {});
+/// profile. Leave it empty for text that may be a stranger's, which could send any variable to its own server. If the text
+/// is that of a file, `path` lets it find the files of Spring's profiles.
+PropertiesRead readProperties(const QString& text, const QProcessEnvironment& environment = {},
+                              const QString& path = {});
 
 /// The same with the environment of this process. The first problem is the error. NotFound: no such file.
 /// `warnings` gets a sentence if settings for the servers, TLS or a login are not used.

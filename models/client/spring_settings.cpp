@@ -1,10 +1,12 @@
 #include "models/client/spring_settings.h"
 
 #include "models/base/reason.h"
+#include "models/client/spring_clients.h"
 #include "models/yaml/reader.h"
 
 #include <QMap>
 #include <QRegularExpression>
+#include <ranges>
 
 namespace models::client {
 
@@ -19,7 +21,8 @@ QString relaxed(const QString& name) {
 
 struct KafkaName {
     QString name;
-    bool isOfOneClient = false; ///< It is only for the consumer, the producer, the admin client or Streams.
+    QString client = {};     ///< "consumer", "producer", "admin" or "streams". It is empty if the name is for all.
+    bool isProperty = false; ///< It is under `properties`.
 };
 
 std::optional<KafkaName> kafkaNameOf(const QString& springName) {
@@ -42,8 +45,8 @@ std::optional<KafkaName> kafkaNameOf(const QString& springName) {
     const auto match = kName.match(springName);
     if (!match.hasMatch())
         return std::nullopt;
-    KafkaName found{match.captured(3), match.hasCaptured(1)};
-    if (!match.hasCaptured(2)) {
+    KafkaName found{match.captured(3), match.captured(1).toLower(), match.hasCaptured(2)};
+    if (!found.isProperty) {
         const auto own = std::ranges::find(kOwnNames, relaxed(found.name), relaxed);
         if (own == kOwnNames.end())
             return std::nullopt;
@@ -51,7 +54,7 @@ std::optional<KafkaName> kafkaNameOf(const QString& springName) {
     } else if (springName.startsWith(u"SPRING_")) {
         found.name = found.name.toLower().replace(u'_', u'.');
     }
-    if (found.isOfOneClient && !isConnectionSetting(found.name))
+    if (!found.client.isEmpty() && !isConnectionSetting(found.name))
         return std::nullopt;
     return found;
 }
@@ -150,22 +153,29 @@ public:
     }
 
     SettingsText read() {
-        SettingsText ofClients;
+        QList<SpringSetting> ofClients;
         for (qsizetype i = 0; i < m_settings.size(); ++i) {
             const Setting& setting = m_settings.at(i);
             const auto kafka = kafkaNameOf(setting.name);
             if (!kafka)
                 m_text.settings.append(setting);
             else if (m_lastPlaces.value(relaxed(setting.name)) == i)
-                addFilled(kafka->isOfOneClient ? ofClients : m_text,
-                          {kafka->name, {}, setting.line, setting.name, setting.written},
-                          valueOf(kafka->name, setting.value));
+                ofClients.append({{kafka->name, {}, setting.line, setting.name, setting.written},
+                                  valueOf(kafka->name, setting.value),
+                                  kafka->client,
+                                  kafka->isProperty});
         }
-        addClientSettings(ofClients);
+        addEffectiveSettings(m_text, ofClients);
         m_variables.removeDuplicates();
         if (!m_variables.isEmpty())
             m_text.notes.append(Reason::tr("These values come from the environment: %1.").arg(m_variables.join(u", ")));
         return m_text;
+    }
+
+    /// The profiles in a setting such as spring.profiles.active.
+    Result<QStringList> profilesIn(const QString& name) {
+        const auto written = variable(name);
+        return TRY(valueOf({}, written.value_or(QString()))).remove(u' ').split(u',', Qt::SkipEmptyParts);
     }
 
 private:
@@ -182,34 +192,6 @@ private:
             }
         const auto place = m_lastPlaces.constFind(relaxed(name));
         return place == m_lastPlaces.cend() ? std::nullopt : std::optional(m_settings.at(*place).value);
-    }
-
-    /// The setting of one client counts if there is no common one, and the other clients do not contradict it.
-    void addClientSettings(const SettingsText& ofClients) {
-        QHash<QString, QString> common;
-        for (const auto& setting : std::as_const(m_text.settings))
-            common.insert(setting.name, setting.value);
-        QMap<QString, QList<Setting>> byName;
-        for (const auto& setting : ofClients.settings)
-            if (!common.contains(setting.name))
-                byName[setting.name].append(setting);
-            else if (common.value(setting.name) != setting.value)
-                m_text.unused.append(setting.nameInFile);
-        for (const auto& settings : std::as_const(byName)) {
-            const Setting& first = settings.first();
-            const auto other =
-                std::ranges::find_if(settings, [&first](const Setting& each) { return each.value != first.value; });
-            if (other == settings.end())
-                m_text.settings.append(first);
-            else
-                m_text.problems.append(
-                    {ErrorCode::Invalid, first.name,
-                     Reason::tr("%1 and %2 differ; keep only one of them").arg(first.nameInFile, other->nameInFile)});
-        }
-        for (const auto& problem : ofClients.problems)
-            if (!common.contains(problem.what))
-                m_text.problems.append(problem);
-        m_text.notes += ofClients.notes;
     }
 
     const QProcessEnvironment& m_environment;
@@ -245,9 +227,147 @@ QString sectionOf(const QString& name) {
     return section == name ? name : QString(section + u".*"_s);
 }
 
-SettingsText refusal(const QString& what, const QString& why) {
-    return {.problems = {{ErrorCode::Invalid, what, why}}};
+constexpr QLatin1String kJsonVariable("SPRING_APPLICATION_JSON");
+
+/// What the environment overrides in an application's files. SPRING_APPLICATION_JSON overrides the other variables.
+Result<SettingsDocument> overridesIn(const QProcessEnvironment& environment) {
+    QStringList names = environment.keys();
+    names.sort();
+    SettingsDocument overrides;
+    for (const auto& name : std::as_const(names))
+        overrides.append({name, environment.value(name)});
+    if (const QString json = environment.value(kJsonVariable); !json.isEmpty()) {
+        const auto root = yaml::read(json);
+        if (!root)
+            return fail(ErrorCode::Invalid, kJsonVariable, root.error().why);
+        flatten(*root, {}, overrides);
+    }
+    overrides = withListsJoined(overrides);
+    overrides.removeIf([](const Setting& setting) {
+        const auto kafka = kafkaNameOf(setting.name);
+        return !kafka || !isConnectionSetting(kafka->name);
+    });
+    return overrides;
 }
+
+constexpr qsizetype kProfilesMax = 100;
+constexpr QLatin1String kProfilesVariable("SPRING_PROFILES_ACTIVE");
+
+/// The profiles that the environment or the documents activate, each followed by the members of its group.
+Result<QStringList> activeProfiles(const QList<SettingsDocument>& documents, const QProcessEnvironment& environment) {
+    Application common(documents, {}, environment);
+    QStringList active = TRY(common.profilesIn(u"spring.profiles.include"_s));
+    active += TRY(common.profilesIn(u"spring.profiles.active"_s));
+    if (active.isEmpty())
+        active = TRY(common.profilesIn(u"spring.profiles.default"_s));
+    for (qsizetype i = 0; i < std::min(active.size(), kProfilesMax); ++i) {
+        const QStringList members = TRY(common.profilesIn(u"spring.profiles.group."_s + active[i]));
+        active = active.first(i + 1) + members + active.sliced(i + 1);
+        active.removeDuplicates();
+    }
+    return active.mid(0, kProfilesMax);
+}
+
+/// The files of one application.
+class ApplicationFiles {
+public:
+    ApplicationFiles(const QList<SettingsDocument>& documents, const QProcessEnvironment& environment,
+                     const ReadProfileFiles& readProfileFiles)
+        : m_environment(environment)
+        , m_readProfileFiles(readProfileFiles) {
+        for (const auto& document : documents)
+            m_profiles += profilesOf(m_documents.emplaceBack(withListsJoined(document)));
+        m_profiles.removeDuplicates();
+    }
+
+    Result<SettingsText> read() {
+        // Java's files and .env files come here too, and Spring's variables do not override those.
+        const auto isSprings = [](const Setting& setting) { return setting.name.startsWith(u"spring."); };
+        if (std::ranges::none_of(m_documents | std::views::join, isSprings))
+            return Application(m_documents, {}, m_environment).read();
+        m_overrides = TRY(overridesIn(m_environment));
+        QStringList active = TRY(activeProfiles(m_documents, m_environment));
+        const auto choices = TRY(connectionsByProfile());
+        const bool areAlike = m_profiles.size() <= kProfilesMax &&
+                              std::ranges::all_of(choices, [&](const auto& each) { return each == choices.first(); });
+        if (active.isEmpty() && !areAlike)
+            return fail(ErrorCode::Invalid, kProfilesVariable,
+                        Reason::tr("the profiles %1 have different connection settings; set this variable to one of "
+                                   "them, or remove the others from the text")
+                            .arg(choices.keys().join(u", ")));
+        const bool isChosen = !active.isEmpty();
+        if (isChosen)
+            TRY(checkAreKnown(active, areAlike));
+        else
+            active = {choices.isEmpty() || choices.contains(m_profiles.first()) ? m_profiles.first()
+                                                                                : choices.firstKey()};
+        SettingsText text = TRY(readWith(active));
+        if (!choices.isEmpty() && connectionIn(text).isEmpty())
+            return fail(ErrorCode::Invalid, kProfilesVariable,
+                        Reason::tr("the file has no Kafka settings for %1, only for %2")
+                            .arg(active.join(u", "), choices.keys().join(u", ")));
+        if (isChosen || m_profiles.size() > 1)
+            text.notes.append(Reason::tr("The settings are those of the profile %1.").arg(active.join(u", ")));
+        if (!m_overrides.isEmpty())
+            text.notes.append(overridesNote());
+        return text;
+    }
+
+private:
+    QString overridesNote() const {
+        QStringList variables;
+        for (const auto& setting : m_overrides)
+            variables.append(setting.name.startsWith(u"spring.") ? kJsonVariable : setting.name);
+        variables.removeDuplicates();
+        return Reason::tr("As in the application, these variables override the file: %1.").arg(variables.join(u", "));
+    }
+
+    Result<SettingsText> readWith(const QStringList& active) const {
+        QList<SettingsDocument> all = m_documents;
+        for (const auto& profile : active)
+            all += TRY(documentsOf(profile));
+        all.append(m_overrides);
+        return Application(all, active, m_environment).read();
+    }
+
+    Result<QList<SettingsDocument>> documentsOf(const QString& profile) const {
+        auto documents = m_readProfileFiles ? TRY(m_readProfileFiles(profile)) : QList<SettingsDocument>();
+        std::ranges::transform(documents, documents.begin(), withListsJoined);
+        return documents;
+    }
+
+    /// It has only the profiles that the text names and that lead to a connection.
+    Result<QMap<QString, QMap<QString, QString>>> connectionsByProfile() const {
+        QMap<QString, QMap<QString, QString>> connections;
+        for (const auto& profile : m_profiles.mid(0, kProfilesMax))
+            if (const auto connection = connectionIn(TRY(readWith({profile}))); !connection.isEmpty())
+                connections.insert(profile, connection);
+        return connections;
+    }
+
+    /// An active profile without any settings may be misspelled, or have a file that Samsa cannot see.
+    Result<void> checkAreKnown(const QStringList& active, bool areAlike) const {
+        for (const auto& profile : active)
+            if (m_profiles.contains(profile) || !TRY(documentsOf(profile)).isEmpty())
+                return {};
+        if (!areAlike)
+            return fail(ErrorCode::Invalid, kProfilesVariable,
+                        Reason::tr("the file has no Kafka settings for %1, only for %2")
+                            .arg(active.join(u", "), m_profiles.join(u", ")));
+        if (m_readProfileFiles || m_profiles.size() > 1)
+            return {};
+        return fail(ErrorCode::Invalid, u"spring.profiles.active"_s,
+                    Reason::tr("the profile %1 may have other settings in a file of its own; give Samsa the path of "
+                               "the application's file, or use that profile's settings without activating it")
+                        .arg(active.join(u", ")));
+    }
+
+    const QProcessEnvironment& m_environment;
+    const ReadProfileFiles& m_readProfileFiles;
+    QList<SettingsDocument> m_documents;
+    QStringList m_profiles{u"default"_s}; ///< Those that conditions name, after the one that counts if none is active.
+    SettingsDocument m_overrides;
+};
 
 } // namespace
 
@@ -265,7 +385,7 @@ bool isSpringYaml(const QString& text) {
     return text.contains(kYaml) && !text.contains(kProperty);
 }
 
-SettingsText readSpringYaml(const QString& text, const QProcessEnvironment& environment) {
+Result<QList<SettingsDocument>> yamlDocuments(const QString& text) {
     static const QRegularExpression kSeparator(uR"(^---(?=[ \t]*(?:#.*)?$))"_s, QRegularExpression::MultilineOption);
     // Maven replaces @project.version@ when it builds, and YAML does not allow it before that.
     static const QRegularExpression kMavenProperty(uR"(: +(@[\w.-]+@)(?= *$))"_s, QRegularExpression::MultilineOption);
@@ -274,11 +394,19 @@ SettingsText readSpringYaml(const QString& text, const QProcessEnvironment& envi
     for (const QString& part : QString(text).replace(kMavenProperty, u": '\\1'"_s).split(kSeparator)) {
         const auto root = yaml::read(earlierLines + part);
         if (!root)
-            return refusal(u"YAML"_s, root.error().why);
+            return fail(ErrorCode::Invalid, u"YAML"_s, root.error().why);
         flatten(*root, {}, documents.emplaceBack());
         earlierLines += QString(part.count(u'\n'), u'\n');
     }
-    SettingsText read = readSpring(documents, environment);
+    return documents;
+}
+
+SettingsText readSpringYaml(const QString& text, const QProcessEnvironment& environment,
+                            const ReadProfileFiles& readProfileFiles) {
+    const auto documents = yamlDocuments(text);
+    if (!documents)
+        return {.problems = {documents.error()}};
+    SettingsText read = readSpring(*documents, environment, readProfileFiles);
     QStringList sections;
     read.settings.removeIf([&sections](const Setting& setting) {
         const bool isOther = setting.nameInFile.isEmpty() && !setting.name.startsWith(u"spring.kafka.");
@@ -290,38 +418,10 @@ SettingsText readSpringYaml(const QString& text, const QProcessEnvironment& envi
     return read;
 }
 
-SettingsText readSpring(const QList<SettingsDocument>& documents, const QProcessEnvironment& environment) {
-    constexpr qsizetype kProfilesMax = 100;
-    const QString variable = u"SPRING_PROFILES_ACTIVE"_s, none = u"default"_s;
-    QList<SettingsDocument> joined;
-    QStringList profiles{none};
-    for (const auto& document : documents)
-        profiles += profilesOf(joined.emplaceBack(withListsJoined(document)));
-    profiles.removeDuplicates();
-    const auto readWith = [&](const QStringList& active) { return Application(joined, active, environment).read(); };
-
-    QStringList choices;
-    QList<QMap<QString, QString>> connections;
-    for (const auto& profile : profiles.mid(0, kProfilesMax))
-        if (const auto connection = connectionIn(readWith({profile})); !connection.isEmpty()) {
-            choices.append(profile);
-            connections.append(connection);
-        }
-    const QStringList named = environment.value(variable).remove(u' ').split(u',', Qt::SkipEmptyParts);
-    const bool needsChoice =
-        profiles.size() > kProfilesMax || connections.count(connections.value(0)) < connections.size();
-    if (needsChoice && std::ranges::none_of(named, [&choices](const QString& each) { return choices.contains(each); }))
-        return refusal(variable, Reason::tr("the profiles %1 have different connection settings; set this variable to "
-                                            "one of them, or remove the others from the text")
-                                     .arg(choices.join(u", ")));
-    const QStringList active = named.isEmpty() ? QStringList{choices.value(0, none)} : named;
-    SettingsText read = readWith(active);
-    if (!choices.isEmpty() && connectionIn(read).isEmpty())
-        return refusal(variable, Reason::tr("the file has no Kafka settings for %1, only for %2")
-                                     .arg(active.join(u", "), choices.join(u", ")));
-    if (profiles.size() > 1)
-        read.notes.append(Reason::tr("The settings are those of the profile %1.").arg(active.join(u", ")));
-    return read;
+SettingsText readSpring(const QList<SettingsDocument>& documents, const QProcessEnvironment& environment,
+                        const ReadProfileFiles& readProfileFiles) {
+    const auto text = ApplicationFiles(documents, environment, readProfileFiles).read();
+    return text ? *text : SettingsText{.problems = {text.error()}};
 }
 
 } // namespace models::client

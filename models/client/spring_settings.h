@@ -1,6 +1,6 @@
 #pragma once
 // Spring Boot's application.yml and application.properties: its names under spring.kafka, its placeholders and its
-// profiles. Pure.
+// profiles. spring_clients.h decides between the settings of its clients. Pure.
 
 #include "models/client/settings_text.h"
 
@@ -14,11 +14,19 @@ using SettingsDocument = QList<Setting>;
 /// Kafka's name for one of Spring's, in any of its spellings. Other names stay.
 QString withoutSpring(const QString& name);
 
-bool isSpringYaml(const QString& text);
-SettingsText readSpringYaml(const QString& text, const QProcessEnvironment& environment);
+/// Reads the files of a profile, such as application-dev.yml, which may not exist. The function is empty for a text
+/// that has no folder.
+using ReadProfileFiles = std::function<Result<QList<SettingsDocument>>(const QString& profile)>;
 
-/// Settings that are not Spring's pass through. If the profiles connect differently, SPRING_PROFILES_ACTIVE in the
-/// environment has to choose among them.
-SettingsText readSpring(const QList<SettingsDocument>& documents, const QProcessEnvironment& environment);
+bool isSpringYaml(const QString& text);
+Result<QList<SettingsDocument>> yamlDocuments(const QString& text);
+SettingsText readSpringYaml(const QString& text, const QProcessEnvironment& environment,
+                            const ReadProfileFiles& readProfileFiles);
+
+/// Settings that are not Spring's pass through. The precedence is Spring Boot's: the environment overrides the files
+/// of the active profiles, and those override `documents`. If no profile is active and the profiles connect
+/// differently, that is a problem.
+SettingsText readSpring(const QList<SettingsDocument>& documents, const QProcessEnvironment& environment,
+                        const ReadProfileFiles& readProfileFiles = {});
 
 } // namespace models::client

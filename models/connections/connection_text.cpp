@@ -64,8 +64,8 @@ QString leftOut(const QStringList& names) {
                : Text::tr("Not used here: %1.").arg(some);
 }
 
-Result<PastedConnection> properties(const QString& text, const QProcessEnvironment& environment) {
-    auto read = client::readProperties(text, environment);
+Result<PastedConnection> properties(const QString& text, const QProcessEnvironment& environment, const QString& path) {
+    auto read = client::readProperties(text, environment, path);
     if (const auto problem = read.firstProblem(true); problem && read.config == client::ClientConfig())
         return std::unexpected(*problem);
     if (read.config == client::ClientConfig())
@@ -136,7 +136,7 @@ QString refusedSetting(const QString& name, const QString& value) {
     return {};
 }
 
-Result<PastedConnection> parsePasted(const QString& text, const QProcessEnvironment& environment) {
+Result<PastedConnection> parsePasted(const QString& text, const QProcessEnvironment& environment, const QString& path) {
     const QString clean = QString(text)
                               .remove(QChar(0xFEFF))
                               .replace(QLatin1String("\r\n"), QLatin1String("\n"))
@@ -154,7 +154,7 @@ Result<PastedConnection> parsePasted(const QString& text, const QProcessEnvironm
     else if (herokuName.match(clean).hasMatch())
         pasted = heroku(clean);
     else if (clean.contains(u'=') || setting.match(clean).hasMatch())
-        pasted = properties(text, environment); // YAML needs the indentation of its first line.
+        pasted = properties(text, environment, path); // YAML needs the indentation of its first line.
     else
         pasted = serversOnly(clean);
     if (!pasted)

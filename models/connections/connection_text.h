@@ -25,7 +25,8 @@ struct PastedConnection {
 ///   as `heroku config -s` prints them
 /// Fails with the line that it did not understand (never its text: it may be a secret), and on settings that would run
 /// code or read files on the word of whoever wrote the text (refusedSetting).
-Result<PastedConnection> parsePasted(const QString& text, const QProcessEnvironment& environment = {});
+Result<PastedConnection> parsePasted(const QString& text, const QProcessEnvironment& environment = {},
+                                     const QString& path = {});
 
 /// Why a setting is not taken from pasted text or from the form: it loads libraries, starts commands, or sends what
 /// nobody should. Empty = taken.

@@ -2,6 +2,7 @@
 #include "models/client/properties_file.h"
 #include "tests/support/test_registry.h"
 
+#include <QTemporaryDir>
 #include <QTemporaryFile>
 #include <QTest>
 
@@ -107,6 +108,26 @@ private slots:
             "spring.kafka.producer.bootstrap-servers=a:1\n"
             "spring.kafka.ssl.trust-store-location=file:/no/ca.pem",
             "a:1 ssl.ca.location=/no/ca.pem");
+        row("a profile that overrides both clients",
+            "spring.kafka.bootstrap-servers=prod:1\n"
+            "#---\n"
+            "spring.config.activate.on-profile=chosen\n"
+            "spring.kafka.consumer.bootstrap-servers=local:1\n"
+            "spring.kafka.producer.bootstrap-servers=local:1",
+            "local:1");
+        row("properties before Spring's own name",
+            "spring.kafka.bootstrap-servers=a:1\n"
+            "spring.kafka.properties.security.protocol=SSL\n"
+            "spring.kafka.security.protocol=PLAINTEXT",
+            "a:1 security.protocol=SSL");
+        row("a group that the file activates",
+            "spring.profiles.active=${NONE:laptop}\n"
+            "spring.profiles.group.laptop=local\n"
+            "spring.kafka.bootstrap-servers=prod:1\n"
+            "#---\n"
+            "spring.config.activate.on-profile=local\n"
+            "spring.kafka.bootstrap-servers=local:1",
+            "local:1");
         row("profiles that agree",
             "spring:\n"
             "  kafka:\n"
@@ -145,7 +166,8 @@ private slots:
         QFETCH(const QString, expected);
         QProcessEnvironment environment;
         environment.insert(u"GIVEN"_s, u"given:1"_s);
-        environment.insert(u"SPRING_PROFILES_ACTIVE"_s, u"chosen"_s);
+        if (text.contains(u"chosen"))
+            environment.insert(u"SPRING_PROFILES_ACTIVE"_s, u"chosen"_s);
         const auto read = models::client::readProperties(text, environment);
         QVERIFY2(read.problems.isEmpty(), qPrintable(read.problems.value(0).toString()));
         QCOMPARE(summaryOf(read.config), expected);
@@ -178,6 +200,18 @@ private slots:
             "spring.kafka.consumer.bootstrap-servers=a:1\n"
             "spring.kafka.producer.bootstrap-servers=b:1",
             "differ");
+        row("one client that differs",
+            "spring.kafka.bootstrap-servers=a:1\n"
+            "spring.kafka.producer.bootstrap-servers=b:1",
+            "spring.kafka.bootstrap-servers and spring.kafka.producer.bootstrap-servers differ");
+        row("servers that depend on Spring's version",
+            "spring.kafka.bootstrap-servers=a:1\n"
+            "spring.kafka.properties.bootstrap.servers=b:1",
+            "differ");
+        row("a profile whose file is out of reach",
+            "spring.profiles.active=local\n"
+            "spring.kafka.bootstrap-servers=prod:1",
+            "a file of its own");
         row("spellings that differ",
             "KAFKA_BROKERS=a:1\n"
             "SPRING_KAFKA_BOOTSTRAP_SERVERS=b:1",
@@ -215,9 +249,31 @@ private slots:
         QCOMPARE(read.ignored.join(u", "), u"KAFKA_TOPIC, DB_PASSWORD, line 3, line 4"_s);
         read = models::client::readProperties(
             u"spring:\n  datasource: {password: planted}\n  kafka:\n"
-            u"    bootstrap-servers: a:1\n    consumer: {group-id: g, bootstrap-servers: b}"_s);
+            u"    bootstrap-servers: a:1\n    consumer: {group-id: g}\n    admin.security.protocol: SSL\n"
+            u"    security.protocol: PLAINTEXT"_s);
         QCOMPARE(read.ignored.join(u", "),
-                 u"spring.kafka.consumer.group-id, spring.kafka.consumer.bootstrap-servers, spring.datasource.*"_s);
+                 u"spring.kafka.consumer.group-id, spring.kafka.admin.security.protocol, spring.datasource.*"_s);
+    }
+
+    void theEnvironmentOverridesTheFileOfAProfile() {
+        const QTemporaryDir folder;
+        QFile local(folder.filePath(u"application-local.yml"_s)), common(folder.filePath(u"application.properties"_s));
+        QVERIFY(common.open(QIODevice::WriteOnly) && local.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
+        local.write("spring.kafka.bootstrap-servers: local:1\n");
+        QProcessEnvironment environment;
+        const auto serversWith = [&](const QString& variable, const QString& value) {
+            environment.insert(variable, value);
+            return models::client::readProperties(u"spring.kafka.bootstrap-servers=prod:1"_s, environment,
+                                                  common.fileName())
+                .config.bootstrapServers;
+        };
+        QCOMPARE(serversWith(u"SPRING_PROFILES_ACTIVE"_s, u"other"_s), u"prod:1"_s);
+        QCOMPARE(serversWith(u"SPRING_PROFILES_ACTIVE"_s, u"local"_s), u"local:1"_s);
+        QCOMPARE(serversWith(u"SPRING_KAFKA_BOOTSTRAP_SERVERS"_s, u"variable:1"_s), u"variable:1"_s);
+        QCOMPARE(serversWith(u"SPRING_APPLICATION_JSON"_s, uR"({"spring":{"kafka.bootstrap-servers":"json:1"}})"_s),
+                 u"json:1"_s);
+        QCOMPARE(models::client::readProperties(u"bootstrap.servers=java:1"_s, environment).config.bootstrapServers,
+                 u"java:1"_s);
     }
 
     void anotherProfileIsNeverTakenForTheNamedOne() {
