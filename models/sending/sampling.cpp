@@ -129,7 +129,7 @@ bool sampleBothEnds(client::RecordReader& reader, const QList<Range>& ranges, co
 
 Result<void> sampleNewest(const client::ClientConfig& config, const QString& topic, int partitionCount,
                           const RecordVisitor& visit) {
-    const auto reader = TRY(wire::openSampleReader(config, topic));
+    const auto reader = TRY(wire::openReader(config, topic));
     QList<int> partitions(partitionCount);
     std::iota(partitions.begin(), partitions.end(), 0);
     const auto answers = wire::partitionEnds(*reader, topic, partitions, false);

@@ -14,20 +14,15 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::size_t kReadBatchBytesMax = 512 << 20;
-constexpr std::size_t kSampledBatchBytesMax = 64 << 20;
-
 /// At most one fetch is in flight per broker, and none is sent while fetched messages wait to be polled.
 class FetchReader final : public client::RecordReader {
 public:
-    FetchReader(const client::ClientConfig& config, const QString& topic, bool committed, bool strict, Wait wait,
-                std::size_t unpackedBytesMax)
+    FetchReader(const client::ClientConfig& config, const QString& topic, bool committed, bool strict, Wait wait)
         : m_config(config)
         , m_topic(topic)
         , m_committed(committed)
         , m_strict(strict)
         , m_wait(wait)
-        , m_unpackedBytesMax(unpackedBytesMax)
         , m_router(config) {
         if (const auto known = m_router.lastMetadata())
             (void)takeLeaders(*known);
@@ -401,7 +396,7 @@ private:
             const int partition = m_ready.front();
             auto& cursor = m_cursors[partition];
             if (cursor.unpacked.isEmpty() && cursor.fetched.hasBatch()) {
-                auto records = cursor.fetched.takeBatch(cursor.next, m_strict, m_unpackedBytesMax);
+                auto records = cursor.fetched.takeBatch(cursor.next, m_strict);
                 if (records)
                     cursor.unpacked = std::move(*records);
                 else if (records.error().code == ErrorCode::Unsupported)
@@ -446,7 +441,6 @@ private:
     const QString m_topic;
     const bool m_committed, m_strict;
     const Wait m_wait; ///< for librdkafka
-    const std::size_t m_unpackedBytesMax;
     const std::shared_ptr<Inbox> m_inbox = std::make_shared<Inbox>();
     RequestRouter m_router;
     std::unique_ptr<client::RecordReader> m_library;
@@ -472,15 +466,7 @@ Result<std::unique_ptr<client::RecordReader>> openReader(const client::ClientCon
                                                          bool committed, bool strict, client::RecordReader::Wait wait) {
     if (!WireClient::supportsConfig(config))
         return client::RecordReader::open(config, topic, committed, strict, wait);
-    return std::make_unique<FetchReader>(config, topic, committed, strict, wait, kReadBatchBytesMax);
-}
-
-Result<std::unique_ptr<client::RecordReader>> openSampleReader(const client::ClientConfig& config,
-                                                               const QString& topic) {
-    if (!WireClient::supportsConfig(config))
-        return openReader(config, topic);
-    return std::make_unique<FetchReader>(config, topic, false, false, client::RecordReader::Wait::Short,
-                                         kSampledBatchBytesMax);
+    return std::make_unique<FetchReader>(config, topic, committed, strict, wait);
 }
 
 PartitionEnds partitionEnds(client::RecordReader& reader, const QString& topic, const QList<int>& partitions,

@@ -6,13 +6,10 @@
 namespace models::wire {
 
 /// Over the client runtime. librdkafka reads where only it can log in (security.h), and messages in the formats from
-/// before Kafka 0.11. The arguments are those of RecordReader::open.
+/// before Kafka 0.11. The arguments are those of RecordReader::open. A batch beyond unpack_limit.h fails its partition.
 Result<std::unique_ptr<client::RecordReader>>
 openReader(const client::ClientConfig& config, const QString& topic, bool committed = false, bool strict = false,
            client::RecordReader::Wait wait = client::RecordReader::Wait::Short);
-/// The same for a caller that can do without any batch. One that unpacks to more than 64 MB fails its partition.
-Result<std::unique_ptr<client::RecordReader>> openSampleReader(const client::ClientConfig& config,
-                                                               const QString& topic);
 
 struct PartitionEnds {
     Result<QList<client::OffsetResult>> firsts, ends;

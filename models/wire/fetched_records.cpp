@@ -5,6 +5,7 @@
 #include "models/wire/batch_view.h"
 #include "models/wire/question.h"
 #include "models/wire/record_copy.h"
+#include "models/wire/unpack_limit.h"
 
 namespace models::wire {
 
@@ -24,7 +25,7 @@ bool FetchedRecords::hasBatch() const {
     return batch || batch.error().code != broker::ErrorCode::OutOfRange;
 }
 
-Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool checkCrc, std::size_t unpackedBytesMax) {
+Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool checkCrc) {
     const auto unreadable = [](const QString& why, ErrorCode code = ErrorCode::Corrupt) { return fail(code, {}, why); };
     const auto bytes = std::exchange(m_bytes, {}); // nothing is read past a damaged batch
     const auto batch = protocol::RecordBatchView::parse(bytes.bytes());
@@ -45,8 +46,9 @@ Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool c
         auto piece = scanBatchOf(*batch, m_partition, position, batch->nextOffset());
         std::vector<std::byte> unpacked;
         if (batch->codec() != protocol::Codec::None) {
+            const auto compressed = batch->compressedRecords();
             if (const auto done =
-                    protocol::decompress(batch->codec(), batch->compressedRecords(), unpackedBytesMax, unpacked);
+                    protocol::decompress(batch->codec(), compressed, unpackLimitOf(compressed.size()), unpacked);
                 !done)
                 return unreadable(translatedLibraryMessage(done.error().message));
             piece.records = broker::asText(broker::Bytes(unpacked));

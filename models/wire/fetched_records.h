@@ -19,7 +19,7 @@ public:
     [[nodiscard]] bool hasBatch() const;
     /// The next batch's messages from `position` on, which then moves past it. Unsupported: a format from before Kafka
     /// 0.11.
-    Result<QList<client::Record>> takeBatch(qint64& position, bool checkCrc, std::size_t unpackedBytesMax);
+    Result<QList<client::Record>> takeBatch(qint64& position, bool checkCrc);
 
 private:
     int m_partition = 0;

@@ -6,6 +6,7 @@
 #include "models/wire/batch_view.h"
 #include "models/wire/kafka_error.h"
 #include "models/wire/scan_worker.h"
+#include "models/wire/unpack_limit.h"
 
 #include <algorithm>
 
@@ -18,8 +19,6 @@ constexpr std::int16_t kFetchVersionMax = 12; // from 13 on topics are named by 
 constexpr auto kFetchAnswerTimeout = 30s;
 constexpr auto kThrottledMax = 5min; ///< of nothing but waiting for a quota
 constexpr int kFetchBytesMin = 64 << 10;
-constexpr std::size_t kUnpackRatioMax = 1000;
-constexpr std::size_t kUnpackBytesMin = 1 << 20; // a small batch may hold a thousand equal records
 
 Error damaged(const QString& topic, int partition, qint64 offset, const QString& why) {
     return {ErrorCode::Corrupt, Attempt::tr("%1-%2 at offset %3").arg(topic).arg(partition).arg(offset), why, 0};
@@ -491,9 +490,10 @@ void NativeScan::scanBatch(Worker& worker, PartitionScan* part, const protocol::
         return problem(Reason::tr("the checksum of a batch is wrong"));
     const auto compressed = batch.compressedRecords();
     if (batch.codec() != protocol::Codec::None && !m_options.leavesCompressed) {
-        const std::size_t ratio = std::max(kUnpackBytesMin, compressed.size() * kUnpackRatioMax);
+        const std::size_t limit =
+            std::min(unpackLimitOf(compressed.size()), static_cast<std::size_t>(m_options.unpackedBytesMax));
         worker.unpacked.clear();
-        if (auto done = protocol::decompress(batch.codec(), compressed, std::min<std::size_t>(ratio, static_cast<std::size_t>(m_options.unpackedBytesMax)), worker.unpacked); !done)
+        if (auto done = protocol::decompress(batch.codec(), compressed, limit, worker.unpacked); !done)
             return problem(translatedLibraryMessage(done.error().message));
         const std::size_t size = worker.unpacked.size();
         worker.unpacked.resize(size + FrameBuffer::kPaddingBytes);

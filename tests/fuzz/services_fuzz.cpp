@@ -77,7 +77,7 @@ bool parseFetched(std::string_view input) {
     data.abortedTransactions.emplace(1).front().producerId = 7;
     qint64 position = 0;
     for (wire::FetchedRecords fetched(data, true); fetched.hasBatch();) {
-        const auto records = fetched.takeBatch(position, true, 64 << 20);
+        const auto records = fetched.takeBatch(position, true);
         if (!records)
             return false;
         for (const auto& record : *records)

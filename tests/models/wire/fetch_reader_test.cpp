@@ -78,6 +78,19 @@ private slots:
         QCOMPARE(admin.groups().value().first().id, u"payments"_qs);
     }
 
+    void aSmallBatchCannotTakeMuchMemory() {
+        WireBroker broker;
+        fill(broker);
+        broker::protocol::RecordBatchBuilder builder({.baseOffset = 100, .codec = broker::protocol::Codec::Zstd});
+        builder.append(1000, std::nullopt, broker::asBytes(std::string(20 << 20, 'x')));
+        const auto built = builder.build();
+        broker.logs[0].push_back({100, 101, {built.bytes().begin(), built.bytes().end()}});
+        broker.start();
+        const auto found = read(*open(broker, 0));
+        QCOMPARE(found.values, range(0, 100));
+        QVERIFY(found.error && found.error->why.contains(u"more than"));
+    }
+
     void theExtentsOfManyPartitionsTakeTwoRequests() {
         WireBroker broker;
         for (int partition = 0; partition < 5; ++partition)
