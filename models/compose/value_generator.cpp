@@ -11,6 +11,7 @@ using serdes::OutlineType;
 constexpr int kLeanDepth = 5;
 constexpr int kLeanValues = 300;
 constexpr int kGeneratedValuesMax = 100'000; ///< Beyond it, values are null, and the encoder reports that.
+constexpr std::size_t kGeneratedTextBytesMax = 8 << 20; ///< Beyond it, too.
 constexpr int kGeneratedDepthMax = 100;
 
 bool holdsValues(const OutlineType& type) {
@@ -90,6 +91,10 @@ void ValueGenerator::expand(Node& node) {
     node.scalar = {parsePieces(text, 0, std::ssize(text)).value_or(std::vector<Piece>()), false, m_outline, node.index};
 }
 
+bool ValueGenerator::isExhausted() const {
+    return m_values > kGeneratedValuesMax || m_textBytes > kGeneratedTextBytesMax;
+}
+
 bool ValueGenerator::isLean(const Filling& filling, int depth) const {
     return filling.isMinimal || depth >= kLeanDepth || m_values > kLeanValues;
 }
@@ -97,6 +102,7 @@ bool ValueGenerator::isLean(const Filling& filling, int depth) const {
 void ValueGenerator::fill(int prepared, Filling& filling, JsonValue& value) {
     const int probe = std::exchange(filling.probe, -1); // The guessed ranges need no checking.
     m_values = 0;
+    m_textBytes = 0;
     fillAt(prepared, filling, value, 0);
     filling.probe = probe;
 }
@@ -106,7 +112,8 @@ void ValueGenerator::fillAt(int prepared, Filling& filling, JsonValue& value, in
     if (!node.isExpanded)
         expand(node);
     const auto kind = node.type->kind;
-    const bool isEndless = ++m_values > kGeneratedValuesMax || depth > kGeneratedDepthMax;
+    ++m_values;
+    const bool isEndless = isExhausted() || depth > kGeneratedDepthMax;
     if (isEndless || (kind == OutlineType::Kind::Choice && node.children.empty())) {
         resetTo(value, JsonValue::Kind::Null);
         value.children.clear();
@@ -130,6 +137,7 @@ void ValueGenerator::fillAt(int prepared, Filling& filling, JsonValue& value, in
         if (kind == OutlineType::Kind::Text && node.type->pattern.empty())
             fitLength(value.text, *node.type, filling.random);
     }
+    m_textBytes += value.text.size();
 }
 
 int ValueGenerator::chooseBranch(const Node& node, Filling& filling, int depth) const {
@@ -191,7 +199,7 @@ void ValueGenerator::fillItems(const Node& node, Filling& filling, JsonValue& va
     wanted = std::min({std::max(wanted, type.lengthMin), type.lengthMax.value_or(INT32_MAX), qint64{10'000}});
     std::size_t count = 0;
     for (int duplicates = 0;
-         std::cmp_less(count, wanted) && duplicates < kDuplicatesMax && m_values <= kGeneratedValuesMax;) {
+         std::cmp_less(count, wanted) && duplicates < kDuplicatesMax && !isExhausted();) {
         auto& item = childNumber(value, count);
         item.name.clear();
         if (isMap) {

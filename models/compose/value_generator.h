@@ -39,6 +39,8 @@ private:
     void fillRecord(const Node& node, Filling& filling, serdes::JsonValue& value, int depth);
     void fillItems(const Node& node, Filling& filling, serdes::JsonValue& value, int depth);
     int chooseBranch(const Node& node, Filling& filling, int depth) const;
+    /// Whether the current value is too large to go on with.
+    [[nodiscard]] bool isExhausted() const;
     /// Whether values should now be as small as the schema allows.
     [[nodiscard]] bool isLean(const Filling& filling, int depth) const;
     [[nodiscard]] const serdes::OutlineType& typeOf(int prepared) const;
@@ -46,7 +48,8 @@ private:
     const serdes::Outline* m_outline;
     std::deque<Node> m_nodes;
     std::map<std::pair<int, FieldName>, int> m_known;
-    int m_values = 0; ///< How many the current value has so far.
+    int m_values = 0;            ///< How many the current value has so far.
+    std::size_t m_textBytes = 0; ///< The size of their texts.
 };
 
 } // namespace models::compose

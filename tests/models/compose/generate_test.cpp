@@ -208,6 +208,13 @@ private slots:
         QVERIFY(customers > 30 && customers < 60);
     }
 
+    void aSchemaCannotAskForGigabytes() {
+        const Destination destination = destinationWith(serdes::jsonSchema(
+            quotesOf("{'type':'array','minItems':1000000000,'items':{'type':'string','minLength':1000000000}}")));
+        QVERIFY(!checkDraft(draftWith("{{any}}"), destination).at(0).isWarning);
+        QVERIFY(sampleText(destination.value).size() < 16 << 20);
+    }
+
     void aDraftCannotAskForGigabytes() {
         const QByteArray tenMegabytes = "{{hex 10000000}}";
         QVERIFY(models::compose::MessageTemplate::parse(tenMegabytes.repeated(10), {}));
