@@ -22,7 +22,9 @@ QString orUnknownFormat(const QString& why) {
 }
 
 double numberOf(std::string_view digits) {
-    double number = std::numeric_limits<double>::quiet_NaN(); // It stays if no double can hold the number.
+    if (serdes::isNumberText(digits))
+        return serdes::nearestReal(digits);
+    double number = std::numeric_limits<double>::quiet_NaN(); // It stays unless the text is a word such as Infinity.
     platform::realFromChars(digits.data(), digits.data() + digits.size(), number);
     return number;
 }

@@ -458,8 +458,6 @@ struct Evaluator::Private {
         // Such a small number is compared as a time in January 1970, which is hardly meant.
         const bool isNoTime =
             constant != nullptr && constant->time && scalar.asNumber() > 0 && scalar.asNumber() < kEpochNumberMin;
-        if (constant != nullptr && constant->time && !isNoTime)
-            aside.hasReadUtc = aside.hasReadUtc || constant->isUtcUnlikeUser;
         if ((constant != nullptr && (constant->number || constant->time) && !isNoTime) ||
             (constant == nullptr && order(scalar, literal) != std::partial_ordering::unordered))
             return;
@@ -471,9 +469,6 @@ struct Evaluator::Private {
             aside.unordered = nameOf(place);
     }
     void noteTime(const Scalar& scalar, const Scalar& literal) {
-        if (literal.constant->isUtcUnlikeUser && !aside.hasReadUtc) // Two clocks without an offset need no zone.
-            aside.hasReadUtc =
-                serdes::timeOf(scalar.text) && scalar.text.find_first_of("Z+-", 10) != std::string_view::npos;
         if (!asksEquality && literal.constant->isNoTime && aside.notATime.empty() && serdes::timeOf(scalar.text))
             aside.notATime = literal.text;
     }
@@ -609,7 +604,6 @@ void Evaluator::SkipCounts::add(const SkipCounts& other) {
     }
     unordered = unordered.empty() ? other.unordered : unordered;
     notATime = notATime.empty() ? other.notATime : notATime;
-    hasReadUtc = hasReadUtc || other.hasReadUtc;
     for (const auto& [name, isSeen] : other.bareNames)
         bareNames[name] = bareNames[name] || isSeen;
     for (const auto& [name, theirs] : other.names) {

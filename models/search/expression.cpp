@@ -1,7 +1,6 @@
 // Text -> tokens -> Program. Recursion is bounded by kDepthMax, everything else by the length of the text.
 #include "models/search/expression.h"
 
-#include "models/base/time_zone.h"
 #include "models/base/typed_words.h"
 #include "models/search/scalars.h"
 #include "models/serdes/number_parse.h"
@@ -131,8 +130,6 @@ std::shared_ptr<const QuotedConstant> constantOf(const std::string& text) {
         std::ranges::equal(text, std::string_view("0000-00-00T00").substr(0, text.size()),
                            [](char c, char form) { return (isDigit(QLatin1Char(c)) ? '0' : c) == form; });
     constant.isNoTime = !constant.time && !isStartOfTime;
-    const bool lacksOffset = serdes::timeOf(text) && text.find_first_of("ZU+-", 10) == std::string::npos;
-    constant.isUtcUnlikeUser = lacksOffset && zone::at(constant.time->epochMs()).offsetFromUtc() != 0;
     return std::make_shared<const QuotedConstant>(constant);
 }
 

@@ -120,7 +120,6 @@ public:
         bool hasCutLists = false; ///< A list was too long to compare all of it with another field.
         std::string unordered;    ///< A field with a text that was to be ordered against a number, and is none.
         std::string notATime;     ///< A literal that was ordered against a time, and is none.
-        bool hasReadUtc = false;  ///< A time without an offset was read as UTC, which is not the user's time zone.
         std::int64_t unknown = 0; ///< Messages that were left out only because a compared field is missing or null.
         std::string missing;      ///< One of those fields.
         /// The fields that the condition names without `value.`, and whether any message had them.

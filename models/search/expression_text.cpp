@@ -69,9 +69,6 @@ public:
         if (matched > 0 && !aside.unordered.empty())
             sentences << tr("In some messages, %1 is a string that could not be compared with a number.")
                              .arg(QString::fromStdString(aside.unordered).left(80));
-        if (aside.hasReadUtc)
-            sentences << tr("A time without an offset is read as UTC when it is compared with a field. For another "
-                            "time zone, add its offset, such as +01:00.");
         if (matched == 0 && !aside.otherKind.empty()) {
             const QString place = QString::fromStdString(aside.otherKind).left(80);
             sentences << (aside.isNumber ? tr("%1 is a number: compare it with a number, without quotes.")

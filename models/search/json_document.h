@@ -96,14 +96,10 @@ inline Scalar scalarOf(ondemand::value value, bool wantsRaw) {
                 scalar.number = number.get_double();
             }
         } else {
-            // More digits than 64 bits hold: a number all the same.
+            // It has more digits or a larger exponent than 64 bits hold, and is a number all the same.
             std::string_view raw = value.raw_json_token();
             raw = raw.substr(0, raw.find_last_not_of(" \t\r\n") + 1);
-            if (const auto whole = wholeOf(raw))
-                return integerScalar(*whole);
-            scalar.text = digits;
-            if (platform::realFromChars(raw.data(), raw.data() + raw.size(), scalar.number).ec == std::errc())
-                scalar.kind = Scalar::Kind::Number;
+            return numberInText(raw).value_or(scalar);
         }
         break;
     }

@@ -46,10 +46,9 @@ struct Scalar {
 /// What a literal in quotes may mean besides its text. The parser decides this once.
 struct QuotedConstant {
     std::optional<Scalar> number; ///< It has no digits, because those are the literal's text.
-    std::optional<serdes::Time> time;
+    std::optional<serdes::TypedTime> time;
     std::optional<std::int64_t> timeOfDay;
-    bool isNoTime = false;        ///< It cannot be ordered against a time, not even as the start of one: "2026-11".
-    bool isUtcUnlikeUser = false; ///< It is a time without an offset, and the user's clock does not show UTC.
+    bool isNoTime = false; ///< It cannot be ordered against a time, not even as the start of one: "2026-11".
 };
 
 struct Operand {

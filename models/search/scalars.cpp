@@ -38,14 +38,18 @@ serdes::Time epochTimeOf(const Scalar& number) {
 }
 
 std::optional<serdes::Time> timeInText(const Scalar& text) {
-    return text.constant != nullptr ? text.constant->time : serdes::timeOf(text.text);
+    if (text.constant == nullptr)
+        return serdes::timeOf(text.text);
+    return text.constant->time ? std::optional(text.constant->time->instant) : std::nullopt;
 }
 
 /// If one side is a literal, it is `b`.
 Order orderTexts(const Scalar& a, const Scalar& b) {
     if (const auto right = timeInText(b)) {
-        if (const auto left = timeInText(a))
-            return *left <=> *right;
+        if (const auto left = timeInText(a)) {
+            const bool comparesClocks = b.constant != nullptr && a.constant == nullptr && !serdes::isZonedTime(a.text);
+            return *left <=> (comparesClocks ? b.constant->time->clock : *right);
+        }
         const auto number = b.constant != nullptr ? numberInText(a.text) : std::nullopt;
         if (number && number->asNumber() >= kEpochNumberMin)
             return epochTimeOf(*number) <=> *right;
@@ -98,11 +102,9 @@ std::optional<Whole> wholeOf(std::string_view text) {
 std::optional<Scalar> numberInText(std::string_view text) {
     if (const auto whole = wholeOf(text))
         return integerScalar(*whole);
-    Scalar number{.kind = Scalar::Kind::Number, .text = text};
-    if (!serdes::isNumberText(text) ||
-        platform::realFromChars(text.data(), text.data() + text.size(), number.number).ec != std::errc())
+    if (!serdes::isNumberText(text))
         return std::nullopt;
-    return number;
+    return Scalar{.kind = Scalar::Kind::Number, .number = serdes::nearestReal(text), .text = text};
 }
 
 Order orderSlowly(const Scalar& a, const Scalar& b) {

@@ -65,6 +65,8 @@ inline Scalar typed(Scalar scalar) {
     word.remove_prefix(word.starts_with('+') ? 1 : 0);
     Scalar number{.kind = Scalar::Kind::Number, .text = word};
     const auto [end, error] = platform::realFromChars(word.data(), word.data() + word.size(), number.number);
+    if (error == std::errc::result_out_of_range)
+        return numberInText(word).value_or(scalar);
     return error == std::errc() && end == word.data() + word.size() && std::isfinite(number.number) ? number : scalar;
 }
 

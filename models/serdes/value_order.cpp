@@ -1,8 +1,13 @@
 #include "models/serdes/value_order.h"
 
+#include "embedded-broker/platform/real_number.h"
+#include "models/base/moment.h"
+#include "models/base/time_zone.h"
 #include "models/base/typed_words.h"
+#include "models/base/utc.h"
 #include "models/serdes/number_parse.h"
 
+#include <QRegularExpression>
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -77,6 +82,15 @@ Time timeOfUnits(std::int64_t units, std::int64_t perSecond) {
             static_cast<std::int32_t>((rest < 0 ? rest + perSecond : rest) * (kNanosPerSecond / perSecond))};
 }
 
+/// Whether a text that parseMoment() reads means the same instant in every time zone.
+bool needsNoZone(const QString& typed) {
+    static const QRegularExpression zoneAtEnd(QStringLiteral(R"((?:z|utc|gmt|\]|(?::\d\d|[mtc]|\.\d+)\s*[+-][\d:]+)\s*$)"),
+                                              QRegularExpression::CaseInsensitiveOption);
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    const bool isRelative = parseMoment(typed, nowMs + 1).value_or(0) == parseMoment(typed, nowMs).value_or(0) + 1;
+    return isRelative || typed.contains(zoneAtEnd);
+}
+
 } // namespace
 
 bool isNumberText(std::string_view text) {
@@ -106,6 +120,15 @@ std::strong_ordering compareNumberTexts(std::string_view a, std::string_view b) 
     if (left.sign != right.sign)
         return left.sign <=> right.sign;
     return left.sign < 0 ? compareSizes(right, left) : compareSizes(left, right);
+}
+
+double nearestReal(std::string_view number) {
+    double nearest = 0;
+    if (platform::realFromChars(number.data(), number.data() + number.size(), nearest).ec !=
+        std::errc::result_out_of_range)
+        return nearest;
+    const Significand size = significandOf(number);
+    return size.sign * (size.exponent > 0 ? HUGE_VAL : 0);
 }
 
 std::optional<Time> timeOf(std::string_view text) {
@@ -144,14 +167,31 @@ Time timeOfEpochReal(double number) {
                        kMicrosPerSecond);
 }
 
-std::optional<Time> typedTimeOf(std::string_view text) {
-    if (const auto time = timeOf(text))
-        return time;
+bool isZonedTime(std::string_view text) {
+    constexpr std::size_t kClockBegins = std::string_view("2026-11-26T").size();
+    return text.find_first_of("ZzU+-", kClockBegins) != std::string_view::npos && timeOf(text);
+}
+
+std::optional<TypedTime> typedTimeOf(std::string_view text) {
+    if (const auto time = timeOf(text)) {
+        if (isZonedTime(text))
+            return TypedTime{*time, *time};
+        const QDateTime clock = utcTime(time->seconds * 1000);
+        const QDateTime local = zone::at(clock.date(), clock.time());
+        if (!local.isValid())
+            return std::nullopt;
+        return TypedTime{{local.toSecsSinceEpoch(), time->nanos}, *time};
+    }
     constexpr std::size_t kTypedBytesMax = 64;
     if (text.empty() || text.size() > kTypedBytesMax || isNumberText(text))
         return std::nullopt;
-    const auto ms = parsePortableMoment(QString::fromUtf8(text));
-    return ms ? std::optional(timeOfUnits(*ms, 1000)) : std::nullopt;
+    const QString typed = QString::fromUtf8(text);
+    const auto ms = parsePortableMoment(typed);
+    if (!ms)
+        return std::nullopt;
+    const Time instant = timeOfUnits(*ms, 1000);
+    const int offsetSeconds = needsNoZone(typed) ? 0 : zone::at(*ms).offsetFromUtc();
+    return TypedTime{instant, {instant.seconds + offsetSeconds, instant.nanos}};
 }
 
 } // namespace models::serdes

@@ -13,6 +13,8 @@ namespace models::serdes {
 bool isNumberText(std::string_view text);
 /// Compares two such texts exactly, with any number of digits.
 std::strong_ordering compareNumberTexts(std::string_view a, std::string_view b);
+/// The double that is nearest to such a text. It is infinite for 1e400, and zero for 1e-400.
+double nearestReal(std::string_view number);
 
 struct Time {
     std::int64_t seconds = 0; ///< Since 1970.
@@ -29,8 +31,18 @@ std::optional<Time> timeOf(std::string_view text);
 /// tells which, as in models::epochMs(), but no digit is lost.
 Time timeOfEpoch(std::int64_t number);
 Time timeOfEpochReal(double number);
-/// A time as people type it in a question: what timeOf() reads, and also "2 h ago" or "26.11.2026 14:00", which
-/// are in the user's time zone. A number is not one. It is slow, so call it once for a constant.
-std::optional<Time> typedTimeOf(std::string_view text);
+/// Whether the text is a time that timeOf() reads, and has an offset.
+bool isZonedTime(std::string_view text);
+
+struct TypedTime {
+    Time instant;
+    /// What a stored date, or a stored time without an offset, is compared with. Two clocks need no time zone, so this
+    /// is the typed clock as timeOf() would read it. If the text has an offset or is relative, it is the instant.
+    Time clock;
+};
+/// A time as people type it in a question: what timeOf() reads, and also "2 h ago" or "26.11.2026 14:00". Without an
+/// offset it is in the user's time zone, as in every option. A number is not one. It is slow, so call it once for a
+/// constant.
+std::optional<TypedTime> typedTimeOf(std::string_view text);
 
 } // namespace models::serdes

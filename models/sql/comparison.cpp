@@ -14,6 +14,7 @@ namespace {
 using ValueKind = Value::Kind;
 
 constexpr std::int64_t kNanosInSecond = 1'000'000'000;
+constexpr std::string_view kTypedClockMark = "Z[typed ";
 
 bool isLongNumberText(std::string_view text) {
     return text.size() > std::numeric_limits<double>::digits10 && serdes::isNumberText(text) &&
@@ -75,9 +76,10 @@ int collateValues(std::string_view a, std::string_view b) {
     return std::is_lt(order) ? -1 : std::is_gt(order) ? 1 : 0;
 }
 
-std::partial_ordering compareValues(const Value& a, const Value& b) {
-    if (a.isNumber() && b.isNumber())
-        return compareNumbers(a, b);
+std::partial_ordering compareValues(const Value& one, const Value& other) {
+    if (one.isNumber() && other.isNumber())
+        return compareNumbers(one, other);
+    const Value a = typedTimeBeside(one, other), b = typedTimeBeside(other, one);
     if (a.kind == ValueKind::Null || b.kind == ValueKind::Null)
         return std::partial_ordering::unordered;
     const auto isTime = [](const Value& value) { return serdes::timeOf(value.bytes).has_value(); };
@@ -89,8 +91,8 @@ std::partial_ordering compareValues(const Value& a, const Value& b) {
         return *left <=> *right;
     if (isTime(a) || isTime(b)) {
         constexpr std::size_t kEpochDigitsMin = 9; // Fewer digits in quotes are a year or a code.
-        const Value& other = isTime(a) ? b : a;
-        if ((other.isNumber() || other.bytes.size() >= kEpochDigitsMin) && asTime(other))
+        const Value& epoch = isTime(a) ? b : a;
+        if ((epoch.isNumber() || epoch.bytes.size() >= kEpochDigitsMin) && asTime(epoch))
             return *asTime(a) <=> *asTime(b);
     }
     if (a.isNumber() || b.isNumber() || isLongNumberText(a.bytes) || isLongNumberText(b.bytes)) {
@@ -126,6 +128,21 @@ std::string isoText(const serdes::Time& time) {
     serdes::appendDate(text, days);
     serdes::appendTimeOfDay(text += 'T', nanos / serdes::powerOfTen(9 - digits), digits);
     return text + 'Z';
+}
+
+std::string typedTimeText(const serdes::TypedTime& time, std::string_view clock) {
+    std::string text = isoText(time.instant);
+    if (time.instant != time.clock)
+        text.append(kTypedClockMark.substr(1)).append(clock).append("]");
+    return text;
+}
+
+Value typedTimeBeside(const Value& value, const Value& other) {
+    const auto mark = value.bytes.ends_with(']') ? value.bytes.find(kTypedClockMark) : std::string_view::npos;
+    if (mark == std::string_view::npos || asNumber(other).kind != ValueKind::Null || serdes::isZonedTime(other.bytes))
+        return value;
+    const auto clock = value.bytes.substr(mark + kTypedClockMark.size());
+    return Value::ofText(clock.substr(0, clock.size() - 1));
 }
 
 Value canonical(const Value& value, std::string& room) {

@@ -21,6 +21,12 @@ std::optional<serdes::Time> asTime(const Value& value);
 /// A time in UTC, with as many digits as it needs but at least the milliseconds.
 std::string isoText(const serdes::Time& time);
 
+/// A time that was typed in a query, as a text for comparisons. If the user's time zone matters for it, the text is
+/// that of its instant, followed by `clock` in brackets. It is meant for values that have no time zone themselves.
+std::string typedTimeText(const serdes::TypedTime& time, std::string_view clock);
+/// What `value` means beside `other`. That is the value itself, unless it is such a text.
+Value typedTimeBeside(const Value& value, const Value& other);
+
 /// The one spelling of a number, a time, true or false. It may refer to `room`.
 Value canonical(const Value& value, std::string& room);
 /// Values that compare as equal have the same bucket, so an index of buckets finds them.

@@ -97,8 +97,8 @@ Value stepOfTimes(const Value& a, int step, const Value& b, std::string& room) {
     constexpr double kShiftMsMax = 1e15;
     const char sign = static_cast<char>(step);
     const bool hasEpochs = (step & kStepTimes) != 0;
-    const auto left = hasEpochs ? asTime(a) : serdes::timeOf(a.bytes);
-    const auto right = hasEpochs ? asTime(b) : serdes::timeOf(b.bytes);
+    const auto left = hasEpochs ? asTime(typedTimeBeside(a, b)) : serdes::timeOf(a.bytes);
+    const auto right = hasEpochs ? asTime(typedTimeBeside(b, a)) : serdes::timeOf(b.bytes);
     if (left && right && sign == '-') {
         const Value ms = msOf(left->seconds - right->seconds, left->nanos - right->nanos);
         const bool areDates = !hasEpochs && a.bytes.size() == kDateBytes && b.bytes.size() == kDateBytes;
@@ -269,6 +269,13 @@ void msCall(const TypedCall& call) {
     call.reject(Doubt::Kind::NoTime, 1, call.flag(2) != 0);
 }
 
+void typedTimeCall(const TypedCall& call) {
+    const Value clock = call[0];
+    const auto time = serdes::typedTimeOf(clock.bytes);
+    const std::string text = time ? typedTimeText(*time, clock.bytes) : std::string();
+    call.give(time ? Value::ofText(text) : clock);
+}
+
 void calendarCall(const TypedCall& call) {
     constexpr double kJulianDaysBelow = 5'373'485, kSecondsBelow = 1e11;
     const Value given = call[0], number = asNumber(given);
@@ -417,6 +424,7 @@ void addTypedFunctions(const Connection& connection, Findings& findings) {
     add("samsa_whole", 2, typedFunction<wholeCall>);
     add("samsa_truth", 3, typedFunction<truthCall>);
     add("samsa_ms", 3, typedFunction<msCall>);
+    add("samsa_typed_time", 1, typedFunction<typedTimeCall>);
     add("samsa_calendar", 3, typedFunction<calendarCall>);
     add("samsa_round", 3, typedFunction<roundCall>);
     add("samsa_abs", 1, typedFunction<absCall>);

@@ -8,6 +8,7 @@
 //     samsa_whole(x, label)                    the number x, if a 64-bit integer can hold it
 //     samsa_truth(x, label, lenient)           x as a condition
 //     samsa_ms(x, label, lenient)              a time, or a number since 1970 in any unit, as milliseconds
+//     samsa_typed_time(x)                      typedTimeText() of a time that was calculated from a typed one
 //     samsa_calendar(x, label, inSeconds)      a time as SQLite's date functions read it
 //     samsa_round(x, places, rounding), samsa_abs(x), samsa_sum(x)    the same for decimals
 //     samsa_canonical(x)                       canonical()

@@ -21,6 +21,8 @@ struct Meaning {
     bool isSeconds = false;  ///< It counts seconds since 1970.
     bool isDays = false;     ///< It is the difference of two dates.
     bool isByDigits = false; ///< It was calculated from the digits of a constant such as 19.99, not from its double.
+    bool isTypedClock = false; ///< It comes from a time that was typed without an offset, as in DATE '2026-11-26'.
+    bool isCalendar = false;   ///< It stands for a day or a longer period, which date_trunc() counts in UTC.
     int scale = 0;           ///< The digits after the point of a decimal or a constant.
 
     static Meaning plain(ColumnType type) { return {.type = type, .isPlain = true}; }
@@ -160,6 +162,7 @@ private:
 
     // typer_operators.cpp
     void setConstant(Term& term, const QString& sql, const Meaning& meaning);
+    void placeInUsersZone(Term& term, const Term& other);
     void fitConstant(Term& term, const Term& other, bool isOrdering);
     void fit(Term& a, Term& b, bool isOrdering);
     QString comparison(Term& a, const QString& sign, Term& b);

@@ -1,6 +1,7 @@
 // What functions and casts take and give.
 #include "models/sql/comparison.h"
 #include "models/sql/dialect.h"
+#include "models/sql/dialect_functions.h"
 #include "models/sql/exact_number.h"
 #include "models/sql/text.h"
 #include "models/sql/typer.h"
@@ -22,6 +23,16 @@ bool isAggregate(const QString& name, std::size_t arguments) {
     return isOneOf(name, u"count sum avg total joined_set group_concat string_agg json_group_array json_group_object "
                          "quantile_cont quantile_disc stddev stddev_samp stddev_pop variance var_samp var_pop") ||
            (arguments == 1 && isOneOf(name, u"min max"));
+}
+
+bool isTypedClock(const Term& term) {
+    const std::string text = term.text.value_or(QString()).toStdString();
+    return term.isTypedClock || (serdes::timeOf(text) && !serdes::isZonedTime(text));
+}
+
+bool spansDays(const Term& unit) {
+    constexpr qint64 kDayMs = 86'400'000;
+    return unit.text && fixedIntervalMs(*unit.text).value_or(kDayMs) >= kDayMs;
 }
 
 /// Of the functions that need nothing of their arguments.
@@ -132,6 +143,14 @@ Term Typer::typedCall(Term whole, const QString& name, std::vector<Term>& argume
         meaning = either(arguments);
     } else if (name == u"length" && arguments[0].type == ColumnType::List && arguments[0].name != u"value") {
         rewrite(whole, u"json_array_length(%1)"_s.arg(sqlOf(arguments[0]))); // The length of a value is its size.
+    } else if (isOneOf(name, u"as_local_time as_date time_add")) {
+        meaning.isTypedClock = isTypedClock(arguments[0]);
+        meaning.isCalendar = arguments[0].isCalendar;
+    } else if (name == u"as_time" && isTypedClock(arguments[0])) {
+        wrap(arguments[0], u"samsa_typed_time(%1)"_s, {ColumnType::Time});
+    } else if (name == u"date_trunc" && arguments.size() > 1) {
+        meaning.isTypedClock = isTypedClock(arguments[1]);
+        meaning.isCalendar = !meaning.isTypedClock && spansDays(arguments[0]);
     } else if (name == u"quantile_disc") {
         meaning = {arguments[0].type};
     } else if (name == u"epoch_ms") {

@@ -1,5 +1,6 @@
 // What comparisons and arithmetic mean for each pair of types.
 #include "models/base/moment.h"
+#include "models/base/typed_words.h"
 #include "models/serdes/number_parse.h"
 #include "models/sql/comparison.h"
 #include "models/sql/text.h"
@@ -27,6 +28,12 @@ bool spellsNumber(const Term& term) {
 
 bool holdsDates(const Term& term) {
     return term.type == ColumnType::Date || (spellsTime(term) && term.text->size() == kDateCharacters);
+}
+
+QString timeConstant(const serdes::TypedTime& time, const Term& other) {
+    const std::string clock = isoText(time.clock);
+    const bool isDay = other.type == ColumnType::Date || other.isCalendar;
+    return quotedText(QString::fromStdString(isDay ? clock : typedTimeText(time, clock)));
 }
 
 /// Whether SQLite's own operator gives the right answer. Joins are fastest with it.
@@ -91,28 +98,40 @@ void Typer::makeExact(Term& term) {
                     {term.type == ColumnType::Real ? ColumnType::Decimal : ColumnType::Unsigned});
 }
 
+/// A time that was typed without an offset is in the user's time zone, as in every option. Days have no time zone.
+void Typer::placeInUsersZone(Term& term, const Term& other) {
+    if (other.type == ColumnType::Date || other.isCalendar || other.isTypedClock || other.isJson || other.isGroup())
+        return;
+    if (term.isTypedClock)
+        return wrap(term, u"samsa_typed_time(%1)"_s, {ColumnType::Time});
+    if (!spellsTime(term) || other.isTimestamp())
+        return;
+    const std::string clock = term.text->toStdString();
+    if (const auto time = serdes::typedTimeOf(clock); time && time->instant != time->clock)
+        setConstant(term, quotedText(QString::fromStdString(typedTimeText(*time, clock))),
+                    Meaning::plain(ColumnType::Time));
+}
+
 /// Reads a text in quotes as the type of the other side.
 void Typer::fitConstant(Term& term, const Term& other, bool isOrdering) {
     using enum ColumnType;
     if (other.type != Real)
         makeExact(term);
-    if (!term.text || other.text || other.isNull || other.isCollated)
+    if (other.text || other.isNull || other.isCollated)
+        return;
+    placeInUsersZone(term, other);
+    if (!term.text)
         return;
     const QString text = *term.text;
     const std::string bytes = text.toStdString();
     const bool isNumber = serdes::isNumberText(bytes);
     if (other.isTimestamp()) {
-        const auto iso = serdes::timeOf(bytes);
-        if (iso && !holdsDates(term) && !serdes::timeOf(bytes + 'Z')) // It has an offset.
+        if (serdes::isZonedTime(bytes))
             return;
-        const auto ms = parseMoment(text);
+        const auto ms = parsePortableMoment(text);
         if (!ms)
             return refuse(term,
                           Text::tr("%1 is a time, and %2 is not: %3").arg(shown(other), shown(term), ms.error().why));
-        if (iso && iso->epochMs() != *ms)
-            note(Text::tr("When compared with timestamp, %1 is read in your time zone, as %2. Fields and date "
-                          "functions use UTC.")
-                     .arg(shown(term), momentText(*ms)));
         return setConstant(term, QString::number(*ms), Meaning::plain(Timestamp));
     }
     if (other.isTime() && (spellsTime(term) || text.isEmpty())) // created > '' asks whether there is a time.
@@ -130,7 +149,7 @@ void Typer::fitConstant(Term& term, const Term& other, bool isOrdering) {
         const QString whole = text + u"0000-01-01T00:00"_s.mid(text.size());
         if (const auto time =
                 serdes::typedTimeOf(other.isTime() && text.contains(beginning) ? whole.toStdString() : bytes))
-            setConstant(term, quotedText(QString::fromStdString(isoText(*time))), Meaning::plain(Time));
+            setConstant(term, timeConstant(*time, other), Meaning::plain(Time));
         else if (isOrdering || other.isPlain)
             refuse(term, (other.isTime() ? Text::tr("%1 is a time, and %2 is not. Write it like '2026-11-26 14:00'")
                                          : Text::tr("%1 is a number, and %2 is not"))

@@ -3,6 +3,7 @@
 #include "embedded-broker/platform/real_number.h"
 #include "models/serdes/json_text.h"
 #include "models/serdes/number_text.h"
+#include "models/serdes/value_order.h"
 
 #include <array>
 #include <charconv>
@@ -76,14 +77,7 @@ std::string digitsOf(const Value& number) {
 double nearestDouble(const Value& number) {
     if (number.isNumber())
         return number.kind == Value::Kind::Real ? number.real : static_cast<double>(number.integer);
-    double nearest = 0;
-    const std::string_view digits = number.bytes;
-    if (platform::realFromChars(digits.data(), digits.data() + digits.size(), nearest).ec ==
-        std::errc::result_out_of_range) {
-        const bool isTiny = digits.contains("e-") || digits.contains("E-") || digits.substr(0, 3).contains("0.");
-        return (digits.starts_with('-') ? -1 : 1) * (isTiny ? 0 : HUGE_VAL);
-    }
-    return nearest;
+    return serdes::nearestReal(number.bytes);
 }
 
 void appendText(std::string& to, const Value& value) {

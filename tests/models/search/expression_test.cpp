@@ -1,4 +1,5 @@
 // The language of conditions: what it understands, where it says that something is wrong, and what messages it takes.
+#include "models/base/time_zone.h"
 #include "models/search/expression.h"
 
 #include "tests/models/search/message.h"
@@ -32,6 +33,9 @@ const tests::Message kOrder{
 class ExpressionTest : public QObject {
     Q_OBJECT
 private slots:
+    void init() { QVERIFY(models::zone::set(u"UTC"_qs)); }
+    void cleanup() { models::zone::set({}); }
+
     void judges_data() {
         QTest::addColumn<QString>("condition");
         QTest::addColumn<bool>("expected");
@@ -255,6 +259,10 @@ private slots:
         row("0.1", '<', "0.1000000000000000000001");
         row("-5000.000000000000000001", '<', "'-5e3'");
         row("0.00120000000000000000001", '=', "120000000000000000001e-23");
+        row("1e400", '>', "5");
+        row("-1e400", '<', "5");
+        row(R"("1e400")", '>', "1e308");
+        row("1e-400", '>', "0");
         row("true", '=', "'true'");
         row(R"("12,50")", '?', "12");
     }
@@ -271,6 +279,20 @@ private slots:
         for (const auto& form : {u"a < %1"_qs, u"%1 > a"_qs})
             QCOMPARE(holds(form), order == '<');
         QCOMPARE(holds(u"a >= %1"_qs), order == '=' || order == '>');
+    }
+
+    void aTypedTimeIsInTheUsersZone() {
+        QVERIFY(models::zone::set(u"Europe/Berlin"_qs));
+        const tests::EncodedMessages batch({{.value = R"({"iso":"2026-12-31T18:00:00Z","ms":1798740000000,)"
+                                                      R"("clock":"2026-12-31T19:00:00","day":"2026-12-31"})"}},
+                                           0);
+        const auto holds = [&batch](const QString& condition) {
+            return Evaluator(Expression::parse(condition).value()).matches(batch.first(), 0);
+        };
+        for (const auto& time : {u"2026-12-31 19:00"_qs, u"31.12.2026 19:00"_qs})
+            for (const auto& field : {u"iso"_qs, u"ms"_qs, u"clock"_qs})
+                QVERIFY2(holds(u"%1 == '%2'"_qs.arg(field, time)), qPrintable(field + u' ' + time));
+        QVERIFY(holds(u"day == '2026-12-31' && day == '31.12.2026' && iso == '2026-12-31 18:00Z'"_qs));
     }
 
     void aMistypedConditionIsNotAnEmptyResult() {

@@ -1,5 +1,6 @@
 // PostgreSQL's and DuckDB's syntax and functions, over a plain table. tests/compatibility/workbench/sql compares them
 // with DuckDB.
+#include "models/base/time_zone.h"
 #include "models/sql/dialect.h"
 #include "tests/support/test_registry.h"
 
@@ -58,6 +59,9 @@ class DialectTest : public QObject {
     }
 
 private slots:
+    void init() { QVERIFY(models::zone::set(u"UTC"_s)); }
+    void cleanup() { models::zone::set({}); }
+
     void answers_data() {
         addCases({
             {"SELECT now() > as_time('2026-01-01'), today() = current_date, current_date - 1 < current_date", "1|1|1"},

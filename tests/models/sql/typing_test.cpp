@@ -1,4 +1,5 @@
 // Queries and repairs whose values keep their types. tests/compatibility/workbench/sql compares many more with DuckDB.
+#include "models/base/time_zone.h"
 #include "models/sql/comparison.h"
 #include "models/sql/dialect.h"
 #include "models/sql/formula.h"
@@ -136,6 +137,27 @@ class TypingTest : public QObject {
     }
 
 private slots:
+    void init() { QVERIFY(models::zone::set(u"UTC"_s)); }
+    void cleanup() { models::zone::set({}); }
+
+    /// In Berlin, the third order was created at 15:00, and written at 13:00.
+    void aTypedTimeIsInTheUsersZone() {
+        QVERIFY(models::zone::set(u"Europe/Berlin"_s));
+        for (const char* condition :
+             {"timestamp = '2026-12-31 13:00'", "timestamp = TIMESTAMP '2026-12-31 13:00'",
+              "created = '2026-12-31 15:00'", "created = '31.12.2026 15:00'", "'2026-12-31 15:00' = created",
+              "created IN ('2026-12-31 15:00', '2026-12-31 10:00')",
+              "created BETWEEN '2026-12-31 14:30' AND '2026-12-31 15:00'", "created = TIMESTAMP '2026-12-31 15:00'",
+              "created = TIMESTAMPTZ '2026-12-31 15:00'", "created = DATE '2026-12-31' + INTERVAL '15 hours'",
+              "created - '2026-12-31 15:00' = 0", "epoch_ms(created) = '2026-12-31 15:00'",
+              "date_trunc('hour', created) = '2026-12-31 15:00'",
+              "created AT TIME ZONE 'Asia/Tokyo' = '2026-12-31 23:00'",
+              "id = 3 AND date_trunc('day', created) = '2026-12-31' AND date(created) = '2026-12-31'",
+              "id = 3 AND created::date = DATE '2026-12-31'"})
+            QVERIFY2(typedAnswer(u"SELECT id FROM orders WHERE "_s + QLatin1String(condition)) == u"3", condition);
+        QCOMPARE(typedAnswer(u"SELECT id FROM orders WHERE due = '2026-12-31' AND due = '31.12.2026'"_s), u"2"_s);
+    }
+
     void queries_data() {
         addCases({
             // Times

@@ -63,8 +63,8 @@ class QueryWriter:
         value = self.sample(path)
         if isinstance(value, datetime):
             kind, text = self.pick(["", "", "", "TIMESTAMPTZ "]), self.spelled(value)
-            if path == "timestamp" and not kind and "T" not in text:
-                return either(f"'{text}'", f"(TIMESTAMP '{text}' AT TIME ZONE '{LOCAL_ZONE}')")
+            if "T" not in text:
+                return either(f"{kind}'{text}'", f"(TIMESTAMP '{text}' AT TIME ZONE '{LOCAL_ZONE}')")
             return f"{kind}'{text}'"
         if isinstance(value, bool):
             return self.pick([str(value).lower()] * 3 + [f"'{str(value).lower()}'"])
