@@ -4,6 +4,8 @@
 #include "app/common/exit_code.h"
 #include "app/common/terminal.h"
 #include "app/common/text.h"
+#include "models/changes/cluster_reads.h"
+#include "models/localcluster/local_cluster.h"
 
 namespace app::common {
 namespace {
@@ -15,6 +17,26 @@ models::Result<QByteArray> vaultPasswordFromFileOrTerminal() {
         if (auto typed = askSecret(Text::tr("Password of the vault:")))
             return typed;
     return vaultPasswordFromFile();
+}
+
+/// An address with a port is never a topic's name.
+bool mayBeTopic(const QString& servers) {
+    return !servers.isEmpty() && !servers.contains(u':') && servers != u"localhost";
+}
+
+models::Result<bool> hasTopic(models::workbench::Cluster& cluster, const QString& name) {
+    auto context = cluster.context();
+    const auto metadata = TRY(models::changes::metadataOf(context));
+    return models::changes::topicIn(metadata, name) != nullptr;
+}
+
+/// It asks only a local cluster, because a command with -b must not log in to another one.
+bool isTopicOfCurrentCluster(models::workbench::Workbench& workbench, const QString& name) {
+    const QString current = currentCluster().name;
+    if (!models::localcluster::clusterNames().contains(current))
+        return false;
+    const auto cluster = workbench.open({.name = current});
+    return cluster && hasTopic(**cluster, name).value_or(false);
 }
 
 } // namespace
@@ -39,10 +61,32 @@ openCluster(models::workbench::Workbench& workbench, const models::workbench::Cl
             bool isOptional) {
     if (address.isEmpty() && !isOptional)
         return openCurrentCluster(workbench, address);
+    if (mayBeTopic(address.servers) && isTopicOfCurrentCluster(workbench, address.servers))
+        return models::fail(
+            models::ErrorCode::Invalid, QStringLiteral("-b"),
+            Text::tr("%1 is a topic, so leave out -b; if you mean a host, add its port").arg(address.servers));
     auto cluster = TRY(workbench.open(address));
     for (const auto& warning : cluster->warnings())
         printToStderr(warning);
     return cluster;
+}
+
+models::Result<std::shared_ptr<models::workbench::Cluster>> openTarget(models::workbench::Workbench& workbench,
+                                                                       const models::workbench::ClusterAddress& address,
+                                                                       models::workbench::Cluster& source) {
+    const auto wrong = [](const QString& why) {
+        return models::fail(models::ErrorCode::Invalid, QStringLiteral("--to"), why);
+    };
+    const QString& word = address.servers;
+    if (mayBeTopic(word) && TRY(hasTopic(source, word)))
+        return wrong(Text::tr("%1 is a topic, so use --to-topic %1; if you mean a host, add its port").arg(word));
+    // The workbench knows only the options of the source.
+    auto target = openCluster(workbench, address);
+    if (!target && target.error().what == u"-b")
+        return wrong(Text::tr("name the target with either --to-cluster NAME or --to HOST:PORT"));
+    if (!target && mayBeTopic(word) && target.error().what == word)
+        return wrong(Text::tr("%1 is a cluster, so use --to-cluster %1; if you mean a host, add its port").arg(word));
+    return target;
 }
 
 models::Result<void> passLock(models::workbench::Cluster& cluster, const QString& unlock) {

@@ -15,6 +15,11 @@ models::Result<std::shared_ptr<models::workbench::Cluster>>
 openCluster(models::workbench::Workbench& workbench, const models::workbench::ClusterAddress& address,
             bool isOptional = false);
 
+/// Opens the cluster that a copy goes to. A word after --to that names a topic of `source`, or a cluster, gets a hint.
+models::Result<std::shared_ptr<models::workbench::Cluster>> openTarget(models::workbench::Workbench& workbench,
+                                                                       const models::workbench::ClusterAddress& address,
+                                                                       models::workbench::Cluster& source);
+
 /// For writers that make no plan. Fails if the cluster is locked, unless `unlock` names the connection that locks it.
 models::Result<void> passLock(models::workbench::Cluster& cluster, const QString& unlock);
 

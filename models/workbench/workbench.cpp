@@ -56,6 +56,23 @@ QString plainUrls(const QString& urls) {
     return plain.join(u',');
 }
 
+/// Refuses the name of a cluster where its servers are expected, before the name is looked up as a host. A connection
+/// that is called after its own host leaves no doubt.
+Result<void> checkIsNoClusterName(const QString& servers, UserProfile& user) {
+    if (servers.isEmpty() || servers.contains(u':') || servers == u"localhost")
+        return {};
+    const auto named = connections::connectionsNamed(user.savedConnections().value_or(SavedConnections()), servers);
+    const bool isOwnHost = std::ranges::any_of(named, [&servers](const connections::ConnectionProfile& profile) {
+        return std::ranges::any_of(profile.config.servers(),
+                                   [&servers](const QString& each) { return each.section(u':', 0, 0) == servers; });
+    });
+    if (isOwnHost || (named.isEmpty() && !localcluster::clusterNames().contains(servers)))
+        return {};
+    return fail(ErrorCode::Invalid, servers,
+                Text::tr("this is the name of a cluster, so use -c %1; if you mean a host, add its port")
+                    .arg(operations::shellQuoted(servers)));
+}
+
 Result<ResolvedCluster> resolveServers(const ClusterAddress& address) {
     operations::ClusterInfo info;
     QStringList warnings;
@@ -249,6 +266,7 @@ Result<std::shared_ptr<Cluster>> Workbench::open(const ClusterAddress& address) 
         return open(ofOwner);
     }
 
+    TRY(checkIsNoClusterName(address.servers, *m_private->user));
     auto resolved = TRY(address.name.isEmpty() ? resolveServers(address) : resolveName(address, *m_private->user));
     auto& info = resolved.info;
     if (connect::isAddress(address.connect))
