@@ -4,6 +4,7 @@
 
 #include "models/base/format.h"
 #include "models/base/refusal.h"
+#include "models/base/time_as_offset.h"
 #include "models/connect/config_text.h"
 #include "models/connect/sink_reader.h"
 #include "models/connect/text.h"
@@ -66,6 +67,7 @@ Result<void> checkAgainstKafka(operations::Context& context, const FoundConnecto
         const auto backlog = std::ranges::find(*backlogs, offset.kafkaPartition(), &Backlog::partition);
         if (backlog == backlogs->end())
             return fail(ErrorCode::Invalid, {}, Text::tr("There is no partition %1.").arg(offset.partitionText()));
+        TRY(checkIsNoTime(offset.kafkaOffset(), backlog->end));
         if (offset.kafkaOffset() > backlog->end)
             return fail(ErrorCode::Invalid, {},
                         Text::tr("%1 ends at offset %2.").arg(offset.partitionText(), QString::number(backlog->end)));

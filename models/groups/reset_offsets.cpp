@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/refusal.h"
+#include "models/base/time_as_offset.h"
 #include "models/changes/affected.h"
 #include "models/changes/cluster_reads.h"
 #include "models/groups/group_table_model.h"
@@ -210,6 +211,19 @@ Result<void> readBounds(Moves& moves, wire::AdminClient& admin, const QString& w
     return {};
 }
 
+/// A time would count as an offset beyond the end, and so the group would skip all its messages.
+Result<void> checkOffsetsAreNoTimes(const ResetOffsets& change, const Moves& moves) {
+    qint64 end = 0;
+    for (const auto& move : moves)
+        end = std::max(end, move.end);
+    const QString timeOption = u"--to-time"_s;
+    if (change.to == To::Offset)
+        return checkIsNoTime(change.value, end, timeOption);
+    for (const auto& target : change.targets)
+        TRY(checkIsNoTime(target.offset, end, timeOption));
+    return {};
+}
+
 Result<void> decide(const ResetOffsets& change, Moves& moves, wire::AdminClient& admin) {
     QHash<TopicPartition, qint64> byTime;
     if (change.to == To::Time) {
@@ -414,6 +428,7 @@ Result<Plan> ResetOffsets::plan(operations::Context& context) const {
     for (const auto& partition : added)
         moves.insert(partition, {});
     TRY(readBounds(moves, *admin, what));
+    TRY(checkOffsetsAreNoTimes(*this, moves));
     if (targets.isEmpty() || isCopied)
         TRY(decide(*this, moves, *admin));
 

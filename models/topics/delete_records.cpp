@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/moment.h"
+#include "models/base/time_as_offset.h"
 #include "models/changes/affected.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
@@ -154,6 +155,7 @@ Result<operations::Plan> DeleteRecords::plan(operations::Context& context) const
     qint64 deleted = 0;
     for (auto& cut : decided) {
         const auto held = contents.partitions.value(cut.partition.partition);
+        TRY(checkIsNoTime(cut.offset, held.end, u"--before"_s));
         if (cut.offset > held.end)
             return fail(ErrorCode::Invalid, what,
                         Text::tr("partition %1 ends at offset %2").arg(cut.partition.partition).arg(held.end));
