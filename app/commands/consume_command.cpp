@@ -68,8 +68,6 @@ Syntax consumeSyntax() {
         .excludes("key-separator");
     syntax.add("-K,--key-separator SEPARATOR", "Print the key and this text before each value.");
     syntax.add("--raw", "Print keys and values as they are stored, without decoding them.").excludes("decode");
-    syntax.add("--uncommitted", "Also print the messages of aborted and open transactions.")
-        .excludes("committed,latest");
     // These serve the habits of other tools.
     syntax.add("--isolation-level read_committed|read_uncommitted", "").hidden();
     syntax.add("-e,--exit", "").excludes("follow").hidden();
@@ -95,8 +93,7 @@ models::Result<int> runConsume(const Parsed& parsed) {
     if (parsed.has("offset"))
         TRY(applyStart(parsed, request));
     request.format = TRY(consumeFormatOf(parsed));
-    request.uncommitted = parsed.has("uncommitted") || parsed.text("isolation-level") == u"read_uncommitted";
-    request.committed = true;
+    request.uncommitted = request.uncommitted || parsed.text("isolation-level") == u"read_uncommitted";
     request.decodesBinary = !parsed.has("raw");
     request.reportsProgress = false;
     return search::run(request);

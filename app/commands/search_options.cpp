@@ -22,8 +22,9 @@ void addSearching(Syntax& syntax) {
         .excludes("until,latest,count");
     syntax.add("-n,--limit COUNT", "Stop after this many messages.").alias("--max-messages,--num");
     syntax.add("--latest", "Only the newest committed message of each key, and no deleted keys.");
-    syntax.add("--committed", "Skip aborted and uncommitted messages.").alias("--read-committed").isHidden =
-        syntax.command == u"consume";
+    syntax.add("--uncommitted", "Also read the messages of aborted and open transactions.")
+        .excludes("committed,latest");
+    syntax.add("--committed", "").alias("--read-committed").hidden(); // It names the default, as users of rpk do.
     syntax.add("--check-crc", "Verify the checksum of every batch, not only of those with a match.");
     syntax.add("--decode", "Add decodedKey and decodedValue to every line of JSON, whatever the message's format.");
     addDecoding(syntax);
@@ -47,7 +48,7 @@ search::Request searchRequestOf(const Parsed& parsed) {
             .limit = parsed.number("limit"),
             .bytesMax = static_cast<std::uint64_t>(parsed.number("bytes-max")),
             .bytesPerSecond = static_cast<std::uint64_t>(parsed.number("rate")),
-            .committed = parsed.has("committed"),
+            .uncommitted = parsed.has("uncommitted"),
             .latest = parsed.has("latest"),
             .localOnly = parsed.has("local-only"),
             .checkCrc = parsed.has("check-crc"),
@@ -60,8 +61,8 @@ search::Request searchRequestOf(const Parsed& parsed) {
 Syntax searchSyntax() {
     Syntax syntax{
         .command = u"search"_s,
-        .summary = u"Find messages in a topic. A terminal shows them as 'samsa consume' does, and a pipe gets one "
-                   "JSON object per line. Progress goes to standard error."_s,
+        .summary = u"Find committed messages in a topic. A terminal shows them as 'samsa consume' does, and a pipe "
+                   "gets one JSON object per line. Progress goes to standard error."_s,
         .examples = {{u"orders"_s, u"--text"_s, u"A-1042"_s},
                      {u"orders"_s, u"--where"_s, u"value.total > 500"_s, u"--from"_s, u"yesterday"_s, u"--count"_s}},
         .printsLines = true};

@@ -191,7 +191,7 @@ private:
         auto scan = TRY(wire::TopicScan::open(config));
         if (scan->route() == wire::TopicScan::Route::Librdkafka && !m_request.quiet)
             printToStderr(u"reading through librdkafka, which is slower: %1"_s.arg(scan->routeReason()));
-        chooseOptions(config);
+        chooseOptions();
         if (m_request.latest)
             m_ofLatest = TRY(keepLatest(cluster, m_topic, m_options));
         m_printer.emplace(m_request, m_topic, m_decoders);
@@ -253,16 +253,14 @@ private:
             announceMasks();
     }
 
-    void chooseOptions(const client::ClientConfig& config) {
+    void chooseOptions() {
         using models::search::RemoteData;
         m_options.times = m_request.times;
         m_options.partitions = QSet<int>(m_request.partitions.begin(), m_request.partitions.end());
         m_options.tail = m_request.tail;
         m_options.fromOffset = m_request.fromOffset;
         m_options.remote = m_request.localOnly ? RemoteData::LocalOnly : RemoteData::Read;
-        m_options.scan.readCommitted =
-            !m_request.uncommitted && (m_request.committed || m_request.latest ||
-                                       config.properties.value(u"isolation.level"_s) == u"read_committed");
+        m_options.scan.readCommitted = !m_request.uncommitted;
         m_options.scan.checkCrc = m_request.checkCrc;
         m_options.scan.bytesPerSecond = static_cast<qint64>(m_request.bytesPerSecond);
         m_options.scan.keepsConnections = m_request.follow;

@@ -25,7 +25,7 @@ struct Request {
     long long limit = 0;
     std::uint64_t bytesMax = 0;
     std::uint64_t bytesPerSecond = 0;
-    bool committed = false;
+    bool uncommitted = false; ///< The messages of aborted and open transactions can match, too.
     bool latest = false;    ///< Only the newest message of each key can match.
     bool localOnly = false; ///< Messages that are only in remote storage are skipped.
     bool checkCrc = false;
@@ -34,7 +34,6 @@ struct Request {
     std::optional<models::wire::Tail> tail = {}; ///< It applies to each topic.
     qint64 fromOffset = 0;
     bool follow = false;
-    bool uncommitted = false;      ///< It overrides the isolation.level of a settings file.
     bool decodesBinary = false;    ///< Like `decode`, but plain text is left as it is.
     bool acceptsUndecoded = false; ///< A match that cannot be decoded does not make the result incomplete.
     bool reportsProgress = true;   ///< Otherwise a read that went well ends without a summary.

@@ -155,7 +155,7 @@ Result<Pattern> samplePattern(const Arguments& arguments) {
 
 Result<SearchOptions> sampleOptions(const Arguments& arguments) {
     SearchOptions options;
-    options.scan.readCommitted = arguments.flag(u"committed"_s);
+    options.scan.readCommitted = arguments.flag(u"committed"_s) || !arguments.flag(u"uncommitted"_s);
     options.remote = arguments.flag(u"remote"_s) ? RemoteData::Unchecked : RemoteData::Skip;
     if (arguments.has(u"from"_s))
         options.times.fromMs = TRY(parseMoment(arguments.text(u"from"_s)));
@@ -271,7 +271,8 @@ void declareSearchMessages(operations::Registry& registry) {
               .help = SampleText::tr("Read only this partition."),
               .repeated = true},
              {u"tail"_s, Type::Integer, SampleText::tr("Read only this many of the topic's newest messages.")},
-             {u"committed"_s, Type::Flag, SampleText::tr("Leave out aborted and open transactions.")},
+             {u"committed"_s, Type::Flag, SampleText::tr("Read only committed messages. This is the default.")},
+             {u"uncommitted"_s, Type::Flag, SampleText::tr("Also read the messages of aborted and open transactions.")},
              {u"remote"_s, Type::Flag,
               SampleText::tr("With tiered storage, also read what is only in remote storage.")},
              {u"limit"_s, Type::Integer,

@@ -220,12 +220,12 @@ private slots:
         QCOMPARE(rd_kafka_flush(producer.get(), 60'000), RD_KAFKA_RESP_ERR_NO_ERROR);
 
         const QString search = u"search -c dev -t held --text n --count"_s;
-        const auto held = typed(search + u" --committed"_s);
+        const auto held = typed(search);
         QCOMPARE(held.out, "1\n");
         QCOMPARE(held.code, 3);
         QVERIFY2(held.err.contains("incomplete") && held.err.contains("open transaction") && !held.err.contains("done"),
                  held.err);
-        QCOMPARE(typed(search).code, 0);
+        QCOMPARE(typed(search + u" --uncommitted"_s).code, 0);
 
         // The window's search reports the transaction once, however often it continues, and only while it is open.
         models::search::Search window;

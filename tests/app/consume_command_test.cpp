@@ -121,6 +121,30 @@ private slots:
         QCOMPARE(onDev("consume missing").code, 1);
     }
 
+    void aTimeIsNeverTakenForAnOffset() {
+        const QByteArray third = printedBy("consume orders -p 0 -o 1 -f %T");
+        const QByteArray replay = "replay orders --to-topic early --create-topics --yes --until " + third;
+        QVERIFY2(onDev(replay).code == 0, printedBy(replay));
+        QCOMPARE(printedBy("search early --regex . --count"), "2\n");
+        for (const auto& [line, advice] : {std::pair("consume orders -o ", "--from"),
+                                           {"group reset timed --topic orders --yes --to-offset ", "--to-time"},
+                                           {"group reset timed --yes --set orders:0=", "--to-time"},
+                                           {"topic purge orders --yes --offset 0:", "--before"}})
+            for (const QByteArray& time : {third, third.chopped(3)}) {
+                const auto refused = onDev(QByteArray(line + time));
+                QVERIFY2(refused.code == 2 && refused.err.contains(advice), refused.err);
+            }
+    }
+
+    void aNameIsNotLookedUpAsAHost() {
+        for (const auto& [line, advice] : {std::pair("replay orders -c dev --to copy", "--to-topic copy"),
+                                           {"replay orders -c dev --to dev", "--to-cluster dev"},
+                                           {"topic list -b dev", "-c dev"}}) {
+            const auto refused = tests::samsa(QString::fromUtf8(line).split(u' '));
+            QVERIFY2(refused.code == 2 && refused.err.contains(advice), refused.err);
+        }
+    }
+
     void decodesOrSaysWhyNot() {
         const QByteArray avro("\0\0\0\0\7\6A-1", 9);
         StampedWriter(m_servers).send("binary", 0, "k", avro);
@@ -160,10 +184,11 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(printedBy("consume payments --tail 2"), "pay-2\npay-3\n", kConsumeWaitMs);
         QCOMPARE(printedBy("consume payments --tail 1 --uncommitted"), "aborted\n");
         QVERIFY(onDev("consume payments --tail 1 --uncommitted").err.contains("from aborted transactions"));
-        QCOMPARE(onDev("search payments --tail 1").json().value(u"transaction"), u"aborted"_s);
-        QCOMPARE(onDev("topic search payments --tail 1 --json").json().value(u"messages")[0][u"transaction"],
+        QCOMPARE(printedBy("search payments --text aborted --count"), "0\n");
+        QCOMPARE(onDev("search payments --tail 1 --uncommitted").json().value(u"transaction"), u"aborted"_s);
+        QCOMPARE(onDev("topic search payments --tail 1 --uncommitted --json").json().value(u"messages")[0][u"transaction"],
                  u"aborted"_s);
-        const auto newest = onDev("topic search payments --tail 1 --committed --json");
+        const auto newest = onDev("topic search payments --tail 1 --json");
         QCOMPARE(newest.code, 0);
         QCOMPARE(newest.json().value(u"messages").toArray().size(), 1);
         QCOMPARE(newest.json().value(u"messages")[0][u"value"], u"pay-3"_s);
@@ -173,7 +198,8 @@ private slots:
         const auto heldBack = onDev("consume payments --tail 1");
         QVERIFY2(heldBack.code == 3 && heldBack.out == "pay-3\n" && heldBack.err.contains("open transaction"),
                  heldBack.out + heldBack.err);
-        QCOMPARE(onDev("topic search payments --committed").code, 3);
+        QCOMPARE(onDev("topic search payments").code, 3);
+        QCOMPARE(onDev("search payments --text pay").code, 3);
     }
 
     void aFollowerReportsATransactionThatOpensLater() {

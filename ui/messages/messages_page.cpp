@@ -34,7 +34,7 @@ constexpr int kInspectorWidth = 368, kInspectorNarrow = 312, kWidePage = 1100, k
 /// The part of a query that decides what is read while browsing.
 Query browsedPart(const Query& query) {
     return {
-        .topics = {query.topic()}, .partitions = query.partitions, .start = query.start, .committed = query.committed};
+        .topics = {query.topic()}, .partitions = query.partitions, .start = query.start, .uncommitted = query.uncommitted};
 }
 
 /// Tells a tab's restored search from a link that opens in it. It has too few bits to give the text away.
@@ -179,7 +179,7 @@ void MessagesPage::open(const shell::Location& place) {
     Query query = Query::fromView(topic, place.view);
     query.topics = query.topics.mid(0, query::kSearchedTopicsMax + 1);
     if (!place.view.contains(u"committed"_s))
-        query.committed = isFirst ? context().state(page, u"committed"_s).toBool() : m_query.committed;
+        query.uncommitted = isFirst ? context().state(page, u"uncommitted"_s).toBool() : m_query.uncommitted;
     if (query.text.isEmpty())
         query.kind = m_bar->query().kind;
     const QString sort = place.view.value(u"sort"_s, Sort().column);
@@ -219,8 +219,8 @@ void MessagesPage::submit(bool byChip) {
     Query query = m_bar->query();
     if (query.topic().isEmpty() || (!byChip && !query.problem().isEmpty()))
         return;
-    if (query.committed != m_query.committed)
-        context().setState(m_place, u"committed"_s, query.committed);
+    if (query.uncommitted != m_query.uncommitted)
+        context().setState(m_place, u"uncommitted"_s, query.uncommitted);
     if (query.topic() != m_place.name) {
         // Partitions and offsets mean something else in another topic.
         query.partitions.clear();
@@ -409,7 +409,7 @@ shell::PageHeader MessagesPage::header() const {
 }
 
 QStringList MessagesPage::status() const {
-    QStringList parts = m_sums + QStringList{m_query.committed ? tr("Read committed") : tr("Read uncommitted")};
+    QStringList parts = m_sums + QStringList{m_query.uncommitted ? tr("Read uncommitted") : tr("Read committed")};
     if (const auto topics = m_session->topics())
         if (const auto* topic = topics->find(m_place.name);
             topic && topic->retention && topic->retention->cleanupPolicy.contains(u"compact"))
@@ -428,8 +428,8 @@ QStringList MessagesPage::status() const {
 shell::Location MessagesPage::location() const {
     shell::Location place = m_place;
     place.view = m_pinned.toView();
-    if (!m_query.committed && !m_place.isEmpty() && context().state(m_place, u"committed"_s).toBool())
-        place.view[u"committed"_s] = u"0"_s;
+    if (!m_query.uncommitted && !m_place.isEmpty() && context().state(m_place, u"uncommitted"_s).toBool())
+        place.view[u"committed"_s] = u"1"_s;
     if (m_query.isSearch() && m_sort != Sort())
         place.view[u"sort"_s] = (m_sort.descending ? u"-"_s : QString()) + m_sort.column;
     return place;

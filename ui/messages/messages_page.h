@@ -129,6 +129,7 @@ private:
     // messages_page_browsing.cpp
     void connectWindow();
     void read();
+    bool takeStartAsTime();
     void showWanted();
     void learnNames();
     [[nodiscard]] ResultText showBrowsing();

@@ -1,6 +1,7 @@
 // The Messages page while it browses a topic.
 #include "models/base/format.h"
 #include "models/base/moment.h"
+#include "models/base/time_as_offset.h"
 #include "models/deadletters/dead_letter.h"
 #include "models/session/cluster_session.h"
 #include "ui/messages/message_view.h"
@@ -68,22 +69,47 @@ void MessagesPage::read() {
     m_view->clearSelection();
     openDecoding();
     m_marks->setTopic(m_session->config().client, m_place.name);
-    m_window->setCommitted(m_query.committed);
+    m_window->setCommitted(!m_query.uncommitted);
     m_window->setPartitions({m_query.partitions.cbegin(), m_query.partitions.cend()});
     m_window->open(m_session->config().client, m_place.name, at);
 }
 
+/// Returns whether the offset at which the list starts can only be a time. The list then opens again at that time.
+bool MessagesPage::takeStartAsTime() {
+    qint64 end = 0;
+    for (const auto& span : m_window->spans())
+        end = std::max(end, span.end + span.heldBack);
+    const bool isOffset = m_query.start.kind == query::Start::Kind::Offset;
+    const auto ms = isOffset ? models::timeBeyondEnd(m_query.start.offset, end) : std::nullopt;
+    if (!ms)
+        return false;
+    query::Query atTime = m_query;
+    atTime.start = {.kind = query::Start::Kind::Time, .time = models::momentText(*ms)};
+    m_wanted.reset();
+    QMetaObject::invokeMethod(
+        this,
+        [this, asked = m_query, atTime] {
+            if (m_query == asked)
+                apply(atTime, true);
+        },
+        Qt::QueuedConnection);
+    return true;
+}
+
 void MessagesPage::showWanted() {
-    if (!m_wanted || !m_browsed || m_window->topic().isEmpty() || m_window->isLoading() ||
+    if (!m_browsed || m_window->topic().isEmpty() || m_window->isLoading() ||
         m_window->state() != MessageWindow::State::Ready)
+        return;
+    if (takeStartAsTime() || !m_wanted)
         return;
     const auto [id, isLinked] = *std::exchange(m_wanted, std::nullopt);
     if (m_view->choose(id.partition, id.offset) || !isLinked)
         return;
     m_linkProblem =
-        (m_query.committed ? tr("Partition %1 has no committed message at offset %2. The list starts at the next one.")
-                           : tr("Partition %1 has no message at offset %2: it was deleted or compacted. The list "
-                                "starts at the next one."))
+        (m_query.uncommitted ? tr("Partition %1 has no message at offset %2: it was deleted or compacted. The list "
+                                  "starts at the next one.")
+                             : tr("Partition %1 has no committed message at offset %2: it was deleted, compacted or "
+                                  "not committed. The list starts at the next one."))
             .arg(id.partition)
             .arg(format::count(id.offset));
 }
@@ -134,6 +160,9 @@ ResultText MessagesPage::showBrowsing() {
     } else if (m_window->state() == MessageWindow::State::Failed || !errors.isEmpty()) {
         const auto& error = m_window->state() == MessageWindow::State::Failed ? m_window->error() : errors.first();
         state->showFailed(tr("Could not read the messages"), shell::whatFailed(error), shell::nextStep(error), again);
+    } else if (isReady && m_window->heldBack() > 0) {
+        state->showEmpty(tr("No committed messages yet"), tr("The messages appear when the open transaction ends."),
+                         nullptr, icon);
     } else if (isReady) {
         state->showEmpty(tr("No messages"),
                          limits.isEmpty()
@@ -164,7 +193,7 @@ ResultText MessagesPage::showBrowsing() {
     if (m_query.start.kind == query::Start::Kind::Time && rows > 0)
         text.notes << tr("Messages that were written late are further down.");
     if (m_window->heldBack() > 0)
-        text.notes << tr("%1 behind an open transaction.").arg(format::count(m_window->heldBack()));
+        text.notes << tr("Incomplete: an open transaction holds back up to %1 more.").arg(format::count(m_window->heldBack()));
     if (!m_linkProblem.isEmpty())
         text.notes << m_linkProblem;
     if (rows > 0 && m_window->state() == MessageWindow::State::Failed)

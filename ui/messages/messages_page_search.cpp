@@ -116,7 +116,7 @@ void MessagesPage::startSearch() {
     models::search::SearchOptions options;
     options.partitions = {m_query.partitions.cbegin(), m_query.partitions.cend()};
     options.times = *m_pinned.times();
-    options.scan.readCommitted = m_query.committed;
+    options.scan.readCommitted = !m_query.uncommitted;
     options.remote = models::search::RemoteData::Ask;
     options.scan.bytesMax = m_query.bytesMax;
     options.scan.bytesPerSecond = m_query.bytesPerSecond;

@@ -185,7 +185,7 @@ void MessagesPage::showKeyHistory() {
                               topic,
                               {{u"where"_s, condition},
                                {u"sort"_s, u"written"_s},
-                               {u"committed"_s, m_query.committed ? u"1"_s : u"0"_s}}});
+                               {u"committed"_s, m_query.uncommitted ? u"0"_s : u"1"_s}}});
     });
 }
 
@@ -306,7 +306,7 @@ void MessagesPage::exportMessages() {
     for (auto* set : {&offer.listed, &offer.selected})
         for (int source = 0; knowsTransactions && source < set->topics.size(); ++source)
             set->topics[source].transactions = m_search.transactions(source);
-    const bool readsTransactions = !knowsTransactions && !m_pinned.committed;
+    const bool readsTransactions = !knowsTransactions && m_pinned.uncommitted;
     offer.listedText = m_mode != Mode::Searching ? tr("%Ln loaded message(s)", nullptr, rows)
                        : isComplete              ? tr("%Ln search result(s)", nullptr, rows)
                                                  : tr("%Ln listed result(s); the topic may have more", nullptr, rows);

@@ -149,7 +149,7 @@ Query Query::fromView(const QString& topic, const View& view) {
         query.start = {.kind = Start::Kind::Time, .time = timeOfLink(view.value(u"time"_s))};
     else if (view.value(u"start"_s) == u"beginning")
         query.start.kind = Start::Kind::Beginning;
-    query.committed = view.value(u"committed"_s) == u"1";
+    query.uncommitted = view.value(u"committed"_s) == u"0";
     query.bytesMax = std::max<qint64>(0, view.value(u"limit"_s).toLongLong());
     query.bytesPerSecond = std::max<qint64>(0, view.value(u"rate"_s).toLongLong());
     return query;
@@ -181,8 +181,8 @@ Query::View Query::toView() const {
         put("time", start.time);
     else if (start.kind == Start::Kind::Beginning)
         put("start", u"beginning"_s);
-    if (committed)
-        put("committed", u"1"_s);
+    if (uncommitted)
+        put("committed", u"0"_s);
     if (bytesMax > 0)
         put("limit", QString::number(bytesMax));
     if (bytesPerSecond > 0)
@@ -249,7 +249,7 @@ QString Query::valueText(Limit limit) const {
     case Limit::Start:
         return startName(start);
     case Limit::Committed:
-        return committed ? tr("Committed only") : QString();
+        return uncommitted ? tr("With uncommitted") : QString();
     case Limit::Read:
         if (bytesMax > 0 && bytesPerSecond > 0)
             return tr("%1 at %2").arg(format::bytes(bytesMax), format::byteRate(static_cast<double>(bytesPerSecond)));
@@ -275,7 +275,7 @@ QString Query::limitsText(Limits which) const {
     if (has(Limit::Start))
         parts << tr("starting at %1").arg(startName(start));
     if (has(Limit::Committed))
-        parts << tr("committed messages only");
+        parts << tr("uncommitted messages too");
     if (has(Limit::Read))
         parts << tr("reading at most %1").arg(valueText(Limit::Read));
     return parts.join(u", "_s);

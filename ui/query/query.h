@@ -40,12 +40,12 @@ public:
     QString until = {};
     QList<int> partitions = {}; ///< In ascending order. Empty means all.
     Start start = {};
-    bool committed = false;
+    bool uncommitted = false; ///< The messages of aborted and open transactions are read, too.
     qint64 bytesMax = 0; ///< 0 means no limit.
     qint64 bytesPerSecond = 0;
 
     /// Reads `text`, `regex` or `where`; `also` (topics with commas); `since` and `until`; `partitions` ("0,1,2",
-    /// "0-2" or "all"); `partition`; `offset`, `time` or `start=beginning`; `committed=1`; `limit` and `rate` (bytes).
+    /// "0-2" or "all"); `partition`; `offset`, `time` or `start=beginning`; `committed=0`; `limit` and `rate` (bytes).
     /// Times and partitions that are not valid are kept, so that problem() reports them instead of widening the query.
     [[nodiscard]] static Query fromView(const QString& topic, const View& view);
     /// Has no key for what is not limited. Relative times stay relative; see pinned().
@@ -63,7 +63,7 @@ public:
 
     /// What a chip shows after its label, such as "Today 12:00–14:00" or "0–2". Empty if that limit is not set.
     [[nodiscard]] QString valueText(Limit limit) const;
-    /// The active limits among `which` as a phrase: "partitions 0–2, today 12:00–14:00, committed messages only".
+    /// The active limits among `which` as a phrase: "partitions 0–2, today 12:00–14:00".
     /// It is empty if there are none, and a single topic is not a limit.
     [[nodiscard]] QString limitsText(Limits which = kAllLimits) const;
     /// "Messages of shop.orders where value.total > 500 (partitions 0–2, today 12:00–14:00)"

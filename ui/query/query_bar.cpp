@@ -47,7 +47,7 @@ Query without(Query query, Limit limit) {
         query.start = {};
         break;
     case Limit::Committed:
-        query.committed = false;
+        query.uncommitted = false;
         break;
     case Limit::Read:
         query.bytesMax = query.bytesPerSecond = 0;
@@ -370,7 +370,7 @@ void QueryBar::showFilterMenu() {
     const std::pair<Limit, QString> entries[] = {
         {Limit::Time, tr("Time range…")},         {Limit::Partitions, tr("Partitions…")},
         {Limit::Topics, tr("More topics…")},      {Limit::Start, tr("Start position…")},
-        {Limit::Committed, tr("Committed only")}, {Limit::Read, tr("Read limits…")}};
+        {Limit::Committed, tr("Include open and aborted transactions")}, {Limit::Read, tr("Read limits…")}};
     for (const auto& [limit, text] : entries) {
         if (!d->offered.testFlag(limit))
             continue;
@@ -378,11 +378,11 @@ void QueryBar::showFilterMenu() {
             if (limit != Limit::Committed)
                 return edit(limit);
             Query edited = d->limits;
-            edited.committed = !edited.committed;
+            edited.uncommitted = !edited.uncommitted;
             d->takeLimits(edited);
         });
         action->setCheckable(limit == Limit::Committed);
-        action->setChecked(d->limits.committed);
+        action->setChecked(d->limits.uncommitted);
     }
     menu->addSeparator();
     d->addKinds(menu);
@@ -414,11 +414,11 @@ void QueryBar::edit(Limit limit) {
             auto* action = menu->addAction(
                 committed ? tr("Committed only") : tr("Include open and aborted transactions"), this, [d, committed] {
                     Query edited = d->limits;
-                    edited.committed = committed;
+                    edited.uncommitted = !committed;
                     d->takeLimits(edited);
                 });
             action->setCheckable(true);
-            action->setChecked(committed == d->limits.committed);
+            action->setChecked(committed != d->limits.uncommitted);
         }
         return menu->popup(anchor->mapToGlobal(anchor->rect().bottomLeft()));
     }

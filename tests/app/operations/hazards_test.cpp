@@ -298,15 +298,17 @@ private slots:
         QVERIFY(messages.first().value == "committed");
     }
 
-    void anAbortedMessageIsHiddenOrMarked_data() { addRows(tests::readingDoors()); }
-    void anAbortedMessageIsHiddenOrMarked() {
+    void anAbortedMessageIsShownOnlyOnRequest_data() { addRows(tests::readingDoors()); }
+    void anAbortedMessageIsShownOnlyOnRequest() {
         QVERIFY(fill({messageOf("a", orderOf("O-1", "settled"), 0)}));
         QVERIFY(m_judge->write(m_topic, {messageOf("a", orderOf("O-1", "withdrawn"), 0)}, Judge::Ending::Aborted));
         QVERIFY(m_judge->write(m_topic, {messageOf("a", orderOf("O-2", "later"), 0)}));
         const auto outcome = reader().read({m_topic, u"O-1"_s});
         VERIFY_SHOWS(outcome, "settled");
-        if (outcome.out.contains("withdrawn"))
+        const bool isRequested = reader().name.contains(u"--uncommitted");
+        if (isRequested)
             VERIFY_SHOWS(outcome, "aborted");
+        QCOMPARE(outcome.out.contains("withdrawn"), isRequested);
     }
 
     void aMaskedFieldIsNotShown_data() { addRows(tests::readingDoors()); }

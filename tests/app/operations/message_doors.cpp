@@ -183,7 +183,9 @@ Outcome throughSearchOfWindow(const Reading& reading) {
     pattern.setDecoders({decoder, decoder, std::make_shared<serdes::Unread>()});
     search::Search search;
     search.setMasks(*cluster->backend<masking::Masks>().value());
-    search.start(config, reading.topic, pattern, {});
+    search::SearchOptions options;
+    options.scan.readCommitted = true;
+    search.start(config, reading.topic, pattern, options);
     if (!QTest::qWaitFor([&search] { return !search.isRunning(); }, kSearchWaitMs))
         return {};
     Outcome outcome{0, {}, caveatsOf(search.coverage(), search.progress().matched).lines().join(u'\n').toUtf8()};
@@ -219,7 +221,7 @@ const QList<ReadingDoor>& readingDoors() {
         {.name = u"consume --uncommitted"_s,
          .command = u"consume"_s,
          .read = withCondition(u"consume --uncommitted"_s)},
-        {.name = u"consume on a terminal"_s, .command = u"consume"_s, .read = throughTerminal},
+        {.name = u"consume --uncommitted on a terminal"_s, .command = u"consume"_s, .read = throughTerminal},
         {.name = u"search"_s, .command = u"search"_s, .read = withCondition(u"search"_s)},
         {.name = u"topic search"_s, .command = u"topic search"_s, .read = withCondition(u"topic search --json"_s)},
         {.name = u"trace"_s, .command = u"trace"_s, .takesConditions = false, .read = throughTrace},

@@ -99,7 +99,7 @@ class CommittedTest : public QObject {
         }
         void choose(bool committed) const {
             auto query = bar->query();
-            query.committed = committed;
+            query.uncommitted = !committed;
             bar->setQuery(query);
             emit bar->limitsEdited();
         }
@@ -166,6 +166,7 @@ private slots:
 
     void exportsAndCopiesMarkTransactions() {
         const auto at = open();
+        at.choose(false);
         QTRY_COMPARE_WITH_TIMEOUT(at.rows->rowCount(), 42, kWaitMs);
         const auto views = at.page->findChildren<ui::messages::MessageView*>();
         auto* view = *std::ranges::find_if(views, [&at](auto* each) { return each->window() == at.rows; });
@@ -186,30 +187,33 @@ private slots:
             return QGuiApplication::clipboard()->text();
         };
         QTRY_VERIFY_WITH_TIMEOUT(copied().contains(u"\taborted\n"), kWaitMs);
+        at.choose(true);
     }
 
     void theListShowsWhatIsChosen() {
         const QMap<QByteArray, int> everything{{"kept", 30}, {"torn", 7}, {"unsent", 5}}, committed{{"kept", 30}};
         {
             const auto at = open();
-            QTRY_COMPARE_WITH_TIMEOUT(at.words(), everything, kWaitMs);
-            QVERIFY(at.page->status().contains(u"Read uncommitted"_s));
-            at.choose(true);
             QTRY_COMPARE_WITH_TIMEOUT(at.words(), committed, kWaitMs);
             QVERIFY2(at.rows->atEnd() && at.rows->newCount() == 0, "nothing more is promised than is shown");
             QVERIFY(at.page->status().contains(u"Read committed"_s));
+            QTRY_VERIFY(std::ranges::any_of(at.page->findChildren<QLabel*>(), [](const QLabel* label) {
+                return label->isVisible() && label->text().contains(u"open transaction holds back");
+            }));
+            at.choose(false);
+            QTRY_COMPARE_WITH_TIMEOUT(at.words(), everything, kWaitMs);
+            QVERIFY(at.page->status().contains(u"Read uncommitted"_s));
         }
         // The next time it is as it was left.
         const auto again = open();
-        QVERIFY(again.bar->query().committed);
-        QTRY_COMPARE_WITH_TIMEOUT(again.words(), committed, kWaitMs);
-        again.choose(false);
+        QVERIFY(again.bar->query().uncommitted);
         QTRY_COMPARE_WITH_TIMEOUT(again.words(), everything, kWaitMs);
     }
 
     /// What a consumer of committed messages never gets does not look like the rest.
     void whatWasNotCommittedIsMarked() {
         const auto at = open();
+        at.choose(false);
         QTRY_COMPARE_WITH_TIMEOUT(at.rows->rowCount(), 42, kWaitMs);
         ui::messages::MessageView* view = nullptr;
         for (auto* one : at.page->findChildren<ui::messages::MessageView*>())
@@ -252,6 +256,13 @@ private slots:
         at.choose(false);
     }
 
+    void aTimeIsNotTakenForAnOffset() {
+        const auto at = open();
+        at.page->open({u"here"_s, u"messages"_s, u"letters"_s, {{u"offset"_s, u"1700000000000"_s}}});
+        QTRY_VERIFY_WITH_TIMEOUT(at.bar->query().start.kind == ui::query::Start::Kind::Time, kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(at.rows->indexOf(0, 0) == 0, kWaitMs);
+    }
+
     void anEmptySearchNamesItsGapOnce() {
         const auto at = open();
         at.choose(true);
@@ -268,7 +279,7 @@ private slots:
 
     void aSearchLooksAtTheSame() {
         const auto at = open();
-        QVERIFY(!at.bar->query().committed);
+        at.choose(false);
         look(at, u"n"_s); // torn and unsent
         QTRY_VERIFY_WITH_TIMEOUT(at.search->state() == search::Search::State::Over, kWaitMs);
         QCOMPARE(at.search->progress().matched, 12);

@@ -32,7 +32,7 @@ class QueryBarTest : public QObject {
                 .until = u"today 14:00"_s,
                 .partitions = {0, 1, 2, 5},
                 .start = {ui::query::Start::Kind::Offset, 1, 42},
-                .committed = true,
+                .uncommitted = true,
                 .bytesMax = 1'000'000'000};
     }
 
@@ -64,7 +64,7 @@ private slots:
     void theSentenceNamesEveryLimit() {
         QCOMPARE(everyLimit().pinned().limitsText(),
                  u"topics orders, payments, partitions 0–2, 5 of orders, today 12:00–14:00, starting at partition 1, "
-                 "offset 42, committed messages only, reading at most 1 GB"_s.replace(
+                 "offset 42, uncommitted messages too, reading at most 1 GB"_s.replace(
                      u"1 GB"_s, everyLimit().valueText(Limit::Read)));
     }
 

@@ -225,7 +225,7 @@ class WalkTest : public QObject {
                        .text = u"customer-7"_s,
                        .since = u"2 h ago"_s,
                        .partitions = {0, 1, 4},
-                       .committed = true,
+                       .uncommitted = true,
                        .bytesMax = 1'000'000'000});
         look(stage, u"messages with every chip"_s);
         bar->setQuery(before);

@@ -66,7 +66,7 @@ def check_messages(version: int, recorded: Path) -> None:
     expected = sorted(recorded.read_bytes().splitlines())
 
     def differences() -> object:
-        both = messages("shop", topics, "--committed") + messages("shop", topics)
+        both = messages("shop", topics, "--committed") + messages("shop", topics, "--uncommitted")
         found = sorted(b"\n".join(map(as_recorded, both)).splitlines())
         return len(found), sorted(set(found) ^ set(expected))[:10], found == expected
 
