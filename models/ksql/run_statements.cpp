@@ -6,6 +6,7 @@
 #include "models/ksql/ksql_client.h"
 #include "models/ksql/read_statements.h"
 #include "models/ksql/text.h"
+#include "models/masking/stored_content.h"
 #include "models/operations/shell_text.h"
 
 namespace models::ksql {
@@ -50,7 +51,12 @@ QString loggedScript(const Script& script) {
     return lines.join(u' ');
 }
 
-QString messageWithoutSecrets(QString text, const Statement& statement) {
+/// A server's message may repeat the statement, and goes into the audit log.
+QString loggedMessage(QString text, const Statement& statement, bool storesContent) {
+    const QString logged = storesContent ? statement.text : withoutLiterals(statement.text);
+    for (const auto& token : statement.tokens)
+        if (token.size() > 2 && !logged.contains(token, Qt::CaseInsensitive))
+            text.replace(unquoted(token), unquoted(kHidden));
     for (const auto& secret : statement.secrets())
         text.replace(unquoted(secret), unquoted(kHidden));
     return text;
@@ -134,6 +140,7 @@ Result<Plan> RunStatements::plan(operations::Context& context) const {
     const auto catalog = TRY(readCatalog(context));
     const auto* client = TRY(clientOf(context));
     const int count = static_cast<int>(script.size());
+    const bool storesContent = masking::mayStoreContent(context);
     Plan plan;
     plan.title = Text::tr("Run %n ksqlDB statement(s)", nullptr, count);
     plan.action = Text::tr("Run");
@@ -150,10 +157,11 @@ Result<Plan> RunStatements::plan(operations::Context& context) const {
         for (const auto& line : sessionLines(std::exchange(session, properties), properties))
             plan.lines.append({Text::tr("setting"), {}, line, {}, !statement.session.variables.isEmpty()});
         const bool inserts = statement.has("INSERT") && statement.tokens.contains(u"VALUES");
+        const bool hidesLiterals = !storesContent && withoutLiterals(statement.text) != statement.text;
         plan.lines.append({.what = Text::tr("statement %1").arg(inverses.size() + 1),
                            .before = {},
                            .after = inserts ? statement.text : withoutSecrets(statement.text),
-                           .isContent = inserts || statement.text != statement.written});
+                           .isContent = inserts || hidesLiterals || statement.text != statement.written});
         plan.safety = std::max(plan.safety, safetyOf(statement));
         inverses.prepend(inverseOf(statement, catalog));
         if (statement.has("DROP STREAM") || statement.has("DROP TABLE"))
@@ -175,19 +183,24 @@ Result<Plan> RunStatements::plan(operations::Context& context) const {
         plan.undo = RunStatements{TRY(parseScript(inverses.join(u' ')))};
         plan.undoText = Text::tr("Undo runs %1 Topics and their messages stay.").arg(inverses.join(u' '));
     }
-    if (const QString logged = loggedScript(script); !logged.contains(kHidden)) // ksqlDB's shell would run it as it is.
+    const QString logged = storesContent ? loggedScript(script) : withoutLiterals(loggedScript(script));
+    if (logged != loggedScript(script))
+        plan.loggedCommand = operations::shellLine(QStringList{u"samsa"_s, u"ksql"_s, u"run"_s, logged} +
+                                                   context.cluster().commandOptions);
+    if (!logged.contains(kHidden)) // ksqlDB's shell would run it as it is.
         plan.command = operations::shellLine({u"ksql"_s, u"--execute"_s, logged, u"--"_s, client->url()});
     return plan;
 }
 
 Result<QString> RunStatements::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
     auto* client = TRY(clientOf(context));
+    const bool storesContent = masking::mayStoreContent(context);
     KsqlClient::Done last;
     for (qsizetype index = 0; index < script.size(); ++index) {
         const Statement& statement = script[index];
         const auto done = client->change(approved, statement, last.sequenceNumber);
         if (!done) {
-            const QString why = messageWithoutSecrets(done.error().why, statement);
+            const QString why = loggedMessage(done.error().why, statement, storesContent);
             return asStep<QString>(
                 index == 0,
                 fail(done.error().code, done.error().what,
@@ -195,7 +208,7 @@ Result<QString> RunStatements::apply(const client::ApprovedPlan& approved, opera
                                 : Text::tr("statement %1 of %2 failed, and those before it stay in effect: %3")
                                       .arg(QString::number(index + 1), QString::number(script.size()), why)));
         }
-        last = {messageWithoutSecrets(done->message, statement).trimmed(), done->sequenceNumber};
+        last = {loggedMessage(done->message, statement, storesContent).trimmed(), done->sequenceNumber};
     }
     return last.message;
 }

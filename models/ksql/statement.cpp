@@ -193,6 +193,19 @@ QString withoutSecrets(const QString& text) {
     return result;
 }
 
+QString withoutLiterals(const QString& text) {
+    QString result;
+    bool hides = false;
+    for (qsizetype at = 0, end = 0; at < text.size(); at = end) {
+        end = tokenEnd(text, at);
+        end = end < 0 ? text.size() : end;
+        const QString token = text.sliced(at, end - at);
+        result += hides && (token.front() == u'\'' || token.front().isDigit()) ? QString(kHidden) : token;
+        hides = (hides && token != u";") || token.toUpper() == u"SELECT" || token.toUpper() == u"VALUES";
+    }
+    return result;
+}
+
 Result<Script> parseScript(const QString& text, Session session) {
     if (text.size() > kScriptCharactersMax)
         return fail(ErrorCode::Invalid, Text::tr("the script"), Text::tr("it is longer than 4 million characters"));

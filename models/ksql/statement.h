@@ -50,6 +50,9 @@ Result<Script> parseScript(const QString& text, Session session = {});
 /// Replaces the secrets in any text, even one that is still being typed, by kHidden.
 QString withoutSecrets(const QString& text);
 
+/// Replaces the strings and numbers that follow SELECT or VALUES in each statement of any text by kHidden.
+QString withoutLiterals(const QString& text);
+
 /// The name as ksqlDB stores it: a token without its quotes.
 QString unquoted(const QString& token);
 /// The name as a statement must spell it. It is always quoted, because it may be a reserved word.

@@ -222,6 +222,18 @@ private slots:
             QVERIFY2(!models::ksql::withoutSecrets(QString::fromLatin1(text)).contains(u"horse"), text);
     }
 
+    void conditionsOfProductionStayOutOfTheAuditLog() {
+        KsqlRig rig;
+        rig.production = true;
+        const QString sql = u"CREATE STREAM a AS SELECT * FROM orders WHERE note = 'horse' AND id = 4417"_s;
+        QVERIFY(rig.run("ksql run", {{"sql", sql}}));
+        QVERIFY(rig.server.requests().last().value(u"ksql").toString().contains(sql));
+        const auto entry = rig.entries().first();
+        const QString logged = entry.after + entry.command + entry.samsaCommand + entry.detail + entry.undo;
+        QVERIFY2(!logged.contains(u"horse") && !logged.contains(u"4417") && logged.contains(u"WHERE note"),
+                 qPrintable(logged));
+    }
+
     void secretsAndValuesStayOutOfTheAuditLog() {
         const KsqlRig rig;
         QVERIFY(rig.run("ksql run", {{"sql", "INSERT INTO orders (note) VALUES ('horse')"}}));
