@@ -3,6 +3,7 @@
 #include "app/desktop/cluster_status.h"
 #include "app/desktop/find_anything.h"
 #include "app/desktop/schema_drop.h"
+#include "models/base/window_content.h"
 #include "models/maintenance/throttle_cleaner.h"
 #include "ui/overview/page_specs.h"
 #include "ui/overview/problem_watch.h"
@@ -11,8 +12,6 @@
 #include "ui/topics/topic_sub_tabs.h"
 #include "ui/widgets/dialog.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
 #include <QMenu>
 #include <QTimer>
 
@@ -38,31 +37,10 @@ Location placeOfAlert(const QString& key, const alerts::Rule& rule) {
     return {key, QStringLiteral("alerts"), rule.id(), {}};
 }
 
-/// Whether the connection or its masking rules are still being read.
-bool awaitsMasks(Services& services, const QString& key) {
-    const auto* session = services.session(key);
-    if (session == nullptr)
-        return services.connections && !services.connections->isLoaded();
-    return !session->config().production && !services.masks(key)->isLoaded();
-}
-
-/// The places in the tabs' histories that have a query, each with its cluster and as it would be saved.
-QSet<QByteArray> placesWithQueries(const ui::shell::MainWindow& main) {
-    QSet<QByteArray> places;
-    for (const auto* tab : main.tabs()) {
-        const QJsonObject saved = tab->toJson([](const QString&) { return true; });
-        const QJsonArray whole = saved.value(u"history").toArray(), plain = tab->toJson({}).value(u"history").toArray();
-        for (qsizetype i = 0; i < whole.size(); ++i)
-            if (whole.at(i) != plain.at(i))
-                places.insert(QJsonDocument(QJsonArray{saved.value(u"cluster"), whole.at(i)}).toJson());
-    }
-    return places;
-}
-
 } // namespace
 
 Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::Appearance& appearance, QObject* parent)
-    : QObject(parent), m_services(services), m_appearance(appearance), m_sidebarTimer(new QTimer(this)) {
+    : QObject(parent), m_services(services), m_appearance(appearance), m_content(services, state), m_sidebarTimer(new QTimer(this)) {
     WelcomeChoices choices{{},
                            [this](const auto& options) { m_clusters->create(options); },
                            [this](const auto& proposal) { m_clusters->promptForNewCluster(proposal); }};
@@ -87,13 +65,7 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
         m_appearance.setChoice(ui::theme::choiceFromText(preferences.theme).value_or(ui::theme::Choice::System));
         m_appearance.setTextSize(preferences.textPercent / 100.0);
     };
-    // Until a cluster's rules are known, the queries that are on disk may stay there, but no other may join them.
-    const auto restored = std::make_shared<QSet<QByteArray>>();
-    commands.savesQueries = [this, restored](const QString& key) {
-        return savesQueries(key) || (awaitsMasks(m_services, key) && restored->contains(placesWithQueries(*m_main)));
-    };
     m_main = std::make_unique<ui::shell::MainWindow>(m_actions, m_pages, state, &services.jobs, commands);
-    *restored = placesWithQueries(*m_main);
     m_main->setClusterMenu([this](QMenu* menu, const QString& key) { fillClusterMenu(menu, key); });
     m_main->setConnectionBand([this](const QString& key) { return connectionBand(m_services, m_actions, key); });
     m_main->setLimitedAccess([this](const QString& key) {
@@ -120,19 +92,14 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     if (services.connections) {
         m_connections = std::make_unique<ConnectionActions>(services, *m_main);
         connect(m_connections.get(), &ConnectionActions::changed, this, &Window::refreshSidebar);
-        // A cluster may have become production, whose queries must leave the disk.
-        connect(services.connections.get(), &connections::ConnectionStore::changed, m_main.get(),
-                &ui::shell::MainWindow::scheduleSave);
-        connect(services.connections.get(), &connections::ConnectionStore::loaded, m_main.get(),
-                &ui::shell::MainWindow::scheduleSave);
     }
     m_actions.add({.id = QStringLiteral("file.forgetSearches"),
                    .text = tr("Clear recent searches"),
                    .menu = QStringLiteral("main"),
-                   .explanation = tr("Forgets them now instead of when the window closes"),
+                   .explanation = tr("Forgets what you have searched for in all clusters"),
                    .run =
                        [this, &state] {
-                           state.forget(ui::shell::WindowState::kRecentSearches);
+                           state.forget(window_file::kRecentSearches);
                            m_main->notify({tr("Cleared recent searches"), Tone::Good});
                        },
                    .group = 2},
@@ -172,16 +139,6 @@ Window::~Window() {
     m_services.disconnect(this); // Pages may change something while they are destroyed.
 }
 
-bool Window::savesQueries(const QString& key) {
-    const auto* session = m_services.session(key);
-    auto* masks = session != nullptr && !session->config().production ? m_services.masks(key) : nullptr;
-    if (masks == nullptr)
-        return false;
-    connect(masks, &masking::ClusterMasks::changed, m_main.get(), &ui::shell::MainWindow::scheduleSave,
-            Qt::UniqueConnection);
-    return masks->current().problem.isEmpty() && masks->current().rules.isEmpty();
-}
-
 void Window::connectShown() {
     const QString key = m_main->place().cluster;
     auto* session = m_services.session(key);
@@ -206,9 +163,17 @@ void Window::notifyStuckThrottle(const QString& key, const QString& why) {
     m_main->notify({tr("Could not remove the throttle on %1: %2").arg(name, why), Tone::Bad, tr("Show"), show});
 }
 
-bool Window::mayClose() {
-    if (m_quitQuestion)
-        return false;
+QStringList Window::lostDrafts() {
+    QStringList lines;
+    for (const auto* tab : m_main->tabs())
+        if (m_content.losesDraftOf(*tab))
+            lines.append(tr("“%1” has an unsent draft.").arg(tab->label().title));
+    if (!lines.isEmpty())
+        lines.append(tr("If you quit, it is lost, because Samsa saves no drafts of a production or masked cluster."));
+    return lines;
+}
+
+QStringList Window::pendingThrottles() const {
     QStringList pending;
     for (const auto& section : m_main->sections()) {
         for (const auto& cluster : section.clusters) {
@@ -218,10 +183,21 @@ bool Window::mayClose() {
                 pending.append(cleaner->pendingText());
         }
     }
-    if (pending.isEmpty())
+    if (!pending.isEmpty())
+        pending.append(
+            tr("If you quit, replication stays throttled until Samsa runs again and can remove the throttle."));
+    return pending;
+}
+
+bool Window::mayClose() {
+    if (m_quitQuestion)
+        return false;
+    const QStringList throttles = pendingThrottles();
+    const QStringList reasons = throttles + lostDrafts();
+    if (reasons.isEmpty())
         return m_clusters->mayClose();
-    pending.append(tr("If you quit, replication stays throttled until Samsa runs again and can remove the throttle."));
-    auto* dialog = new ui::widgets::Dialog(tr("Quit while a throttle is set?"), pending.join(u'\n'), m_main.get());
+    const QString question = throttles.isEmpty() ? tr("Quit with an unsent draft?") : tr("Quit while a throttle is set?");
+    auto* dialog = new ui::widgets::Dialog(question, reasons.join(u'\n'), m_main.get());
     m_quitQuestion = dialog;
     dialog->addChoice(tr("Quit anyway"), ui::theme::ButtonKind::Normal, [this, dialog] {
         dialog->dismiss();

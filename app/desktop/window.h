@@ -2,6 +2,7 @@
 // The composition root of the window: services, pages, actions and the sidebar's values meet here and nowhere else.
 
 #include "app/desktop/connection_actions.h"
+#include "app/desktop/content_keeper.h"
 #include "app/desktop/interrupted_replays.h"
 #include "app/desktop/local_cluster_actions.h"
 #include "app/desktop/sample.h"
@@ -37,19 +38,20 @@ private:
     void refreshSidebar();
     void refreshConnectAction();
     void connectShown();
-    /// False for production, and for a cluster that has or may have masking rules.
-    bool savesQueries(const QString& key);
     void notifyAlert(const QString& key, const models::alerts::Event& event);
     void notifyStuckThrottle(const QString& key, const QString& why);
     [[nodiscard]] bool showsAlertsOf(const QString& key) const;
     /// Returns false if it has asked the user a question, whose answer may close the window.
     bool mayClose();
+    [[nodiscard]] QStringList lostDrafts();
+    [[nodiscard]] QStringList pendingThrottles() const;
     void fillClusterMenu(QMenu* menu, const QString& key);
 
     models::workbench::Services& m_services;
     ui::theme::Appearance& m_appearance;
     ui::shell::ActionRegistry m_actions;
     ui::shell::PageRegistry m_pages;
+    ContentKeeper m_content;
     std::unique_ptr<ui::shell::MainWindow> m_main;
     ui::shell::DesktopNotifier m_notifier;
     std::unique_ptr<ConnectionActions> m_connections; ///< Null without a database.

@@ -5,7 +5,11 @@
 namespace models::masking {
 
 bool mayStoreContent(bool isProduction, const Masks& masks) {
-    return !isProduction && masks.problem.isEmpty() && masks.rules.isEmpty();
+    return !mustForgetContent(isProduction, masks) && masks.problem.isEmpty();
+}
+
+bool mustForgetContent(bool isProduction, const Masks& masks) {
+    return isProduction || !masks.rules.isEmpty();
 }
 
 bool mayStoreContent(const operations::Context& context) {

@@ -13,6 +13,8 @@ struct Masks;
 
 /// Whether Samsa may store a cluster's content without being asked. It may not while the rules are unknown.
 bool mayStoreContent(bool isProduction, const Masks& masks);
+/// Whether what was stored earlier has to go. It need not while the rules are merely unknown.
+bool mustForgetContent(bool isProduction, const Masks& masks);
 /// For an operation. It blocks, and may ask the cluster for its ID.
 bool mayStoreContent(const operations::Context& context);
 

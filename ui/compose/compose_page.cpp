@@ -432,6 +432,8 @@ QStringList ComposePage::status() const {
         return {tr("This draft holds masked fields, so it is not saved when you quit.")};
     if (open.isBlank || open.draft.topic.isEmpty())
         return {};
+    if (!m_composer->storesContent())
+        return {tr("Drafts of a production or masked cluster are not saved when you quit.")};
     if (m_composer->savedMs() == 0)
         return {tr("The draft stays when you quit.")};
     return {tr("Draft saved at %1. It stays when you quit.")

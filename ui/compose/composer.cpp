@@ -3,6 +3,7 @@
 #include "models/base/moment.h"
 #include "models/base/task.h"
 #include "models/masking/cluster_masks.h"
+#include "models/masking/stored_content.h"
 #include "models/messages/topic_decoding.h"
 #include "models/serdes/encoder.h"
 #include "models/session/cluster_session.h"
@@ -82,6 +83,11 @@ void Composer::store(const OpenDraft& open) {
 
 std::optional<OpenDraft> Composer::draftFor(const QString& topic) const {
     return m_drafts.contains(topic) ? std::optional(m_drafts.value(topic)) : std::nullopt;
+}
+
+bool Composer::storesContent() const {
+    return models::masking::mayStoreContent(m_session->config().production,
+                                            m_masks != nullptr ? m_masks->current() : models::masking::Masks());
 }
 
 bool Composer::hasUnsentDraft() const {

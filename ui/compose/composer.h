@@ -60,6 +60,8 @@ public:
     [[nodiscard]] std::optional<OpenDraft> draftFor(const QString& topic) const;
     [[nodiscard]] bool hasUnsentDraft() const;
     [[nodiscard]] qint64 savedMs() const { return m_savedMs; }
+    /// Whether drafts and sent messages of this cluster reach the disk.
+    [[nodiscard]] bool storesContent() const;
     [[nodiscard]] models::client::ClientConfig config() const;
 
     /// Switches to the topic's draft, or starts one.

@@ -140,9 +140,8 @@ void LastSentCard::refresh() {
 }
 
 void LastSentCard::refreshNote() {
-    const auto& draft = m_composer->draft();
-    if (!draft.topic.isEmpty() && m_composer->isMasked(draft))
-        setNote(tr("Messages with masked fields are not saved here."));
+    if (!m_composer->storesContent())
+        setNote(tr("Messages for a production or masked cluster are not saved here."));
     else
         setNote(m_library->history().isEmpty() ? QString() : tr("Click one to use it as a draft."));
 }

@@ -35,7 +35,7 @@ CopyForm CopyForm::fromLocation(const shell::Location& place) {
     return form;
 }
 
-shell::Location CopyForm::toLocation(const QString& target, bool withFilter) const {
+shell::Location CopyForm::toLocation(const QString& target) const {
     shell::Location place{target, u"copy"_s, targetTopic, query.toView()};
     const auto set = [&place](const QString& key, const QString& value) {
         if (!value.isEmpty())
@@ -57,7 +57,7 @@ shell::Location CopyForm::toLocation(const QString& target, bool withFilter) con
     set(u"partitioner"_s, partitioner);
     set(u"mask"_s, masks.join(u'\n'));
     mark(u"speed"_s, messagesPerSecond > 0, QString::number(messagesPerSecond));
-    return withFilter ? place : place.withoutSearch();
+    return place;
 }
 
 CopyForm CopyForm::forTarget(const QString& target) const {

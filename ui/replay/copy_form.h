@@ -26,8 +26,7 @@ struct CopyForm {
 
     /// A Location without `source` is a hand-over from another page, and its name is the source topic.
     [[nodiscard]] static CopyForm fromLocation(const shell::Location& place);
-    /// `withFilter` is false for what is saved about a production or masked source.
-    [[nodiscard]] shell::Location toLocation(const QString& target, bool withFilter) const;
+    [[nodiscard]] shell::Location toLocation(const QString& target) const;
     /// The form as it should start out for another target.
     [[nodiscard]] CopyForm forTarget(const QString& target) const;
 };

@@ -170,11 +170,7 @@ void CopyPage::moveTo(const QString& target) {
         return;
     if (tools().connectTo)
         tools().connectTo(target);
-    if (isSensitive() && !m_edits->edits().isEmpty())
-        context().notify(
-            {tr("Changes to production or masked messages are not kept for another target. Enter them again."),
-             theme::Tone::Warn});
-    context().go(form().forTarget(target).toLocation(target, true));
+    context().go(form().forTarget(target).toLocation(target));
 }
 
 CopyForm CopyPage::form() const {
@@ -215,20 +211,11 @@ void CopyPage::edited() {
         formEdited();
 }
 
-bool CopyPage::isSensitive() const {
-    const Endpoint from = tools().endpoint(m_source->cluster());
-    return from.session == nullptr || from.session->config().production || !m_masking->masks().isEmpty() ||
-           (from.masks != nullptr &&
-            (!from.masks->current().problem.isEmpty() || !from.masks->current().rules.isEmpty()));
-}
-
 QJsonObject CopyPage::saved(bool withFilter) const {
-    QJsonObject json{{u"place"_s, form().toLocation(cluster(), withFilter && !isSensitive()).toText()}};
-    if (Edits edits; !isSensitive()) {
-        edits.list = m_edits->edits();
-        json.insert(u"edits"_s, QString::fromUtf8(edits.toJson()));
-    }
-    return json;
+    Edits edits;
+    edits.list = m_edits->edits();
+    return {{u"place"_s, (withFilter ? location() : location().withoutSearch()).toText()},
+            {u"edits"_s, QString::fromUtf8(edits.toJson())}};
 }
 
 void CopyPage::restore(const QJsonObject& json) {
@@ -239,12 +226,8 @@ void CopyPage::restore(const QJsonObject& json) {
 }
 
 void CopyPage::saveTemplate() {
-    const bool leavesOut = isSensitive() && (!form().query.text.isEmpty() || !m_edits->edits().isEmpty());
     askToSaveTemplate(
         {tools().database, cluster()}, {.name = tabTitle(), .topic = m_topic->topic(), .form = saved(true)},
-        leavesOut
-            ? tr("The condition and the changes are left out, because they may contain production or masked values.")
-            : QString(),
         this,
         [this](const QString& name) { context().notify({tr("Saved the template %1").arg(name), theme::Tone::Good}); });
 }
@@ -438,11 +421,7 @@ shell::PageHeader CopyPage::header() const {
 }
 
 shell::Location CopyPage::location() const {
-    return form().toLocation(cluster(), !isSensitive());
-}
-
-shell::Location CopyPage::link() const {
-    return form().toLocation(cluster(), true);
+    return form().toLocation(cluster());
 }
 
 QWidget* CopyPage::firstFocus() {

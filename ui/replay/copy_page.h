@@ -27,7 +27,6 @@ public:
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
     [[nodiscard]] shell::Location location() const override;
-    [[nodiscard]] shell::Location link() const override;
     [[nodiscard]] QWidget* firstFocus() override;
     [[nodiscard]] QString tabTitle() const override;
 
@@ -41,7 +40,7 @@ private:
     [[nodiscard]] CopyForm form() const;
     void load(const CopyForm& form, const QList<models::replay::Edit>& edits);
     void edited();
-    /// The form for a tab's state or a template. It never has the filter or the edits of a sensitive source.
+    /// The form for a tab's state or a template.
     [[nodiscard]] QJsonObject saved(bool withFilter) const;
     void restore(const QJsonObject& json);
     void saveTemplate();
@@ -54,8 +53,6 @@ private:
     [[nodiscard]] std::expected<models::replay::Order, QString> readingOrder(const QString& topic) const;
     [[nodiscard]] bool canSendBack() const;
     [[nodiscard]] bool sendsBack() const;
-    /// Whether a typed value may be an original that must stay off the disk.
-    [[nodiscard]] bool isSensitive() const;
 
     CopySource* m_source;
     QCheckBox* m_back = nullptr;

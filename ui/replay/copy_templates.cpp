@@ -40,11 +40,11 @@ void fillTemplates(const TemplateShelf& shelf, widgets::Dialog* dialog, QListWid
 
 } // namespace
 
-void askToSaveTemplate(const TemplateShelf& shelf, const SavedTemplate& draft, const QString& note, QWidget* near,
+void askToSaveTemplate(const TemplateShelf& shelf, const SavedTemplate& draft, QWidget* near,
                        const std::function<void(const QString&)>& saved) {
     auto* dialog = new widgets::Dialog(
         TemplateText::tr("Save template"),
-        (TemplateText::tr("It replaces a template of the same name.") + u' ' + note).trimmed(), near);
+        TemplateText::tr("It replaces a template of the same name."), near);
     auto* name = new QLineEdit(draft.name, dialog);
     name->setAccessibleName(TemplateText::tr("Name"));
     dialog->body()->addWidget(name);

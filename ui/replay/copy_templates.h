@@ -14,8 +14,8 @@ struct TemplateShelf {
     QString cluster;
 };
 
-/// `note` says what the template leaves out. `saved` gets the name.
-void askToSaveTemplate(const TemplateShelf& shelf, const models::compose::SavedTemplate& draft, const QString& note,
+/// `saved` gets the name.
+void askToSaveTemplate(const TemplateShelf& shelf, const models::compose::SavedTemplate& draft,
                        QWidget* near, const std::function<void(const QString&)>& saved);
 /// Lists the templates, to open or delete one.
 void chooseTemplate(const TemplateShelf& shelf, QWidget* near, const std::function<void(const QJsonObject&)>& opened);

@@ -33,8 +33,6 @@ struct WindowCommands {
     std::function<void()> startDemo = {}; ///< If it is null, the command is not offered.
     QString allClustersPage = {};         ///< The kind of the page that has something to show without a cluster, too.
     QString homePage = {};                ///< The kind of the page that is shown when there is no tab.
-    /// Whether the cluster's queries may be written to disk. If it is null, none are.
-    std::function<bool(const QString& cluster)> savesQueries = {};
 };
 
 class MainWindow : public QMainWindow, public PageContext {
@@ -81,8 +79,6 @@ public:
     void reloadPages(const QString& cluster);
     /// Closes the tabs of a cluster that was removed.
     void closeTabsOf(const QString& cluster);
-    /// Saves the tabs soon. Call it when WindowCommands::savesQueries may have changed.
-    void scheduleSave();
 
     /// Hides the notice with this text if it is still shown, because it is no longer true.
     void withdrawNotice(const QString& text);
@@ -166,6 +162,7 @@ private:
     void step(int by);
     void refreshStrip();
     void restoreTabs();
+    void scheduleSave();
     void saveTabs();
     // main_window_geometry.cpp
     void placeSidebar();

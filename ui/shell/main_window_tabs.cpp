@@ -332,7 +332,7 @@ void MainWindow::saveTabs() {
     m_saveTimer->stop();
     QJsonArray open;
     for (const Tab* tab : tabs())
-        open.append(tab->toJson(m_commands.savesQueries));
+        open.append(tab->toJson());
     m_state.setValue(u"tabs"_s, u"open"_s, open);
     m_state.setValue(u"tabs"_s, u"current"_s, tabs().indexOf(m_tabs.lastUsed([](const Tab&) { return true; })));
 }

@@ -293,37 +293,25 @@ void Tab::forgetState() {
     m_at = -1;
 }
 
-QJsonObject Tab::toJson(const std::function<bool(const QString&)>& savesQueries) const {
-    const auto savable = [this, &savesQueries](const Location& place) {
-        Location plain = place.withoutSearch();
-        if (plain == place || !savesQueries)
-            return plain;
-        // A copy belongs to its target, but its query is about its source.
-        return savesQueries(m_cluster) && savesQueries(place.view.value(u"source"_s, m_cluster)) ? place : plain;
-    };
+QJsonObject Tab::toJson() const {
     const int first = std::max(0, m_at - kSavedStepsMax);
     const Location here = location();
     QJsonArray history;
-    for (int i = first; i < m_history.size() && i <= m_at + kSavedStepsMax; ++i) {
-        const Location& place = i == m_at ? here : m_history[i];
-        history.append(placeToJson(savable(place)));
-    }
+    for (int i = first; i < m_history.size() && i <= m_at + kSavedStepsMax; ++i)
+        history.append(placeToJson(i == m_at ? here : m_history[i]));
     QJsonObject saved;
     const auto work = workByKind();
     for (auto it = work.cbegin(); it != work.cend(); ++it)
         if (m_specs.find(it.key())->savesWork)
             saved.insert(it.key(), it.value());
-    QJsonObject json{{u"cluster"_s, m_cluster},
-                     {u"history"_s, history},
-                     {u"at"_s, m_at - first},
-                     {u"state"_s, m_state},
-                     {u"work"_s, saved}};
-    if (savable(here) == here) { // The title may quote the query.
-        json.insert(u"title", m_label.title);
-        json.insert(u"language", windowLanguageCode());
-        json.insert(u"icon", m_label.icon);
-    }
-    return json;
+    return {{u"cluster"_s, m_cluster},
+            {u"history"_s, history},
+            {u"at"_s, m_at - first},
+            {u"state"_s, m_state},
+            {u"work"_s, saved},
+            {u"title"_s, m_label.title},
+            {u"language"_s, windowLanguageCode()},
+            {u"icon"_s, m_label.icon}};
 }
 
 bool Tab::restore(const QJsonObject& json) {

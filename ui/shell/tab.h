@@ -63,8 +63,8 @@ public:
     /// Only the current tab of a window that is not minimized ticks.
     void setTicking(bool ticking);
 
-    /// The result holds no text that was searched for in a cluster that fails `savesQueries`.
-    [[nodiscard]] QJsonObject toJson(const std::function<bool(const QString& cluster)>& savesQueries) const;
+    /// WindowState leaves out the content that may not be stored.
+    [[nodiscard]] QJsonObject toJson() const;
     /// Returns false if `json` describes no page that exists.
     bool restore(const QJsonObject& json);
     /// What restore() needs to make a tab at `place`.

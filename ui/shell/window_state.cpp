@@ -1,6 +1,7 @@
 #include "ui/shell/window_state.h"
 
 #include "models/base/file_writer.h"
+#include "models/base/window_content.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -11,31 +12,6 @@ namespace ui::shell {
 namespace {
 constexpr qint64 kFileBytesMax = 256 << 20; ///< The file holds drafts, which can be as large as messages.
 
-/// Keeps either the keys that have `part` in them, or the others.
-QJsonObject filtered(QJsonObject root, const QString& part, bool keepsMatches) {
-    for (const auto& group : root.keys()) {
-        if (!root.value(group).isObject())
-            continue;
-        QJsonObject inner = root.value(group).toObject();
-        for (const auto& key : inner.keys())
-            if (key.contains(part) != keepsMatches)
-                inner.remove(key);
-        root.insert(group, inner);
-    }
-    return root;
-}
-
-QJsonObject merged(QJsonObject root, const QJsonObject& more) {
-    for (const auto& group : more.keys()) {
-        const QJsonObject added = more.value(group).toObject();
-        QJsonObject inner = root.value(group).toObject();
-        for (const auto& key : added.keys())
-            inner.insert(key, added.value(key));
-        if (!added.isEmpty())
-            root.insert(group, inner);
-    }
-    return root;
-}
 } // namespace
 
 WindowState::WindowState(const QString& path, QObject* parent) : QObject(parent), m_path(path), m_timer(new QTimer(this)) {
@@ -49,7 +25,7 @@ WindowState::WindowState(const QString& path, QObject* parent) : QObject(parent)
     file.close();
     if (root.value(QStringLiteral("version")).toInt() == kVersion) {
         m_root = root;
-        m_read = filtered(root, kRecentSearches, true);
+        savable();
         return;
     }
     // Of another Samsa, or damaged: kept for whoever wants it, and begun anew.
@@ -78,15 +54,39 @@ void WindowState::setValue(const QString& group, const QString& key, const QVari
 }
 
 void WindowState::forget(const QString& part) {
-    m_root = filtered(m_root, part, false);
-    m_read = filtered(m_read, part, false);
+    for (const auto& group : m_root.keys())
+        for (const auto& key : m_root.value(group).toObject().keys())
+            if (key.contains(part))
+                setValue(group, key, {});
     saveNow();
+}
+
+void WindowState::setContentRule(ContentRule rule) {
+    m_root = savable();
+    m_contentRule = std::move(rule);
+}
+
+QJsonObject WindowState::savable() {
+    const auto before = std::exchange(m_savedContent, {});
+    return models::window_file::withoutContent(m_root, [&](const QString& cluster, const QJsonValue& piece) {
+        const Content content = m_contentRule ? m_contentRule(cluster) : Content::Saved;
+        const std::pair entry(cluster, piece);
+        const bool stays = content == Content::Saved || (content == Content::Undecided && before.contains(entry));
+        if (stays)
+            m_savedContent.append(entry);
+        return stays;
+    });
+}
+
+void WindowState::saveSoon() {
+    if (!m_timer->isActive())
+        m_timer->start();
 }
 
 void WindowState::saveNow() {
     m_timer->stop();
     m_root.insert(QStringLiteral("version"), kVersion);
-    const QJsonDocument stored(merged(filtered(m_root, kRecentSearches, false), m_read));
+    const QJsonDocument stored(savable());
     const auto written = models::writeFile(m_path, stored.toJson(QJsonDocument::Compact));
     const bool wasFailing = std::exchange(m_isFailing, !written);
     if (!written && !wasFailing)

@@ -6,6 +6,7 @@
 #include <QJsonObject>
 #include <QObject>
 #include <QVariant>
+#include <functional>
 
 class QTimer;
 
@@ -16,9 +17,14 @@ class WindowState : public QObject {
 public:
     static constexpr int kVersion = 1;
     static constexpr int kSaveAfterMs = 500;
-    /// Changes to keys with this in them are never written, because people search for their customers' names. What the
-    /// first release stored under them stays until forget() removes it.
-    static constexpr QLatin1String kRecentSearches{"search.recent."};
+    /// What becomes of a cluster's content when the file is written. In memory it always stays.
+    enum class Content {
+        Saved,
+        LeftOut,
+        Undecided, ///< What is in the file stays there, but nothing joins it.
+    };
+    using ContentRule = std::function<Content(const QString& cluster)>;
+
     /// Reads the file; a missing one is an empty state.
     explicit WindowState(const QString& path, QObject* parent = nullptr);
     ~WindowState() override; ///< writes what is not written yet
@@ -27,6 +33,10 @@ public:
     void setValue(const QString& group, const QString& key, const QVariant& value);
     /// Removes every value whose key has `part` in it, in all groups, from the file, too.
     void forget(const QString& part);
+    /// Without a rule, all content is saved. What the previous rule left out is dropped from memory.
+    void setContentRule(ContentRule rule);
+    /// Call it when the rule may have changed its answer.
+    void saveSoon();
     void saveNow();
     /// The last attempt to write the file has failed. It keeps what was saved before.
     [[nodiscard]] bool isFailing() const { return m_isFailing; }
@@ -36,10 +46,14 @@ signals:
     void saveFailed(const QString& why);
 
 private:
+    /// Returns what may be written, and notes its content in m_savedContent.
+    QJsonObject savable();
+
     bool m_isFailing = false;
     QString m_path;
     QJsonObject m_root;
-    QJsonObject m_read; ///< The file as it was read, with only its recent searches.
+    ContentRule m_contentRule;
+    QList<std::pair<QString, QJsonValue>> m_savedContent; ///< The pieces that are in the file, with their clusters.
     QTimer* m_timer;
 };
 

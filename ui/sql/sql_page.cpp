@@ -10,7 +10,6 @@
 #include "ui/query/chosen_decoding.h"
 #include "ui/query/saved_searches.h"
 #include "ui/shell/error_text.h"
-#include "ui/sql/may_be_saved.h"
 #include "ui/sql/query_card.h"
 #include "ui/sql/rows_card.h"
 #include "ui/sql/sql_words.h"
@@ -386,7 +385,7 @@ void SqlPage::showResult(const TableResult& result, int firstCharacter, bool isA
 void SqlPage::remember(const QString& sql) {
     m_history->removeAll(sql);
     *m_history = (QStringList{sql} + *m_history).mid(0, kHistoryMax);
-    context().setState(m_place, kHistoryKey, mayBeSaved(*m_session, m_masks) ? *m_history : QStringList());
+    context().setState(m_place, kHistoryKey, *m_history);
 }
 
 void SqlPage::showHistory() {

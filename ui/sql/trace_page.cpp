@@ -9,7 +9,6 @@
 #include "ui/messages/fetching_inspector.h"
 #include "ui/query/chosen_decoding.h"
 #include "ui/shell/error_text.h"
-#include "ui/sql/may_be_saved.h"
 #include "ui/sql/trace_story_view.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
@@ -69,7 +68,6 @@ TracePage::TracePage(shell::PageContext& context, const models::session::Cluster
     : Page(context, parent)
     , m_session(session)
     , m_changes(changes)
-    , m_masks(masks)
     , m_split(new QSplitter(Qt::Horizontal, this)) {
     m_run = context.actions().add({.id = u"trace.run"_s,
                                    .text = tr("Trace"),
@@ -193,10 +191,6 @@ shell::PageHeader TracePage::header() const {
             .actions = {m_export, m_stop, m_run},
             .primary = m_run,
             .quiet = {m_export}};
-}
-
-QString TracePage::tabTitle() const {
-    return mayBeSaved(*m_session, m_masks) ? header().title : tr("Trace");
 }
 
 QWidget* TracePage::firstFocus() {

@@ -43,7 +43,6 @@ public:
     [[nodiscard]] models::Certainty certainty() const override { return m_certainty; }
     [[nodiscard]] QStringList status() const override { return m_status; }
     /// The titles of tabs are saved, so it has the ID only where that may reach the disk.
-    [[nodiscard]] QString tabTitle() const override;
     [[nodiscard]] QWidget* firstFocus() override;
     [[nodiscard]] QString workInProgress() const override { return m_running ? tr("searching") : QString(); }
 
@@ -61,7 +60,6 @@ private:
 
     const models::session::ClusterSession* m_session;
     models::changes::ChangeService* m_changes;
-    models::masking::ClusterMasks* m_masks;
     QMap<QString, QLineEdit*> m_fields; ///< By their keys in the view.
     QSplitter* m_split;
     bool m_splitMoved = false;

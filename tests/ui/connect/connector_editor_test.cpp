@@ -24,7 +24,7 @@ class ConnectorEditorTest : public QObject {
     }
     static qsizetype validations(const FakeConnect& worker) { return worker.requests().filter(u"/validate"_s).size(); }
     static QByteArray savedTab(ConnectWindow& window) {
-        return QJsonDocument(window.main().currentTab()->toJson({})).toJson();
+        return QJsonDocument(window.main().currentTab()->toJson()).toJson();
     }
 
 private slots:

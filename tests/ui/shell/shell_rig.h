@@ -78,7 +78,9 @@ public:
         state = std::make_unique<WindowState>(path());
         WindowCommands commands{[] {}, [] {}, [this](const Preferences& wanted) { applied = wanted; }};
         commands.homePage = u"welcome"_qs;
-        commands.savesQueries = [](const QString& cluster) { return cluster != u"prod"; };
+        state->setContentRule([](const QString& cluster) {
+            return cluster == u"prod" ? WindowState::Content::LeftOut : WindowState::Content::Saved;
+        });
         window = std::make_unique<MainWindow>(*actions, pages, *state, nullptr, commands);
         QList<SidebarCluster> clusters;
         for (const QString& name : {u"dev"_qs, u"prod"_qs})

@@ -48,39 +48,34 @@ private slots:
         QVERIFY(QFile::exists(path + QStringLiteral(".aside")));
     }
 
-    void recentSearchesStayOutOfTheFile() {
+    void contentIsSavedAsItsClusterAllows() {
+        using Content = WindowState::Content;
         const QTemporaryDir dir;
-        const QString path = dir.filePath(QStringLiteral("window.json"));
-        WindowState state(path);
-        state.setValue(QStringLiteral("view/dev"), QStringLiteral("messages/search.recent.text"),
-                       QStringList{QStringLiteral("planted-customer")});
-        state.setValue(QStringLiteral("view/dev"), QStringLiteral("messages/columns"), 7);
-        state.saveNow();
+        const QString path = dir.filePath(u"window.json"_qs);
         QFile file(path);
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        QVERIFY(!file.readAll().contains("planted-customer"));
-        const auto recent = [&] {
-            return state.value(u"view/dev"_qs, u"messages/search.recent.text"_qs).toStringList();
-        };
-        QCOMPARE(recent().size(), 1);
-        state.forget(WindowState::kRecentSearches);
-        QVERIFY(recent().isEmpty());
-        QCOMPARE(state.value(QStringLiteral("view/dev"), QStringLiteral("messages/columns")).toInt(), 7);
-    }
-
-    void theFirstReleasesSearchesStayUntilTheyAreCleared() {
-        const QTemporaryDir dir;
-        QFile file(dir.filePath(u"window.json"_qs));
         QVERIFY(file.open(QIODevice::WriteOnly));
-        file.write(R"({"version":1,"view/dev":{"messages/search.recent.text":["old"]}})");
+        file.write(R"({"version":1,"view/dev":{"messages/search.recent.text":["old"],"messages/columns":7}})");
         file.close();
-        const QString group = u"view/dev"_qs, key = u"messages/search.recent.text"_qs;
-        WindowState state(file.fileName());
-        state.setValue(group, key, QStringList{u"new"_qs, u"old"_qs});
-        state.saveNow();
-        QCOMPARE(WindowState(file.fileName()).value(group, key).toStringList(), QStringList{u"old"_qs});
-        state.forget(WindowState::kRecentSearches);
-        QVERIFY(WindowState(file.fileName()).value(group, key).toStringList().isEmpty());
+        const QString group = u"view/dev"_qs, searches = u"messages/search.recent.text"_qs, sql = u"sql/history"_qs;
+        WindowState state(path);
+        Content content = Content::Undecided;
+        state.setContentRule([&content](const QString&) { return content; });
+        state.setValue(group, sql, u"new"_qs);
+        const auto saved = [&](const QString& key) {
+            state.saveNow();
+            return WindowState(path).value(group, key).isValid();
+        };
+        QVERIFY(saved(searches) && !saved(sql));
+        content = Content::Saved;
+        QVERIFY(saved(searches) && saved(sql));
+        content = Content::LeftOut;
+        QVERIFY(!saved(searches) && !saved(sql) && saved(u"messages/columns"_qs));
+        QVERIFY(state.value(group, searches).isValid());
+
+        state.forget(u"search.recent."_qs);
+        QVERIFY(!state.value(group, searches).isValid() && state.value(group, sql).isValid());
+        state.setContentRule({});
+        QVERIFY(!saved(sql));
     }
 
     void aProfileHasOneWindowAndItsSocketIsPrivate() {
