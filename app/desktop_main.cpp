@@ -11,12 +11,14 @@
 #include "embedded-broker/platform/system.h"
 #include "models/base/language.h"
 #include "models/secrets/keychain.h"
+#include "models/store/recovery_report.h"
 #include "models/store/state_paths.h"
 #include "models/workbench/services.h"
 #include "ui/shell/single_instance.h"
 #include "ui/shell/window_language.h"
 #include "ui/shell/window_state.h"
 #include "ui/theme/appearance.h"
+#include "ui/widgets/dialog.h"
 #include "ui/widgets/picture_file.h"
 
 #include <QApplication>
@@ -42,6 +44,20 @@ class Main {
 int refuse(const QString& sentence) {
     std::fprintf(stderr, "samsa: %s\n", qPrintable(sentence));
     return 2;
+}
+
+/// Any thread may call this, also before the window exists.
+void showRecovery(const QString& text) {
+    const auto show = [text] {
+        for (auto* window : QApplication::topLevelWidgets()) {
+            if (qobject_cast<ui::shell::MainWindow*>(window) == nullptr)
+                continue;
+            auto* dialog = new ui::widgets::Dialog(Main::tr("Samsa has repaired its database"), text, window);
+            dialog->addChoice(Main::tr("Close"), ui::theme::ButtonKind::Primary, [dialog] { dialog->dismiss(); });
+            dialog->open();
+        }
+    };
+    QMetaObject::invokeMethod(qApp, show, Qt::QueuedConnection);
 }
 
 } // namespace
@@ -139,6 +155,8 @@ int runDesktop(int argc, char** argv) {
     ui::theme::Appearance appearance(choice.value_or(ui::theme::Choice::System));
     appearance.setTextSize(preferences.textPercent / 100.0);
 
+    if (!forPicture)
+        models::store::tellRecoveries(models::store::Audience::Window, showRecovery);
     // A keychain's entries belong to this profile: one that was moved has its own.
     models::workbench::Services services(models::secrets::userKeychain());
     app::desktop::Window window(services, state, appearance);

@@ -5,7 +5,9 @@
 #include "embedded-broker/cluster/checkup_verdict.h"
 #include "embedded-broker/cluster/cluster.h"
 #include "embedded-broker/control/channel.h"
+#include "embedded-broker/platform/files.h"
 
+#include <cerrno>
 #include <filesystem>
 #include <fmt/format.h>
 
@@ -58,7 +60,8 @@ std::optional<LabChange> changeOf(const std::string& name, const Json& arguments
 
 broker::Result<void> passLock(const std::string& cluster, const std::string& unlock) {
     const auto database = std::filesystem::path(broker::cluster::stateDirectory()) / "samsa.db";
-    if (std::error_code error; !std::filesystem::exists(database, error) && !error)
+    const auto isMissing = [](const std::string& path) { return !platform::exists(path) && errno == ENOENT; };
+    if (isMissing(database.string()) && isMissing(database.string() + ".spare"))
         return {};
     if (commandsProgram({})) {
         const auto check = TRY(runSamsa({}, {"__lock", "local:" + cluster, unlock}));

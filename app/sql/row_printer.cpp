@@ -114,6 +114,8 @@ void RowPrinter::releaseTable() {
 }
 
 int RowPrinter::write() {
+    if (m_isCsv && m_isTerminal) // Only a file or a pipe gets the exact text.
+        m_pending = models::serdes::safeText(QByteArray::fromStdString(m_pending), true).toStdString();
     const bool isWritten =
         std::fwrite(m_pending.data(), 1, m_pending.size(), stdout) == m_pending.size() && std::fflush(stdout) == 0;
     m_pending.clear();

@@ -180,7 +180,7 @@ QFuture<Result<qint64>> AuditLog::closeForgotten() {
 void AuditLog::checkForChanges() {
     m_database->run<qint64>([state = m_state, self = QPointer(this)](store::Connection& connection) -> Result<qint64> {
         const qint64 closed = TRY(closeUnclaimed(connection, state->claims));
-        const qint64 version = TRY(connection.query("PRAGMA data_version")).value(0).value(0).toLongLong();
+        const qint64 version = TRY(connection.dataVersion());
         if (std::exchange(state->dataVersion, version) != version || closed > 0)
             postChanged(self);
         return closed;

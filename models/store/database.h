@@ -16,9 +16,9 @@
 #include <functional>
 #include <memory>
 
-struct sqlite3;
-
 namespace models::store {
+
+class DatabaseFile;
 
 /// One step of the schema. Versions count from 1 without gaps; a step, once released, never changes.
 struct Migration {
@@ -43,18 +43,24 @@ public:
     /// All or nothing; a failure inside rolls back and is returned.
     Result<void> transaction(const std::function<Result<void>(Connection&)>& work);
     [[nodiscard]] qint64 changedRows() const;
+    /// A number that changes when another connection has committed, or when the file was recovered.
+    Result<qint64> dataVersion();
 
 private:
     friend class Database;
-    explicit Connection(sqlite3* db) : m_db(db) {}
-    sqlite3* m_db;
+    explicit Connection(DatabaseFile* file)
+        : m_file(file) {}
+    DatabaseFile* m_file;
 };
 
 class Database {
 public:
     /// Opens or makes the file, checks it, copies it where a migration is due, migrates. Blocking, some milliseconds: before the
     /// window shows, or in a job. A file of a newer Samsa, or a damaged one, is an error and is left as it is.
-    static Result<std::shared_ptr<Database>> open(const QString& path, const QList<Migration>& schema = migrations());
+    static Result<std::shared_ptr<Database>> open(const QString& path, const QList<Migration>& schema);
+    /// The same for samsa.db. Each change of connections, locks or masks also goes to a spare copy, and a file that is
+    /// damaged, empty or missing is recovered (recovery.h), also while it is open.
+    static Result<std::shared_ptr<Database>> open(const QString& path);
     ~Database(); ///< finishes what was queued
     Database(const Database&) = delete;
     Database& operator=(const Database&) = delete;
@@ -75,7 +81,7 @@ public:
 
 private:
     struct Private;
-    explicit Database(std::unique_ptr<Private> d);
+    explicit Database(std::unique_ptr<DatabaseFile> file);
     void post(std::function<void(Connection&)> task);
     std::unique_ptr<Private> d;
 };

@@ -5,7 +5,7 @@
 
 namespace models::store {
 
-/// True only if it is certain that the table has no rows, which includes a missing file or table. Unlike
+/// True only if it is certain that the table has no rows, which includes a file or table that was never created. Unlike
 /// Database::open(), it neither checks nor migrates the file. It blocks.
 bool isKnownEmpty(const QString& path, const char* table);
 

@@ -1,10 +1,13 @@
 #include "models/store/state_paths.h"
 
+#include "embedded-broker/platform/desktop.h"
 #include "embedded-broker/platform/files.h"
 #include "embedded-broker/platform/system.h"
+#include "models/store/spare_copy.h"
 
 #include <QDir>
 #include <QFile>
+#include <cerrno>
 
 namespace models::store {
 
@@ -30,5 +33,23 @@ QString stateDirectory() {
 QString databasePath() { return stateDirectory() + QStringLiteral("/samsa.db"); }
 
 QString historyPath() { return stateDirectory() + QStringLiteral("/history.db"); }
+
+bool mayHoldProfile(const QString& databasePath) {
+    const auto mayExist = [](const QString& path) { return platform::exists(path.toStdString()) || errno != ENOENT; };
+    return mayExist(databasePath) || mayExist(sparePathOf(databasePath));
+}
+
+void makeProfilePrivate(const QString& folder) {
+    if (platform::isWindows()) // There, everything inherits the rights of the folder.
+        return;
+    constexpr auto kOfOthers =
+        QFile::ReadGroup | QFile::WriteGroup | QFile::ExeGroup | QFile::ReadOther | QFile::WriteOther | QFile::ExeOther;
+    constexpr auto kOfOwner = QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner;
+    for (const auto* name : {"window.json", "window.json.aside", "current-cluster", "audit.notes", "backups", "chaos",
+                             "copies", "services"})
+        if (const QFileInfo entry(folder + u'/' + QLatin1String(name));
+            !entry.isSymLink() && entry.permissions().testAnyFlags(kOfOthers))
+            QFile::setPermissions(entry.filePath(), entry.permissions() & kOfOwner);
+}
 
 } // namespace models::store

@@ -33,9 +33,7 @@ void Services::followCommands() {
     // the file would fire before the commit can be read.
     const auto version = std::make_shared<std::optional<qint64>>();
     const auto poll = [this, version] {
-        const auto read = database->run<qint64>([](store::Connection& connection) -> Result<qint64> {
-            return TRY(connection.query("PRAGMA data_version")).value(0).value(0).toLongLong();
-        });
+        const auto read = database->run<qint64>(&store::Connection::dataVersion);
         task::then(read, this, [this, version](const Result<qint64>& now) {
             const bool changed = now && std::exchange(*version, *now).value_or(*now) != *now;
             if (changed || connections->loadError())

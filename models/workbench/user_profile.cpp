@@ -1,6 +1,5 @@
 #include "models/workbench/user_profile.h"
 
-#include "embedded-broker/platform/files.h"
 #include "models/changes/command_notes.h"
 #include "models/connections/stored_connections.h"
 #include "models/localcluster/local_control.h"
@@ -9,7 +8,6 @@
 
 #include <QCoreApplication>
 #include <QFileInfo>
-#include <cerrno>
 
 namespace models::workbench {
 
@@ -56,8 +54,7 @@ std::shared_ptr<secrets::SecretClient> UserProfile::secretClient() {
 Result<QList<connections::ConnectionProfile>> UserProfile::savedConnections() {
     if (m_connections)
         return m_connections();
-    // Only a file that is known to be missing means that nothing was saved.
-    if (!platform::exists(QFile::encodeName(store::databasePath()).constData()) && errno == ENOENT)
+    if (!store::mayHoldProfile(store::databasePath()))
         return QList<connections::ConnectionProfile>();
     const auto open = TRY(database());
     return connections::storedProfiles(*open);

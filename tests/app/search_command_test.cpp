@@ -199,7 +199,7 @@ private slots:
         QCOMPARE(command(u"mask remove orders value.email -c second --yes"_s).code, 0); // It was saved with prod.
         QVERIFY(command(u"search -t orders --text ada@ -c prod"_s).out.contains("ada@mail.test"));
 
-        for (const auto& suffix : {u"-wal"_s, u"-shm"_s})
+        for (const auto& suffix : {u"-wal"_s, u"-shm"_s, u".spare"_s})
             QFile::remove(models::store::databasePath() + suffix);
         QFile database(models::store::databasePath());
         QVERIFY(database.open(QIODevice::WriteOnly) && database.write(QByteArray(8192, 'x')) > 0 && database.flush());

@@ -56,7 +56,7 @@ private slots:
         m_servers = localcluster::findCluster(u"dev"_s)->bootstrapServers.split(u',');
     }
     void init() {
-        for (const auto& suffix : {u""_s, u"-wal"_s, u"-shm"_s})
+        for (const auto& suffix : {u""_s, u"-wal"_s, u"-shm"_s, u".spare"_s})
             QFile::remove(store::databasePath() + suffix);
     }
     void cleanupTestCase() { m_home.reset(); }
