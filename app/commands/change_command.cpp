@@ -13,6 +13,7 @@
 #include "embedded-broker/platform/thread.h"
 #include "models/changes/interrupt_gate.h"
 #include "models/changes/outcome_text.h"
+#include "models/operations/harm.h"
 #include "models/operations/shell_text.h"
 #include "models/serdes/decode.h"
 #include "models/store/backup_notes.h"
@@ -94,12 +95,25 @@ QString appliedText(const Plan& plan, const models::changes::Applied& applied, c
 } // namespace
 
 QJsonObject unappliedJson() {
-    return {{u"plan"_s, QJsonValue::Null},
-            {u"applied"_s, false},
-            {u"auditId"_s, QJsonValue::Null},
-            {u"verified"_s, QJsonValue::Null},
-            {u"seen"_s, false},
-            {u"leftOut"_s, QJsonArray()}};
+    return {{u"plan"_s, QJsonValue::Null},     {u"applied"_s, false}, {u"auditId"_s, QJsonValue::Null},
+            {u"verified"_s, QJsonValue::Null}, {u"seen"_s, false},    {u"leftOut"_s, QJsonArray()}};
+}
+
+models::Result<void> confirmSending(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline,
+                                    Plan& plan, const Parsed& parsed) {
+    plan.allowed = parsed.allowed();
+    // The run may meet a harm that the plan could not see, so the audit log gets all that was allowed.
+    if (plan.loggedCommand.isEmpty())
+        plan.loggedCommand = plan.samsaCommand;
+    for (const auto kind : std::as_const(plan.allowed))
+        if (!kindsOf(plan.harms).contains(kind))
+            plan.loggedCommand += u" --allow "_s + nameOf(kind);
+    TRY(common::refuseEarly(cluster, pipeline, plan, parsed.builtIn.texts(u"unlock"_s)));
+    if (plan.warnings.isEmpty() || parsed.builtIn.flag(u"yes"_s))
+        return {};
+    if (const auto answer = common::ask(Text::tr("Continue? [y/N]")); answer && !common::isYes(*answer))
+        return models::fail(models::ErrorCode::Refused, {}, Text::tr("not confirmed; nothing was sent"));
+    return {};
 }
 
 int confirmAndApply(models::workbench::Cluster& cluster, const models::changes::Pipeline& pipeline, Plan plan,

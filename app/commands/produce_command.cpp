@@ -129,12 +129,9 @@ models::Result<LineFeed::Options> lineOptionsOf(const Parsed& parsed, QStringLis
     LineFeed::Options options{.headers = TRY(models::compose::headersOf(parsed.own, warnings)),
                               .compression = parsed.text("compression"),
                               .takesAnyText = parsed.has("format"),
-                              .listener = {.warn = printProduceWarning}};
+                              .listener = printProduceWarning};
     if (parsed.has("only-lines"))
         TRY(readWantedLines(parsed.text("only-lines"), options));
-    // Lines that are typed come from the same terminal as an answer would.
-    if (!parsed.builtIn.flag(u"yes"_s) && !platform::isTerminal(platform::kStandardInput))
-        options.listener.agrees = common::continuesAfterWarnings;
     if (parsesKey || parsed.has("key-separator")) {
         options.keySeparator = parsed.has("key-separator") ? parsed.own.bytes(u"key-separator"_s)
                                                            : given.value(u"key.separator"_s, u"\t"_s).toUtf8();
@@ -161,7 +158,7 @@ models::Result<LineFeed::Options> lineOptionsOf(const Parsed& parsed, QStringLis
         if (!QStringList{u"topic"_s, u"key"_s, u"key-separator"_s, u"tombstones"_s, u"null-marker"_s, u"header"_s,
                          u"property"_s}
                  .contains(name))
-            options.words << (name == u"allow-masked" ? u"--"_s + name : u"--%1=%2"_s.arg(name, parsed.own.text(name)));
+            options.words << u"--%1=%2"_s.arg(name, parsed.own.text(name));
     return options;
 }
 
@@ -171,8 +168,7 @@ models::Result<SendMessages> linesChange(const Parsed& parsed, LineFeed::Options
     SendMessages change{
         .draft = {.topic = parsed.text("topic"),
                   .partition = static_cast<int>(std::min<qint64>(parsed.number("partition", -1), INT32_MAX)),
-                  .partitioner = models::client::partitionerFromId(parsed.text("partitioner"))},
-        .allowsMasked = parsed.has("allow-masked")};
+                  .partitioner = models::client::partitionerFromId(parsed.text("partitioner"))}};
     Draft& draft = change.draft;
     const auto profile = TRY(models::sending::profileTopic(cluster.config, draft.topic));
     if (options.key || !options.keySeparator.isEmpty())
@@ -219,9 +215,6 @@ Syntax produceSyntax() {
     syntax.add("--only-lines LIST", "Send only these lines, such as 5-9,12,40-, to continue after a failure. A "
                                     "checksum at its end makes sure that the input is the same. @FILE reads the list "
                                     "from a file.");
-    syntax.add(
-        "--allow-masked",
-        "Send masked input even if the cluster is marked production or read-only, or if its keys may be pseudonyms.");
     return withCommonOptions(syntax, true);
 }
 
@@ -233,15 +226,15 @@ models::Result<int> runProduce(const Parsed& parsed) {
     const auto pipeline = TRY(cluster->pipeline());
     auto change = TRY(linesChange(parsed, std::move(options), cluster->info()));
     change.warnings = warnings;
-    const auto plan = TRY(pipeline.plan(change));
+    auto plan = TRY(pipeline.plan(change));
     if (parsed.builtIn.flag(u"plan"_s))
         return confirmAndApply(*cluster, pipeline, plan, parsed);
     const QStringList unlock = parsed.builtIn.texts(u"unlock"_s);
-    TRY(common::refuseEarly(*cluster, pipeline, plan, unlock));
-    for (const auto& warning : plan.warnings)
+    for (const auto& detail : parsed.builtIn.flag(u"details"_s) ? plan.details : QStringList())
+        common::printToStderr(detail);
+    for (const auto& warning : std::as_const(plan.warnings))
         printProduceWarning(warning);
-    if (!plan.warnings.isEmpty() && !parsed.builtIn.flag(u"yes"_s) && !common::continuesAfterWarnings())
-        return models::fail(models::ErrorCode::Refused, {}, Text::tr("not confirmed; nothing was sent"));
+    TRY(confirmSending(*cluster, pipeline, plan, parsed));
     if (platform::isTerminal(platform::kStandardInput))
         common::printToStderr(
             Text::tr("each line is sent to %1 on %2; end with Ctrl+D").arg(plan.target, cluster->info().name));

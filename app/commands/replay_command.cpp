@@ -25,6 +25,7 @@
 #include <QDeadlineTimer>
 #include <QFile>
 #include <QFileInfo>
+#include <QJsonArray>
 #include <QStringDecoder>
 #include <algorithm>
 #include <cstdio>
@@ -130,7 +131,6 @@ Result<replay::Order> withSending(replay::Order order, const Parsed& parsed) {
     order.placement = keepsPartitions ? replay::Placement::Keep : replay::Placement::ByKey;
     order.messagesPerSecond = parsed.number("rate");
     order.withoutTransactions = parsed.has("without-transactions");
-    order.allowsMasked = parsed.has("allow-masked");
     if (!parsed.text("id").isEmpty()) {
         order.id = parsed.text("id");
         order.named = true;
@@ -217,6 +217,11 @@ common::ProgressLine printProgress(const Parsed& parsed, const std::function<QSt
     });
 }
 
+void printLeftOut(const QStringList& sentences) {
+    for (const auto& sentence : sentences)
+        printLines(u"incomplete: "_s + sentence);
+}
+
 void printReport(const replay::Report& report) {
     for (const auto& note : report.notes)
         printLines(note);
@@ -225,24 +230,18 @@ void printReport(const replay::Report& report) {
         report.tally.sent == 1 ? u"1 message"_s : u"%1 messages"_s.arg(format::count(report.tally.sent)),
         format::bytes(report.tally.bytes), format::count(report.sentNow), format::duration(report.elapsedMs),
         format::rate(static_cast<double>(report.sentNow) / seconds)));
+    if (!report.leftOut.isEmpty()) {
+        printLeftOut(report.leftOut);
+        if (report.tally.repeatedMax > 0)
+            printLines(u"up to %1 may have arrived twice"_s.arg(format::count(report.tally.repeatedMax)));
+        return;
+    }
     if (!report.finished && report.tally.repeatedMax == 0)
         return;
     printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived exactly once"_s
                : report.tally.repeatedMax > 0
                    ? u"none is missing; up to %1 may have arrived twice"_s.arg(format::count(report.tally.repeatedMax))
                    : u"none is missing, none was sent twice"_s);
-}
-
-/// A plan allows masked messages only if it has seen some, because the window asks only then. The option also covers
-/// those outside the plan's sample.
-operations::Plan withMasksAllowed(operations::Plan plan) {
-    auto change = *plan.change.as<replay::ReplayMessages>();
-    if (!std::exchange(change.order.allowsMasked, true))
-        plan.loggedCommand += u" --allow-masked"_s;
-    for (auto& further : change.further)
-        further.allowsMasked = true;
-    plan.change = change;
-    return plan;
 }
 
 /// One replay, from its plan to its report.
@@ -287,42 +286,52 @@ public:
             m_outcome = {{u"nothingToDo"_s, nothing}, {u"sent"_s, 0}, {u"repeatedMax"_s, 0}};
             return kOk;
         }
-        const auto plan = TRY(planned);
-        if (std::ranges::all_of(m_context->parts, &replay::Prepared::done)) {
-            qint64 sent = 0, repeatedMax = 0;
-            for (const auto& part : std::as_const(m_context->parts)) {
-                sent += part.earlier->tally.sent;
-                repeatedMax += part.earlier->tally.repeatedMax;
-            }
-            const QString done = u"%1 is done: %2 %3 arrived, and nothing is sent again"_s.arg(
-                order.id, format::count(sent), sent == 1 ? u"message"_s : u"messages"_s);
-            printLines(done);
-            m_outcome = {{u"nothingToDo"_s, done}, {u"sent"_s, sent}, {u"repeatedMax"_s, repeatedMax}};
-            if (repeatedMax > 0)
-                printLines(u"up to %1 may have arrived twice"_s.arg(format::count(repeatedMax)));
-            return kOk;
-        }
-        std::fprintf(stderr, "%s\n", qUtf8Printable(planText(plan, pipeline.setup().cluster)));
+        auto plan = TRY(planned);
+        if (std::ranges::all_of(m_context->parts, &replay::Prepared::done))
+            return reportEnded(order.id);
+        std::fprintf(stderr, "%s\n",
+                     qUtf8Printable(planText(plan, pipeline.setup().cluster, m_parsed.builtIn.flag(u"details"_s))));
         m_outcome.insert(u"plan"_s, operations::toJson(plan));
         if (m_parsed.builtIn.flag(u"plan"_s))
             return kOk;
         QStringList unlock = m_parsed.builtIn.texts(u"unlock"_s);
         unlock.removeAll(QString());
-        TRY(common::refuseEarly(*m_target, pipeline, plan, unlock));
-        if (!plan.warnings.isEmpty() && !m_parsed.builtIn.flag(u"yes"_s) && !common::continuesAfterWarnings())
-            return fail(ErrorCode::Refused, {}, u"not confirmed; nothing was sent"_s);
+        TRY(confirmSending(*m_target, pipeline, plan, m_parsed));
         keepPipedInput(*m_context, m_parsed.has("quiet"));
-        return send(order.allowsMasked ? withMasksAllowed(plan) : plan, unlock);
+        return send(plan, unlock);
     }
 
 private:
+    /// Says what became of a named replay that has nothing left to send. Returns the exit code.
+    int reportEnded(const QString& id) {
+        qint64 sent = 0, repeatedMax = 0;
+        QStringList leftOut;
+        for (const auto& part : std::as_const(m_context->parts)) {
+            sent += part.earlier->tally.sent;
+            repeatedMax += part.earlier->tally.repeatedMax;
+            leftOut += part.leftOut();
+        }
+        const QString ended = u"%1 %2: %3 %4 arrived, and nothing is sent again"_s.arg(
+            id, leftOut.isEmpty() ? u"is done"_s : u"has ended"_s, format::count(sent),
+            sent == 1 ? u"message"_s : u"messages"_s);
+        printLines(ended);
+        printLeftOut(leftOut);
+        if (repeatedMax > 0)
+            printLines(u"up to %1 may have arrived twice"_s.arg(format::count(repeatedMax)));
+        m_outcome = {{u"nothingToDo"_s, ended},
+                     {u"sent"_s, sent},
+                     {u"repeatedMax"_s, repeatedMax},
+                     {u"leftOut"_s, QJsonArray::fromStringList(leftOut)}};
+        return leftOut.isEmpty() ? kOk : kIncomplete;
+    }
+
     [[nodiscard]] bool findsNothingOpen() const {
         return m_parsed.has("open") && !m_context->parts.isEmpty() && m_context->parts.first().offsetsLeft() == 0;
     }
 
     /// Says which lines of an import have arrived, and how to continue. `failure` is null if the user has stopped it.
     QStringList adviceToContinue(const QStringList& unlock, const Error* failure) {
-        const auto unfinished = settleImport(*m_context, m_target->info(), unlock, failure);
+        const auto unfinished = settleImport(*m_context, m_target->info(), unlock, m_parsed.allowed(), failure);
         for (const auto& key : unfinished.json.keys())
             m_outcome.insert(key, unfinished.json.value(key));
         const bool hasBegun = !m_context->control.progress().replayId.isEmpty();
@@ -388,12 +397,13 @@ private:
                      {u"verified"_s, applied->verified},
                      {u"seen"_s, applied->seen},
                      {u"finished"_s, report.finished},
+                     {u"leftOut"_s, QJsonArray::fromStringList(report.leftOut)},
                      {u"sent"_s, report.tally.sent},
                      {u"sentNow"_s, report.sentNow},
                      {u"repeatedMax"_s, report.tally.repeatedMax}};
         printReport(report);
-        if (report.finished)
-            return kOk;
+        if (report.finished || !m_context->control.stopping())
+            return report.finished && report.leftOut.isEmpty() ? kOk : kIncomplete;
         printLines(adviceToContinue(unlock, nullptr).join(u'\n'));
         return kInterrupted;
     }
@@ -406,8 +416,8 @@ private:
     std::shared_ptr<replay::ReplayContext> m_context;
 };
 
-/// The exit code is kRefused if nothing was sent because of the plan, the lock or the user, and kInterrupted if a
-/// signal stopped a replay that can be resumed.
+/// The exit code is kRefused if nothing was sent because of the plan, the lock or the user, kIncomplete if
+/// messages were left out, and kInterrupted if a signal stopped a replay that can be resumed.
 [[noreturn]] void replayAndExit(const replay::Order& order, const Parsed& parsed) {
     Replay replay(parsed);
     const auto ended = replay.run(order);

@@ -18,7 +18,6 @@ void addSending(Syntax& syntax) {
     syntax.add("--rate COUNT", "Send at most this many messages per second.");
     syntax.add("--without-transactions",
                "Use no transactions. Consumers see messages sooner, but a crash may repeat some.");
-    syntax.add("--allow-masked", "Send masked messages even if the target is marked production or read-only.");
     syntax.add("--id NAME", "A name for this run. Under the same name, it continues and never starts over.");
     syntax.add("-q,--quiet", "Print no progress on standard error.");
 }

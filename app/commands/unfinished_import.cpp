@@ -27,7 +27,8 @@ void keepPipedInput(replay::ReplayContext& context, bool isQuiet) {
 }
 
 UnfinishedImport settleImport(replay::ReplayContext& context, const models::operations::ClusterInfo& target,
-                              const QStringList& unlock, const models::Error* failure) {
+                              const QStringList& unlock, const QList<models::operations::HarmKind>& allowed,
+                              const models::Error* failure) {
     using models::ErrorCode;
     const auto& prepared = context.parts.constFirst();
     replay::Order order = prepared.order;
@@ -53,7 +54,7 @@ UnfinishedImport settleImport(replay::ReplayContext& context, const models::oper
         (void)replay::forget(store, order.id);
     } else if (QFile::exists(kept)) {
         order.file = kept;
-        QString command = replay::replayCommand(order, target, target, replay::Literals::Shown);
+        QString command = replay::replayCommand(order, target, target, replay::Literals::Shown, allowed);
         for (const auto& name : unlock)
             command += u' ' + models::operations::shellLine({u"--unlock"_s, name});
         unfinished.advice =

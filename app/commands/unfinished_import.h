@@ -20,6 +20,7 @@ struct UnfinishedImport {
 /// Finds out how far the import has come, and drops its kept input if nothing has arrived. `failure` is null if the
 /// user has stopped it.
 UnfinishedImport settleImport(models::replay::ReplayContext& context, const models::operations::ClusterInfo& target,
-                              const QStringList& unlock, const models::Error* failure);
+                              const QStringList& unlock, const QList<models::operations::HarmKind>& allowed,
+                              const models::Error* failure);
 
 } // namespace app::commands

@@ -46,11 +46,6 @@ bool isYes(const QString& answer) {
     return answer.toLower() == u"y" || answer.toLower() == u"yes";
 }
 
-bool continuesAfterWarnings() {
-    const auto answer = ask(Text::tr("Continue? [y/N]"));
-    return !answer || isYes(*answer);
-}
-
 models::Result<QByteArray> askSecret(const QString& question) {
     const auto secret = platform::readSecretAnswer(models::serdes::safeText(question).toStdString() + ' ');
     if (!secret)

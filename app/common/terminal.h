@@ -18,8 +18,6 @@ bool canAsk();
 /// no terminal. `preface` is printed first, and must be safe for a terminal.
 std::optional<QString> ask(const QString& question, const QString& preface = {});
 bool isYes(const QString& answer);
-/// Asks whether to continue after warnings. A script has no terminal and has had its warnings, so it continues.
-bool continuesAfterWarnings();
 /// Asks on the controlling terminal without echo. Locked if there is no terminal.
 models::Result<QByteArray> askSecret(const QString& question);
 

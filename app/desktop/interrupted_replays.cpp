@@ -291,7 +291,6 @@ void InterruptedReplays::plan(const Copy& copy, bool startOver) {
         replay::Order order = replay::orderToResume(stored);
         if (startOver) // Without an ID of its own, the same request would continue the old replay.
             order.id = replay::newReplayId();
-        order.allowsMasked = true;
         order.source = change.source.config;
         order.target = service->target().info().config;
         change.further.append(order);

@@ -216,10 +216,10 @@ Result<void> LineFeed::checkWholeJson(std::string_view line) {
     if (m_options.takesAnyText)
         return {};
     if (m_hasMessages) { // Logs and source code have such lines too.
-        if (!std::exchange(m_hasWarnedOfJson, true) && m_options.listener.warn)
-            m_options.listener.warn(Text::tr("Line %1 seems to begin JSON over several lines, but each line is sent as "
-                                             "a message of its own.")
-                                        .arg(m_line));
+        if (!std::exchange(m_hasWarnedOfJson, true) && m_options.listener)
+            m_options.listener(Text::tr("Line %1 seems to begin JSON over several lines, but each line is sent as "
+                                        "a message of its own.")
+                                   .arg(m_line));
         return {};
     }
     const auto rest = std::string_view(m_buffer).substr(m_at);

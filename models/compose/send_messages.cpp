@@ -75,8 +75,6 @@ void describeSchemas(const Destination& destination, operations::Plan& plan) {
             plan.lines.append({ofKey ? Text::tr("key schema") : Text::tr("value schema"),
                                {},
                                writer.schema ? writer.schema->description() : writer.title});
-        if (writer.schema)
-            plan.warnings += writer.schema->warnings;
     }
 }
 
@@ -135,8 +133,9 @@ sending::Transfer transferOf(const SendMessages& change, operations::Context& co
                                .origin = change.isFromFile || change.lines ? Origin::Lines : Origin::Form,
                                .hasTimestamps = draft.timestampMs >= 0,
                                .encodesKeys = draft.key.format == PartFormat::Schema,
-                               .areMasked = change.areValuesMasked,
-                               .allowsMasked = change.allowsMasked};
+                               .areEdited =
+                                   change.destination->part(true).editable || change.destination->part(false).editable,
+                               .areMasked = change.areValuesMasked};
     transfer.target.settings =
         sending::settingsOf(changes::settingsOf(context, {client::ResourceKind::Topic, draft.topic}));
     return transfer;
@@ -210,7 +209,8 @@ Result<void> planDraft(SendMessages& change, const QString& what, operations::Co
     else
         warnOfDeadLetters(sample.first.headers, draft.topic, plan);
     if (change.sentBefore)
-        plan.warnings.append(Text::tr("It has already been sent again. Sending it once more creates a duplicate."));
+        plan.harms.append({sending::HarmKind::Duplicates,
+                           Text::tr("It has already been sent again. Sending it once more creates a duplicate.")});
     if (!sample.unchecked.isEmpty())
         plan.warnings.append(sample.unchecked);
     return {};
@@ -232,9 +232,13 @@ Result<void> planLines(SendMessages& change, const QString& what, operations::Co
     warnOfDeadLetters(change.lines->options().headers, draft.topic, plan);
     for (const bool ofKey : {false, true}) {
         const PartFormat format = draft.part(ofKey).format;
-        const bool hasSubject = !transfer.target.part(ofKey).subject.isEmpty();
-        if (format == PartFormat::Text || (format == PartFormat::Base64 && hasSubject))
+        const QString& subject = transfer.target.part(ofKey).subject;
+        if (format == PartFormat::Text)
             (ofKey ? messages.keys : messages.values).withoutId = 1;
+        else if (format == PartFormat::Base64 && !subject.isEmpty())
+            plan.warnings.append(Text::tr("The bytes are sent without a check against the subject %1, so the topic's "
+                                          "consumers may fail on them.")
+                                     .arg(subject));
     }
     plan.consequences.append(Text::tr("All consumers of the topic will receive them."));
     change.admission = TRY(sending::admit(context, std::move(transfer), plan, change.admission));
@@ -276,10 +280,8 @@ Result<SendMessages> SendMessages::fromJson(const QJsonObject& json) {
 }
 
 QList<QStringList> SendMessages::commands() const {
-    const auto permission =
-        admission && admission->needsPermission() ? QStringList{u"--allow-masked"_s} : QStringList();
     if (isVerbatim)
-        return {topicSendWords(draft) + permission};
+        return {topicSendWords(draft)};
     if (lines)
         return {QStringList{u"produce"_s, draft.topic} + lines->options().words};
     QStringList words = QStringList{u"message"_s, u"send"_s} + sendOptions(draft, destination.get(), false);
@@ -291,7 +293,7 @@ QList<QStringList> SendMessages::commands() const {
         if (draft.skip > 0 && !words.contains(u"--skip"_s))
             words << u"--skip"_s << QString::number(draft.skip);
     }
-    return {words + permission};
+    return {words};
 }
 
 Result<operations::Plan> SendMessages::plan(operations::Context& context) const {
@@ -318,6 +320,9 @@ Result<operations::Plan> SendMessages::plan(operations::Context& context) const 
     plan.safety = operations::Safety::Disruptive;
     plan.warnings = warnings;
     TRY(lines ? planLines(decided, what, context, plan) : planDraft(decided, what, context, plan));
+    for (const bool ofKey : {true, false})
+        if (const auto& schema = decided.destination->part(ofKey).schema)
+            TRY(sending::addFindings(schema->findings, what, plan));
     plan.warnings.removeDuplicates();
     plan.assumptions.append(changes::assumeSameTopic(state));
     plan.undoText = Text::tr("Cannot be undone.");

@@ -38,7 +38,6 @@ struct SendMessages {
     QByteArrayList values = {};
     bool isFromFile = false; ///< A file or a pipe has supplied the values.
     bool areValuesMasked = false;
-    bool allowsMasked = false;
     bool lacksContent = false; ///< It was read from JSON, so it cannot be planned.
     bool isVerbatim = false;   ///< It is that of `samsa topic send`, which has its own kind in the audit log.
     /// If set, it supplies the messages as they come. The draft then gives only the topic, the partition and formats.

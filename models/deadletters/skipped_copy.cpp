@@ -156,8 +156,8 @@ Result<bool> planExistingLetterTopic(const SkipMessage& skip, const client::Reco
     const int partition = letterPartition(skip, topic);
     const auto earlier = findEarlierCopy(skip, message, partition, context);
     if (earlier && earlier->offset >= 0) {
-        plan.warnings.append(CopyText::tr("A copy is already in %1, so the message is not copied again.")
-                                 .arg(letterPlace(skip, partition, earlier->offset)));
+        plan.consequences.append(CopyText::tr("A copy is already in %1, so the message is not copied again.")
+                                     .arg(letterPlace(skip, partition, earlier->offset)));
         return true;
     }
     if (!earlier)
@@ -165,7 +165,7 @@ Result<bool> planExistingLetterTopic(const SkipMessage& skip, const client::Reco
                                           "check that: %2")
                                  .arg(topic.name, earlier.error().why));
     else if (!earlier->isCertain)
-        plan.consequences.append(
+        plan.details.append(
             CopyText::tr("Samsa searched only the newest messages of %1 for an earlier copy.").arg(topic.name));
     return false;
 }

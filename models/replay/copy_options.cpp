@@ -93,6 +93,14 @@ QString toStored(const CopyOptions& options, const CopyDecisions& decided) {
         json.insert(u"repeatedLetters"_s, decided.repeatedLetters);
     if (decided.newestLetterMs > 0)
         json.insert(u"newestLetterMs"_s, decided.newestLetterMs);
+    if (!decided.targetTopicId.isEmpty())
+        json.insert(u"targetTopicId"_s, decided.targetTopicId);
+    if (decided.undecoded > 0)
+        json.insert(u"undecoded"_s, decided.undecoded);
+    if (!decided.expired.isEmpty())
+        json.insert(u"expired"_s, decided.expired);
+    if (!decided.refusedAt.isEmpty())
+        json.insert(u"refusedAt"_s, decided.refusedAt);
     if (json.isEmpty())
         return {};
     if (!options.registry.isEmpty() && !options.registry.contains(u'@')) // An address may contain a password.
@@ -139,6 +147,10 @@ Result<StoredOptions> fromStored(const QString& text) {
     decided.sourceTopicId = json[u"sourceTopicId"].toString();
     decided.repeatedLetters = json[u"repeatedLetters"].toString();
     decided.newestLetterMs = json[u"newestLetterMs"].toInteger();
+    decided.targetTopicId = json[u"targetTopicId"].toString();
+    decided.undecoded = json[u"undecoded"].toInteger();
+    decided.expired = json[u"expired"].toString();
+    decided.refusedAt = json[u"refusedAt"].toString();
     return stored;
 }
 

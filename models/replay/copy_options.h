@@ -54,7 +54,11 @@ struct CopyDecisions {
     QString sourceTopicId = {};   ///< The topic that the offsets belong to. Empty if the brokers do not report it.
     /// Dead letters that are left out, because another one brings their original back. See offsetsText().
     QString repeatedLetters = {};
-    qint64 newestLetterMs = 0; ///< The newest timestamp of the dead letters that it sends or leaves out as repeats.
+    qint64 newestLetterMs = 0;  ///< The newest timestamp of the dead letters that it sends or leaves out as repeats.
+    QString targetTopicId = {}; ///< The topic that gets the messages. Empty if the brokers do not report it.
+    qint64 undecoded = 0;       ///< Messages that are left out, because the filter could not decode them.
+    QString expired = {};       ///< Offsets that the source deleted before they were sent. See offsetsText().
+    QString refusedAt = {};     ///< The message at which a run was refused, so that the next plan's sample has it.
     bool operator==(const CopyDecisions&) const = default;
 };
 

@@ -34,8 +34,7 @@ QList<Finding> idleRules(const QList<Prepared>& parts) {
         else
             findings.append(
                 {Finding::Level::Note,
-                 Text::tr("The source has a masking rule for %1, but no sampled message has that field.").arg(field),
-                 true});
+                 Text::tr("The source has a masking rule for %1, but no sampled message has that field.").arg(field)});
     }
     return findings;
 }

@@ -188,9 +188,6 @@ Result<EditPreview> previewEdits(client::RecordReader& reader, const QList<Range
     for (qsizetype i = 0; i < uses.size(); ++i) {
         const QString& place = editor.edits().list[i].place;
         const bool isComputed = editor.edits().list[i].kind == Edit::Kind::Compute;
-        if (order.edits->toOriginal && (place == u"key" || place.startsWith(u"key.") || place.startsWith(u"key[")))
-            editPreview.unchecked.append(Text::tr("The key changes, but each message goes back to its original "
-                                                  "partition, where the new key may not belong."));
         if (uses[i].nulls > 0)
             editPreview.unchecked.append(
                 Text::tr("The expression for %1 gives NULL in %2 of the messages, which changes "

@@ -620,7 +620,7 @@ std::expected<Editor::EditedRecord, QString> Editor::edit(const client::Record& 
     if (!m_private->edits.toOriginal)
         return made;
     made.topic = letter->topic;
-    made.partition = letter->partition;
+    made.partition = made.record.key == record.key ? letter->partition : -1; // A new key has its own partition.
     if (!timed && letter->timestampMs > 0)
         made.record.timestampMs = letter->timestampMs;
     made.record.headers.removeIf(

@@ -16,7 +16,7 @@ QList<Finding> exportFindings(const Prepared& prepared) {
         const QString where = count.lines == 1 ? Text::tr("line %1").arg(format::count(count.first))
                                                : Text::tr("%1 messages, the first in line %2")
                                                      .arg(format::count(count.lines), format::count(count.first));
-        all.append({level, text.arg(where), level == Level::Note}); // The window must not fold these notes away.
+        all.append({level, text.arg(where)});
     };
     const bool isNothingLeft = file.messages == 0;
     add(isNothingLeft ? Level::Blocker : Level::Note, counts.aborted,
@@ -25,7 +25,7 @@ QList<Finding> exportFindings(const Prepared& prepared) {
         Text::tr("Messages whose transaction was still open during the export are left out, because it may have been "
                  "aborted since (%1). Export them again when it has ended."));
 
-    add(Level::Note, counts.reencoded,
+    add(Level::Detail, counts.reencoded,
         Text::tr("Edits of “decodedKey” and “decodedValue” are encoded in each message's own format and schema (%1)."));
     // A kept ID may name another schema on the target, and a resumed import was approved as it is.
     const bool mayBeUnedited = prepared.order.options.schemaIds == SchemaIds::Keep || prepared.earlier;

@@ -73,10 +73,21 @@ PlannedCount countOf(const QList<Prepared>& parts) {
 }
 
 qint64 Prepared::offsetsLeft() const {
-    qint64 total = 0;
-    for (const auto& range : leftOf(order.ranges, positions))
-        total += range.until - range.first;
-    return total;
+    return offsetCountOf(leftOf(order.ranges, positions));
+}
+
+QStringList Prepared::leftOut() const {
+    QStringList sentences;
+    if (order.decided.undecoded > 0)
+        sentences << Text::tr("Messages of %1 that the filter could not decode were not sent (%2).")
+                         .arg(order.sourceTopic, format::count(order.decided.undecoded));
+    if (const auto expired = parseOffsets(order.decided.expired))
+        sentences << Text::tr("Messages were deleted from %1 before they could be sent (up to %2).")
+                         .arg(order.sourceTopic, format::count(offsetCountOf(*expired)));
+    if (const qint64 open = source.file.exported.open.lines; open > 0)
+        sentences << Text::tr("Messages whose transaction was still open during the export were not sent (%1).")
+                         .arg(format::count(open));
+    return sentences;
 }
 
 qint64 Prepared::bytesGuess() const {
@@ -87,7 +98,9 @@ qint64 Prepared::bytesGuess() const {
                         static_cast<double>(source.sample.count));
 }
 
-QString newReplayId() { return QStringLiteral("r-%1").arg(QRandomGenerator::system()->generate(), 8, 16, QLatin1Char('0')); }
+QString newReplayId() {
+    return QStringLiteral("r-%1").arg(QRandomGenerator::system()->generate(), 8, 16, QLatin1Char('0'));
+}
 
 namespace {
 
@@ -105,6 +118,10 @@ std::future<sending::TargetSample> sampleOfTarget(const Prepared& prepared, cons
     return wire::sideBySide([config = prepared.order.target, topic,
                              count = target.partitions] { return sending::sampleTarget(config, topic, count); },
                             readsAhead ? std::launch::async : std::launch::deferred);
+}
+
+bool isKnownEmpty(const sending::TargetSample& newest) {
+    return !newest.error && newest.messages.count == 0;
 }
 
 /// A file instead of a topic: every line is looked at, so nothing of it is a guess.
@@ -144,6 +161,7 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
         order.id = newReplayId();
     if (!taken) {
         order.ranges = {{0, 1, file.lines + 1}};
+        order.decided.targetTopicId = target.topicId;
         const bool wanted = !order.withoutTransactions && target.transactions.value_or(true);
         prepared.target.deniesTransactions = wanted && wire::isTransactionalIdDenied(order.target, groupOf(order.id));
         prepared.transactional = wanted && !prepared.target.deniesTransactions;
@@ -153,6 +171,7 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
     if (!prepared.blocked() && !prepared.done()) {
         const auto newest = sampleOfTarget(prepared, memory, order.targetTopic, prepared.target).get();
         memory.samples.insert(order.targetTopic, newest);
+        prepared.target.isEmpty = isKnownEmpty(newest);
         decidePartitioner(prepared, {}, newest.keys);
     }
     prepared.findings += exportFindings(prepared);
@@ -178,7 +197,7 @@ QList<Finding> checkEdits(const EditPreview& editPreview, const Edits& edits) {
         all.append({Level::Warning, Text::tr("%1 is missing from %2 of the messages and will be added.")
                                         .arg(it.key(), format::count(it.value()))});
     if (!editPreview.all && !edits.isEmpty())
-        all.append({Level::Note,
+        all.append({Level::Detail,
                     Text::tr("The first %1 messages were checked. Sending stops if a later one cannot be changed.")
                         .arg(format::count(editPreview.looked))});
     return all;
@@ -274,7 +293,7 @@ QList<Finding> planSchemas(Prepared& prepared, SchemaCopier& copier, const Resul
     Order& order = prepared.order;
     if (client::registryOf(readingConfig(order)).url.isEmpty()) {
         if (!prepared.hasSchemaIds && !order.decided.hasSourceRegistry)
-            return {{Level::Note, Text::tr("The source has no schema registry, so there are no schemas to copy.")}};
+            return {{Level::Detail, Text::tr("The source has no schema registry, so there are no schemas to copy.")}};
         return {{Level::Blocker, Text::tr("The messages carry schema IDs, but Samsa knows no schema registry for the "
                                           "source. Add it to the connection (or name it with --registry).")}};
     }
@@ -292,7 +311,7 @@ QList<Finding> planSchemas(Prepared& prepared, SchemaCopier& copier, const Resul
         findings.append({Level::Warning, warning});
     if (!sawAll)
         findings.append(
-            {Level::Note, Text::tr("Schemas that are not in the sample are registered when the copy meets them.")});
+            {Level::Detail, Text::tr("Schemas that are not in the sample are registered when the copy meets them.")});
     return findings;
 }
 
@@ -309,24 +328,27 @@ Result<TopicSample> sampleTopic(client::RecordReader& reader, Prepared& prepared
     TopicSample found;
     found.messages.keys.partitionCount = prepared.source.partitions;
     const bool isCertain = !order.needsSelection || !ranges.isEmpty();
-    const bool sawAll =
-        sending::sampleBothEnds(reader, isCertain ? ranges : order.ranges, [&](const client::Record& record) {
-            found.messages.keys.add(record);
-            originals.add(record);
-            const auto masked = trial->mask(record);
-            const auto made = masked ? rewriter->rewrite(*masked) : std::unexpected(QString());
-            if (!made)
-                return;
-            found.sample.add(made->record);
-            auto& ofTarget = found.messages.byTarget[made->topic.isEmpty() ? order.targetTopic : made->topic];
-            ofTarget.summary.add(made->record);
-            if (found.sample.bytes <= kKeptSampleBytesMax)
-                ofTarget.records.emplace_back(made->record).partition =
-                    made->topic.isEmpty() ? record.partition : made->partition;
-            if (copier && noted)
-                noted = copier->note(made->record);
-        });
-    found.messages.isComplete = sawAll && !order.needsSelection;
+    const auto visit = [&](const client::Record& record) {
+        found.messages.keys.add(record);
+        originals.add(record);
+        const auto masked = trial->mask(record);
+        const auto made = masked ? rewriter->rewrite(*masked) : std::unexpected(QString());
+        if (!made)
+            return;
+        found.sample.add(made->record);
+        auto& ofTarget = found.messages.byTarget[made->topic.isEmpty() ? order.targetTopic : made->topic];
+        ofTarget.summary.add(made->record);
+        if (found.sample.bytes <= kKeptSampleBytesMax)
+            ofTarget.records.emplace_back(made->record).partition =
+                made->topic.isEmpty() ? record.partition : made->partition;
+        if (copier && noted)
+            noted = copier->note(made->record);
+    };
+    const QList<Range> wanted = isCertain ? ranges : order.ranges;
+    const QList<Range> others = without(wanted, parseOffsets(order.decided.refusedAt).value_or(QList<Range>()));
+    const bool sawRefused = others == wanted || sending::sampleBothEnds(reader, without(wanted, others), visit);
+    const bool sawOthers = sending::sampleBothEnds(reader, others, visit);
+    found.messages.isComplete = sawRefused && sawOthers && !order.needsSelection && prepared.heldBack.isEmpty();
     prepared.hasSchemaIds = originals.keys.mostlyNamesSchemas() || originals.values.mostlyNamesSchemas();
     found.findings = trial->finish(prepared, isCertain);
     if (copier)
@@ -357,8 +379,11 @@ Result<std::optional<MessageSelection>> chooseMessages(Prepared& prepared, wire:
                                                        ReplayControl& control) {
     Order& order = prepared.order;
     const bool hadRanges = !order.ranges.isEmpty();
+    QList<Range> heldBack;
     if (hadRanges || !order.planned)
-        TRY(fillRanges(order, cluster, reader, topic));
+        heldBack = TRY(fillRanges(order, cluster, reader, topic));
+    if (!order.planned)
+        heldBack = TRY(awaitTransactions(reader, order.sourceTopic, heldBack, control));
     if (prepared.newTopic)
         order.alreadySent.clear();
     if (!order.planned && !order.options.distinct.isEmpty()) {
@@ -369,15 +394,23 @@ Result<std::optional<MessageSelection>> chooseMessages(Prepared& prepared, wire:
             order.ranges = firstOffsets(order.ranges, order.options.limit);
         order.needsSelection = !hadRanges && selectsByContent(order);
     }
+    const QList<Range> readable = without(order.ranges, heldBack);
     // A missing target blocks the plan, which then need not read the topic.
-    if (!order.needsSelection || !prepared.target.exists)
+    if (!order.needsSelection || !prepared.target.exists) {
+        prepared.heldBack = without(order.ranges, readable);
         return std::nullopt;
+    }
+    order.ranges = readable;
     auto selection = TRY(selectMessages(order, control, order.planningOffsetsMax));
+    const bool hasReachedLimit = order.options.limit > 0 && selection.messages >= order.options.limit;
+    if (!heldBack.isEmpty() && !hasReachedLimit)
+        return cannotSelectYet(order.sourceTopic, heldBack);
     if (selection.complete) {
         order.ranges = selection.ranges;
         order.needsSelection = false;
         prepared.messagesLeft = selection.messages;
         prepared.duplicates = selection.duplicates;
+        order.decided.undecoded = selection.undecoded;
     } else if (order.until.kind != Bound::Kind::Time && selection.messages > 0 && order.options.limit == 0) {
         // The first messages say nothing about where a time range ends.
         prepared.messagesGuess =
@@ -399,11 +432,27 @@ Result<void> checkSourceIsSame(const Prepared& resumed, const client::TopicState
                     .arg(topic.name));
 }
 
-Result<EditPreview> tryEdits(const Order& order, const QList<Range>& ranges, const ReplayControl& control) {
+/// Returns what is left of an interrupted replay and can be read now.
+Result<QList<Range>> findReadableRest(Prepared& resumed, client::RecordReader& reader) {
+    const QString& topic = resumed.order.sourceTopic;
+    const auto rest = leftOf(resumed.order.ranges, resumed.positions);
+    if (resumed.done())
+        return rest;
+    const auto unavailable = TRY(findUnavailable(reader, topic, rest));
+    resumed.heldBack = unavailable.heldBack;
+    if (!unavailable.expired.isEmpty())
+        resumed.findings.append({Level::Warning, Text::tr("Messages that were still to be sent have been deleted from "
+                                                          "%1 (up to %2), so the copy will stay incomplete.")
+                                                     .arg(topic, format::count(offsetCountOf(unavailable.expired)))});
+    return without(without(rest, unavailable.expired), unavailable.heldBack);
+}
+
+Result<EditPreview> tryEdits(const Order& order, const QList<Range>& ranges, bool areAll,
+                             const ReplayControl& control) {
     const auto reader = TRY(wire::openReader(order.source, order.sourceTopic, true, true));
     auto preview = TRY(previewEdits(*reader, ranges, order,
                                     order.planningOffsetsMax > 0 ? kPreviewedQuicklyMax : kPreviewedMax, &control));
-    preview.all = preview.all && !order.needsSelection;
+    preview.all = preview.all && areAll;
     return preview;
 }
 
@@ -458,17 +507,17 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     TRY(recognizeTimes(order, *reader, *topic));
     const bool resumes = TRY(
         resumeEarlier(prepared, store, source.clusterId.isEmpty() ? order.source.bootstrapServers : source.clusterId));
-    if (resumes)
+    if (resumes) {
         TRY(checkSourceIsSame(prepared, *topic));
-    else
+    } else {
         order.decided.sourceTopicId = topic->topicId;
+        order.decided.targetTopicId = prepared.target.topicId;
+    }
     TRY(decideMasks(prepared));
     planTargetTopic(prepared);
     SampleQuestions newest;
     if (!back)
         newest.emplace(order.targetTopic, sampleOfTarget(prepared, memory, order.targetTopic, prepared.target));
-    const QString cut =
-        resumes || order.planned || !order.ranges.isEmpty() ? QString() : whyCutByTransaction(order, cluster, *topic);
     std::optional<MessageSelection> selection;
     if (!resumes) {
         selection = TRY(back && !order.planned ? chooseLetters(prepared, cluster, *reader, *topic, store, control)
@@ -477,10 +526,14 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     }
     if (order.id.isEmpty())
         order.id = newReplayId();
-    const auto known = selection ? selection->ranges : leftOf(order.ranges, prepared.positions);
-    auto previewing = order.edits
-                          ? wire::sideBySide([order, &known, &control] { return tryEdits(order, known, control); })
-                          : std::future<Result<EditPreview>>();
+    const auto known = resumes     ? TRY(findReadableRest(prepared, *reader))
+                       : selection ? selection->ranges
+                                   : without(order.ranges, prepared.heldBack);
+    const bool areAllKnown = !order.needsSelection && prepared.heldBack.isEmpty();
+    auto previewing = order.edits ? wire::sideBySide([order, &known, areAllKnown, &control] {
+        return tryEdits(order, known, areAllKnown, control);
+    })
+                                  : std::future<Result<EditPreview>>();
     // What the target will get decides what it takes, so the sample is of masked and edited messages.
     const auto sampled = TRY(sampleTopic(*reader, prepared, known));
     if (order.edits)
@@ -497,17 +550,12 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
         prepared.messagesLeft = prepared.editPreview->looked;
     else if (sampled.messages.isComplete)
         prepared.messagesLeft = prepared.masking.sampled;
-    const bool keepsAll =
-        prepared.newTopic && prepared.newTopic->configs.value(QStringLiteral("retention.ms")) == u"-1";
-    bool allTimesSeen = sampled.messages.isComplete || !order.options.keepTimestamps || keepsAll;
     if (const auto& editPreview = prepared.editPreview) {
         source.sample.widen({.keyless = editPreview->keyless, .largestBytes = editPreview->largestBytes});
         if (order.options.keepTimestamps)
             source.sample.widen({.oldestMs = editPreview->oldestMs, .newestMs = editPreview->newestMs});
-        allTimesSeen = allTimesSeen || editPreview->all;
     } else if (selection && order.options.keepTimestamps) {
         source.sample.widen({.oldestMs = selection->oldestMs, .newestMs = selection->newestMs});
-        allTimesSeen = allTimesSeen || selection->complete;
     }
     planTargetTopic(prepared); // The sample may have raised the size of the largest message.
 
@@ -518,8 +566,10 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
             {Level::Warning,
              Text::tr("Of the %2 chosen offsets, only %1 will be sent. The others hold aborted messages or no message.")
                  .arg(format::count(prepared.masking.sampled), format::count(prepared.offsetsLeft()))});
-    if (!cut.isEmpty())
-        findings.append({prepared.offsetsLeft() == 0 ? Level::Blocker : Level::Warning, cut});
+    if (!prepared.heldBack.isEmpty())
+        findings.append(
+            {Level::Warning, heldBackText(order.sourceTopic, prepared.heldBack) + u' ' +
+                                 Text::tr("Unless it ends in time, these messages are left for a later run.")});
     for (const auto& warning : selection ? selection->warnings : QStringList())
         findings.append({prepared.offsetsLeft() == 0 && order.options.allTopics.isEmpty() && !order.needsSelection
                              ? Level::Blocker
@@ -530,15 +580,13 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
         findings += checkEdits(*prepared.editPreview, *order.edits);
     findings += back ? checkOriginals(prepared, cluster, memory)
                      : judge(order, source, prepared.target, prepared.transactional);
-    if (!allTimesSeen)
-        findings.append(
-            {Level::Note, Text::tr("The target's limits on the age of messages were checked on a sample. Timestamps "
-                                   "can be in any order, so other messages may be older or newer.")});
     if (!prepared.blocked() && !prepared.done()) {
         for (auto& [name, sample] : newest)
             memory.samples.insert(name, sample.get());
-        if (const auto target = memory.samples.value(order.targetTopic); !back)
+        if (const auto target = memory.samples.value(order.targetTopic); !back) {
+            prepared.target.isEmpty = isKnownEmpty(target);
             decidePartitioner(prepared, sourceKeysToFollow(order, sampled.messages.keys, target), target.keys);
+        }
     }
     warnOfEarlierRuns(prepared, store);
     order.planned = true;

@@ -44,10 +44,12 @@ struct TargetFacts {
     [[nodiscard]] bool transactionsMustWait() const { return transactionReplicas > brokers; }
     QString topicId = {};             ///< Empty if the brokers do not report it.
     providers::TopicRules rules = {}; ///< What the cluster's provider allows, if the topic is to be created.
+    bool isEmpty = false;             ///< The topic is known to hold no message.
     bool deniesTransactions = false;  ///< The login may not use the transactional ID. Only an import asks.
 };
 
 using sending::Finding;
+using sending::HarmKind;
 
 /// A sampled message in which something is masked.
 struct MaskExample {
@@ -91,6 +93,7 @@ struct Prepared {
     QMap<int, qint64> positions;         ///< next offset by partition
     std::optional<qint64> messagesLeft;  ///< Set if planning read every message that is left.
     std::optional<qint64> duplicates;    ///< How many messages `options.distinct` leaves out, if the plan has read all.
+    QList<Range> heldBack;               ///< What is left of the ranges behind an open transaction.
     QList<Finding> findings;
     std::shared_ptr<const EditPreview> editPreview; ///< what the edits come to (edit_preview.h); null: there are none
     std::optional<qint64> messagesGuess;            ///< Set if planning filtered only the first messages.
@@ -111,6 +114,8 @@ struct Prepared {
     [[nodiscard]] bool goesBack() const; ///< Whether these are dead letters that go to the topics where they failed.
     [[nodiscard]] QStringList targetTopics() const;
     [[nodiscard]] qint64 offsetsLeft() const;
+    /// Sentences about messages that it was asked for and will never send.
+    [[nodiscard]] QStringList leftOut() const;
     [[nodiscard]] qint64 bytesGuess() const; ///< of what is left; -1 = nothing was seen
 };
 

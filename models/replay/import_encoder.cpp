@@ -109,13 +109,12 @@ ImportEncoder::open(const ImportTarget& target, const ImportOptions& options, co
 void ImportEncoder::describe(FileFacts& facts) const {
     if (m_key) {
         facts.keyEncoding = m_key->description();
-        facts.caveats += m_key->warnings;
+        facts.schemaFindings += m_key->findings;
     }
     if (m_value) {
         facts.valueEncoding = m_value->description();
-        facts.caveats += m_value->warnings;
+        facts.schemaFindings += m_value->findings;
     }
-    facts.caveats.removeDuplicates();
 }
 
 std::expected<bool, QString> ImportEncoder::encode(client::Record& record, QStringList& caveats) const {

@@ -12,7 +12,7 @@ namespace models::replay {
 
 QList<Finding> judge(const Order& order, const SourceFacts& source, const TargetFacts& target, bool transactional) {
     using Level = Finding::Level;
-    QList<Finding> all;
+    QList<Finding> all = source.file.schemaFindings;
     const auto add = [&all](Level level, const QString& text) { all.append({level, text}); };
     for (const auto& caveat : source.file.caveats)
         add(Level::Warning, caveat);
@@ -28,11 +28,11 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                                 .arg(order.targetTopic));
     } else {
         if (order.placement == Placement::ByKey && target.partitions < source.partitions)
-            add(Level::Note, Text::tr("The partition count of %1 is %2 and the source's is %3, so order is kept only "
-                                      "among messages with the same key.")
-                                 .arg(order.targetTopic)
-                                 .arg(target.partitions)
-                                 .arg(source.partitions));
+            add(Level::Detail, Text::tr("The partition count of %1 is %2 and the source's is %3, so order is kept only "
+                                        "among messages with the same key.")
+                                   .arg(order.targetTopic)
+                                   .arg(target.partitions)
+                                   .arg(source.partitions));
         if (target.withoutLeader > 0)
             add(Level::Warning,
                 Text::tr("%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.",
@@ -47,10 +47,10 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
     if (!source.clusterId.isEmpty() && source.clusterId == target.clusterId && order.sourceTopic == order.targetTopic)
         add(Level::Warning, Text::tr("Source and target are the same topic: its messages will be duplicated."));
     if (!order.file.isEmpty() && order.placement == Placement::Keep && source.file.placed < source.file.messages)
-        add(Level::Note, (source.file.messages - source.file.placed == 1
-                              ? Text::tr("%1 message has no partition and is partitioned by key.")
-                              : Text::tr("%1 messages have no partition and are partitioned by key."))
-                             .arg(format::count(source.file.messages - source.file.placed)));
+        add(Level::Detail, (source.file.messages - source.file.placed == 1
+                                ? Text::tr("%1 message has no partition and is partitioned by key.")
+                                : Text::tr("%1 messages have no partition and are partitioned by key."))
+                               .arg(format::count(source.file.messages - source.file.placed)));
     if (transactional && target.partitions > 0) {
         TargetPosition last;
         for (const auto& range : order.ranges)
@@ -71,11 +71,11 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                      nullptr, target.brokers)
                 .arg(target.transactionReplicas));
     else if (transactional)
-        add(Level::Note,
+        add(Level::Detail,
             Text::tr("Samsa sends in transactions, so consumers with isolation.level=read_committed get each message "
                      "once, even if Samsa is killed. After an interruption, other consumers may get some twice."));
     else if (order.withoutTransactions)
-        add(Level::Warning,
+        add(Level::Note,
             Text::tr(
                 "Without transactions, as requested: after a crash up to %1 messages may arrive twice. None are lost.")
                 .arg(format::count(kPlainChunkMessages)));
@@ -86,9 +86,9 @@ QList<Finding> judge(const Order& order, const SourceFacts& source, const Target
                 "are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.")
                 .arg(format::count(kPlainChunkMessages), groupOf({})));
     else if (target.transactions.value_or(true))
-        add(Level::Warning, Text::tr("Sending began without transactions and continues that way: after a crash up "
-                                     "to %1 messages may arrive twice. None are lost.")
-                                .arg(format::count(kPlainChunkMessages)));
+        add(Level::Note, Text::tr("Sending began without transactions and continues that way: after a crash up "
+                                  "to %1 messages may arrive twice. None are lost.")
+                             .arg(format::count(kPlainChunkMessages)));
     else
         add(Level::Warning, Text::tr("The target does not support transactions: after a crash up to %1 messages may "
                                      "arrive twice. None are lost.")

@@ -169,9 +169,8 @@ QStringList causesMatching(const QString& text, const QStringList& exceptions) {
     return named.isEmpty() ? containing : named;
 }
 
-/// A note that the window does not fold away.
 Finding visibleNote(const QString& text) {
-    return {Finding::Level::Note, text, true};
+    return {Finding::Level::Note, text};
 }
 
 Result<void> keepCause(LetterChoice& letters, Prepared& prepared) {
@@ -199,26 +198,33 @@ Result<void> keepOpen(LetterChoice& letters, Prepared& prepared, ReplayStore& st
     findings.append(visibleNote(Text::tr("Samsa knows only what it has sent again from this computer. Dead letters "
                                          "that a colleague or another tool has sent still count as open.")));
     const auto replays = TRY(store.sentBack(prepared.order.sourceCluster, prepared.order.sourceTopic));
-    for (const auto& replay : replays)
-        if (replay.state != ReplayState::Done)
-            findings.append({Finding::Level::Warning,
-                             Text::tr("Replay %1 of these dead letters is unfinished. Its last batch and the rest "
+    for (const auto& replay : replays) {
+        if (replay.state == ReplayState::Done)
+            continue;
+        const QString text = Text::tr("Replay %1 of these dead letters is unfinished. Its last batch and the rest "
                                       "count as open and could arrive twice, so continue or forget it first.")
-                                 .arg(replay.id)});
+                                 .arg(replay.id);
+        const bool mayHaveUnrecordedBatch = replay.state == ReplayState::Running; // It is at work, or has crashed.
+        findings.append(mayHaveUnrecordedBatch ? Finding::harm(HarmKind::Duplicates, text)
+                                               : Finding{Finding::Level::Warning, text});
+    }
     return {};
 }
 
 void reportDoubts(const LetterChoice& letters, qint64 chosen, QList<Finding>& findings) {
-    const auto warn = [&findings](qint64 count, const QString& text) {
-        if (count > 0)
-            findings.append({Finding::Level::Warning, text.arg(format::count(count))});
-    };
-    warn(letters.countChosen([](const ReadLetter& each) { return each.hasSentOriginal && !each.wasSent; }),
-         Text::tr("The originals of some dead letters (%1) were already sent again through other dead letters: they "
-                  "will be duplicated."));
-    warn(letters.countSharedOrigins(),
-         Text::tr("%1 dead letters name the same partition and offset as another, but differ in content or time, as "
-                  "they do if their topic was created again. They are all sent."));
+    const qint64 repeated =
+        letters.countChosen([](const ReadLetter& each) { return each.hasSentOriginal && !each.wasSent; });
+    if (repeated > 0)
+        findings.append(Finding::harm(HarmKind::Duplicates,
+                                      Text::tr("The originals of some dead letters (%1) were already sent again "
+                                               "through other dead letters: they will be duplicated.")
+                                          .arg(format::count(repeated))));
+    if (const qint64 shared = letters.countSharedOrigins(); shared > 0)
+        findings.append(
+            {Finding::Level::Warning,
+             Text::tr("%1 dead letters name the same partition and offset as another, but differ in content "
+                      "or time, as they do if their topic was created again. They are all sent.")
+                 .arg(format::count(shared))});
     const qint64 unknown =
         letters.countChosen([](const ReadLetter& each) { return each.exception && !each.knowsOrigin(); });
     if (unknown > 0 && chosen > 1)
@@ -266,6 +272,7 @@ Result<void> applyFilter(Order& order, MessageSelection& selection, ReplayContro
     const auto matching = TRY(selectMessages(filtering, control));
     order.ranges = matching.ranges;
     selection.warnings += matching.warnings;
+    order.decided.undecoded = matching.undecoded;
     return {};
 }
 
@@ -314,7 +321,10 @@ Result<std::optional<MessageSelection>> chooseLetters(Prepared& prepared, wire::
                                                       client::RecordReader& reader, const client::TopicState& topic,
                                                       ReplayStore& store, ReplayControl& control) {
     Order& order = prepared.order;
-    TRY(fillRanges(order, cluster, reader, topic));
+    const auto heldBack =
+        TRY(awaitTransactions(reader, order.sourceTopic, TRY(fillRanges(order, cluster, reader, topic)), control));
+    if (!heldBack.isEmpty())
+        return cannotSelectYet(order.sourceTopic, heldBack);
     order.needsSelection = false;
     MessageSelection selection;
     TRY(applyFilter(order, selection, control));

@@ -63,6 +63,7 @@ public:
     }
 
     [[nodiscard]] QString mistake() const { return m_matcher.aside().mistake(); }
+    [[nodiscard]] qint64 undecoded() const { return m_unread->count(); }
     [[nodiscard]] QStringList warnings(qint64 matched) const {
         QStringList all;
         if (const auto reasons = m_unread->reasons(); !reasons.isEmpty())
@@ -248,8 +249,10 @@ Result<MessageSelection> selectMessages(const Order& order, ReplayControl& contr
     // Only a look at all of the messages shows that none of them has a field.
     if (filter && !isFull() && complete && order.alreadySent.isEmpty() && !filter->mistake().isEmpty())
         return fail(ErrorCode::Invalid, Text::tr("the filter"), filter->mistake());
-    if (filter)
+    if (filter) {
         selection.warnings = filter->warnings(selection.messages);
+        selection.undecoded = filter->undecoded();
+    }
     if (duplicates) {
         selection.duplicates = duplicates->leftOut();
         selection.warnings += duplicates->warnings();

@@ -23,6 +23,7 @@ struct MessageSelection {
     QList<Range> ranges;   ///< sorted and disjoint
     qint64 messages = 0;   ///< The number of selected messages.
     qint64 duplicates = 0; ///< The number of messages that were left out as such.
+    qint64 undecoded = 0;  ///< The number of messages that the filter could not decode.
     qint64 offsetsRead = 0;
     bool complete = true; ///< False if `offsetsMax` ended the search before the ranges or the limit did.
     qint64 oldestMs = -1; ///< of the selected messages; -1 if none has a timestamp

@@ -40,6 +40,10 @@ QString toText(const Bound& bound) {
 }
 
 qint64 Order::offsetCount() const {
+    return offsetCountOf(ranges);
+}
+
+qint64 offsetCountOf(const QList<Range>& ranges) {
     qint64 total = 0;
     for (const auto& range : ranges)
         total += range.until - range.first;

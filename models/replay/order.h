@@ -53,7 +53,6 @@ struct Order {
     QString sourceCluster;              ///< its id; empty until it is planned
     qint64 messagesPerSecond = 0;  ///< 0 = no limit
     bool withoutTransactions = false; ///< even where the target has them
-    bool allowsMasked = false; ///< The user knows that masked values go to a protected cluster, or will be asked.
     CopyOptions options;
     QString storedOptions;      ///< Those of a stored replay. Planning reads them into `options` and `decided`.
     masking::Masks sourceMasks; ///< The rules and the secret of the source's connection. They are never stored.
@@ -64,9 +63,9 @@ struct Order {
 
     // The plan sets these.
     CopyDecisions decided;
-    QString replaces;            ///< The ID of an unfinished replay of the same request whose target topic is gone.
-    bool storesContent = false;  ///< Whether its filter, edits and piped input may be stored (masking/stored_content.h).
-    bool planned = false;        ///< The ranges and decisions are final, even if the ranges are empty.
+    QString replaces;           ///< The ID of an unfinished replay of the same request whose target topic is gone.
+    bool storesContent = false; ///< Whether its filter, edits and piped input may be stored (masking/stored_content.h).
+    bool planned = false;       ///< The ranges and decisions are final, even if the ranges are empty.
     bool needsSelection = false; ///< The times, the filter and the limit have yet to be applied to the ranges.
     /// What becomes of a dead letter whose headers name a masked topic.
     enum class MaskedLetters {
@@ -87,6 +86,7 @@ Result<void> checkReplayName(const QString& name);
 QList<Range> joined(QList<Range> ranges);
 
 // These take and return joined ranges.
+qint64 offsetCountOf(const QList<Range>& ranges);
 bool covers(const QList<Range>& ranges, int partition, qint64 offset);
 QList<Range> firstOffsets(const QList<Range>& ranges, qint64 count);
 QList<Range> without(const QList<Range>& ranges, const QList<Range>& removed);

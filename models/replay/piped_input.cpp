@@ -88,7 +88,8 @@ qint64 countRepeated(const Prepared& prepared, const StoredReplay& earlier, qint
     const auto isSentMessage = [&](const ImportUnit& each) {
         QStringList caveats;
         ExportNotes notes;
-        return sent.contains(digestOfLine(each.text)) && messageOf(each, format, caveats, notes).value_or(std::nullopt) &&
+        return sent.contains(digestOfLine(each.text)) &&
+               messageOf(each, format, caveats, notes).value_or(std::nullopt) &&
                notes.transaction == TransactionState::Committed;
     };
     qint64 repeated = 0;
@@ -147,7 +148,8 @@ Result<void> withholdInput(const StoredReplay& stored, const ReplayStore& store)
 
 void removeOldInputs(ReplayStore& store) {
     const QDir folder = QFileInfo(store.inputPath({})).dir();
-    for (const auto& file : folder.entryInfoList({QStringLiteral("*.input"), QStringLiteral("*.digests")}, QDir::Files)) {
+    for (const auto& file :
+         folder.entryInfoList({QStringLiteral("*.input"), QStringLiteral("*.digests")}, QDir::Files)) {
         const auto found = store.find(idOfInput(file));
         if (!found)
             continue;
@@ -253,15 +255,13 @@ QList<Finding> checkUnfinishedPipes(const Prepared& prepared, ReplayStore& store
         if (!isSameCluster || arrived.isNothing())
             continue;
         const qint64 repeated = countRepeated(prepared, earlier, arrived.count, store);
-        const bool isRefused = repeated > 0 && !order.named;
-        QStringList sentences{
+        const QStringList sentences{
             repeated > 0
                 ? Text::tr("This input repeats messages that have already arrived (%1).").arg(format::count(repeated))
                 : Text::tr("This input starts a new import, which may repeat messages of an earlier one."),
             adviceForPiped(earlier, arrived, store)};
-        if (isRefused)
-            sentences << Text::tr("To send all of this input anyway, give it a new name (--id).");
-        all.append({isRefused ? Level::Blocker : Level::Warning, sentences.join(u' ')});
+        all.append(repeated > 0 ? Finding::harm(HarmKind::Duplicates, sentences.join(u' '))
+                                : Finding{Level::Warning, sentences.join(u' ')});
     }
     return all;
 }

@@ -2,6 +2,7 @@
 
 #include "models/masking/connect_secrets.h"
 #include "models/replay/copy_checks.h"
+#include "models/replay/edits.h"
 #include "models/replay/text.h"
 #include "models/sending/admission.h"
 #include "models/sending/dead_letter_check.h"
@@ -63,8 +64,9 @@ Result<void> describeFileMessages(Prepared& part, const ReplayControl& control, 
     part.hasSchemaIds = transfer.messages.keys.mostlyNamesSchemas() || transfer.messages.values.mostlyNamesSchemas();
     if (lacksSecrets)
         part.findings.append(
-            {Finding::Level::Warning, Text::tr("The file has masks in place of Kafka Connect's secrets, so connectors "
-                                               "cannot work with it. Export the originals, or copy the topic.")});
+            Finding::harm(HarmKind::Masked, Text::tr("The file has masks in place of Kafka Connect's secrets, so "
+                                                     "connectors cannot work with it. Export the originals, or copy "
+                                                     "the topic.")));
     return {};
 }
 
@@ -111,6 +113,14 @@ int highestKeptPartition(const Prepared& part) {
     return highest;
 }
 
+bool editsFields(const Prepared& part) {
+    const auto isOfContent = [](const Edit& edit) {
+        return edit.kind != Edit::Kind::Remove && !edit.place.startsWith(u"headers") && edit.place != u"timestamp";
+    };
+    return part.source.file.exported.reencoded.lines > 0 ||
+           (part.order.edits && std::ranges::any_of(part.order.edits->list, isOfContent));
+}
+
 /// What does not depend on where the messages come from.
 Transfer transferTo(const Prepared& part, const QString& topic, const TargetFacts& target, const PlanMemory& memory) {
     const Order& order = part.order;
@@ -124,9 +134,9 @@ Transfer transferTo(const Prepared& part, const QString& topic, const TargetFact
                       .highestPartition = highestKeptPartition(part),
                       .isResumed = part.earlier.has_value(),
                       .hasTimestamps = order.options.keepTimestamps,
+                      .areEdited = editsFields(part),
                       .areMasked = part.source.file.isMasked || !order.decided.rules.isEmpty() ||
                                    !part.masking.examples.isEmpty(),
-                      .allowsMasked = order.allowsMasked,
                       .schemaIds = order.options.schemaIds,
                       .checksOnlyLimits = part.blocked() || part.done()};
     // A resumed replay keeps the partitioner and the schema IDs that it was approved with.

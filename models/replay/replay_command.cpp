@@ -1,6 +1,7 @@
 #include "models/replay/replay_command.h"
 
 #include "embedded-broker/platform/files.h"
+#include "models/operations/harm.h"
 #include "models/operations/shell_text.h"
 #include "models/replay/edits.h"
 
@@ -47,7 +48,7 @@ QStringList selectionWords(const Order& order, Literals literals) {
         QStringList numbers;
         for (const int partition : options.partitions)
             numbers << QString::number(partition);
-        words << u"--from-partitions"_s << numbers.join(u',');
+        words << u"--partition"_s << numbers.join(u',');
     }
     if (!options.filter.text.isEmpty())
         words << (options.filter.kind == MessageFilter::Kind::Text    ? u"--text"_s
@@ -116,21 +117,21 @@ QStringList replayWords(const Order& order, Literals literals) {
     if (options.partitioner)
         words << u"--partitioner"_s << client::toId(*options.partitioner);
     if (order.placement == Placement::Keep)
-        words << u"--partition"_s << u"keep"_s;
+        words << u"--keep-partitions"_s;
     if (order.messagesPerSecond > 0)
         words << u"--rate"_s << QString::number(order.messagesPerSecond);
     if (order.withoutTransactions)
         words << u"--without-transactions"_s;
-    if (order.allowsMasked)
-        words << u"--allow-masked"_s;
     if (order.named)
         words << u"--id"_s << (options.allTopics.isEmpty() ? order.id : order.id.section(u'.', 0, -2));
     return words;
 }
 
 QString replayCommand(const Order& order, const operations::ClusterInfo& source, const operations::ClusterInfo& target,
-                      Literals literals) {
+                      Literals literals, const QList<operations::HarmKind>& allowed) {
     QStringList words = replayWords(order, literals);
+    for (const auto kind : allowed)
+        words << u"--allow"_s << nameOf(kind);
     if (!order.file.isEmpty() || source.key == target.key || (order.edits && order.edits->toOriginal))
         words += clusterOptions(target, u"<client.properties>"_s);
     else

@@ -17,8 +17,8 @@ inline constexpr QLatin1StringView kOffsetsFileName("offsets.txt");
 
 /// The words after "samsa", without the clusters. For a copy of several topics, any of its orders gives all of it.
 QStringList replayWords(const Order& order, Literals literals);
-/// The whole command.
+/// The whole command, which allows these harms.
 QString replayCommand(const Order& order, const operations::ClusterInfo& source, const operations::ClusterInfo& target,
-                      Literals literals);
+                      Literals literals, const QList<operations::HarmKind>& allowed = {});
 
 } // namespace models::replay

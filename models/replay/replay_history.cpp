@@ -34,6 +34,14 @@ qint64 overlap(const StoredReplay& earlier, const Order& order) {
     return offsets;
 }
 
+/// Whether the source or the target has been created again since, so that nothing of the replay can be repeated.
+bool usedEarlierTopics(const StoredReplay& earlier, const Order& order) {
+    const CopyDecisions then = fromStored(earlier.options).value_or(StoredOptions()).decided;
+    const auto differ = [](const QString& a, const QString& b) { return !a.isEmpty() && !b.isEmpty() && a != b; };
+    return differ(then.sourceTopicId, order.decided.sourceTopicId) ||
+           differ(then.targetTopicId, order.decided.targetTopicId);
+}
+
 /// The request knows the clusters whatever they are called, and a file by its content; another range of a topic is
 /// found by the names.
 bool isSimilar(const StoredReplay& earlier, const Order& order) {
@@ -95,7 +103,8 @@ Result<std::optional<SentBefore>> sentBefore(ReplayStore& store, const Order& or
     const auto newest = TRY(store.newest(kExaminedMax));
     std::optional<SentBefore> before;
     for (const auto& replay : newest) {
-        if (replay.id == order.id || replay.tally.sent == 0 || !isSimilar(replay, order))
+        if (replay.id == order.id || replay.tally.sent == 0 || !isSimilar(replay, order) ||
+            usedEarlierTopics(replay, order))
             continue;
         const auto whole = TRY(store.find(replay.id));
         if (const qint64 offsets = whole ? overlap(*whole, order) : 0; offsets > 0) {

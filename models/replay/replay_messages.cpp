@@ -96,9 +96,11 @@ Result<QString> ReplayMessages::apply(const client::ApprovedPlan& approved, oper
     const auto release = qScopeGuard([&connections] { connections.release(); });
     const wire::SharedConnections::Use use(&connections);
     progress->report = TRY(run(approved, context, progress->parts, progress->store, progress->control));
+    for (const auto& sentence : std::as_const(progress->report->leftOut))
+        context.noteLeftOut(sentence);
     const auto& tally = progress->report->tally;
     const QString sent = topics::messagesText(tally.sent);
-    const QString outcome = progress->report->finished
+    const QString outcome = progress->report->finished || !progress->control.stopping()
                                 ? Text::tr("%1 arrived, %2").arg(sent, format::bytes(tally.bytes))
                                 : Text::tr("stopped after %1; it can be continued").arg(sent);
     return tally.repeatedMax == 0

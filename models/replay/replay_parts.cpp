@@ -20,6 +20,7 @@ Result<void> getReady(const client::ApprovedPlan& approved, Prepared& part, Repl
         const auto selection = TRY(selectMessages(order, control));
         order.ranges = selection.ranges;
         order.needsSelection = false;
+        order.decided.undecoded = selection.undecoded;
         notes += selection.warnings;
     }
     if (!order.replaces.isEmpty())
@@ -87,6 +88,7 @@ Result<Report> run(const client::ApprovedPlan& approved, operations::Context& co
             part.done() || (several && part.earlier->state == ReplayState::Stopped && part.offsetsLeft() == 0);
         if (several && (isFinished || control.stopping())) {
             total.finished = total.finished && isFinished;
+            total.leftOut += part.leftOut();
             addTally(total.tally, part.earlier->tally);
         } else {
             part.order.messagesPerSecond = control.rate();
@@ -94,6 +96,7 @@ Result<Report> run(const client::ApprovedPlan& approved, operations::Context& co
             total.finished = total.finished && report.finished;
             total.sentNow += report.sentNow;
             total.notes += report.notes;
+            total.leftOut += report.leftOut;
             total.arrivals.insert(report.arrivals);
             addTally(total.tally, report.tally);
         }

@@ -259,7 +259,7 @@ void describeWhole(const QList<Prepared>& parts, operations::Plan& plan) {
                            {},
                            Text::tr("at most %1").arg(format::rate(static_cast<double>(order.messagesPerSecond)))});
     if (!rulesOf(parts).isEmpty())
-        plan.consequences.append(Text::tr("If a message cannot be masked, the copy stops before sending it."));
+        plan.details.append(Text::tr("If a message cannot be masked, the copy stops before sending it."));
     if (parts.first().earlier) {
         qint64 sent = 0;
         for (const auto& part : parts)
@@ -360,7 +360,6 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
 
     ReplayMessages decided{parts.first().order, progress, source, sourceBackends};
     QStringList facts;
-    bool needsYes = false;
     for (const auto& part : parts) {
         if (part.newTopic) {
             TRY(topics::CreateTopic{*part.newTopic}.plan(context)); // It checks the name and the provider's limits.
@@ -369,10 +368,8 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
                                              .arg(part.newTopic->name, provider));
         }
         describePart(part, from.name, context.cluster().name, plan);
-        for (const auto& admission : part.admissions) {
+        for (const auto& admission : part.admissions)
             plan.lines += admission->lines();
-            needsYes = needsYes || admission->needsPermission();
-        }
         facts += expectedFacts(part);
         if (&part != &parts.first())
             decided.further.append(part.order);
@@ -385,15 +382,12 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
         plan.result = {QStringLiteral("messages"), plan.subject, {}, Text::tr("Open %1").arg(plan.subject)};
     plan.undoText = Text::tr("Cannot be undone: individual messages cannot be deleted from a topic.");
     plan.expectation = operations::fingerprint(facts);
-    // The window allows masked messages only so that it can ask. A resumed replay may have stopped at one.
-    decided.order.allowsMasked = needsYes || (order.allowsMasked && parts.first().earlier);
-    for (auto& further : decided.further)
-        further.allowsMasked = decided.order.allowsMasked;
     Order shown = decided.order;
     shown.named =
         shown.named || (parts.first().earlier && parts.size() == 1); // Without its ID, the command would start over.
-    plan.samsaCommand = replayCommand(shown, from, context.cluster(), Literals::Shown);
-    plan.loggedCommand = replayCommand(shown, from, context.cluster(), Literals::Hidden);
+    const auto harms = operations::kindsOf(plan.harms);
+    plan.samsaCommand = replayCommand(shown, from, context.cluster(), Literals::Shown, harms);
+    plan.loggedCommand = replayCommand(shown, from, context.cluster(), Literals::Hidden, harms);
     if (order.options.schemaIds == SchemaIds::Copy)
         plan.servers = {client::Server::named(order.target, client::kSchemaRegistry.prefix)};
     plan.change = decided;

@@ -17,11 +17,44 @@ namespace models::replay {
 namespace {
 
 constexpr std::chrono::seconds kExtentTimeout{15};
+constexpr std::chrono::seconds kTransactionWait{3};
+constexpr std::chrono::milliseconds kTransactionPause{100};
 constexpr qint64 kPreviewedOffsetsMax = 50'000; ///< While the edits are being typed.
 
-/// Where reading starts in each partition; `edges` are first offset and end.
+using Edges = QMap<int, std::pair<qint64, qint64>>; ///< The first offset and the end of each partition.
+
+UnavailableOffsets outsideOf(const Edges& committed, const QList<Range>& ranges) {
+    UnavailableOffsets outside;
+    for (const auto& range : ranges) {
+        const auto [first, end] = committed.value(range.partition);
+        if (range.first < first)
+            outside.expired.append({range.partition, range.first, std::min(range.until, first)});
+        if (range.until > end)
+            outside.heldBack.append({range.partition, std::max(range.first, end), range.until});
+    }
+    return outside;
+}
+
+/// Moves each end past what open transactions hold back.
+Result<Edges> withUncommitted(Edges edges, wire::AdminClient& cluster, const QString& topic) {
+    QList<client::OffsetQuery> queries;
+    for (const int partition : edges.keys())
+        queries.append({{topic, partition}, client::OffsetAt::Latest, 0});
+    if (queries.isEmpty())
+        return edges;
+    const auto answers = TRY(cluster.offsets(queries));
+    for (const auto& answer : answers) {
+        if (answer.error)
+            return std::unexpected(*answer.error);
+        qint64& end = edges[answer.partition.partition].second;
+        end = std::max(end, answer.offset);
+    }
+    return edges;
+}
+
+/// Where reading starts in each partition.
 Result<QMap<int, qint64>> startOffsets(wire::AdminClient& cluster, const QString& topic, const Bound& from,
-                                       const QMap<int, std::pair<qint64, qint64>>& edges) {
+                                       const Edges& edges) {
     QMap<int, qint64> offsets;
     QList<client::OffsetQuery> queries;
     for (auto it = edges.cbegin(); it != edges.cend(); ++it) {
@@ -60,8 +93,8 @@ Result<void> recognizeTimes(Order& order, client::RecordReader& reader, const cl
     return {};
 }
 
-Result<void> fillRanges(Order& order, wire::AdminClient& cluster, client::RecordReader& reader,
-                        const client::TopicState& topic) {
+Result<QList<Range>> fillRanges(Order& order, wire::AdminClient& cluster, client::RecordReader& reader,
+                                const client::TopicState& topic) {
     const auto& wanted = order.options.partitions;
     if (order.options.allTopics.isEmpty() && !wanted.isEmpty() && wanted.last() >= topic.partitions.size())
         return fail(
@@ -71,7 +104,9 @@ Result<void> fillRanges(Order& order, wire::AdminClient& cluster, client::Record
     for (const auto& partition : topic.partitions)
         if (wanted.isEmpty() || wanted.contains(partition.partition))
             partitions.append(partition.partition);
-    const auto edges = TRY(wire::committedExtents(reader, order.sourceTopic, partitions, kExtentTimeout));
+    const Edges committed = TRY(wire::committedExtents(reader, order.sourceTopic, partitions, kExtentTimeout));
+    const bool areAllCommitted = !order.ranges.isEmpty() && outsideOf(committed, order.ranges).heldBack.isEmpty();
+    const Edges edges = areAllCommitted ? committed : TRY(withUncommitted(committed, cluster, order.sourceTopic));
     if (order.ranges.isEmpty()) {
         const auto from = TRY(startOffsets(cluster, order.sourceTopic, order.from, edges));
         const qint64 until =
@@ -82,47 +117,46 @@ Result<void> fillRanges(Order& order, wire::AdminClient& cluster, client::Record
         for (const auto& range : order.ranges)
             if (!edges.contains(range.partition) || range.first < edges.value(range.partition).first ||
                 range.until > edges.value(range.partition).second)
-                return fail(
-                    ErrorCode::NotFound, Text::tr("replay %1").arg(order.sourceTopic),
-                    Text::tr("messages %1 to %2 of partition %3 do not exist, or are held back by an open transaction")
-                        .arg(range.first)
-                        .arg(range.until - 1)
-                        .arg(range.partition));
+                return fail(ErrorCode::NotFound, Text::tr("replay %1").arg(order.sourceTopic),
+                            Text::tr("messages %1 to %2 of partition %3 do not exist")
+                                .arg(range.first)
+                                .arg(range.until - 1)
+                                .arg(range.partition));
     }
     order.ranges = joined(order.ranges);
-    return {};
+    return outsideOf(committed, order.ranges).heldBack;
 }
 
-QString whyCutByTransaction(const Order& order, wire::AdminClient& cluster, const client::TopicState& topic) {
-    QList<client::OffsetQuery> queries;
-    for (const auto& partition : topic.partitions)
-        if (order.options.partitions.isEmpty() || order.options.partitions.contains(partition.partition))
-            queries.append({{order.sourceTopic, partition.partition}, client::OffsetAt::Latest, 0});
-    // The ends are asked first, so that messages which arrive in between do not look held back.
-    const auto ends = cluster.offsets(queries);
-    const auto stableEnds = cluster.offsets(queries, true);
-    if (!ends || !stableEnds)
-        return {};
-    QMap<int, qint64> wantedEnds;
-    for (const auto& end : *ends)
-        if (!end.error)
-            wantedEnds.insert(end.partition.partition, order.until.kind == Bound::Kind::Offset
-                                                           ? std::min(end.offset, order.until.value)
-                                                           : end.offset);
-    qint64 heldBack = 0;
-    for (const auto& stable : *stableEnds) {
-        if (stable.error || stable.offset < 0)
-            continue;
-        const qint64 first =
-            order.from.kind == Bound::Kind::Offset ? std::max(stable.offset, order.from.value) : stable.offset;
-        heldBack += std::max<qint64>(0, wantedEnds.value(stable.partition.partition) - first);
-    }
-    if (heldBack == 0)
-        return {};
-    return Text::tr("A transaction is open in %1. Sending ends where the transaction begins and leaves out everything "
-                    "written to "
-                    "the same partition since, by any producer (up to %2 in all).")
-        .arg(order.sourceTopic, format::count(heldBack));
+Result<UnavailableOffsets> findUnavailable(client::RecordReader& reader, const QString& topic,
+                                           const QList<Range>& ranges) {
+    QList<int> partitions;
+    for (const auto& range : ranges)
+        if (partitions.isEmpty() || partitions.last() != range.partition)
+            partitions.append(range.partition);
+    if (partitions.isEmpty())
+        return UnavailableOffsets();
+    return outsideOf(TRY(wire::committedExtents(reader, topic, partitions, kExtentTimeout)), ranges);
+}
+
+Result<QList<Range>> awaitTransactions(client::RecordReader& reader, const QString& topic, QList<Range> heldBack,
+                                       ReplayControl& control) {
+    const auto until = std::chrono::steady_clock::now() + kTransactionWait;
+    while (!heldBack.isEmpty() && std::chrono::steady_clock::now() < until && control.waitFor(kTransactionPause))
+        heldBack = TRY(findUnavailable(reader, topic, heldBack)).heldBack;
+    return heldBack;
+}
+
+QString heldBackText(const QString& topic, const QList<Range>& heldBack) {
+    return Text::tr("A transaction is open in %1, and holds back everything that was written to its partitions since "
+                    "it began (up to %2 in all).")
+        .arg(topic, format::count(offsetCountOf(heldBack)));
+}
+
+std::unexpected<Error> cannotSelectYet(const QString& topic, const QList<Range>& heldBack) {
+    return fail(ErrorCode::Refused, Text::tr("replay %1").arg(topic),
+                heldBackText(topic, heldBack) + u' ' +
+                    Text::tr("Samsa cannot choose among these messages yet, so it sends none. Try again when the "
+                             "transaction has ended."));
 }
 
 QFuture<Result<EditPreview>> previewOf(const Order& order) {
@@ -138,7 +172,8 @@ QFuture<Result<EditPreview>> previewOf(const Order& order) {
                 wire::AdminClient cluster(wanted.source);
                 const auto topic = TRY(reader->topicState(kExtentTimeout));
                 TRY(recognizeTimes(wanted, *reader, topic));
-                TRY(fillRanges(wanted, cluster, *reader, topic));
+                const auto heldBack = TRY(fillRanges(wanted, cluster, *reader, topic));
+                wanted.ranges = without(wanted.ranges, heldBack);
                 if (ReplayControl control; selectsByContent(wanted)) {
                     wanted.options.limit = EditPreview::kExamplesMax + 1;
                     wanted.ranges = TRY(selectMessages(wanted, control, kPreviewedOffsetsMax)).ranges;

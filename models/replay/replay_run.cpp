@@ -6,11 +6,13 @@
 #include "models/replay/copy_checks.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/replay_position.h"
+#include "models/replay/replay_ranges.h"
 #include "models/replay/target_topic.h"
 #include "models/replay/text.h"
 #include "models/replay/topic_source.h"
 #include "models/sending/sender.h"
 #include "models/wire/admin_client.h"
+#include "models/wire/fetch_reader.h"
 #include "models/wire/shared_connections.h"
 
 #include <QDateTime>
@@ -88,8 +90,7 @@ private:
         // What failed may have left half a portion, as a crash does.
         const bool crashed = m_prepared.earlier && m_prepared.earlier->state != ReplayState::Stopped;
         m_positions = m_prepared.positions;
-        for (const auto& range : m_order.ranges)
-            m_rangesOf[range.partition].append(range);
+        setHeldBack(m_prepared.heldBack);
         if (m_prepared.earlier) {
             m_tally = m_prepared.earlier->tally;
             TRY(m_store.setState(m_order.id, ReplayState::Running));
@@ -132,15 +133,65 @@ private:
         else // The target knows of an earlier run.
             TRY(restartReader());
         TRY(sendAll());
+        TRY(sendHeldBack());
         return finish(plan);
+    }
+
+    /// A reader of committed messages takes an open transaction for the end, so it is never asked for more.
+    void setHeldBack(const QList<Range>& heldBack) {
+        m_prepared.heldBack = heldBack;
+        m_readable = without(m_order.ranges, heldBack);
+        m_rangesOf.clear();
+        for (const auto& range : std::as_const(m_readable))
+            m_rangesOf[range.partition].append(range);
+    }
+
+    /// Sends what open transactions release within a few seconds.
+    Result<void> sendHeldBack() {
+        while (!m_prepared.heldBack.isEmpty() && !m_control.stopping()) {
+            m_progress.phase = Progress::Phase::Waiting;
+            m_progress.waitingFor = Text::tr("a transaction is open in %1").arg(m_order.sourceTopic);
+            tell();
+            const auto reader = TRY(wire::openReader(m_order.source, m_order.sourceTopic, true, true));
+            const auto rest = TRY(awaitTransactions(*reader, m_order.sourceTopic, m_prepared.heldBack, m_control));
+            m_progress.waitingFor.clear();
+            if (rest == m_prepared.heldBack)
+                break;
+            setHeldBack(rest);
+            TRY(openReader());
+            TRY(sendAll());
+        }
+        return {};
+    }
+
+    /// Moves past the messages that the source has deleted since the plan, and remembers their offsets. It returns
+    /// false if there are none.
+    Result<bool> passExpired() {
+        const auto reader = TRY(wire::openReader(m_order.source, m_order.sourceTopic, true, true));
+        const auto expired =
+            TRY(findUnavailable(*reader, m_order.sourceTopic, leftOf(m_readable, m_positions))).expired;
+        if (expired.isEmpty())
+            return false;
+        for (const auto& range : expired)
+            m_positions[range.partition] = range.until;
+        QString& stored = m_order.decided.expired;
+        stored = offsetsText(joined(parseOffsets(stored).value_or(QList<Range>()) + expired));
+        TRY(m_store.setOptions(m_order));
+        return true;
     }
 
     Result<void> openSource(const client::ApprovedPlan& plan) {
         m_rewriter = TRY(Rewriter::open(m_order));
         if (m_order.options.schemaIds == SchemaIds::Copy)
             m_schemas.emplace(m_order, &plan);
+        return openReader();
+    }
+
+    Result<void> openReader() {
         const auto makeMasker = TRY(maskersFor(m_order, appliedMasks(m_order)));
-        m_reader = TRY(m_order.file.isEmpty() ? TopicSource::open(m_order, makeMasker, !m_isShort)
+        Order reading = m_order;
+        reading.ranges = m_readable;
+        m_reader = TRY(m_order.file.isEmpty() ? TopicSource::open(reading, makeMasker, !m_isShort)
                                               : FileSource::open(m_order.file, m_prepared.source.file));
         return restartReader();
     }
@@ -246,7 +297,7 @@ private:
 
     Result<void> sendAll() {
         int failures = 0;
-        while (!leftOf(m_order.ranges, m_positions).isEmpty() && !m_control.stopping()) {
+        while (!leftOf(m_readable, m_positions).isEmpty() && !m_control.stopping()) {
             if (m_control.paused()) {
                 m_progress.phase = Progress::Phase::Paused;
                 tell();
@@ -272,7 +323,7 @@ private:
             }
             const bool shortCommitFailed = std::exchange(m_isShort, false) && m_tally.sent != m_committed.tally.sent;
             const bool again =
-                m_inTransaction && !m_sender.hasRefused() &&
+                m_inTransaction && !m_sender.hasRefused() && !m_hasRefused &&
                 (shortCommitFailed || error.code == ErrorCode::TimedOut || error.code == ErrorCode::Unreachable ||
                  error.code == ErrorCode::Internal || error.code == ErrorCode::Refused);
             if (!again || ++failures >= kAttemptsMax || !m_prepared.transactional) {
@@ -319,7 +370,7 @@ private:
         QSet<int> seen;
         m_reading.clear();
         m_firstBatch.reset();
-        for (const auto& range : leftOf(m_order.ranges, m_positions)) {
+        for (const auto& range : leftOf(m_readable, m_positions)) {
             if (seen.contains(range.partition))
                 continue;
             seen.insert(range.partition);
@@ -343,6 +394,10 @@ private:
             const auto recordsMax = static_cast<int>(std::min<qint64>(1000, messagesMax - messages));
             auto batch =
                 TRY(m_firstBatch ? *std::exchange(m_firstBatch, {}) : m_reader->poll(recordsMax, 4 << 20, 100ms));
+            if (std::ranges::any_of(batch.failed, client::RecordReader::isGone))
+                jump = TRY(passExpired());
+            if (jump)
+                break; // The rest of the batch is read again.
             TRY(checkReadErrors(batch));
             bool cut = false;
             for (const auto& record : batch.records) {
@@ -445,18 +500,26 @@ private:
         return {};
     }
 
-    /// Returns the size of the message as it was sent, after any edits.
-    Result<qint64> sendOne(const client::Record& record) {
-        if (record.mask && m_order.maskedLetters == Order::MaskedLetters::Unexpected)
+    Result<void> checkMasked(const client::Record& record) {
+        const bool isUnexpected = m_order.maskedLetters == Order::MaskedLetters::Unexpected;
+        if (!isUnexpected && record.mask->withheld.isEmpty())
+            return {};
+        m_hasRefused = true;
+        const QString partition = QString::number(record.partition), offset = QString::number(record.offset);
+        if (isUnexpected)
             return fail(ErrorCode::Refused, Text::tr("copy %1").arg(m_order.sourceTopic),
                         Text::tr("the message at partition %1, offset %2 is a dead letter of a masked topic, and the "
                                  "plan did not announce masked messages. If you continue the copy, it masks them")
-                            .arg(QString::number(record.partition), QString::number(record.offset)));
-        if (record.mask && !record.mask->withheld.isEmpty())
-            return fail(
-                ErrorCode::Corrupt, Text::tr("replay %1").arg(m_order.sourceTopic),
-                Text::tr("The message at partition %1, offset %2 cannot be masked. %3")
-                    .arg(QString::number(record.partition), QString::number(record.offset), record.mask->withheld));
+                            .arg(partition, offset));
+        return fail(ErrorCode::Refused, Text::tr("replay %1").arg(m_order.sourceTopic),
+                    Text::tr("The message at partition %1, offset %2 cannot be masked. %3")
+                        .arg(partition, offset, record.mask->withheld));
+    }
+
+    /// Returns the size of the message as it was sent, after any edits.
+    Result<qint64> sendOne(const client::Record& record) {
+        if (record.mask)
+            TRY(checkMasked(record));
         if (!m_inTransaction) {
             TRY(m_sender.begin());
             m_inTransaction = true;
@@ -497,9 +560,11 @@ private:
     }
 
     /// The sender's refusal does not say which message it is about.
-    [[nodiscard]] Result<void> namingRefused(const client::Record& record, Result<void> sent) const {
+    [[nodiscard]] Result<void> namingRefused(const client::Record& record, Result<void> sent) {
         if (sent || !m_sender.hasRefused())
             return sent;
+        m_order.decided.refusedAt = offsetsText({{record.partition, record.offset, record.offset + 1}});
+        TRY(m_store.setOptions(m_order));
         const QString offset = QString::number(record.offset);
         const QString& why = sent.error().why;
         return fail(sent.error().code, Text::tr("replay %1").arg(m_order.sourceTopic),
@@ -543,13 +608,11 @@ private:
             case ErrorCode::TimedOut:
             case ErrorCode::Busy: break;
             default:
-                return fail(
-                    it.value().code, Text::tr("read %1").arg(m_order.sourceTopic),
-                    Text::tr(
-                        "partition %1 at offset %2: %3. Messages that the source has since deleted cannot be sent.")
-                        .arg(it.key())
-                        .arg(m_positions.value(it.key(), 0))
-                        .arg(it.value().why));
+                return fail(it.value().code, Text::tr("read %1").arg(m_order.sourceTopic),
+                            Text::tr("partition %1 at offset %2: %3")
+                                .arg(it.key())
+                                .arg(m_positions.value(it.key(), 0))
+                                .arg(it.value().why));
             }
         }
         if (m_lastRead + kReadWaitMax < Clock::now())
@@ -586,16 +649,17 @@ private:
         return true;
     }
     [[nodiscard]] qint64 offsetsLeft(const QMap<int, qint64>& positions) const {
-        qint64 total = 0;
-        for (const auto& range : leftOf(m_order.ranges, positions))
-            total += range.until - range.first;
-        return total;
+        return offsetCountOf(leftOf(m_order.ranges, positions));
     }
 
     Result<Report> finish(const client::ApprovedPlan& plan) {
         Report report;
         report.replayId = m_order.id;
         report.finished = leftOf(m_order.ranges, m_positions).isEmpty();
+        report.leftOut = m_prepared.leftOut();
+        if (!m_prepared.heldBack.isEmpty() && !m_control.stopping())
+            report.leftOut.append(heldBackText(m_order.sourceTopic, m_prepared.heldBack) + u' ' +
+                                  Text::tr("When the transaction has ended, the same request sends the rest."));
         report.tally = m_tally;
         report.arrivals = m_arrivals;
         report.sentNow = m_tally.sent - m_sentBefore;
@@ -645,6 +709,7 @@ private:
     sending::Sender m_sender;
     bool m_isShort = isShortReplay(m_prepared); ///< It ends with the first failure of its short transaction.
     bool m_begun = false;
+    bool m_hasRefused = false;    ///< The run itself has refused a message, so another attempt is of no use.
     bool m_idempotent = true;     ///< where that is allowed
     bool m_inTransaction = false; ///< a portion was begun and has not arrived
     bool m_aborted = false;       ///< a transaction with messages may have been aborted, by a crash or a failure
@@ -653,7 +718,8 @@ private:
     std::unique_ptr<Rewriter> m_rewriter;
     std::optional<SchemaCopier> m_schemas; ///< Empty if the IDs stay.
     QHash<QString, int> m_partitionsOf;
-    QHash<int, QList<Range>> m_rangesOf; ///< by partition, in order: a search may have found very many
+    QList<Range> m_readable;             ///< The ranges, without what an open transaction holds back.
+    QHash<int, QList<Range>> m_rangesOf; ///< The same by partition, because a search may have found very many.
     client::Arrivals m_arrivals;
     QMap<int, qint64> m_positions; ///< of what was sent
     Tally m_tally;

@@ -13,12 +13,13 @@ namespace models::replay {
 
 struct Report {
     QString replayId;
-    bool finished = false; ///< false: stopped, can be gone on with
+    bool finished = false; ///< If it is false, the replay was stopped or held back, and can be continued.
     Tally tally;           ///< of all runs
     qint64 sentNow = 0;    ///< of this run
     qint64 elapsedMs = 0;
     bool transactional = false;
     QStringList notes;     ///< translated: what was out of the ordinary
+    QStringList leftOut;   ///< Sentences about messages that it was asked for and has not sent, except by a stop.
     QMap<QString, QList<Range>> ranges; ///< By source topic: all that it was to send.
     /// Where the messages are. It is empty unless that is known of all: a long or resumed replay does not know it.
     client::Arrivals arrivals;

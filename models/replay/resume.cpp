@@ -87,8 +87,9 @@ QString whyNameIsTaken(const Order& order, const StoredReplay& earlier, const Re
 }
 
 std::unexpected<Error> editsAreMissing(const Order& order) {
-    return fail(ErrorCode::Invalid, Text::tr("replay %1").arg(order.id),
-                Text::tr("its changes to the messages were not stored. Repeat it with the same changes to continue it"));
+    return fail(
+        ErrorCode::Invalid, Text::tr("replay %1").arg(order.id),
+        Text::tr("its changes to the messages were not stored. Repeat it with the same changes to continue it"));
 }
 
 } // namespace
@@ -147,13 +148,14 @@ Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString
     const bool same =
         prepared.earlier->request == order.request || prepared.earlier->request == digestOf(order.request);
     const auto& storedEdits = prepared.earlier->edits;
-    const bool hasItsEdits = !order.edits == !storedEdits && (!order.edits || order.edits->digest() == storedEdits->digest());
+    const bool hasItsEdits =
+        !order.edits == !storedEdits && (!order.edits || order.edits->digest() == storedEdits->digest());
     // The command that the window shows for an interrupted replay has its offsets in place of the original request.
-    const bool hasItsOffsets =
-        order.file.isEmpty() && order.chosen && order.ranges == prepared.earlier->ranges &&
-        order.sourceTopic == prepared.earlier->sourceTopic && order.targetTopic == prepared.earlier->targetTopic &&
-        order.source.bootstrapServers == prepared.earlier->sourceServers &&
-        order.target.bootstrapServers == prepared.earlier->targetServers && hasItsEdits;
+    const bool hasItsOffsets = order.file.isEmpty() && order.chosen && order.ranges == prepared.earlier->ranges &&
+                               order.sourceTopic == prepared.earlier->sourceTopic &&
+                               order.targetTopic == prepared.earlier->targetTopic &&
+                               order.source.bootstrapServers == prepared.earlier->sourceServers &&
+                               order.target.bootstrapServers == prepared.earlier->targetServers && hasItsEdits;
     if (order.named && !same && !hasItsOffsets)
         return fail(ErrorCode::Invalid, Text::tr("replay %1").arg(order.id),
                     whyNameIsTaken(order, *prepared.earlier, store));
@@ -196,27 +198,27 @@ void warnOfEarlierRuns(Prepared& prepared, ReplayStore& store) {
                 {Finding::Level::Warning, Text::tr("It was limited to %1, and now continues without a rate limit.")
                                               .arg(format::rate(static_cast<double>(rate)))});
         else if (rate < 0)
-            prepared.findings.append(
-                {Finding::Level::Note, Text::tr("It continues without a rate limit. The earlier version of Samsa that "
-                                                "began it did not record whether it had one.")});
+            prepared.findings.append({Finding::Level::Detail,
+                                      Text::tr("It continues without a rate limit. The earlier version of Samsa that "
+                                               "began it did not record whether it had one.")});
     }
     if (prepared.earlier || prepared.newTopic)
         return;
     prepared.findings += checkUnfinishedPipes(prepared, store);
-    const auto before = sentBefore(store, prepared.order);
-    if (before && *before && prepared.order.edits && prepared.order.edits->toOriginal)
-        prepared.findings.prepend(
-            {Finding::Level::Warning,
-             Text::tr(
-                 "Up to %1 of these messages had already been sent again by %2 (replay %3): they will be duplicated.")
-                 .arg(format::count((*before)->offsets), format::dateTime((*before)->whenMs), (*before)->id)});
-    else if (before && *before)
-        prepared.findings.prepend(
-            {Finding::Level::Warning,
-             Text::tr(
-                 "Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.")
-                 .arg(format::count((*before)->offsets), prepared.order.targetTopic,
-                      format::dateTime((*before)->whenMs), (*before)->id)});
+    const auto before = sentBefore(store, prepared.order).value_or(std::nullopt);
+    if (!before || prepared.target.isEmpty)
+        return;
+    const QString count = format::count(before->offsets), when = format::dateTime(before->whenMs);
+    const QString text =
+        prepared.goesBack()
+            ? Text::tr("Up to %1 of these messages had already been sent again by %2 (replay %3): they will be "
+                       "duplicated.")
+                      .arg(count, when, before->id) +
+                  u' ' + Text::tr("To avoid that, send only the open dead letters (--open).")
+            : Text::tr("Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be "
+                       "duplicated.")
+                  .arg(count, prepared.order.targetTopic, when, before->id);
+    prepared.findings.prepend(Finding::harm(HarmKind::Duplicates, text));
 }
 
 Order orderToResume(const StoredReplay& replay) {

@@ -133,8 +133,10 @@ Result<void> createTargetTopic(const client::ApprovedPlan& approved, Prepared& p
         const auto metadata = TRY(cluster.metadata());
         const auto* topic = topicIn(metadata, prepared.order.targetTopic);
         if (topic != nullptr &&
-            std::ranges::all_of(topic->partitions, [](const auto& each) { return each.leader >= 0; }))
+            std::ranges::all_of(topic->partitions, [](const auto& each) { return each.leader >= 0; })) {
+            prepared.order.decided.targetTopicId = topic->topicId;
             return {};
+        }
         if (!control.waitFor(std::chrono::milliseconds(50)))
             return fail(ErrorCode::Cancelled, what, Text::tr("it was stopped before anything was sent"));
     }

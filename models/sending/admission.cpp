@@ -37,10 +37,7 @@ Finding Admission::maskedKeysFinding(const Transfer& transfer) {
             "(--show-originals).")
             .arg(transfer.target.topic);
     const bool areTypedValues = transfer.origin == Transfer::Origin::Form && transfer.messages.tombstones == 0;
-    if (transfer.allowsMasked || transfer.isResumed || areTypedValues)
-        return {Finding::Level::Warning, risk};
-    return {Finding::Level::Blocker,
-            risk + u' ' + Text::tr("If you are sure that you mean these keys, allow them (--allow-masked).")};
+    return areTypedValues ? Finding{Finding::Level::Warning, risk} : Finding::harm(HarmKind::Masked, risk);
 }
 
 QString Admission::doubtText(const operations::ClusterInfo& cluster) {
@@ -85,6 +82,9 @@ Result<void> Admission::inspect(const operations::Context& context) {
         found.hasFoundKeys = tombstones.hasFoundKeys();
         found.findings += tombstones.findings();
         found.lines = tombstones.lines();
+    } else if (hasTombstones && transfer.byKey && transfer.target.newest.error &&
+               Tombstones::guessesPartitions(transfer)) {
+        found.findings.append(misplacedTombstones(transfer.target.topic));
     } else if (hasTombstones && !transfer.target.isNew) {
         found.findings.append({Finding::Level::Warning,
                                Text::tr("Tombstones delete their keys in %1, which cannot be undone. Samsa looks for "
@@ -94,25 +94,19 @@ Result<void> Admission::inspect(const operations::Context& context) {
     return {};
 }
 
-void Admission::admitMasks(operations::Context& context, operations::Plan& plan) {
+Result<void> Admission::admitMasks(operations::Context& context, operations::Plan& plan) {
     const Transfer& transfer = m_transfer;
     const QStringList& fields = m_inspection.substitutes;
-    const auto admitted = changes::admitMessages(context, plan,
-                                                 {.topics = {transfer.target.topic},
-                                                  .areMasked = transfer.areMasked || !fields.isEmpty(),
-                                                  .sourceTopicId = transfer.source.topicId,
-                                                  .isWithinCluster = transfer.source.isWithinCluster,
-                                                  .mayBeRepair = transfer.source.topic.isEmpty(),
-                                                  .fields = fields});
-    m_needsPermission = admitted.value_or(false);
-    if (!admitted)
-        m_findings.prepend({Finding::Level::Blocker, admitted.error().why, false, admitted.error().code});
-    if (!m_inspection.mayHaveMaskedKeys)
-        return;
-    m_findings.prepend(maskedKeysFinding(transfer));
-    m_permitsMaskedKeys = transfer.allowsMasked;
-    if (m_permitsMaskedKeys)
-        plan.safety = operations::Safety::Destructive;
+    if (m_inspection.mayHaveMaskedKeys)
+        m_findings.prepend(maskedKeysFinding(transfer));
+    const changes::ArrivingMessages arriving{.topics = {transfer.target.topic},
+                                             .areMasked = transfer.areMasked || !fields.isEmpty(),
+                                             .sourceTopicId = transfer.source.topicId,
+                                             .isWithinCluster = transfer.source.isWithinCluster,
+                                             .mayBeRepair = transfer.source.topic.isEmpty(),
+                                             .fields = fields};
+    m_hasMaskedHarm = TRY(changes::admitMessages(context, plan, arriving));
+    return {};
 }
 
 void Admission::checkConsumers() {
@@ -120,8 +114,8 @@ void Admission::checkConsumers() {
     const auto& messages = transfer.messages;
     if (messages.tombstones > 0 && !transfer.target.mayBeCompacted()) {
         // Null values in a copy were most likely null values in a topic of the same kind.
-        const auto level = transfer.isCopy() ? Finding::Level::Note : Finding::Level::Warning;
-        m_findings.append({level, notCompactedText(transfer.target.topic), true});
+        const auto level = transfer.isCopy() ? Finding::Level::Detail : Finding::Level::Warning;
+        m_findings.append({level, notCompactedText(transfer.target.topic)});
     }
     if (messages.count == 0)
         return;
@@ -145,19 +139,31 @@ Result<AdmissionPointer> admit(operations::Context& context, Transfer transfer, 
     if (!admission->m_transfer.checksOnlyLimits && !admission->isBlocked())
         admission->checkConsumers();
     admission->m_findings += admission->m_inspection.findings;
-    admission->admitMasks(context, plan);
+    TRY(admission->admitMasks(context, plan));
     return admission;
 }
 
 Result<void> addFindings(const QList<Finding>& findings, const QString& what, operations::Plan& plan) {
     QStringList blockers;
     for (const auto& finding : findings) {
-        if (finding.level == Finding::Level::Blocker)
-            blockers.append(finding.text);
-        else if (finding.level == Finding::Level::Warning)
+        switch (finding.level) {
+        case Finding::Level::Detail:
+            plan.details.append(finding.text);
+            break;
+        case Finding::Level::Note:
+            plan.consequences.append(finding.text);
+            break;
+        case Finding::Level::Warning:
             plan.warnings.append(finding.text);
-        else
-            (finding.isUnchecked ? plan.consequences : plan.details).append(finding.text);
+            break;
+        case Finding::Level::Harm:
+            if (const operations::Harm harm{finding.kind.value(), finding.text}; !plan.harms.contains(harm))
+                plan.harms.append(harm);
+            break;
+        case Finding::Level::Blocker:
+            blockers.append(finding.text);
+            break;
+        }
     }
     if (blockers.isEmpty())
         return {};

@@ -27,7 +27,8 @@ using AdmissionPointer = std::shared_ptr<const Admission>;
 Result<AdmissionPointer> admit(operations::Context& context, Transfer transfer, operations::Plan& plan,
                                const AdmissionPointer& earlier = {});
 
-/// Fails if there are blockers. `what` names the attempt in that error.
+/// Adds each finding to the plan according to its level, and fails if there are blockers.
+/// `what` names the attempt in that error.
 Result<void> addFindings(const QList<Finding>& findings, const QString& what, operations::Plan& plan);
 
 class Admission {
@@ -38,8 +39,6 @@ public:
     [[nodiscard]] const QList<operations::PlanLine>& lines() const { return m_inspection.lines; }
     /// Whether tombstones go to the partitions in which their keys were found.
     [[nodiscard]] bool hasFoundKeys() const { return m_inspection.hasFoundKeys; }
-    /// Whether the messages pass only because of Transfer::allowsMasked.
-    [[nodiscard]] bool needsPermission() const { return m_needsPermission || m_permitsMaskedKeys; }
 
 private:
     friend class Sender;
@@ -66,20 +65,19 @@ private:
                                      masking::SubstituteFinder& finder);
     /// Whether a masked key, which can be another real key, could delete or overwrite a value.
     static bool isAtRiskOfMaskedKeys(const Transfer& transfer);
-    /// For keys that may be masked. It is a blocker unless the user has allowed them.
+    /// For keys that may be masked. It is a harm unless the user has typed a message with a value.
     static Finding maskedKeysFinding(const Transfer& transfer);
     /// The warning for values that may or may not be substitutes.
     static QString doubtText(const operations::ClusterInfo& cluster);
     Result<void> inspect(const operations::Context& context);
-    void admitMasks(operations::Context& context, operations::Plan& plan);
+    Result<void> admitMasks(operations::Context& context, operations::Plan& plan);
     void checkConsumers();
     [[nodiscard]] bool isBlocked() const;
 
     Transfer m_transfer;
     Inspection m_inspection;
     QList<Finding> m_findings;
-    bool m_needsPermission = false;
-    bool m_permitsMaskedKeys = false;
+    bool m_hasMaskedHarm = false; ///< The plan says that a protected cluster gets masked messages.
 };
 
 } // namespace models::sending

@@ -15,6 +15,12 @@ QList<Finding> checkPartitioner(const Transfer& transfer);
 /// Transfer::schemaIds can make it return a blocker.
 QList<Finding> checkSchemas(const Transfer& transfer);
 
+/// The topic's retention would soon delete a new message with an earlier timestamp. It is 0 if retention spares them
+/// all, or is unknown.
+qint64 expiredBeforeMs(const TopicProfile& target, qint64 nowMs);
+/// The harm of sending such messages.
+Finding expiringMessages(const Transfer& transfer);
+
 /// Whether the producer compresses. A broker then applies its limit to a size that Samsa cannot foresee.
 bool compresses(const client::ClientConfig& config);
 

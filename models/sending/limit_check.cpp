@@ -4,6 +4,8 @@
 #include "models/sending/checks.h"
 #include "models/sending/text.h"
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace models::sending {
@@ -13,7 +15,7 @@ using Level = Finding::Level;
 
 /// A copy that does not fit is refused, while other messages are a mistake in the command.
 Finding misfit(const Transfer& transfer, const QString& text) {
-    return {Level::Blocker, text, false, transfer.isCopy() ? ErrorCode::Refused : ErrorCode::Invalid};
+    return {Level::Blocker, text, transfer.isCopy() ? ErrorCode::Refused : ErrorCode::Invalid};
 }
 
 QList<Finding> checkPartitionCount(const Transfer& transfer) {
@@ -50,12 +52,13 @@ QList<Finding> checkSize(const Transfer& transfer) {
 QList<Finding> checkCompaction(const Transfer& transfer) {
     const auto& target = transfer.target;
     const bool lacksKeys = transfer.messages.keyless > 0;
-    if (!target.isCompacted() || (!lacksKeys && !transfer.isCopy()))
+    const bool mayHaveValues = target.newest.messages.count > 0 || target.newest.error;
+    if (!target.isCompacted() || (!lacksKeys && !(transfer.isCopy() && mayHaveValues)))
         return {};
     if (!lacksKeys)
-        return {{Level::Warning, Text::tr("%1 is compacted: only the newest message per key is kept, and a message "
-                                          "without a key stops the sending.")
-                                     .arg(target.topic)}};
+        return {{Level::Warning,
+                 Text::tr("%1 is compacted, so these messages replace the values of their keys, even newer ones.")
+                     .arg(target.topic)}};
     QString text = target.whyNeedsKeys();
     if (transfer.isStream)
         text += u' ' + Text::tr("Give --key-separator or --key.");
@@ -64,10 +67,14 @@ QList<Finding> checkCompaction(const Transfer& transfer) {
     return {misfit(transfer, text)};
 }
 
+bool writesOwnTimestamps(const TopicProfile& target) {
+    return target.settings.value(u"message.timestamp.type"_s) == u"LogAppendTime";
+}
+
 QList<Finding> checkTimestamps(const Transfer& transfer, qint64 nowMs) {
     const auto& target = transfer.target;
     const auto& messages = transfer.messages;
-    if (target.settings.value(u"message.timestamp.type"_s) == u"LogAppendTime") {
+    if (writesOwnTimestamps(target)) {
         if (!transfer.hasTimestamps)
             return {};
         return {{Level::Warning,
@@ -80,12 +87,8 @@ QList<Finding> checkTimestamps(const Transfer& transfer, qint64 nowMs) {
     const Level refusal = transfer.isCopy() ? Level::Blocker : Level::Warning;
     const qint64 ageMs = nowMs - messages.oldestMs;
     QList<Finding> findings;
-    if (const auto retention = target.number(u"retention.ms"_s);
-        retention && *retention >= 0 && ageMs > *retention &&
-        target.settings.value(u"cleanup.policy"_s).contains(u"delete"))
-        findings.append({Level::Warning, Text::tr("%1 deletes messages older than %2 (retention.ms): old messages are "
-                                                  "deleted soon after they arrive.")
-                                             .arg(target.topic, format::duration(*retention))});
+    if (messages.oldestMs < expiredBeforeMs(target, nowMs))
+        findings.append(expiringMessages(transfer));
     if (const auto before = target.number(u"message.timestamp.before.max.ms"_s); before && ageMs > *before)
         findings.append({refusal, Text::tr("%1 refuses messages older than %2 (message.timestamp.before.max.ms).")
                                       .arg(target.topic, format::duration(*before))});
@@ -98,6 +101,30 @@ QList<Finding> checkTimestamps(const Transfer& transfer, qint64 nowMs) {
 }
 
 } // namespace
+
+qint64 expiredBeforeMs(const TopicProfile& target, qint64 nowMs) {
+    const qint64 retentionMs = target.number(u"retention.ms"_s).value_or(-1);
+    const bool deletes = retentionMs >= 0 && target.settings.value(u"cleanup.policy"_s).contains(u"delete");
+    if (!deletes || writesOwnTimestamps(target))
+        return 0;
+    // Retention deletes from the start of a partition, so a message stays at least as long as those before it.
+    const auto hasHalfItsTimeLeft = [&](qint64 timestampMs) { return nowMs - timestampMs < retentionMs / 2; };
+    if (std::ranges::count_if(target.newest.newestMs, hasHalfItsTimeLeft) >= target.partitionCount)
+        return 0;
+    return std::max<qint64>(0, nowMs - retentionMs);
+}
+
+Finding expiringMessages(const Transfer& transfer) {
+    const auto& target = transfer.target;
+    const QString fact = Text::tr("%1 deletes messages older than %2 (retention.ms), so old messages would be deleted "
+                                  "soon after they arrive.")
+                             .arg(target.topic, format::duration(target.number(u"retention.ms"_s).value_or(0)));
+    const QString advice = transfer.source.topic.isEmpty()
+                               ? Text::tr("To keep them, raise its retention first.")
+                               : Text::tr("To keep them, raise its retention first, or give them the time of sending "
+                                          "(--drop-timestamps).");
+    return Finding::harm(HarmKind::Expiry, fact + u' ' + advice);
+}
 
 bool compresses(const client::ClientConfig& config) {
     const auto namesCodec = [&config](const QString& name) {
@@ -114,8 +141,7 @@ QList<Finding> checkLimits(const Transfer& transfer, qint64 nowMs) {
         const bool mayFailHalfway = transfer.isCopy() || transfer.isStream;
         findings.append(
             {mayFailHalfway ? Level::Warning : Level::Note,
-             Text::tr("The settings of %1 cannot be read, so its limits could not be checked.").arg(target.topic),
-             true});
+             Text::tr("The settings of %1 cannot be read, so its limits could not be checked.").arg(target.topic)});
     }
     findings += checkSize(transfer) + checkCompaction(transfer) + checkTimestamps(transfer, nowMs);
     if (const auto& unsendable = transfer.messages.unsendable)

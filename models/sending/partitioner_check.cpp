@@ -18,7 +18,7 @@ QString partitionerAdvice(const Transfer& transfer, std::optional<client::Partit
                       "client properties.")
                       .arg(client::toId(*fitting), client::settingOf(*fitting));
     if (transfer.source.keys.partitionCount == partitionCount)
-        advice << Text::tr("You can also keep each message's partition (--partition keep).");
+        advice << Text::tr("You can also keep each message's partition (--keep-partitions).");
     return advice.join(u' ');
 }
 
@@ -34,7 +34,7 @@ Finding unreadableKeys(const Transfer& transfer) {
                  "topic: %2")
             .arg(transfer.target.topic, transfer.target.newest.error->why);
     if (transfer.partitioner.isKnown())
-        return {Finding::Level::Note, text, true};
+        return {Finding::Level::Detail, text};
     const QString advice =
         Text::tr("Samsa assumes murmur2, as in Java's producer. If you know the partitioner, choose it "
                  "(--partitioner).");
@@ -77,8 +77,17 @@ QList<Finding> checkPartitioner(const Transfer& transfer) {
                        format::count(found.keys));
     const QString effect = ofTarget ? misplacementEffect(transfer)
                                     : Text::tr("Keys will land in a different partition than its producers choose.");
-    findings.append({Finding::Level::Warning,
-                     QStringList{cause, effect, partitionerAdvice(transfer, fitting)}.join(u' ').trimmed()});
+    const QString text = QStringList{cause, effect, partitionerAdvice(transfer, fitting)}.join(u' ').trimmed();
+    // Compaction works within a partition, so the key would keep its old value beside the new one.
+    const bool splitsKeys = ofTarget && target.isCompacted() && isCustom(found) && !transfer.partitioner.isGiven &&
+                            transfer.messages.tombstones < transfer.messages.count;
+    if (splitsKeys)
+        findings.append(Finding::harm(HarmKind::WrongPartition,
+                                      text + u' ' +
+                                          Text::tr("Compaction would then keep both values. Choose the partition or "
+                                                   "the partitioner (--partitioner).")));
+    else
+        findings.append({Finding::Level::Warning, text});
     return findings;
 }
 

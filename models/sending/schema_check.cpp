@@ -5,6 +5,7 @@
 #include "models/registry/registry.h"
 #include "models/registry/subject_client.h"
 #include "models/sending/checks.h"
+#include "models/sending/contract_rules.h"
 #include "models/sending/text.h"
 
 #include <QJsonDocument>
@@ -122,10 +123,13 @@ public:
                 checkPlain(ofKey);
             if (use.withId > 0 && m_transfer.schemaIds != SchemaIds::Copy)
                 checkIds(use, ofKey);
+            if (use.withId > 0 && m_transfer.areEdited && m_target.isNamed())
+                if (const auto latest = m_target.latest(ofKey); latest && *latest)
+                    checkRules(**latest);
         }
         if (m_transfer.isSample && m_usesSchemas)
-            note(Text::tr("Schemas were checked on a sample of %1 of the messages. Others may have other schema IDs.")
-                     .arg(format::count(m_transfer.messages.count)));
+            detail(Text::tr("Schemas were checked on a sample of %1 of the messages. Others may have other schema IDs.")
+                       .arg(format::count(m_transfer.messages.count)));
         if (m_isRefused)
             add({Finding::Level::Blocker,
                  m_transfer.origin == Transfer::Origin::File
@@ -141,13 +145,28 @@ private:
             m_findings.append(finding);
     }
     /// Reports what could not be checked.
-    void note(const QString& text) { add({Finding::Level::Note, text, true}); }
+    void note(const QString& text) { add({Finding::Level::Note, text}); }
+    void detail(const QString& text) { add({Finding::Level::Detail, text}); }
     void warn(const QString& text) { add({Finding::Level::Warning, text}); }
     /// Reports an ID that means another schema on the target.
     void reportForeignId(const QString& text) {
         const bool refuses = m_transfer.schemaIds == SchemaIds::Check && !sharesRegistry();
         m_isRefused = m_isRefused || refuses;
         add({refuses ? Finding::Level::Blocker : Finding::Level::Warning, text});
+    }
+
+    /// Reports messages that the target's consumers cannot decode. That is no harm if the user has asked to keep their
+    /// IDs, or if a copy within the cluster only repeats them in a topic whose consumers expect no schema.
+    void reportUndecodable(const QString& text, bool hasSubject) {
+        const bool isAsked = !isWrittenHere() && m_transfer.schemaIds == SchemaIds::Keep;
+        if (isAsked || (m_transfer.origin == Transfer::Origin::SameCluster && sharesRegistry() && !hasSubject))
+            warn(text);
+        else
+            add(Finding::harm(HarmKind::Unreadable, text));
+    }
+    void checkRules(const registry::SchemaVersion& version) {
+        for (const auto& finding : checkContractRules(version))
+            add(finding);
     }
 
     [[nodiscard]] bool isWrittenHere() const { return !m_transfer.isCopy() || m_transfer.areEncoded; }
@@ -172,11 +191,17 @@ private:
         const auto latest = m_target.isNamed() ? m_target.latest(ofKey) : std::optional<registry::SchemaVersion>();
         const SchemaUse& present = ofKey ? m_newest.keys : m_newest.values;
         if (latest && *latest) {
-            warn(Text::tr("%1 has a schema (%2, subject %3).")
-                     .arg(topic, languageName((*latest)->schema.type), m_target.subject(ofKey)) +
-                 u' ' + effect);
+            const QString text = Text::tr("%1 has a schema (%2, subject %3).")
+                                     .arg(topic, languageName((*latest)->schema.type), m_target.subject(ofKey)) +
+                                 u' ' + effect;
+            const bool isPlainUsual = present.withoutId > present.withId; // Its own producers write no IDs.
+            add(isPlainUsual ? Finding{Finding::Level::Warning, text} : Finding::harm(HarmKind::Unreadable, text));
+            if (!isPlainUsual || !m_transfer.isCopy())
+                checkRules(**latest);
         } else if (present.mostlyNamesSchemas()) {
-            warn(Text::tr("The newest messages in %1 were written with a schema.").arg(topic) + u' ' + effect);
+            add(Finding::harm(HarmKind::Unreadable,
+                              Text::tr("The newest messages in %1 were written with a schema.").arg(topic) + u' ' +
+                                  effect));
         } else if (present.withId > present.withoutId && isWrittenHere()) {
             warn(
                 (ofKey
@@ -188,9 +213,9 @@ private:
         } else if (!latest) {
             note(Text::tr("Samsa could not check whether %1 has a schema: %2").arg(topic, latest.error().why));
         } else if (!m_target.isNamed() && m_newest.count == 0) {
-            note(Text::tr("Samsa could not check whether %1 has a schema: it knows no schema registry for the target "
-                          "and found no message to compare with.")
-                     .arg(topic));
+            detail(Text::tr("Samsa could not check whether %1 has a schema: it knows no schema registry for the target "
+                            "and found no message to compare with.")
+                       .arg(topic));
         }
     }
 
@@ -207,8 +232,7 @@ private:
         if (!latest) {
             add({certain && !sharesRegistry() ? Finding::Level::Warning : Finding::Level::Note,
                  Text::tr("Samsa could not check what the messages' schema IDs mean on the target: %1")
-                     .arg(latest.error().why),
-                 true});
+                     .arg(latest.error().why)});
             return;
         }
         m_usesSchemas = m_usesSchemas || certain;
@@ -228,13 +252,15 @@ private:
                 missing << id.text();
         }
         if (!missing.isEmpty())
-            warn((missing.size() == 1 ? Text::tr("Schema ID %1 was not found in the target's registry.")
-                                      : Text::tr("Schema IDs %1 were not found in the target's registry."))
-                     .arg(missing.join(QStringLiteral(", "))) +
-                 u' ' + Text::tr("IDs are sent unchanged, so its consumers cannot decode these messages.") +
-                 (m_transfer.origin == Transfer::Origin::OtherCluster
-                      ? u' ' + Text::tr("To avoid that, copy the schemas too (--copy-schemas).")
-                      : QString()));
+            reportUndecodable((missing.size() == 1 ? Text::tr("Schema ID %1 was not found in the target's registry.")
+                                                   : Text::tr("Schema IDs %1 were not found in the target's registry."))
+                                      .arg(missing.join(QStringLiteral(", "))) +
+                                  u' ' +
+                                  Text::tr("IDs are sent unchanged, so its consumers cannot decode these messages.") +
+                                  (m_transfer.origin == Transfer::Origin::OtherCluster
+                                       ? u' ' + Text::tr("To avoid that, copy the schemas too (--copy-schemas).")
+                                       : QString()),
+                              latest->has_value());
         if (use.hasMoreIds && certain)
             note(Text::tr("Only the first %1 schema IDs were checked.").arg(SchemaUse::kIdsMax));
     }
@@ -248,11 +274,15 @@ private:
         if (here.schema && !isSameSchema(id, example.record, ofKey, *here.schema, there))
             return;
         if (!m_target.read(example.record, ofKey)) {
-            if (!example.mayBeNumber)
-                reportForeignId(
-                    Text::tr("Schema ID %1 is %2 in the target's registry, and a message with this ID does not fit "
-                             "that schema. Its consumers cannot decode such messages.")
-                        .arg(id.text(), schemaTitle(there)));
+            if (example.mayBeNumber)
+                return;
+            const QString text = Text::tr("Schema ID %1 is %2 in the target's registry, and a message with this ID "
+                                          "does not fit that schema. Its consumers cannot decode such messages.")
+                                     .arg(id.text(), schemaTitle(there));
+            if (sharesRegistry())
+                reportUndecodable(text, latest.has_value());
+            else
+                reportForeignId(text);
         } else if (latest && !belongsToSubject(id, ofKey, there, *latest)) {
             const QString text =
                 Text::tr("Schema ID %1 is %2 in the target's registry, which is not a version of the subject %3. Its "
@@ -291,9 +321,10 @@ private:
             return false;
         }
         if (!hasTexts && id.kind != SchemaId::Kind::Guid)
-            note(Text::tr("Schema ID %1 has the same name in both registries and reads a sampled message alike. Samsa "
-                          "could not compare the two definitions.")
-                     .arg(id.text()));
+            detail(
+                Text::tr("Schema ID %1 has the same name in both registries and reads a sampled message alike. Samsa "
+                         "could not compare the two definitions.")
+                    .arg(id.text()));
         return true;
     }
 

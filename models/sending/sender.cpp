@@ -3,12 +3,12 @@
 #include "models/base/format.h"
 #include "models/changes/masked_messages.h"
 #include "models/masking/substitute_finder.h"
-#include "models/operations/harm.h"
 #include "models/sending/checks.h"
 #include "models/sending/text.h"
 #include "models/sending/tombstones.h"
 #include "models/wire/short_transaction.h"
 
+#include <QDateTime>
 #include <algorithm>
 
 namespace models::sending {
@@ -26,10 +26,15 @@ struct Sender::Route {
     const qint64 bytesMax = transfer.target.messageBytesMax().value_or(INT64_MAX);
     Tombstones tombstones{transfer, admission->m_inspection.index};
     bool searchesSubstitutes = false;
-    bool hasAdmittedMasks = transfer.areMasked || admission->m_needsPermission;
+    bool hasAdmittedMasks = transfer.areMasked || admission->m_hasMaskedHarm;
+    /// It becomes 0 once such a message has been allowed.
+    qint64 expiredBeforeMs =
+        transfer.hasTimestamps ? sending::expiredBeforeMs(transfer.target, QDateTime::currentMSecsSinceEpoch()) : 0;
     bool checksKeys = transfer.isStream && Admission::isAtRiskOfMaskedKeys(transfer); ///< A plan checks all others.
     /// The lines of a compacted topic cannot be null, so an empty value was probably meant as a tombstone.
     bool doubtsEmptyValues = transfer.isStream && needsKeys && transfer.messages.tombstones == 0;
+    /// The plan of a stream that may have tombstones does not know whether it has any values.
+    bool awaitsValue = transfer.isStream && transfer.messages.tombstones > 0;
     bool hasSentNull = false;
     bool hasSentTombstone = false; ///< It is a null value with a key that was looked up.
     std::unique_ptr<masking::SubstituteFinder> finder;
@@ -127,20 +132,22 @@ std::optional<QList<client::BulkProducer::Loss>> Sender::settle(std::chrono::mil
     return producer != nullptr ? producer->settle(timeout) : std::nullopt;
 }
 
-bool Sender::warn(const QString& text) {
+void Sender::warn(const QString& text) {
     if (text.isEmpty() || m_heard.contains(text))
-        return false;
+        return;
     m_heard.append(text);
-    if (m_listener.warn)
-        m_listener.warn(text);
+    if (m_listener)
+        m_listener(text);
     else
         m_notes.append(text);
-    return true;
 }
 
-Result<void> Sender::confirm(const QString& warning) {
-    if (warn(warning) && m_listener.agrees && !m_listener.agrees())
-        return refuse(ErrorCode::Refused, Text::tr("it was not confirmed"));
+Result<void> Sender::report(const Finding& finding) {
+    if (finding.kind)
+        if (const auto allowed = operations::checkAllowed({{*finding.kind, finding.text}}, m_context.allowed());
+            !allowed)
+            return refuse(allowed.error().code, allowed.error().why);
+    warn(finding.text);
     return {};
 }
 
@@ -163,11 +170,9 @@ Result<void> Sender::admitMasked(Route& route, const QStringList& fields) {
                                                   .fields = fields});
     if (!admitted)
         return refuse(admitted.error().code, admitted.error().why);
-    if (const auto allowed = operations::checkAllowed(plan.harms, m_context.allowed()); !allowed)
-        return refuse(allowed.error().code, allowed.error().why);
+    for (const auto& harm : std::as_const(plan.harms))
+        TRY(report(Finding::harm(harm.kind, harm.text)));
     changes::rememberMaskedTopics(m_context, plan);
-    for (const auto& warning : std::as_const(plan.warnings))
-        warn(warning);
     route.hasAdmittedMasks = true;
     route.searchesSubstitutes = false;
     return {};
@@ -180,14 +185,22 @@ Result<void> Sender::openFinder(Route& route) {
     return {};
 }
 
+Result<void> Sender::checkFirstValue(Route& route, const client::Record& record) {
+    route.awaitsValue = false;
+    Transfer ofValue = route.transfer;
+    ofValue.messages.add(record);
+    for (const auto& finding : checkPartitioner(ofValue))
+        if (finding.kind)
+            TRY(report(finding));
+    return {};
+}
+
 Result<void> Sender::checkKey(Route& route, const client::Record& record) {
     if (!route.finder->mayHaveMaskedKey(record))
         return {};
-    const Finding finding = Admission::maskedKeysFinding(route.transfer);
-    if (finding.level == Finding::Level::Blocker)
-        return refuse(finding.code, finding.text);
+    TRY(report(Admission::maskedKeysFinding(route.transfer)));
     route.checksKeys = false;
-    return confirm(finding.text);
+    return {};
 }
 
 Result<void> Sender::checkSubstitutes(Route& route, const client::Record& record) {
@@ -195,9 +208,9 @@ Result<void> Sender::checkSubstitutes(Route& route, const client::Record& record
     if (const QStringList fields = Admission::substitutesIn(record, route.transfer, *route.finder); !fields.isEmpty())
         return admitMasked(route, fields);
     const bool isNewDoubt = !wasInDoubt && route.finder->isInDoubt();
-    if (!isNewDoubt || route.transfer.allowsMasked || route.transfer.origin == Transfer::Origin::Form)
-        return {};
-    return confirm(Admission::doubtText(m_context.cluster()));
+    if (isNewDoubt && route.transfer.origin != Transfer::Origin::Form)
+        warn(Admission::doubtText(m_context.cluster()));
+    return {};
 }
 
 Result<void> Sender::check(Route& route, const client::Record& record) {
@@ -212,12 +225,19 @@ Result<void> Sender::check(Route& route, const client::Record& record) {
             return refuse(ErrorCode::Refused,
                           Text::tr("it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)")
                               .arg(format::count(bytes), topic, format::count(route.bytesMax)));
-    if (route.doubtsEmptyValues && record.value && record.value->isEmpty()) {
-        route.doubtsEmptyValues = false;
-        TRY(confirm(Text::tr("A line has an empty value, which %1 stores in place of its key's value. To delete the "
-                             "key instead, add --tombstones (-Z).")
-                        .arg(topic)));
+    if (record.timestampMs >= 0 && record.timestampMs < route.expiredBeforeMs) {
+        TRY(report(expiringMessages(route.transfer)));
+        route.expiredBeforeMs = 0;
     }
+    if (route.doubtsEmptyValues && record.value && record.value->isEmpty()) {
+        TRY(report(Finding::harm(HarmKind::Overwriting,
+                                 Text::tr("A line has an empty value, which %1 would store in place of its key's "
+                                          "value. To delete the key instead, send a tombstone (--tombstones).")
+                                     .arg(topic))));
+        route.doubtsEmptyValues = false;
+    }
+    if (route.awaitsValue && record.value)
+        TRY(checkFirstValue(route, record));
     if (!route.finder && (route.checksKeys || route.searchesSubstitutes))
         TRY(openFinder(route));
     if (route.checksKeys)
@@ -241,12 +261,8 @@ Result<void> Sender::pass(Route& route, const client::Record& record, int partit
     const auto places = route.tombstones.place(*record.key, partition);
     if (!std::exchange(route.hasSentTombstone, true))
         warn(route.tombstones.uncheckedText());
-    // No plan has shown the tombstones of a stream.
-    if (transfer.isStream && route.tombstones.isGuess(*record.key, partition))
-        TRY(confirm(Text::tr("Samsa can neither find the key of a tombstone in %1 nor tell which partitioner placed "
-                             "it. In the wrong partition, a tombstone deletes nothing, so give --partitioner or "
-                             "--partition if you know them.")
-                        .arg(transfer.target.topic)));
+    if (route.tombstones.hasGuessed())
+        TRY(report(misplacedTombstones(transfer.target.topic)));
     client::Record tombstone = record;
     for (const auto& place : places) {
         tombstone.key = place.key;

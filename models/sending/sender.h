@@ -1,6 +1,7 @@
 #pragma once
 // The run's part of sending: the only way to a producer. Each message passes the checks that a plan can make only of a
-// sample, and each tombstone is routed to its key. The calls block, and one worker makes them.
+// sample, and each tombstone is routed to its key. A message that would do a harm is refused, unless the user has
+// allowed that harm. The calls block, and one worker makes them.
 //
 //     Sender sender(approved, context, {admission});
 //     TRY(sender.open({.topic = topic, .transactionalId = {}}));
@@ -14,11 +15,8 @@
 
 namespace models::sending {
 
-/// Hears of a warning as soon as a message reveals it, and of each warning once. Both functions may be null.
-struct Listener {
-    std::function<void(const QString&)> warn = {};
-    std::function<bool()> agrees = {}; ///< Asked after a warning of harm that the next message may do.
-};
+/// Hears of a warning as soon as a message reveals it, and of each warning once. It may be null.
+using Listener = std::function<void(const QString&)>;
 
 class Sender final : public client::PortionProducer {
 public:
@@ -67,16 +65,17 @@ private:
     Result<void> checkAdmitted() const;
     Result<void> check(Route& route, const client::Record& record);
     Result<void> openFinder(Route& route);
+    Result<void> checkFirstValue(Route& route, const client::Record& record);
     Result<void> checkKey(Route& route, const client::Record& record);
     Result<void> checkSubstitutes(Route& route, const client::Record& record);
     Result<void> admitMasked(Route& route, const QStringList& fields);
     /// The step that every message takes. `deliver` gets the message and its partition, once for each place.
     template <class Deliver>
     Result<void> pass(Route& route, const client::Record& record, int partition, const Deliver& deliver);
-    /// Returns false if the user has heard it before.
-    bool warn(const QString& text);
-    /// Warns, and asks the listener whether to continue if the warning is new.
-    Result<void> confirm(const QString& warning);
+    /// It does nothing if the user has heard the text before.
+    void warn(const QString& text);
+    /// Refuses the next message for a harm that is not allowed. Any other finding becomes a warning.
+    Result<void> report(const Finding& finding);
     std::unexpected<Error> refuse(ErrorCode code, const QString& why);
 
     const client::ApprovedPlan& m_approved;

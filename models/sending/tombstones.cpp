@@ -42,12 +42,24 @@ QString notCompactedText(const QString& topic) {
         .arg(topic);
 }
 
+Finding misplacedTombstones(const QString& topic) {
+    return Finding::harm(HarmKind::WrongPartition,
+                         Text::tr("Samsa can neither find the key of a tombstone in %1 nor tell which partitioner "
+                                  "placed it, and in the wrong partition a tombstone deletes nothing. Choose the "
+                                  "partitioner (--partitioner) or the partition.")
+                             .arg(topic));
+}
+
 Tombstones::Tombstones(const Transfer& transfer, std::shared_ptr<KeyIndex> index)
     : m_transfer(transfer)
     , m_index(std::move(index)) {}
 
 bool Tombstones::appliesTo(const Transfer& transfer) {
     return !transfer.checksOnlyLimits && transfer.target.mayBeCompacted();
+}
+
+bool Tombstones::guessesPartitions(const Transfer& transfer) {
+    return transfer.target.partitionCount > 1 && !transfer.partitioner.isKnown();
 }
 
 void Tombstones::noteValue(const QByteArray& key) {
@@ -94,11 +106,6 @@ QList<TombstonePlace> Tombstones::place(const QByteArray& key, int partition) {
         m_index->read();
     m_hasPlaced = true;
     return route({key, partition, hasSent(key)});
-}
-
-bool Tombstones::isGuess(const QByteArray& key, int partition) const {
-    return partition < 0 && m_transfer.target.partitionCount > 1 && !m_index->gap().isEmpty() &&
-           !m_transfer.partitioner.isKnown() && m_index->find(key).isEmpty();
 }
 
 /// Whether the topic that the tombstone is copied from may still have a value for its key, under another schema ID.
@@ -154,6 +161,8 @@ QList<TombstonePlace> Tombstones::route(const Tombstone& tombstone) {
         places, [&](const TombstonePlace& place) { return place.partition == usual && place.key == tombstone.key; });
     if (!hasUsualPlace && (places.isEmpty() || tombstone.followsValue || !isComplete))
         places.append({tombstone.key, tombstone.partition});
+    if (tombstone.partition < 0 && !isComplete && stored.isEmpty() && guessesPartitions(m_transfer))
+        m_hasGuessed = true;
     m_hasRepeated = m_hasRepeated || places.size() > 1;
     return places;
 }
@@ -216,6 +225,8 @@ QList<Finding> Tombstones::findings() const {
         for (const QString& text : {deletedText(), keptText(), missingText(), uncheckedText()})
             if (!text.isEmpty())
                 findings.append({Finding::Level::Warning, text});
+    if (m_hasGuessed)
+        findings.append(misplacedTombstones(m_transfer.target.topic));
     return findings;
 }
 

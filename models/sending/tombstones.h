@@ -26,12 +26,15 @@ public:
     /// Whether the transfer's tombstones are looked up at all.
     static bool appliesTo(const Transfer& transfer);
 
+    /// Whether the partition of a tombstone is a guess if its key cannot be looked up.
+    static bool guessesPartitions(const Transfer& transfer);
+
     /// Notes that a value with this key is sent, so that a later tombstone follows it.
     void noteValue(const QByteArray& key);
     /// Returns at least one place. The first call may read the topic.
     QList<TombstonePlace> place(const QByteArray& key, int partition);
-    /// After place(): whether neither the key nor a known partitioner has decided the partition.
-    [[nodiscard]] bool isGuess(const QByteArray& key, int partition) const;
+    /// Whether a tombstone so far had neither a stored key nor a known partitioner to decide its partition.
+    [[nodiscard]] bool hasGuessed() const { return m_hasGuessed; }
 
     /// For a plan: takes all messages in their order, so that lookUpNoted() has to remember only their keys.
     void note(const client::Record& record, int partition);
@@ -70,6 +73,7 @@ private:
     std::vector<bool> m_sentKeys;            ///< By hash. A collision costs one needless tombstone at most.
     QList<Tombstone> m_noted;
     bool m_hasPlaced = false;
+    bool m_hasGuessed = false;
     bool m_hasRepeated = false; ///< A tombstone has gone to several places.
     // These are sets, so a portion that is sent again counts once.
     Values m_deleted, m_kept;
@@ -78,5 +82,7 @@ private:
 
 /// Says that tombstones delete nothing in this topic, because it is not compacted.
 QString notCompactedText(const QString& topic);
+/// The harm of tombstones whose partition is a guess.
+Finding misplacedTombstones(const QString& topic);
 
 } // namespace models::sending

@@ -5,6 +5,7 @@
 #include "models/providers/provider_admin.h"
 #include "models/registry/registry.h"
 #include "models/registry/subject_client.h"
+#include "models/sending/contract_rules.h"
 #include "models/sending/sampling.h"
 #include "models/sending/text.h"
 #include "models/wire/admin_client.h"
@@ -114,6 +115,7 @@ TargetSample sampleWith(const client::ClientConfig& config, const QString& topic
     const auto read = sampleNewest(config, topic, partitionCount, [&](const client::Record& record) {
         sample.messages.add(record);
         sample.keys.add(record);
+        sample.newestMs[record.partition] = std::max(sample.newestMs.value(record.partition), record.timestampMs);
         visit(record);
     });
     if (!read)
@@ -225,9 +227,10 @@ Result<LoadedSchema> loadSchema(const client::ClientConfig& config, const TopicP
                     Text::tr("the schema registry has no subject %1, so choose a subject")
                         .arg(profile.topic + (ofKey ? u"-key"_s : u"-value"_s)));
     if (!chosen.placement && profile.newest.error)
-        loaded.warnings.append(Text::tr("Samsa could not read the newest messages of %1 (%2), so it assumes that they "
-                                        "have their schema ID before the data.")
-                                   .arg(profile.topic, profile.newest.error->why));
+        loaded.findings.append({Finding::Level::Warning,
+                                Text::tr("Samsa could not read the newest messages of %1 (%2), so it assumes that they "
+                                         "have their schema ID before the data.")
+                                    .arg(profile.topic, profile.newest.error->why)});
     chosen.placement = chosen.placement.value_or(usual.placement);
     const bool needsGlobalId = chosen.placement == serdes::IdPlacement::ApicurioPrefix ||
                                chosen.placement == serdes::IdPlacement::ApicurioHeader;
@@ -243,13 +246,10 @@ Result<LoadedSchema> loadSchema(const client::ClientConfig& config, const TopicP
     chosen.version = fetched.version;
     loaded.id = static_cast<int>(fetched.ids.number);
     loaded.language = languageOf(fetched.schema->kind());
-    loaded.versions = registry::SubjectClient(config, kProfileRegistryTimeout)
-                          .versions(chosen.subject, false)
-                          .value_or(QList<int>{fetched.version});
+    registry::SubjectClient subjects(config, kProfileRegistryTimeout);
+    loaded.versions = subjects.versions(chosen.subject, false).value_or(QList<int>{fetched.version});
     if (fetched.hasRules)
-        loaded.warnings.append(Text::tr("The subject %1 has data contract rules, which Samsa does not run. Fields that "
-                                        "they would encrypt are sent unencrypted.")
-                                   .arg(chosen.subject));
+        loaded.findings += checkContractRules(TRY(subjects.version(chosen.subject, fetched.version, false)));
     return loaded;
 }
 

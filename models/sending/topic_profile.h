@@ -4,6 +4,7 @@
 
 #include "models/client/admin_types.h"
 #include "models/client/client_config.h"
+#include "models/sending/finding.h"
 #include "models/sending/message_summary.h"
 #include "models/sending/partitioner_detection.h"
 #include "models/sending/schema_choice.h"
@@ -29,6 +30,7 @@ struct PartProfile {
 struct TargetSample {
     MessageSummary messages = {};
     KeySample keys = {};
+    QMap<int, qint64> newestMs = {}; ///< The latest timestamp in each partition that has a sampled message.
     std::optional<Error> error = {}; ///< If set, the topic could not be read.
 };
 TargetSample sampleTarget(const client::ClientConfig& config, const QString& topic, int partitionCount);
@@ -71,10 +73,10 @@ Result<QStringList> listSubjects(const client::ClientConfig& config);
 struct LoadedSchema {
     SchemaChoice choice = {}; ///< With everything decided: subject, version number, message type and placement.
     int id = 0;
-    QList<int> versions = {};  ///< All versions of the subject, oldest first.
-    QStringList messages = {}; ///< Protobuf: the message types to choose from.
-    QString language = {};     ///< "Avro", "Protobuf" or "JSON Schema"
-    QStringList warnings = {}; ///< Sentences for the plan.
+    QList<int> versions = {};     ///< All versions of the subject, oldest first.
+    QStringList messages = {};    ///< Protobuf: the message types to choose from.
+    QString language = {};        ///< "Avro", "Protobuf" or "JSON Schema"
+    QList<Finding> findings = {}; ///< For the plan.
     std::shared_ptr<const serdes::Encoder> encoder = {};
 
     /// "Avro, schema ID 14"

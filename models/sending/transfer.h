@@ -51,10 +51,10 @@ struct Transfer {
     bool hasTimestamps = false; ///< They have their own, instead of the time of sending.
     bool areEncoded = false;    ///< Samsa has encoded the messages of a file, so their schema IDs are the target's.
     bool encodesKeys = false;   ///< Samsa has chosen the bytes of the keys, by the latest or a given schema.
+    bool areEdited = false;     ///< Samsa has written changed fields into stored messages.
     bool areMasked = false;     ///< They are masked on their way, or marked as masked.
 
     // What the user wants.
-    bool allowsMasked = false; ///< The user has given --allow-masked, or the window will ask.
     /// With Check, an ID that means another schema on the target is a blocker. With Copy, IDs are not looked at.
     SchemaIds schemaIds = SchemaIds::Keep;
     /// Their schemas, partitions and tombstones do not matter, as for a dead letter. Limits and masks still do.

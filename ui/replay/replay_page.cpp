@@ -273,7 +273,6 @@ std::expected<ReplayMessages, QString> ReplayPage::wholeChange() const {
         order.target = to.session->config().client;
         order.messagesPerSecond = m_rate->value();
         order.withoutTransactions = m_withoutTransactions;
-        order.allowsMasked = true; // The plan then asks for the name.
         order.alreadySent = m_tried.value(order.sourceTopic);
         order.planningOffsetsMax = m_countsAll ? 0 : kLivePlanOffsetsMax / (wanted->further.size() + 1);
     };
@@ -389,10 +388,10 @@ void ReplayPage::end() {
     m_countsAll = false;
     const bool failed = !*task->outcome && task->outcome->error().code != models::ErrorCode::Cancelled;
     m_plainOffered = !*task->outcome && task->context->control.progress().noTransactions;
-    m_result->setInk(failed                    ? theme::Ink::Bad
-                     : task->mayHaveRepeated() ? theme::Ink::Warn
-                     : task->isFinished()      ? theme::Ink::Good
-                                               : theme::Ink::Secondary);
+    m_result->setInk(failed                                            ? theme::Ink::Bad
+                     : task->mayHaveRepeated() || task->isIncomplete() ? theme::Ink::Warn
+                     : task->isFinished()                              ? theme::Ink::Good
+                                                                       : theme::Ink::Secondary);
     m_result->setText(m_taskEdits == m_edits ? task->text() : QString());
     if (task->isFinished() && m_taskEdits == m_edits) {
         const bool wasTrial = task->plan.change.as<ReplayMessages>()->order.options.limit > 0;
@@ -411,7 +410,8 @@ void ReplayPage::showResult() {
     const auto* session = target().session;
     const auto& report = *m_finished->context->report;
     auto text = resultText(m_finished->plan, report, session != nullptr ? session->groups().data.get() : nullptr);
-    (m_finished->mayHaveRepeated() || !report.notes.isEmpty() ? text.warnings : text.consequences)
+    (m_finished->mayHaveRepeated() || m_finished->isIncomplete() || !report.notes.isEmpty() ? text.warnings
+                                                                                            : text.consequences)
         .prepend(m_finished->text());
     QStringList shown = QStringList(text.headline) + text.warnings + text.consequences;
     for (const auto& party : std::as_const(text.affected))
@@ -521,8 +521,8 @@ void ReplayPage::showCommand() {
         return;
     const auto& planned = *m_plan->change.as<ReplayMessages>();
     const auto to = service->target().info();
-    const QString command =
-        models::replay::replayCommand(planned.order, planned.sourceCluster(to), to, models::replay::Literals::Shown);
+    const QString command = models::replay::replayCommand(planned.order, planned.sourceCluster(to), to,
+                                                          models::replay::Literals::Shown, kindsOf(m_plan->harms));
     const bool needsFile = planned.order.chosen && planned.order.ranges.size() > models::replay::kInlineRangesMax;
     auto* dialog = new widgets::Dialog(
         tr("As a command"), needsFile ? tr("The command reads the selected offsets from a file.") : m_plan->title,

@@ -1,6 +1,7 @@
 #include "ui/replay/replay_task.h"
 
 #include "models/base/format.h"
+#include "models/changes/outcome_text.h"
 #include "models/replay/replay_messages.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/many.h"
@@ -27,13 +28,17 @@ QString speedText(const models::replay::Progress& progress) {
 
 QString reportText(const models::replay::Report& report) {
     const int count = widgets::many(report.tally.sent);
-    QStringList sentences{report.finished
+    QStringList sentences{report.finished || !report.leftOut.isEmpty()
                               ? TaskText::tr("%1 message(s) arrived, %2, in %3.", nullptr, count)
                                     .arg(format::count(report.tally.sent), format::bytes(report.tally.bytes),
                                          format::duration(report.elapsedMs))
                               : TaskText::tr("Stopped after %1 message(s). You can continue it.", nullptr, count)
                                     .arg(format::count(report.tally.sent))};
-    if (report.tally.repeatedMax > 0)
+    if (!report.leftOut.isEmpty()) {
+        sentences += report.leftOut;
+        if (report.tally.repeatedMax > 0)
+            sentences << TaskText::tr("Up to %1 may have arrived twice.").arg(format::count(report.tally.repeatedMax));
+    } else if (report.tally.repeatedMax > 0)
         sentences << TaskText::tr("None is missing. Up to %1 may have arrived twice.")
                          .arg(format::count(report.tally.repeatedMax));
     else if (report.transactional)
@@ -70,6 +75,10 @@ shell::TaskProgress statusOf(const ReplayTask& task) {
         return {.finished = true,
                 .outcome = {task.text(), outcome.error().code == models::ErrorCode::Cancelled ? theme::Tone::Neutral
                                                                                               : theme::Tone::Bad}};
+    if (task.isIncomplete())
+        return {.share = task.share(),
+                .finished = true,
+                .outcome = {models::changes::outcomeText(task.plan, *outcome), theme::Tone::Warn}};
     return {.share = 1,
             .finished = true,
             .outcome = {

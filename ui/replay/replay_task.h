@@ -14,6 +14,7 @@ struct ReplayTask {
     std::optional<models::Result<models::changes::Applied>> outcome; ///< Empty while it runs.
 
     [[nodiscard]] bool isFinished() const { return outcome && *outcome && context->report->finished; }
+    [[nodiscard]] bool isIncomplete() const { return outcome && *outcome && !context->report->leftOut.isEmpty(); }
     /// Whether it has ended with a report that cannot rule out duplicates.
     [[nodiscard]] bool mayHaveRepeated() const { return outcome && *outcome && context->report->tally.repeatedMax > 0; }
     /// From 0 to 1, or -1 while it is unknown.

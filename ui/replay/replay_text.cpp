@@ -165,11 +165,8 @@ widgets::PlanText cardText(const models::operations::Plan& plan, const QList<Pre
     auto text = changes::planText(plan);
     text.isNarrow = true;
     text.lines = changedLines(parts);
-    text.consequences = specialSteps(parts);
-    text.details = routineSteps(parts);
-    for (const auto& finding : models::replay::findingsOf(parts))
-        if (finding.level == Finding::Level::Note)
-            (finding.isUnchecked ? text.consequences : text.details) << models::withoutFlagHints(finding.text);
+    text.consequences = specialSteps(parts) + findingsAt(parts, Finding::Level::Note);
+    text.details = routineSteps(parts) + findingsAt(parts, Finding::Level::Detail);
     return text;
 }
 

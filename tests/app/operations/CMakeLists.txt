@@ -1,5 +1,6 @@
 samsa_test(app_operations_test LABEL cluster SLOW TIMEOUT 1500
-  SOURCES doors.cpp every_operation_test.cpp guards_test.cpp harms_test.cpp hazards_test.cpp judge.cpp
+  SOURCES doors.cpp every_operation_test.cpp guards_test.cpp harms_test.cpp hazards_test.cpp
+    incomplete_copies_test.cpp judge.cpp
     message_doors.cpp mcp_test.cpp ../../ui/maintenance/raw_clients.cpp prepare_connect.cpp
     prepare_mirrors.cpp ../../models/mirrors/mirror_writer.cpp prepare_applications.cpp
     prepare_kubernetes.cpp prepare_prometheus.cpp prepare_providers.cpp prepare_state.cpp

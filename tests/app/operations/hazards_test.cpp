@@ -15,6 +15,7 @@ using namespace Qt::StringLiterals;
 using models::client::Partitioner;
 using models::client::partitionOfKey;
 using models::client::Record;
+using models::operations::HarmKind;
 using tests::Judge;
 
 constexpr int kHazardPartitions = 6;
@@ -149,7 +150,6 @@ private slots:
             const auto takes = [&operation](const QString& name) {
                 return std::ranges::count(operation.parameters, name, &models::operations::Parameter::name) > 0;
             };
-            QVERIFY2(!takes(u"allow-masked"_s) || tests::isSendingDoor(operation.id), qPrintable(operation.id));
             const bool asksKsql = operation.id == u"ksql query"; // The rows are ksqlDB's, and Samsa reads no topic.
             QVERIFY2(!operation.query || !takes(u"show-originals"_s) || asksKsql || tests::isReadingDoor(operation.id),
                      qPrintable(operation.id));
@@ -206,16 +206,34 @@ private slots:
         VERIFY_SHOWS(outcome, "found no such key");
     }
 
-    void aTombstoneSaysThatItCouldNotLook_data() { addRows(tests::sendingDoors()); }
-    void aTombstoneSaysThatItCouldNotLook() {
+    void aTombstoneThatCannotLookNeedsThePartitioner_data() { addRows(tests::sendingDoors()); }
+    void aTombstoneThatCannotLookNeedsThePartitioner() {
         QVERIFY(fillCompacted(manyKeys(-1)));
         must(u"cluster fault dev error Fetch TOPIC_AUTHORIZATION_FAILED --topic "_s + m_topic);
-        const auto outcome = sender().send(
-            {.judge = *m_judge, .topic = m_topic, .message = messageOf("C-1", std::nullopt), .cluster = u"shop"_s});
+        tests::Sending sending{
+            .judge = *m_judge, .topic = m_topic, .message = messageOf("C-1", std::nullopt), .cluster = u"shop"_s};
+        const auto refused = sender().send(sending);
+        sending.partitioner = Partitioner::Crc32;
+        const auto accepted = sender().send(sending);
         must(u"cluster heal dev"_s);
-        const QByteArray text = allText(outcome);
+        VERIFY_FAILS(refused);
+        VERIFY_SHOWS(refused, "--allow wrong-partition");
+        VERIFY_SUCCEEDS(accepted);
+        const QByteArray text = allText(accepted);
         QVERIFY2(text.contains("could not look for the keys"), text);
         QVERIFY2(!text.contains("deletes its key") && !text.contains("found no such key"), text);
+        const auto messages = arrived();
+        QCOMPARE(messages.size(), 1);
+        QCOMPARE(messages.first().partition, partitionOfKey(Partitioner::Crc32, "C-1", kHazardPartitions));
+    }
+
+    void aValueDoesNotMissItsKeyInACompactedTopic_data() { addRows(tests::sendingDoors()); }
+    void aValueDoesNotMissItsKeyInACompactedTopic() {
+        QVERIFY(fillCompacted(manyKeys(0)));
+        const auto outcome = send(messageOf("C-1", "new"));
+        VERIFY_FAILS(outcome);
+        VERIFY_SHOWS(outcome, "--allow wrong-partition");
+        QCOMPARE(arrived().size(), 0);
     }
 
     void aMaskedKeyDeletesNoOtherKey_data() { addRows(tests::sendingDoors()); }
@@ -257,15 +275,43 @@ private slots:
         QCOMPARE(arrived().size(), 0);
     }
 
-    void jsonForAnAvroTopicIsEncodedOrWarnedOf_data() { addRows(tests::sendingDoors()); }
-    void jsonForAnAvroTopicIsEncodedOrWarnedOf() {
+    void jsonForAnAvroTopicIsEncodedOrRefused_data() { addRows(tests::sendingDoors()); }
+    void jsonForAnAvroTopicIsEncodedOrRefused() {
         addSchema(m_topic + u"-value"_s, kValueSchema);
         QVERIFY(fill({messageOf("C-1", withSchemaId(3, "\x02"))}));
-        const auto outcome = send(messageOf("C-2", R"({"n":2})"));
-        if (sender().encodes)
+        tests::Sending sending{.judge = *m_judge, .topic = m_topic, .message = messageOf("C-2", R"({"n":2})")};
+        const auto outcome = sender().send(sending);
+        if (sender().encodes) {
             QCOMPARE(std::ranges::count(arrived(), withSchemaId(3, "\x04"), &Record::value), 1);
-        else
-            VERIFY_SHOWS(outcome, "may fail");
+            return;
+        }
+        VERIFY_FAILS(outcome);
+        VERIFY_SHOWS(outcome, "--allow unreadable");
+        QCOMPARE(arrived().size(), 1);
+        sending.allowed = {HarmKind::Unreadable};
+        const auto allowed = sender().send(sending);
+        VERIFY_SUCCEEDS(allowed);
+        QCOMPARE(arrived().size(), 2);
+    }
+
+    void aFieldThatARuleEncryptsIsNotStoredInClear_data() { addRows(tests::sendingDoors()); }
+    void aFieldThatARuleEncryptsIsNotStoredInClear() {
+        const QString contract =
+            uR"({"ruleSet":{"domainRules":[{"name":"pii","kind":"TRANSFORM","mode":"WRITEREAD","type":"ENCRYPT"}]}})"_s;
+        must(u"schema add %1-value - --contract %2 -c dev --yes"_s.arg(m_topic, contract), kValueSchema);
+        QVERIFY(fill({}));
+        tests::Sending sending{.judge = *m_judge,
+                               .topic = m_topic,
+                               .message = messageOf("C-2", R"({"n":2})"),
+                               .allowed = {HarmKind::Unreadable}};
+        const auto refused = sender().send(sending);
+        VERIFY_FAILS(refused);
+        VERIFY_SHOWS(refused, "--allow leak");
+        QCOMPARE(arrived().size(), 0);
+        sending.allowed.append(HarmKind::Leak);
+        const auto allowed = sender().send(sending);
+        VERIFY_SUCCEEDS(allowed);
+        QCOMPARE(arrived().size(), 1);
     }
 
     void aPersonIsAskedAfterAWarning_data() { addRows(tests::sendingDoors()); }
@@ -378,7 +424,7 @@ private slots:
         if (!sender().isCopy) {
             const auto refused = sendValue(repaired);
             VERIFY_FAILS(refused);
-            VERIFY_SHOWS(refused, "--allow-masked");
+            VERIFY_SHOWS(refused, "--allow masked");
             QCOMPARE(arrived().size(), 1);
         }
         if (!sender().command.isEmpty()) { // The window stays locked.

@@ -55,8 +55,8 @@ bool queue(rd_kafka_t* producer, const QByteArray& topic, Record record) {
     char* value = record.value ? record.value->data() : nullptr;
     return rd_kafka_producev(producer, RD_KAFKA_V_TOPIC(topic.constData()), RD_KAFKA_V_PARTITION(record.partition),
                              RD_KAFKA_V_KEY(key, size(record.key)), RD_KAFKA_V_VALUE(value, size(record.value)),
-                             RD_KAFKA_V_HEADERS(headers), RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY),
-                             RD_KAFKA_V_END) == RD_KAFKA_RESP_ERR_NO_ERROR;
+                             RD_KAFKA_V_TIMESTAMP(std::max<qint64>(0, record.timestampMs)), RD_KAFKA_V_HEADERS(headers),
+                             RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY), RD_KAFKA_V_END) == RD_KAFKA_RESP_ERR_NO_ERROR;
 }
 
 Record recordOf(const rd_kafka_message_t& message) {
@@ -103,8 +103,9 @@ bool Judge::createTopic(const QString& topic, int partitions, const QMap<QByteAr
 
 bool Judge::write(const QString& topic, const Records& records, Ending ending) const {
     const bool aborts = ending == Ending::Aborted;
-    const Handle& producer = aborts ? m_transactionalProducer : m_producer;
-    if (aborts && !succeeded(rd_kafka_begin_transaction(producer.get())))
+    const bool isTransaction = ending != Ending::NoTransaction;
+    const Handle& producer = isTransaction ? m_transactionalProducer : m_producer;
+    if (isTransaction && !succeeded(rd_kafka_begin_transaction(producer.get())))
         return false;
     for (const auto& record : records)
         if (!queue(producer.get(), topic.toUtf8(), record))
@@ -113,6 +114,10 @@ bool Judge::write(const QString& topic, const Records& records, Ending ending) c
     (void)readyPartitions(producer.get(), topic.toUtf8());
     return rd_kafka_flush(producer.get(), kJudgeWaitMs) == RD_KAFKA_RESP_ERR_NO_ERROR &&
            (!aborts || succeeded(rd_kafka_abort_transaction(producer.get(), kJudgeWaitMs)));
+}
+
+bool Judge::commit() const {
+    return succeeded(rd_kafka_commit_transaction(m_transactionalProducer.get(), kJudgeWaitMs));
 }
 
 std::optional<Judge::Records> Judge::read(const QString& topic) const {

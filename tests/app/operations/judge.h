@@ -13,7 +13,7 @@ namespace tests {
 class Judge {
 public:
     using Records = QList<models::client::Record>;
-    enum class Ending { NoTransaction, Aborted };
+    enum class Ending { NoTransaction, Aborted, Open };
 
     explicit Judge(const QString& servers);
 
@@ -21,6 +21,8 @@ public:
                                    const QMap<QByteArray, QByteArray>& settings = {}) const;
     /// A record with a negative partition is placed by librdkafka's default partitioner, which is CRC32.
     [[nodiscard]] bool write(const QString& topic, const Records& records, Ending ending = Ending::NoTransaction) const;
+    /// Ends the transaction that write() has left open.
+    [[nodiscard]] bool commit() const;
     /// The committed messages of all partitions. It returns nothing if it could not read them all.
     [[nodiscard]] std::optional<Records> read(const QString& topic) const;
 

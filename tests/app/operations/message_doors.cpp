@@ -29,6 +29,10 @@ Outcome runLine(const Sending& sending, QString line) {
     line = u"samsa() { \"$0\" \"$@\"; }; %1 -c %2"_s.arg(line, sending.cluster);
     if (sending.cluster == u"prod")
         line += u" --unlock "_s + sending.cluster;
+    if (sending.partitioner)
+        line += u" --partitioner "_s + client::toId(*sending.partitioner);
+    for (const auto kind : sending.allowed)
+        line += u" --allow "_s + nameOf(kind);
     if (!sending.isOnTerminal)
         return run(u"sh"_s, {u"-c"_s, line + u" --yes"_s, QStringLiteral(SAMSA_TEST_PROGRAM)});
     TerminalRun terminal({u"-c"_s, line, QStringLiteral(SAMSA_TEST_PROGRAM)}, u"sh"_s);
@@ -122,12 +126,14 @@ Outcome throughCompose(const Sending& sending) {
         if (part->format != PartFormat::Schema || !text)
             part->format = text ? PartFormat::Text : PartFormat::Null;
     }
-    const auto plan = window.plan(compose::SendMessages{.draft = draft});
+    draft.partitioner = sending.partitioner;
+    auto plan = window.plan(compose::SendMessages{.draft = draft});
     if (!plan)
         return {1, {}, plan.error().toString().toUtf8()};
     const QByteArray shown = QJsonDocument(toJson(*plan)).toJson();
     if (sending.isOnTerminal && !plan->warnings.isEmpty())
         return {1, shown, {}};
+    plan->allowed = sending.allowed;
     const auto applied = window.apply(*plan);
     return {applied ? 0 : 1, shown, applied ? QByteArray() : applied.error().toString().toUtf8()};
 }

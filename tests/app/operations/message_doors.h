@@ -2,6 +2,8 @@
 // Every way in which Samsa sends or reads messages, each behind the same call. hazards_test.cpp tries all of them.
 
 #include "models/client/kafka_types.h"
+#include "models/client/partitioner.h"
+#include "models/operations/harm.h"
 #include "tests/app/operations/judge.h"
 #include "tests/support/command.h"
 
@@ -18,6 +20,8 @@ struct Sending {
     QByteArray keyAsJson = {};
     QString cluster = QStringLiteral("dev"); ///< The connection `prod` is unlocked.
     bool isOnTerminal = false;               ///< A person sees the command, and answers its question with no.
+    std::optional<models::client::Partitioner> partitioner = {};
+    QList<models::operations::HarmKind> allowed = {};
 };
 
 struct SendingDoor {

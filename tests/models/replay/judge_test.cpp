@@ -53,7 +53,7 @@ private slots:
         const auto findings = judge(order(), source(), target(), true);
         QCOMPARE(count(findings, Level::Blocker), 0);
         QCOMPARE(count(findings, Level::Warning), 0);
-        QVERIFY(says(findings, Level::Note, "each message once"));
+        QVERIFY(says(findings, Level::Detail, "each message once"));
     }
 
     /// The position of many partitions has to fit into the offsets of few.
@@ -76,19 +76,21 @@ private slots:
         QVERIFY(says(judge(order(), source(), facts, true), Level::Blocker, "does not exist"));
         facts = target();
         facts.partitions = 3;
-        QVERIFY(says(judge(order(), source(), facts, true), Level::Note, "messages with the same key"));
+        QVERIFY(says(judge(order(), source(), facts, true), Level::Detail, "messages with the same key"));
     }
 
     void withoutTransactionsItSaysWhatMayRepeat() {
-        const auto findings = judge(order(), source(), target(), false);
+        auto facts = target();
+        facts.transactions = false;
+        const auto findings = judge(order(), source(), facts, false);
         QVERIFY(says(findings, Level::Warning, "may arrive twice"));
-        QVERIFY(!says(findings, Level::Note, "each message once"));
+        QVERIFY(!says(findings, Level::Detail, "each message once"));
     }
 
     void onlyATargetWithoutTransactionsIsSaidToLackThem() {
         auto facts = target();
         facts.transactions = true;
-        QVERIFY(says(judge(order(), source(), facts, false), Level::Warning, "began without transactions"));
+        QVERIFY(says(judge(order(), source(), facts, false), Level::Note, "began without transactions"));
         facts.transactions = false;
         QVERIFY(says(judge(order(), source(), facts, false), Level::Warning, "does not support transactions"));
     }

@@ -125,7 +125,6 @@ private slots:
         const auto fitting = check({{{1, kPaymentSchema}}, 1});
         QCOMPARE(textsOf(fitting), QString());
         QVERIFY(textsOf(fitting, Finding::Level::Note).contains(u"could not compare"));
-        QVERIFY(std::ranges::all_of(fitting, &Finding::isUnchecked));
     }
 
     void plainValuesAreNoticedInATopicWithASchema() {
@@ -133,10 +132,12 @@ private slots:
         const auto json = [](const client::ClientConfig& target) {
             return transferOf("{}", Transfer::Origin::Form, target);
         };
-        QVERIFY(textsOf(checkSchemas(json(with.config()))).contains(u"Avro, subject payments-value"));
+        constexpr auto harm = Finding::Level::Harm;
+        QVERIFY(textsOf(checkSchemas(json(with.config())), harm).contains(u"Avro, subject payments-value"));
+        QVERIFY(textsOf(schemasBeside(json(with.config()), json({}).messages), harm).isEmpty());
         QVERIFY(checkSchemas(json(without.config())).isEmpty());
         const auto framed = transferOf(kPaymentWithId1, Transfer::Origin::Form, {}).messages;
-        QVERIFY(textsOf(schemasBeside(json({}), framed)).contains(u"were written with a schema"));
+        QVERIFY(textsOf(schemasBeside(json({}), framed), harm).contains(u"were written with a schema"));
         QVERIFY(schemasBeside(json({}), json({}).messages).isEmpty());
     }
 
@@ -153,16 +154,14 @@ private slots:
             const auto ids = transferOf(kPaymentWithId1, Transfer::Origin::OtherCluster, target);
             QVERIFY(textsOf(checkSchemas(ids)).contains(u"could not check what"));
             const auto plain = transferOf("{}", Transfer::Origin::Form, target);
-            QVERIFY(textsOf(checkSchemas(plain), Finding::Level::Note)
-                        .contains(u"could not check whether payments has a schema"));
+            QVERIFY(checkSchemas(plain).value(0).text.contains(u"could not check whether payments has a schema"));
         }
         auto blind = transferOf("{}", Transfer::Origin::File, {});
         blind.target.newest.error = Error{ErrorCode::NotAuthorized, {}, u"not authorized"_s};
         QVERIFY(textsOf(checkPartitioner(blind)).contains(u"could not check which partitioner"));
         blind.partitioner.isGiven = true;
         const auto unreadable = checkPartitioner(blind);
-        QVERIFY(textsOf(unreadable, Finding::Level::Note).contains(u"could not check which partitioner"));
-        QVERIFY(unreadable.first().isUnchecked);
+        QVERIFY(textsOf(unreadable, Finding::Level::Detail).contains(u"could not check which partitioner"));
     }
 
     void theHashesAreThoseOfOtherClients() {
@@ -184,7 +183,7 @@ private slots:
 
         transfer.target.partitionCount = 6;
         transfer.source.keys = keysPlacedBy(Partitioner::Crc32);
-        QVERIFY(textsOf(partitionerBeside(transfer, KeySample{6})).contains(u"--partition keep"));
+        QVERIFY(textsOf(partitionerBeside(transfer, KeySample{6})).contains(u"--keep-partitions"));
         QVERIFY(partitionerBeside(transfer, keysPlacedBy(Partitioner::Murmur2)).isEmpty()); // the target's keys decide
         transfer.config.set(u"partitioner"_s, u"consistent"_s);
         transfer.partitioner = choosePartitioner({}, transfer.config, keysPlacedBy(Partitioner::Fnv1a));

@@ -44,8 +44,6 @@ private slots:
         row("max.message.bytes=70", true, "max.message.bytes");
         row("max.message.bytes=1000", false, "max.message.bytes");
         row("message.timestamp.type=LogAppendTime", false, "Timestamps are not kept");
-        row("cleanup.policy=compact", false, "compacted");
-        row("retention.ms=1000", false, "retention.ms");
         row("message.timestamp.before.max.ms=1000", true, "older than");
     }
     void aSettingObjects() {
@@ -56,6 +54,22 @@ private slots:
         const auto transfer = copyTo({{setting.section(u'=', 0, 0), setting.section(u'=', 1)}});
         QVERIFY(said(transfer, blocks ? Level::Blocker : Level::Warning).contains(text));
         QCOMPARE(said(transfer, Level::Blocker).isEmpty(), !blocks);
+    }
+
+    void retentionHarmsOnlyWhatNoRecentMessageProtects() {
+        auto transfer = copyTo({{u"retention.ms"_s, u"1000"_s}});
+        QCOMPARE(checkLimits(transfer, kNowMs).first().kind, HarmKind::Expiry);
+        transfer.target.newest.newestMs = {{0, kNowMs}, {1, kNowMs}, {2, kNowMs - 900}};
+        QCOMPARE(checkLimits(transfer, kNowMs).first().kind, HarmKind::Expiry);
+        transfer.target.newest.newestMs[2] = kNowMs - 100;
+        QVERIFY(checkLimits(transfer, kNowMs).isEmpty());
+    }
+
+    void compactionMattersOnlyWhereThereAreValues() {
+        auto transfer = copyTo({{u"cleanup.policy"_s, u"compact"_s}});
+        QVERIFY(checkLimits(transfer, kNowMs).isEmpty());
+        transfer.target.newest.messages = transfer.messages;
+        QVERIFY(said(transfer, Level::Warning).contains(u"even newer ones"));
     }
 
     /// The batch has 61 bytes of header, and the record has 2 + 3 + (1 + 1) + (2 + 79) + 1.

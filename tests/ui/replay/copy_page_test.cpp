@@ -11,6 +11,7 @@
 #include "models/store/database.h"
 #include "models/topics/create_topic.h"
 #include "models/workbench/session_target.h"
+#include "tests/app/operations/judge.h"
 #include "tests/support/failed_messages.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/process_cluster.h"
@@ -397,6 +398,22 @@ private slots:
         VERIFY_ON(at, at->getsPlan());
         QCOMPARE(at->action("apply")->text(), u"Send 4 to chosen once more…"_s);
         QVERIFY(!at->start());
+    }
+
+    void whatATransactionHoldsBackIsReportedAndContinued() {
+        createTopic(u"held"_s, 1);
+        createTopic(u"released"_s, 1);
+        const tests::Judge judge(config().bootstrapServers);
+        const tests::Judge::Records one{{.partition = 0, .key = {}, .value = "one", .headers = {}}};
+        QVERIFY(judge.write(u"held"_s, one) && judge.write(u"held"_s, one, tests::Judge::Ending::Open));
+        auto at = replayOf(u"held"_s, u"released"_s);
+        VERIFY_ON(at, at->start() && at->ends());
+        VERIFY_ON(at, at->said().contains(u"the same request sends the rest") && !at->said().contains(u"arrived once"));
+        QCOMPARE(at->context.tasks.last().progress().outcome.tone, ui::theme::Tone::Warn);
+        QVERIFY(judge.commit());
+        VERIFY_ON(at, at->getsPlan() && at->action("apply")->text() == u"Continue");
+        VERIFY_ON(at, at->start() && at->ends() && at->said().contains(u"2 message(s) arrived"));
+        QCOMPARE(contentOf(u"released"_s, 1).size(), 2);
     }
 
     void aReplayIsPausedSlowedAndStopped() {

@@ -208,7 +208,7 @@ def check_refusals(prod, dev):
     prod.fill("broken", good + [(b"k", b'{"email": "' + email(0).encode(), [])] + good)
     broken = samsa("replay", "-c", "prod", "-t", "broken", "--to-cluster", "dev", "--mask", "value.email", "--yes")
     check("a message that cannot be masked stops the copy",
-          broken.returncode == 1 and "offset 1500 cannot be masked" in broken.stderr and len(dev.read("broken")) <= 1500,
+          broken.returncode == 3 and "offset 1500 cannot be masked" in broken.stderr and len(dev.read("broken")) <= 1500,
           broken.stderr)
 
 

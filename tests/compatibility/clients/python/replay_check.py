@@ -78,7 +78,7 @@ positions = lambda: {g.group_id for g in admin.list_consumer_groups().result(30)
 left_by_others = positions()
 os.environ.setdefault("SAMSA_HOME", tempfile.mkdtemp())
 command = [samsa, "replay", "-b", servers, "-t", source, "--to-topic", target, "--keep-partitions"]
-plan = subprocess.run(command + ["--plan"], capture_output=True, text=True, timeout=60)
+plan = subprocess.run(command + ["--plan", "--details"], capture_output=True, text=True, timeout=60)
 check("the plan is shown", plan.returncode == 0 and f"at most {count:,}" in plan.stderr, plan.stderr)
 check("it is to be in transactions", "get each message once" in plan.stderr, plan.stderr)
 begin = time.monotonic()
