@@ -6,6 +6,7 @@
 #include "embedded-broker/protocol/messages/metadata_request.h"
 #include "embedded-broker/protocol/messages/produce_request.h"
 #include "embedded-broker/protocol/messages/produce_response.h"
+#include "models/client/access_types.h"
 #include "models/client/admin_types.h"
 #include "models/wire/conversions.h"
 #include "models/wire/request_router.h"
@@ -33,6 +34,30 @@ Result<client::ClusterMetadata> BatchWriter::metadata(const QString& topic) {
     request.topics.emplace().emplace_back().name = topic.toStdString();
     request.allowAutoTopicCreation = false;
     return metadataOf(TRY(m_router->any<protocol::MetadataResponse>(request, Attempt::tr("metadata"), {.first = 4})));
+}
+
+Result<QHash<QString, BatchWriter::Rights>> BatchWriter::rights(const QStringList& topics) {
+    protocol::MetadataRequest request;
+    request.topics.emplace();
+    for (const auto& topic : topics)
+        request.topics->emplace_back().name = topic.toStdString();
+    request.allowAutoTopicCreation = false;
+    request.includeTopicAuthorizedOperations = true;
+    const auto response = m_router->any<protocol::MetadataResponse>(request, Attempt::tr("metadata"), {.first = 8});
+    QHash<QString, Rights> all;
+    if (!response && response.error().code == ErrorCode::Unsupported)
+        return all;
+    if (!response)
+        return std::unexpected(response.error());
+    for (const auto& topic : response->topics) {
+        const auto allows = [&topic](client::AclOperation operation) {
+            return (topic.topicAuthorizedOperations & (1 << static_cast<int>(operation))) != 0;
+        };
+        if (topic.name && topic.topicAuthorizedOperations > 0)
+            all.insert(QString::fromStdString(*topic.name),
+                       {allows(client::AclOperation::Read), allows(client::AclOperation::Write)});
+    }
+    return all;
 }
 
 Result<std::pair<qint64, int>> BatchWriter::newProducer(const client::ApprovedPlan& plan) {

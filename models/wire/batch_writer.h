@@ -7,6 +7,8 @@
 #include "models/client/client_config.h"
 #include "models/client/kafka_types.h"
 
+#include <QHash>
+
 namespace models::wire {
 
 class RequestRouter;
@@ -20,6 +22,12 @@ public:
 
     /// The brokers, and this topic alone. It has no partitions if it does not exist.
     Result<client::ClusterMetadata> metadata(const QString& topic);
+    struct Rights {
+        bool mayRead = false;
+        bool mayWrite = false;
+    };
+    /// What the login may do with each of these topics. A topic is missing if the cluster does not say.
+    Result<QHash<QString, Rights>> rights(const QStringList& topics);
     /// Returns a producer's ID and epoch.
     Result<std::pair<qint64, int>> newProducer(const client::ApprovedPlan& plan);
     /// Waits for all in-sync replicas, and returns the offset of the batch's first message.
