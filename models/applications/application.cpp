@@ -169,8 +169,10 @@ private:
         // Streams restores a changelog without committing, so this one is an input that happens to have the name.
         if (readers.remove(owner) && candidate.role == Role::Changelog)
             return;
-        add(owner, Kind::Streams)
-            .internalTopics.append({candidate.name, candidate.role, doubtAbout(candidate, owners, readers)});
+        auto& application = add(owner, Kind::Streams);
+        application.internalTopics.append({candidate.name, candidate.role, doubtAbout(candidate, owners, readers)});
+        if (application.internalTopics.last().isProven() && !m_proven.contains(candidate.name))
+            application.knownByName.append(candidate.name);
     }
 
     [[nodiscard]] QString doubtAbout(const Candidate& candidate, const QStringList& owners,
@@ -233,6 +235,7 @@ private:
             });
         }
         sortUnique(application.transactionalIds);
+        sortUnique(application.knownByName);
         std::ranges::sort(application.internalTopics, {}, &InternalTopic::name);
     }
 

@@ -36,6 +36,8 @@ struct Application {
     /// The topics that its transactional producers wrote to, without the internal ones. Other producers are anonymous,
     /// so there may be more.
     QStringList outputs = {};
+    /// The internal topics that are not in doubt, although nothing but their names speaks for them.
+    QStringList knownByName = {};
     bool operator==(const Application&) const = default;
 };
 

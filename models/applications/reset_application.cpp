@@ -7,6 +7,7 @@
 #include "models/changes/cluster_reads.h"
 #include "models/client/streams_commits.h"
 #include "models/groups/recent_commits.h"
+#include "models/operations/harm.h"
 #include "models/operations/operation.h"
 #include "models/session/observer.h"
 #include "models/topics/topic_contents.h"
@@ -52,15 +53,26 @@ Result<std::optional<Plan>> planRewind(const Application& application, const cli
     return TRY(std::move(plan));
 }
 
-void describeDeletions(const topics::TopicList& doomed, operations::Context& context, Plan& plan) {
+/// `guessed` are the topics that only their names mark as the application's.
+void describeDeletions(const topics::TopicList& doomed, QStringList guessed, operations::Context& context, Plan& plan) {
     const auto contents = topics::contentsOf(context, doomed);
     FigureSum sum;
     for (const auto* topic : doomed) {
         sum.add(contents.value(topic->name).messages());
         plan.assumptions.append(changes::assumeSameTopic(*topic));
     }
+    guessed.removeIf([&contents](const QString& name) {
+        const Figure messages = contents.value(name).messages();
+        return !contents.contains(name) || (messages.certainty.isExact() && messages.value == 0);
+    });
+    if (!guessed.isEmpty())
+        plan.harms.append({operations::HarmKind::DataLoss,
+                           Text::tr("Nothing but the name shows that the application owns %1, so this may delete a "
+                                    "topic of your own. Keep a copy (--keep-copy), or confirm each topic (--include).")
+                               .arg(changes::someOf(guessed))});
     plan.losses.append(Text::tr("Deletes %n internal topic(s), and with them the application's state.", nullptr,
                                 static_cast<int>(doomed.size())));
+    plan.lossesWithCopy = plan.losses;
     if (const Figure messages = sum.total(); !messages.certainty.isExact())
         plan.losses.append(Text::tr("Their messages could not be counted, because %1.").arg(messages.certainty.reason));
     else if (messages.value > 0)
@@ -173,20 +185,18 @@ Result<Plan> ResetApplication::plan(operations::Context& context) const {
                                  .arg(changes::someOf(spared), id));
     for (const auto& other : known)
         if (other.id.startsWith(id + u'-') && !other.internalTopics.isEmpty())
-            plan.consequences.append(Text::tr("The topics of the application %1 are not touched.").arg(other.id));
+            plan.details.append(Text::tr("The topics of the application %1 are not touched.").arg(other.id));
+    QStringList guessed = application.knownByName;
+    guessed.removeIf([this](const QString& name) { return included.contains(name); });
     if (!doomed.isEmpty())
-        describeDeletions(doomed, context, plan);
-    if (!doomed.isEmpty() && !seen.groups->completeness.isExact())
-        plan.warnings.append(Text::tr("Samsa could not check whether another group reads the topics that it deletes, "
-                                      "because %1. Make sure that each of them belongs to %2.")
-                                 .arg(seen.groups->completeness.reason, id));
+        describeDeletions(doomed, guessed, context, plan);
     describeSurroundings(application, seen, plan);
 
     plan.title = Text::tr("Reset application %1").arg(id);
     plan.action = Text::tr("Reset application");
     plan.doneText = Text::tr("Reset the application %1").arg(id);
     plan.headline = doomed.isEmpty() ? Text::tr("%1 will read its input from the beginning.").arg(id)
-                                     : Text::tr("%1 will permanently lose its state, and start over.").arg(id);
+                                     : Text::tr("%1 will lose its state, and start over.").arg(id);
     plan.result = {.page = u"applications"_s, .name = id, .text = Text::tr("Open application")};
     plan.target = plan.subject = id;
     plan.hasSteps = doomed.size() + (rewindPlan ? 1 : 0) > 1;
