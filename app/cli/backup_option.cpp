@@ -34,8 +34,9 @@ int openBackup(const Options& options) {
     const auto output = runSamsa("--from-backup", words, passphrase, true);
     if (!output)
         return report(output.error());
-    if (auto answer = nlohmann::json::parse(output->out, nullptr, false); output->code == kOk && answer.is_object())
-        for (const auto& warning : answer["plan"]["warnings"])
+    if (auto answer = nlohmann::json::parse(output->out, nullptr, false);
+        answer.is_object() && answer["applied"] == true)
+        for (const auto& warning : answer["plan"]["warnings"]) // They include the gaps.
             fmt::print(stderr, "samsa: {}\n", printable(warning.get<std::string>()));
     return output->code;
 }

@@ -46,17 +46,21 @@ models::operations::Change peekUndo(models::workbench::Workbench& workbench, Clu
     return undo.value_or(models::operations::Change());
 }
 
-models::Result<models::operations::Plan> planWithSettings(const models::changes::Pipeline& pipeline,
-                                                          models::audit::AuditEntry entry,
-                                                          const QStringList& settings) {
-    if (settings.isEmpty())
-        return pipeline.planUndo(entry);
+models::Result<models::operations::Plan> planWithOptions(const models::changes::Pipeline& pipeline,
+                                                         models::audit::AuditEntry entry,
+                                                         const models::operations::Arguments& options) {
     TRY(models::changes::checkUndoable(entry));
-    const auto stored = TRY(models::changes::changeFromText(entry.undo, models::workbench::allOperations()));
-    entry.undo = models::changes::toText(TRY(models::backup::undoWithSettings(stored, settings)));
+    auto undo = TRY(models::changes::changeFromText(entry.undo, models::workbench::allOperations()));
+    const QStringList settings = options.texts(u"set"_s);
+    if (!settings.isEmpty())
+        undo = TRY(models::backup::undoWithSettings(undo, settings));
+    entry.undo = models::changes::toText(TRY(models::backup::withCopyChoice(undo, options)));
     auto plan = TRY(pipeline.planUndo(entry));
     for (const auto& setting : settings)
         plan.samsaCommand += u' ' + models::operations::shellLine({u"--set"_s, setting});
+    for (const auto& option : models::backup::copyParameters())
+        if (options.flag(option.name))
+            plan.samsaCommand += u" --"_s + option.name;
     return plan;
 }
 
@@ -88,9 +92,7 @@ models::Result<int> runUndo(const Parsed& parsed) {
     const auto pipeline = TRY(cluster->pipeline());
     auto* log = TRY(cluster->backend<models::audit::AuditLog>());
     const auto entry = TRY(models::changes::entryToUndo(*log, pipeline.setup().cluster.key, id));
-    const auto plan = TRY(planWithSettings(pipeline, entry, parsed.own.texts(u"set"_s)));
-    if (!parsed.builtIn.flag(u"plan"_s))
-        TRY(models::backup::checkUndoLasts(plan));
+    const auto plan = TRY(planWithOptions(pipeline, entry, parsed.own));
     return confirmAndApply(*cluster, pipeline, plan, parsed);
 }
 
@@ -108,6 +110,8 @@ Syntax undoSyntax() {
                          .help = Text::tr("A setting for the topics that get messages back from a copy, such as "
                                           "retention.ms=-1."),
                          .repeated = true});
+    for (const auto& parameter : models::backup::copyParameters())
+        syntax.addParameter(parameter);
     syntax.addClusterOptions();
     syntax.addOutputOptions(true);
     return syntax;

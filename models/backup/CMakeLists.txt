@@ -5,9 +5,9 @@ samsa_qt_library(models_backup
           survey.cpp work.cpp archive.cpp batches.cpp restore_messages.cpp save.cpp saved_schemas.cpp
           busy_cut.cpp continuity.cpp cut.cpp probes.cpp transaction_cut.cpp
           archive_points.cpp bucket_settings.cpp bucket_xml.cpp catalog.cpp copy_coverage.cpp schema_translation.cpp segments.cpp
-          restore_groups.cpp restore_limits.cpp
+          restore_groups.cpp restore_limits.cpp restore_retention.cpp copy_prospect.cpp
   LINKS models_base models_operations Qt6::Core
-  PRIVATE_LINKS broker_protocol models_access models_audit models_changes models_http models_localcluster models_masking
+  PRIVATE_LINKS broker_protocol models_access models_applications models_audit models_changes models_http models_localcluster models_masking
                 models_messages models_registry models_replay models_secrets models_serdes models_state models_store
                 models_tokens models_topics models_wire OpenSSL::Crypto)
 samsa_cold(models_backup EXCEPT batches.cpp restore_messages.cpp)

@@ -348,11 +348,20 @@ Result<Answer> verifyBackup(const Arguments& arguments, Context&) {
           .table = damage,
           .emptyText = Text::tr("Nothing is damaged.")},
          {.id = u"gaps"_s, .title = Text::tr("Gaps"), .table = gaps, .emptyText = Text::tr("No point has a gap.")}}};
-    answer.ok = damage.rows.isEmpty();
-    if (!answer.ok)
+    // A later run completes what an earlier point has left out, so only the gaps of the newest one count.
+    const bool isIncomplete = !gaps.rows.isEmpty() && gaps.rows.last().cells.first().text == manifests.last().id;
+    answer.ok = damage.rows.isEmpty() && !isIncomplete;
+    if (isIncomplete)
+        answer.notes.append(Text::tr("The newest point is incomplete."));
+    if (!damage.rows.isEmpty())
         answer.notes.append(Text::tr("The next backup on this computer saves the topics with damaged files again. On "
                                      "another computer, that needs a full backup (--full)."));
     return answer;
+}
+
+bool hasFoundDamage(const Answer& verified) {
+    const auto damage = std::ranges::find(verified.sections, u"damage"_s, &operations::Section::id);
+    return !damage->table.rows.isEmpty();
 }
 
 void declareBackupQueries(operations::Registry& registry) {
@@ -367,7 +376,8 @@ void declareBackupQueries(operations::Registry& registry) {
         {.id = u"backup verify"_s,
          .title = Text::tr("Verify a backup"),
          .description = Text::tr(
-             "Reads every file and names those that are damaged or missing. It also lists the gaps of each point."),
+             "Reads every file, names those that are damaged or missing, and lists the gaps of each point. It exits "
+             "with 3 if a file is damaged or the newest point has a gap."),
          .parameters = addressParameters(),
          .needs = {},
          .examples = {{u"nightly"_s}},

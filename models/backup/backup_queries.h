@@ -9,6 +9,8 @@ namespace models::backup {
 Result<operations::Answer> backupStatus(const operations::Arguments& arguments, operations::Context& context);
 /// It takes PLACE and a passphrase.
 Result<operations::Answer> verifyBackup(const operations::Arguments& arguments, operations::Context& context);
+/// Whether an answer of verifyBackup() names a damaged or missing file, and not only gaps.
+bool hasFoundDamage(const operations::Answer& verified);
 
 operations::Change forgettingOf(const QString& place);
 /// "orders: 1,204 messages"

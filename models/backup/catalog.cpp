@@ -3,24 +3,11 @@
 #include "models/backup/selection.h"
 #include "models/store/backup_notes.h"
 
-#include <QDateTime>
-
 namespace models::backup {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-bool isBeyondRetention(const SavedTopic& topic) {
-    bool isKnown = false;
-    const qint64 retentionMs = topic.setting(u"retention.ms"_s).toLongLong(&isKnown);
-    if (!isKnown || retentionMs < 0 || !topic.setting(u"cleanup.policy"_s).contains("delete"_L1))
-        return false;
-    const qint64 limitMs = QDateTime::currentMSecsSinceEpoch() - retentionMs;
-    const auto isOld = [limitMs](const Chunk& chunk) { return chunk.oldestMs >= 0 && chunk.oldestMs < limitMs; };
-    return std::ranges::any_of(topic.partitions,
-                               [&](const SavedPartition& each) { return std::ranges::any_of(each.chunks, isOld); });
-}
 
 ListedTopic listingOf(const SavedTopic& topic, const QStringList& damagedFiles) {
     ListedTopic listed{.name = topic.name,
@@ -28,7 +15,6 @@ ListedTopic listingOf(const SavedTopic& topic, const QStringList& damagedFiles) 
                        .bytes = topic.sum(&Chunk::bytes),
                        .gaps = sentencesOf(topic.gaps()),
                        .isDamaged = topic.needsAnyOf(damagedFiles),
-                       .wouldExpire = isBeyondRetention(topic),
                        .hasSchemas = !topic.schemas.isEmpty(),
                        .hasAcls = !topic.acls.isEmpty(),
                        .hasGroups = !topic.groups.isEmpty()};

@@ -24,8 +24,7 @@ struct ListedTopic {
     bool isExact = true; ///< Otherwise it may have fewer messages.
     qint64 bytes = 0;
     QStringList gaps = {};
-    bool isDamaged = false;   ///< The last verification found that.
-    bool wouldExpire = false; ///< Its saved retention would delete restored messages now.
+    bool isDamaged = false; ///< The last verification found that.
     bool hasSchemas = false;
     bool hasAcls = false;
     bool hasGroups = false;

@@ -1,5 +1,6 @@
 #include "models/backup/copy_coverage.h"
 
+#include "models/applications/reset_application.h"
 #include "models/backup/save.h"
 #include "models/backup/text.h"
 #include "models/base/names.h"
@@ -73,6 +74,30 @@ Result<PartitionOffsets> offsetsOfTopics(Context& context, const QStringList& to
     return offsets;
 }
 
+/// The gaps of a copy that its undo would pass on to the cluster.
+QList<Gap> gapsThatMatter(const Doomed& doomed, const Point& point) {
+    // ACLs and schemas outlive their topic, and missed messages were gone before the change.
+    static const QStringList kHarmless{u"acls"_s, u"schemas"_s, u"missed"_s};
+    auto gaps = point.gaps();
+    gaps.removeIf([&doomed](const Gap& gap) { return kHarmless.contains(gap.kind) || !doomed.deletes(gap.topic); });
+    return gaps;
+}
+
+QString gapsClause(const QList<Gap>& gaps) {
+    return gaps.isEmpty() ? QString() : Text::tr("it would have gaps. %1").arg(sentencesOf(gaps).join(u' ').chopped(1));
+}
+
+/// Adds a point to the copy.
+Result<Point> saveRound(Context& context, Archive& archive, const Doomed& doomed, bool mayReveal, Stopper& stopper) {
+    Activity unnoted({}, archive.name(), store::BackupNote::Activity::Saving);
+    const SaveRequest request{
+        .topics = doomed.topics, .mayReveal = mayReveal, .limits = doomed.limits, .skipped = {u"acls"_s, u"schemas"_s}};
+    const Saved saved = TRY(save(context, archive, request, stopper, unnoted));
+    if (saved.unreadable)
+        return std::unexpected(*saved.unreadable);
+    return saved.point;
+}
+
 /// Returns a clause if the point lacks something that the change removes.
 QString whyUncovered(const Doomed& doomed, const Point& point, const PartitionOffsets& ends) {
     QStringList behind;
@@ -84,20 +109,23 @@ QString whyUncovered(const Doomed& doomed, const Point& point, const PartitionOf
     }
     if (!behind.isEmpty())
         return Text::tr("an open transaction keeps messages of %1 out of the copy").arg(changes::someOf(behind));
-    // ACLs and schemas outlive their topic, and missed messages were gone before the change.
-    static const QStringList kHarmless{u"acls"_s, u"schemas"_s, u"missed"_s};
-    auto gaps = point.gaps();
-    gaps.removeIf([&doomed](const Gap& gap) { return kHarmless.contains(gap.kind) || !doomed.deletes(gap.topic); });
-    return gaps.isEmpty() ? QString() : Text::tr("it would have gaps. %1").arg(sentencesOf(gaps).join(u' '));
+    return gapsClause(gapsThatMatter(doomed, point));
 }
 
 } // namespace
+
+QStringList Doomed::deletedAmong(QStringList names) const {
+    names.removeIf([this](const QString& each) { return !deletes(each); });
+    return names;
+}
 
 Doomed doomedBy(const operations::Change& change) {
     Doomed doomed;
     for (const auto& part : changes::partsOf(change)) {
         if (const auto* deletion = part.as<topics::DeleteTopic>()) {
             doomed.topics.append(deletion->topic);
+        } else if (const auto* reset = part.as<applications::ResetApplication>()) {
+            doomed.topics += reset->deleted;
         } else if (const auto* purge = part.as<topics::DeleteRecords>()) {
             doomed.survivors.append(purge->topic);
             for (const auto& cut : purge->cuts)
@@ -132,7 +160,7 @@ Result<void> checkCopyHelps(Context& context, const operations::Change& change) 
 }
 
 Result<void> checkCopyCanCover(Context& context, const Doomed& doomed) {
-    if (std::ranges::none_of(doomed.topics, [&doomed](const QString& each) { return doomed.deletes(each); }))
+    if (doomed.deletedAmong(doomed.topics).isEmpty())
         return {};
     if (const Certainty groups = changes::groupVisibility(context); !groups.isExact())
         return fail(ErrorCode::Refused, u"--keep-copy"_s,
@@ -144,32 +172,47 @@ Result<void> checkCopyCanCover(Context& context, const Doomed& doomed) {
 
 Result<void> saveCopy(Context& context, const Doomed& doomed, const QString& place, Stopper& stopper) {
     Archive archive = TRY(Archive::open({place}, true));
-    Activity unnoted({}, place, store::BackupNote::Activity::Saving);
-    const SaveRequest request{
-        .topics = doomed.topics, .mayReveal = true, .limits = doomed.limits, .withSchemas = false};
     // A purge leaves later messages alone, and the plan of a shorter retention says that they are not in the copy.
-    QStringList deleted = doomed.topics;
-    deleted.removeIf([&doomed](const QString& each) { return !doomed.deletes(each); });
+    const QStringList deleted = doomed.deletedAmong(doomed.topics);
     // The first round may take hours. The next one saves what has arrived meanwhile, and so on.
-    TRY(save(context, archive, request, stopper, unnoted));
+    TRY(saveRound(context, archive, doomed, true, stopper));
     auto ends = TRY(offsetsOfTopics(context, doomed.topics, client::OffsetAt::Latest));
     QString why;
     for (int round = 0; round < kCatchUpRoundsMax; ++round) {
         if (round > 0 || !deleted.isEmpty())
             TRY(stopper.wait(kQuietBeforeDeletion));
-        const Saved saved = TRY(save(context, archive, request, stopper, unnoted));
+        const Point point = TRY(saveRound(context, archive, doomed, true, stopper));
         const auto now = TRY(offsetsOfTopics(context, deleted, client::OffsetAt::Latest));
         QStringList growing;
         for (const auto& [partition, end] : now.asKeyValueRange())
             if (std::exchange(ends[partition], end) != end && !growing.contains(partition.topic))
                 growing.append(partition.topic);
         why = growing.isEmpty()
-                  ? whyUncovered(doomed, saved.point, ends)
+                  ? whyUncovered(doomed, point, ends)
                   : Text::tr("messages keep arriving in %1; stop the producers first").arg(changes::someOf(growing));
         if (why.isEmpty())
             return {};
     }
     return fail(ErrorCode::Refused, {}, why);
+}
+
+Result<void> saveUnaskedCopy(Context& context, const Doomed& doomed, const QList<Gap>& foreseen, const QString& place,
+                             Stopper& stopper) {
+    Archive archive = TRY(Archive::open({place}, true));
+    const QStringList deleted = doomed.deletedAmong(doomed.topics);
+    const auto ends = TRY(offsetsOfTopics(context, deleted, client::OffsetAt::Latest));
+    Point point = TRY(saveRound(context, archive, doomed, false, stopper));
+    if (TRY(offsetsOfTopics(context, deleted, client::OffsetAt::Latest)) != ends)
+        point = TRY(saveRound(context, archive, doomed, false, stopper));
+    auto gaps = gapsThatMatter(doomed, point);
+    gaps.removeIf([&foreseen](const Gap& gap) {
+        const auto isSame = [&gap](const Gap& each) { return each.topic == gap.topic && each.kind == gap.kind; };
+        // Only producers that are still writing split a transaction, and the plan has not promised their last messages.
+        return gap.kind == u"split-transaction" || std::ranges::any_of(foreseen, isSame);
+    });
+    if (!gaps.isEmpty())
+        return fail(ErrorCode::Refused, {}, gapsClause(gaps));
+    return {};
 }
 
 Result<QList<Gap>> deletedAfterCopy(Context& context, const QString& place, const QStringList& topics) {

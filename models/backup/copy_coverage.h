@@ -16,6 +16,8 @@ struct Doomed {
     [[nodiscard]] bool deletes(const QString& topic) const {
         return topics.contains(topic) && !survivors.contains(topic);
     }
+    /// Those of `names` that are deleted themselves.
+    [[nodiscard]] QStringList deletedAmong(QStringList names) const;
 };
 
 Doomed doomedBy(const operations::Change& change);
@@ -25,6 +27,10 @@ Result<void> checkCopyHelps(operations::Context& context, const operations::Chan
 Result<void> checkCopyCanCover(operations::Context& context, const Doomed& doomed);
 /// Succeeds only if the copy holds everything that the change would remove at this moment.
 Result<void> saveCopy(operations::Context& context, const Doomed& doomed, const QString& place, Stopper& stopper);
+/// Saves what the topics hold now, and does not wait for their producers to stop. It fails if the copy has a gap that
+/// is not `foreseen`.
+Result<void> saveUnaskedCopy(operations::Context& context, const Doomed& doomed, const QList<Gap>& foreseen,
+                             const QString& place, Stopper& stopper);
 /// The messages that these topics got after the copy was made, and have deleted since.
 Result<QList<Gap>> deletedAfterCopy(operations::Context& context, const QString& place, const QStringList& topics);
 

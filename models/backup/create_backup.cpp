@@ -34,13 +34,18 @@ QJsonObject CreateBackup::toJson() const {
             {u"topics"_s, QJsonArray::fromStringList(request.topics)},
             {u"masked"_s, request.isMasked},
             {u"originals"_s, request.mayReveal},
-            {u"full"_s, request.isFull}};
+            {u"full"_s, request.isFull},
+            {u"skipped"_s, QJsonArray::fromStringList(request.skipped)}};
 }
 
 Result<CreateBackup> CreateBackup::fromJson(const QJsonObject& json) {
     return CreateBackup{{json[u"place"].toString()},
-                        {json[u"topics"].toVariant().toStringList(), json[u"masked"].toBool(),
-                         json[u"originals"].toBool(), json[u"full"].toBool()}};
+                        {json[u"topics"].toVariant().toStringList(),
+                         json[u"masked"].toBool(),
+                         json[u"originals"].toBool(),
+                         json[u"full"].toBool(),
+                         {},
+                         json[u"skipped"].toVariant().toStringList()}};
 }
 
 QList<QStringList> CreateBackup::commands() const {
@@ -51,6 +56,8 @@ QList<QStringList> CreateBackup::commands() const {
         words << (request.isMasked ? u"--masked"_s : QString(u"--"_s + masking::kShowOriginals));
     if (request.isFull)
         words << u"--full"_s;
+    for (const auto& skipped : request.skipped)
+        words << u"--skip"_s << skipped;
     return {words};
 }
 
@@ -74,7 +81,8 @@ Result<operations::Plan> planBackup(const CreateBackup& change, operations::Cont
                         .arg(archive.name());
     plan.result = {.page = u"backups"_s, .text = Text::tr("Open backups")};
     plan.target = archive.name();
-    plan.warnings += survey.warnings + survey.notes + sentencesOf(survey.point.gaps());
+    plan.warnings += survey.warnings + sentencesOf(survey.point.gaps());
+    plan.details = survey.notes;
     qint64 bytes = 0;
     for (const auto& each : survey.topics) {
         const qint64 held = each.topic.sum(&Chunk::messages);
@@ -84,18 +92,22 @@ Result<operations::Plan> planBackup(const CreateBackup& change, operations::Cont
              : each.newOffsets() > 0
                  ? (held > 0 ? Text::tr("up to %1 more") : Text::tr("up to %1")).arg(messageCount(each.newOffsets()))
                  : Text::tr("no new messages")});
-        plan.warnings += each.warnings + sentencesOf(each.topic.gaps());
+        plan.warnings += sentencesOf(each.topic.gaps());
+        plan.details += each.notes;
         if (each.error)
             plan.warnings.append(Text::tr("The backup will stay unfinished: %1").arg(each.error->toString()));
         bytes = bytes < 0 || each.newBytes < 0 ? -1 : bytes + each.newBytes;
     }
-    plan.consequences.append(Text::tr("Saves their settings, schemas, groups and ACLs too. The cluster is only read."));
+    plan.consequences.append(
+        change.request.skipped.isEmpty()
+            ? Text::tr("Saves their settings, schemas, groups and ACLs too. The cluster is only read.")
+            : Text::tr("The cluster is only read."));
     if (std::ranges::any_of(survey.topics, [](const auto& each) { return each.topic.sum(&Chunk::messages) > 0; }))
-        plan.consequences.append(Text::tr("A partition that turns out to be compacted or rewound is saved again."));
+        plan.details.append(Text::tr("A partition that turns out to be compacted or rewound is saved again."));
     if (const qint64 free = archive.place().freeBytes(); bytes > 0)
         (free >= 0 && bytes > free ? plan.warnings : plan.consequences).append(spaceSentence(bytes, free));
     if (change.request.isMasked)
-        plan.warnings.append(Text::tr("The backup is masked, so it cannot bring back the original values."));
+        plan.consequences.append(Text::tr("The backup is masked, so it cannot bring back the original values."));
     if (archive.isEncrypted())
         plan.consequences.append(Text::tr("It is encrypted. Nobody can read it if the passphrase is lost."));
     plan.undoText = Text::tr("Nothing on the cluster changes. Pruning removes old points.");
@@ -115,6 +127,21 @@ Result<operations::Plan> CreateBackup::plan(operations::Context& context) const 
     return plan;
 }
 
+/// Says how a later run can do without these gaps. It is empty if none can.
+QString adviceOnGaps(const QList<Gap>& gaps) {
+    const auto has = [&gaps](const QStringList& kinds) {
+        return std::ranges::any_of(gaps, [&kinds](const Gap& gap) { return kinds.contains(gap.kind); });
+    };
+    QStringList advice;
+    if (has({u"open-transaction"_s, u"split-transaction"_s, u"compacted"_s}))
+        advice.append(Text::tr("Run the backup again later to complete it."));
+    if (has({u"groups"_s, u"acls"_s, u"schemas"_s}))
+        advice.append(Text::tr("If you do not need the groups, ACLs or schemas, leave them out (--skip)."));
+    if (has({u"topics"_s}))
+        advice.append(Text::tr("Name the topics instead of a pattern."));
+    return advice.join(u' ');
+}
+
 Result<QString> CreateBackup::apply(const client::ApprovedPlan&, operations::Context& context) const {
     const auto lock = TRY(lockFor(address.place, address.place));
     Archive archive = TRY(Archive::open(address, true, stopper.get()));
@@ -124,12 +151,23 @@ Result<QString> CreateBackup::apply(const client::ApprovedPlan&, operations::Con
         note.topics = request.topics;
         note.isMasked = request.isMasked;
         note.isEncrypted = archive.isEncrypted();
-        note.hasFailed = !saved;
-        note.problem = saved ? saved->problems.join(u' ') : saved.error().toString();
-        note.savedMs = saved ? timeOfPoint(saved->id) : note.savedMs;
+        const auto failure = saved ? saved->unreadable : saved.error();
+        note.hasFailed = failure.has_value();
+        note.problem = failure ? failure->toString() : saved->leftOut.join(u' ');
+        note.savedMs = failure ? note.savedMs : timeOfPoint(saved->id);
     });
     if (!saved)
         return std::unexpected(Error{saved.error().code, {}, saved.error().toString(), saved.error().kafkaCode, true});
+    for (const auto& sentence : saved->leftOut)
+        context.noteLeftOut(sentence);
+    if (saved->unreadable) {
+        context.noteLeftOut(Text::tr("A topic could not be read (%1), so the point is unfinished. Run the backup again "
+                                     "to finish it.")
+                                .arg(saved->unreadable->toString()));
+        return messageCount(saved->newMessages);
+    }
+    if (const QString advice = adviceOnGaps(saved->point.gaps()); !advice.isEmpty())
+        context.noteLeftOut(advice);
     store::noteBackupStuck(address.place, saved->stuckSinceMs);
     QString text = Text::tr("point %1, with %2 (%3) more")
                        .arg(saved->id, messageCount(saved->newMessages), format::bytes(saved->newBytes));
@@ -145,8 +183,12 @@ Result<operations::Change> makeCreateBackup(const operations::Arguments& argumen
     if (arguments.flag(u"masked"_s) && arguments.flag(masking::kShowOriginals))
         return fail(ErrorCode::Invalid, u"--masked"_s, Text::tr("a backup is either masked or has the originals"));
     return CreateBackup{TRY(addressIn(arguments)),
-                        {patternsIn(arguments), arguments.flag(u"masked"_s), arguments.flag(masking::kShowOriginals),
-                         arguments.flag(u"full"_s)}};
+                        {patternsIn(arguments),
+                         arguments.flag(u"masked"_s),
+                         arguments.flag(masking::kShowOriginals),
+                         arguments.flag(u"full"_s),
+                         {},
+                         arguments.texts(u"skip"_s)}};
 }
 
 } // namespace
@@ -158,25 +200,31 @@ void declareCreateBackup(operations::Registry& registry) {
          .title = Text::tr("Back up topics"),
          .description = Text::tr("Saves committed messages with their settings, schemas, groups and ACLs. Running it "
                                  "again adds only what is new. It also works on a locked cluster."),
-         .parameters =
-             addressParameters({{.name = u"topic"_s,
-                                 .help = Text::tr("The topics to save, such as orders, pay*."),
-                                 .required = true,
-                                 .repeated = true,
-                                 .completion = Parameter::Names::Topics,
-                                 .label = Text::tr("Topics")},
-                                {.name = u"masked"_s,
-                                 .type = Parameter::Type::Flag,
-                                 .help = Text::tr("Apply the connection's masking rules to the saved messages."),
-                                 .label = Text::tr("Mask the saved messages")},
-                                {.name = masking::kShowOriginals,
-                                 .type = Parameter::Type::Flag,
-                                 .help = Text::tr("Save the originals of masked topics. The audit log records that."),
-                                 .label = Text::tr("Save the originals")},
-                                {.name = u"full"_s,
-                                 .type = Parameter::Type::Flag,
-                                 .help = Text::tr("Save everything again, and not only what is new."),
-                                 .label = Text::tr("Make a full backup")}}),
+         .parameters = addressParameters(
+             {{.name = u"topic"_s,
+               .help = Text::tr("The topics to save, such as orders, pay*."),
+               .required = true,
+               .repeated = true,
+               .completion = Parameter::Names::Topics,
+               .label = Text::tr("Topics")},
+              {.name = u"masked"_s,
+               .type = Parameter::Type::Flag,
+               .help = Text::tr("Apply the connection's masking rules to the saved messages."),
+               .label = Text::tr("Mask the saved messages")},
+              {.name = masking::kShowOriginals,
+               .type = Parameter::Type::Flag,
+               .help = Text::tr("Save the originals of masked topics. The audit log records that."),
+               .label = Text::tr("Save the originals")},
+              {.name = u"full"_s,
+               .type = Parameter::Type::Flag,
+               .help = Text::tr("Save everything again, and not only what is new."),
+               .label = Text::tr("Make a full backup")},
+              {.name = u"skip"_s,
+               .help = Text::tr("Leave out groups, ACLs or schemas, for example because the login may not read them."),
+               .repeated = true,
+               .choices = {u"groups"_s, u"acls"_s, u"schemas"_s},
+               .label = Text::tr("Leave out"),
+               .choiceLabels = {Text::tr("Groups"), Text::tr("ACLs"), Text::tr("Schemas")}}}),
          .examples = {{u"nightly"_s, u"-t"_s, u"orders"_s}, {u"s3://backups/shop"_s, u"-t"_s, u"*"_s}},
          .change = makeCreateBackup,
          .forAssistants = false});

@@ -198,6 +198,8 @@ private:
 
     /// Returns whether these were all groups.
     bool readGroups() {
+        if (m_request.skipped.contains(u"groups"))
+            return true;
         const auto groups = m_admin.groups();
         if (!groups)
             return false;

@@ -1,7 +1,8 @@
 #include "models/backup/keep_copy.h"
 
 #include "embedded-broker/platform/files.h"
-#include "models/backup/copy_coverage.h"
+#include "models/applications/reset_application.h"
+#include "models/backup/copy_prospect.h"
 #include "models/backup/restore.h"
 #include "models/backup/text.h"
 #include "models/base/format.h"
@@ -13,13 +14,14 @@
 #include "models/changes/operator_check.h"
 #include "models/changes/state_check.h"
 #include "models/masking/saved_masks.h"
+#include "models/masking/stored_content.h"
+#include "models/operations/harm.h"
 #include "models/operations/shell_text.h"
 #include "models/store/state_paths.h"
 #include "models/topics/alter_config.h"
 #include "models/topics/delete_records.h"
 #include "models/topics/delete_topic.h"
 #include "models/topics/setting_arguments.h"
-#include "models/topics/topic_contents.h"
 #include "models/topics/topic_plans.h"
 
 #include <QDateTime>
@@ -36,6 +38,9 @@ using operations::Plan;
 namespace {
 
 constexpr auto kKeepCopyOption = "keep-copy"_L1;
+constexpr auto kNoCopyOption = "no-copy"_L1;
+/// A copy that nobody has asked for leaves this much of the disk free.
+constexpr qint64 kSpareBytes = 500'000'000;
 
 QString copiesFolder() {
     return store::stateDirectory() + u"/copies"_s;
@@ -45,33 +50,20 @@ QString copiesFolder() {
 /// counts even if no message is beyond it yet.
 bool canKeepCopy(const Plan& plan) {
     const QStringList topics = plan.change ? doomedBy(plan.change).topics : QStringList();
-    return plan.safety != operations::Safety::Safe && plan.undoes == 0 && !topics.isEmpty() &&
+    return plan.safety != operations::Safety::Safe && !topics.isEmpty() &&
            std::ranges::none_of(topics, [](const QString& each) { return ownerOfTopic(each) == TopicOwner::Kafka; });
 }
 
-/// It is -1 if a broker does not say.
-qint64 bytesOf(Context& context, const Doomed& doomed) {
-    const auto metadata = changes::metadataOf(context).value_or(client::ClusterMetadata());
-    double bytes = 0;
-    for (const auto& name : doomed.topics) {
-        const auto* topic = changes::topicIn(metadata, name);
-        if (topic == nullptr)
-            return -1;
-        const auto limits = doomed.limits.constFind(name);
-        auto contents = limits == doomed.limits.cend() ? topics::TopicContents() : topics::contentsOf(context, *topic);
-        topics::addSizes(context, *topic, contents);
-        for (const auto& [number, partition] : contents.partitions.asKeyValueRange()) {
-            if (partition.bytes < 0)
-                return -1;
-            const double share = limits == doomed.limits.cend() ? 1
-                                 : partition.messages() <= 0
-                                     ? 0
-                                     : static_cast<double>(limits->value(number) - partition.first) /
-                                           static_cast<double>(partition.messages());
-            bytes += static_cast<double>(partition.bytes) * std::clamp(share, 0.0, 1.0);
-        }
-    }
-    return static_cast<qint64>(bytes);
+QList<QStringList> commandsWith(const Change& change, QLatin1String option) {
+    auto all = change->commands();
+    for (auto& words : all)
+        words.insert(2, u"--"_s + option);
+    return all;
+}
+
+/// Messages that were written since are no obstacle to an undo, so only its other changes have expectations.
+QString undoExpectation(const QString& place, const QString& ofOthers) {
+    return operations::fingerprint({place, ofOthers});
 }
 
 /// The undo of a change with a copy.
@@ -116,8 +108,13 @@ struct BringBack {
         return shortened;
     }
 
-    /// What the shorter retention has deleted beyond the copy.
+    [[nodiscard]] bool hasCopy() const { return QFileInfo::exists(restore.address.place); }
+
+    /// What the shorter retention has deleted beyond the copy, or all messages if the copy is gone.
     Result<QList<Gap>> findLacks(Context& context) const {
+        if (!hasCopy())
+            return QList<Gap>{
+                {{}, u"missed"_s, Text::tr("The copy has expired or was deleted, so no message comes back.")}};
         return deletedAfterCopy(context, restore.address.place, shortenedTopics());
     }
 
@@ -132,12 +129,12 @@ struct BringBack {
     }
 
     Result<Plan> plan(Context& context) const {
-        if (!QFileInfo::exists(restore.address.place))
+        if (!hasCopy() && !others)
             return fail(ErrorCode::NotFound, {}, Text::tr("the copy of the messages has expired, or was deleted"));
         const Plan first = others ? TRY(others->plan(context)) : Plan();
         RestoreBackup afterOthers = restore;
         afterOthers.shortened = shortenedTopics();
-        const auto messages = afterOthers.plan(context);
+        const auto messages = hasCopy() ? afterOthers.plan(context) : fail(ErrorCode::NothingToDo, {}, {});
         if (!messages && messages.error().code == ErrorCode::NothingToDo && others && !restore.settings.isEmpty())
             return fail(ErrorCode::Invalid, u"--set"_s, Text::tr("this undo has no messages to bring back"));
         if (!messages && (messages.error().code != ErrorCode::NothingToDo || !others))
@@ -152,6 +149,7 @@ struct BringBack {
             plan.details = first.details + plan.details;
             plan.affected = first.affected + plan.affected;
             plan.losses = first.losses + plan.losses;
+            plan.harms = first.harms + plan.harms;
             plan.warnings = first.warnings + plan.warnings;
             plan.servers += first.servers;
             plan.safety = std::max(plan.safety, first.safety);
@@ -159,11 +157,10 @@ struct BringBack {
             plan.consequences.append(Text::tr("No message has been deleted yet."));
         }
         plan.warnings = sentencesOf(gaps) + plan.warnings;
-        // Messages that were written since are no obstacle, so only the other changes have expectations.
         if (messages)
             plan.assumptions += first.assumptions;
         plan.expectation = areSettingsBack(first) ? changes::kOverwritesNothing
-                                                  : operations::fingerprint({restore.address.place, first.expectation});
+                                                  : undoExpectation(restore.address.place, first.expectation);
         plan.change = BringBack{messages ? *messages->change.as<RestoreBackup>() : restore,
                                 first.change ? first.change : others, gaps};
         plan.undo = {};
@@ -182,26 +179,26 @@ struct BringBack {
                 TRY(restore.stopper->wait(100ms));
         }
         // Retention may have deleted more since the plan was made.
-        QStringList report = sentencesOf(findLacks(context).value_or(lacks));
+        for (const auto& sentence : sentencesOf(findLacks(context).value_or(lacks)))
+            context.noteLeftOut(sentence);
+        if (others && !hasCopy())
+            return QString();
         auto restored = asSteps(!others, restore.apply(approved, context));
         if (!restored && others)
             restored.error().why =
                 Text::tr("%1; continue with: samsa %2")
                     .arg(restored.error().why,
                          operations::shellLine(restore.commands().first() + context.cluster().commandOptions));
-        if (const QString messages = TRY(restored); !messages.isEmpty())
-            report.prepend(report.isEmpty() || messages.endsWith(u'.') ? messages : messages + u'.');
-        return report.join(u' ');
+        return restored;
     }
     Result<operations::Verified> verify(const Plan& plan, Context& context) const {
         return restore.verify(plan, context);
     }
 };
 
-struct KeepCopy {
+/// What KeepCopy and NoCopy pass on to the change that they wrap.
+struct CopyChoice {
     Change change;
-    QString place = {}; ///< The plan chooses it.
-    std::shared_ptr<Stopper> stopper = std::make_shared<Stopper>();
 
     static operations::ChangeType type() { return {{{u"KeepCopy"_s, Text::tr("Keep a copy")}}, {.kafka = true}}; }
     [[nodiscard]] operations::ChangeType combinedType() const {
@@ -210,38 +207,76 @@ struct KeepCopy {
         return all;
     }
     [[nodiscard]] QString auditKind() const { return change->auditKind(); }
-    void stop() const { stopper->stop(); }
-    [[nodiscard]] QJsonObject toJson() const {
-        return {{u"kind"_s, u"KeepCopy"_s}, {u"place"_s, place}, {u"change"_s, change->toJson()}};
+    Result<Plan> planAlone(Context& context) const {
+        Plan plan = TRY(change->plan(context));
+        if (!plan.change)
+            plan.change = change;
+        return plan;
     }
-    [[nodiscard]] QList<QStringList> commands() const {
-        auto all = change->commands();
-        for (auto& words : all)
-            words.insert(2, u"--"_s + kKeepCopyOption);
-        return all;
-    }
-    Result<Plan> plan(Context& context) const;
-    Result<QString> apply(const client::ApprovedPlan& approved, Context& context) const;
     Result<operations::Verified> verify(const Plan& plan, Context& context) const {
         return change->verify(plan, context);
     }
 };
 
+/// A change whose user has declined the copy.
+struct NoCopy : CopyChoice {
+    [[nodiscard]] QJsonObject toJson() const {
+        return {{u"kind"_s, u"KeepCopy"_s}, {u"declined"_s, true}, {u"change"_s, change->toJson()}};
+    }
+    [[nodiscard]] QList<QStringList> commands() const { return commandsWith(change, kNoCopyOption); }
+    Result<Plan> plan(Context& context) const { return planAlone(context); }
+    Result<QString> apply(const client::ApprovedPlan& approved, Context& context) const {
+        return change->apply(approved, context);
+    }
+};
+
+struct KeepCopy : CopyChoice {
+    QString place = {}; ///< The plan chooses it.
+    /// It is set if the user has not asked for the copy. Such a copy may lack what its plan has said.
+    std::optional<CopyProspect> unasked = {};
+    std::shared_ptr<Stopper> stopper = std::make_shared<Stopper>();
+
+    void stop() const { stopper->stop(); }
+    [[nodiscard]] QJsonObject toJson() const {
+        return {{u"kind"_s, u"KeepCopy"_s}, {u"place"_s, place}, {u"change"_s, change->toJson()}};
+    }
+    [[nodiscard]] QList<QStringList> commands() const {
+        return unasked ? change->commands() : commandsWith(change, kKeepCopyOption);
+    }
+    Result<Plan> plan(Context& context) const;
+    /// Turns the plan of the wrapped change into one that keeps this copy first.
+    Result<void> addTo(Plan& plan, Context& context) const;
+    Result<QString> apply(const client::ApprovedPlan& approved, Context& context) const;
+};
+
+/// What a part of a change does besides deleting topics or purging them. It is empty if there is nothing.
+Change besidesDeleting(const Change& part) {
+    if (const auto* reset = part.as<applications::ResetApplication>())
+        return reset->rewind ? Change(*reset->rewind) : Change();
+    return part.as<topics::DeleteTopic>() != nullptr || part.as<topics::DeleteRecords>() != nullptr ? Change() : part;
+}
+
 /// Gives the plan the undo of its messages, after that of its other parts.
 Result<void> addUndo(Context& context, const Doomed& doomed, const QString& place, Plan& plan) {
     QList<Change> others;
     QStringList permanent;
-    for (const auto& part : changes::partsOf(plan.change)) {
-        if (part.as<topics::DeleteTopic>() != nullptr || part.as<topics::DeleteRecords>() != nullptr)
-            continue;
-        const Plan own = TRY(part->plan(context));
-        own.undo ? others.prepend(own.undo) : permanent.append(own.target);
-    }
+    for (const auto& part : changes::partsOf(plan.change))
+        if (const Change other = besidesDeleting(part)) {
+            const Plan own = TRY(other->plan(context));
+            own.undo ? others.prepend(own.undo) : permanent.append(own.target);
+        }
     RestoreBackup restore{{place}};
     restore.skipped = {u"acls"_s, u"schemas"_s}; // Both outlive their topic.
     restore.appends = restore.isUndo = true;
     restore.survivors = doomed.survivors;
     plan.undo = BringBack{restore, others.isEmpty() ? Change() : changes::makeBatch(others)};
+    plan.settledUndo = {};
+    // Planning the undo right after the change would fail if a producer has created the topic again in another shape.
+    if (others.isEmpty()) {
+        Plan settled;
+        settled.expectation = undoExpectation(place, {});
+        plan.settledUndo = std::make_shared<const Plan>(std::move(settled));
+    }
     plan.undoIsPartial = !permanent.isEmpty();
     plan.undoText = Text::tr("For %n day(s), undo brings back the messages, the settings and the positions of groups.",
                              nullptr, kCopyDays);
@@ -254,51 +289,76 @@ QString copyNote(qint64 bytes, qint64 freeBytes) {
     return Text::tr("The copy stays on this computer, and is not encrypted.") + u' ' + spaceSentence(bytes, freeBytes);
 }
 
-/// Words the plan so that it calls nothing permanent that the copy brings back.
-void describeCopy(Context& context, const Doomed& doomed, Plan& plan) {
-    if (!plan.lossesWithCopy.isEmpty())
-        plan.losses = plan.lossesWithCopy;
-    const auto topics = static_cast<int>(doomed.topics.size());
-    const QString loss = plan.losses.isEmpty() ? plan.headline
-                         : plan.lossesWithCopy.size() == 1 && topics == 1
-                             ? plan.losses.first()
-                             : Text::tr("Messages of %n topic(s) will be deleted.", nullptr, topics);
-    plan.headline = loss + u' ' + Text::tr("You can undo this for %n day(s).", nullptr, kCopyDays);
+/// Sentences about what the undo will not do, although the copy is complete.
+QStringList undoLimits(Context& context, const Doomed& doomed, const Plan& plan, bool isUnasked) {
+    QStringList limits;
     for (const auto& topic : doomed.survivors)
-        if (topics::topicSetting(context, topic, u"cleanup.policy"_s).value_or(QString()).contains(u"compact")) {
-            plan.headline = loss;
-            plan.warnings.append(Text::tr("%1 is compacted, and an undo writes the old messages after the newer ones. "
-                                          "An old value then replaces a newer one with the same key.")
-                                     .arg(topic));
-        }
+        if (topics::topicSetting(context, topic, u"cleanup.policy"_s).value_or(QString()).contains(u"compact"))
+            limits.append(Text::tr("%1 is compacted, so an undo may overwrite newer values, which you have to allow.")
+                              .arg(topic));
     QStringList shortened = doomed.survivors;
     shortened.removeIf([&doomed](const QString& each) { return doomed.limits.contains(each); });
     if (!shortened.isEmpty())
-        plan.warnings.append(Text::tr("The copy holds the messages that are in %1 now. If the new retention deletes "
-                                      "later ones, undo cannot bring those back.")
-                                 .arg(changes::someOf(shortened)));
-    if (doomed.topics.size() > doomed.survivors.size())
-        plan.details.append(Text::tr("A topic is deleted only if the copy is complete, and no message has arrived for "
-                                     "a second."));
-    const qint64 bytes = bytesOf(context, doomed), free = openPlace(copiesFolder())->freeBytes();
-    plan.keepsCopy = true;
-    plan.copyNote = copyNote(bytes, free);
-    if (!plan.losses.isEmpty())
-        plan.details.prepend(Text::tr("Afterwards, only the copy has these messages."));
-    (free >= 0 && bytes > free ? plan.warnings : plan.details)
-        .append(Text::tr("A copy of the messages is kept on this computer first.") + u' ' + spaceSentence(bytes, free));
-    plan.action = doomed.survivors.isEmpty() ? Text::tr("Copy, then delete") : Text::tr("Copy, then apply");
+        limits.append(Text::tr("The copy holds the messages that are in %1 now. If the new retention deletes later "
+                               "ones, undo cannot bring those back.")
+                          .arg(changes::someOf(shortened)));
+    const auto mayBeWriting = [](const operations::Affected& each) {
+        return each.kind == operations::Affected::Kind::Producers && each.isHarmed;
+    };
+    if (isUnasked && doomed.topics.size() > doomed.survivors.size() && std::ranges::any_of(plan.affected, mayBeWriting))
+        limits.append(Text::tr("The copy lacks messages that arrive in the last moment before the deletion."));
+    return limits;
 }
 
-Result<Plan> KeepCopy::plan(Context& context) const {
-    Plan plan = TRY(change->plan(context));
-    if (!plan.change)
-        plan.change = change;
-    TRY(checkCopyHelps(context, plan.change));
-    if (!canKeepCopy(plan)) {
-        plan.consequences.append(Text::tr("No copy is kept, because no message is deleted."));
-        return plan;
+/// Words the plan so that it calls nothing permanent that the copy brings back.
+void describeLosses(const Doomed& doomed, Plan& plan) {
+    if (!plan.lossesWithCopy.isEmpty())
+        plan.losses = plan.lossesWithCopy;
+    if (plan.change.as<applications::ResetApplication>() != nullptr) {
+        // A topic that was wrongly taken for the application's is no longer lost.
+        if (!plan.undoIsPartial)
+            plan.harms.removeIf(
+                [](const operations::Harm& each) { return each.kind == operations::HarmKind::DataLoss; });
+    } else if (const auto topics = static_cast<int>(doomed.topics.size()); !plan.losses.isEmpty()) {
+        plan.headline = plan.lossesWithCopy.size() == 1 && topics == 1
+                            ? plan.losses.first()
+                            : Text::tr("Messages of %n topic(s) will be deleted.", nullptr, topics);
     }
+    if (!plan.undoIsPartial)
+        plan.headline += u' ' + Text::tr("You can undo this for %n day(s).", nullptr, kCopyDays);
+}
+
+Result<void> KeepCopy::addTo(Plan& plan, Context& context) const {
+    const Doomed doomed = doomedBy(plan.change);
+    KeepCopy decided = *this;
+    decided.change = plan.change;
+    if (decided.place.isEmpty())
+        decided.place = u"%1/%2-%3"_s.arg(copiesFolder(), pointIdAt(QDateTime::currentMSecsSinceEpoch()),
+                                          QLatin1String(secrets::randomBytes(2).toHex()));
+    TRY(addUndo(context, doomed, decided.place, plan));
+    const QStringList lacks = unasked ? sentencesOf(unasked->lacks) : QStringList();
+    plan.undoIsPartial = plan.undoIsPartial || !lacks.isEmpty();
+    plan.undoText =
+        (QStringList{plan.undoText} + lacks + undoLimits(context, doomed, plan, unasked.has_value())).join(u' ');
+    describeLosses(doomed, plan);
+
+    const qint64 bytes = unasked ? unasked->bytes : TRY(findDoomedMessages(context, doomed)).bytes();
+    const qint64 free = openPlace(copiesFolder())->freeBytes();
+    plan.keepsCopy = true;
+    plan.copyNote = copyNote(bytes, free);
+    plan.consequences.append(unasked ? Text::tr("A copy of the messages is kept on this computer first, unless you "
+                                                "decline it (--no-copy).")
+                                     : Text::tr("A copy of the messages is kept on this computer first."));
+    (free >= 0 && bytes > free ? plan.warnings : plan.details).append(plan.copyNote);
+    if (!unasked && doomed.topics.size() > doomed.survivors.size())
+        plan.details.append(Text::tr("A topic is deleted only if the copy is complete, and no message has arrived for "
+                                     "a second."));
+    plan.change = decided;
+    return {};
+}
+
+/// Refuses a copy that the user has asked for if it would not do its job.
+Result<void> checkAskedCopy(Context& context, Plan& plan) {
     const Doomed doomed = doomedBy(plan.change);
     TRY(checkCopyCanCover(context, doomed));
     const auto masks = context.backend<masking::MaskSource>();
@@ -309,34 +369,91 @@ Result<Plan> KeepCopy::plan(Context& context) const {
                         Text::tr("%1 has masking rules, so its originals cannot be saved here").arg(topic));
         else if (rules.appliesTo(topic))
             plan.warnings.append(Text::tr("The copy holds the originals of %1, which the history records.").arg(topic));
-    if (const auto operators = context.backend<changes::OperatorCheck>()) // The pipeline cannot see into this change.
-        addAdvice(plan, TRY((*operators)->check(plan.change, context)));
-    describeCopy(context, doomed, plan);
-    plan.command.clear(); // Kafka's tools keep no copy.
-    KeepCopy decided{plan.change, place, stopper};
-    if (decided.place.isEmpty())
-        decided.place = u"%1/%2-%3"_s.arg(copiesFolder(), pointIdAt(QDateTime::currentMSecsSinceEpoch()),
-                                          QLatin1String(secrets::randomBytes(2).toHex()));
-    TRY(addUndo(context, doomed, decided.place, plan));
-    plan.settledUndo = {};
-    plan.change = decided;
+    return {};
+}
+
+Result<Plan> KeepCopy::plan(Context& context) const {
+    Plan plan = TRY(planAlone(context));
+    if (!unasked) {
+        TRY(checkCopyHelps(context, plan.change));
+        if (!canKeepCopy(plan)) {
+            plan.consequences.append(Text::tr("No copy is kept, because no message is deleted."));
+            return plan;
+        }
+        TRY(checkAskedCopy(context, plan));
+        if (const auto operators = context.backend<changes::OperatorCheck>()) // The pipeline cannot see into this one.
+            addAdvice(plan, TRY((*operators)->check(plan.change, context)));
+    }
+    TRY(addTo(plan, context));
     return plan;
 }
 
 Result<QString> KeepCopy::apply(const client::ApprovedPlan& approved, Context& context) const {
-    auto saved = saveCopy(context, doomedBy(change), place, *stopper);
+    const Doomed doomed = doomedBy(change);
+    auto saved = unasked ? saveUnaskedCopy(context, doomed, unasked->lacks, place, *stopper)
+                         : saveCopy(context, doomed, place, *stopper);
     if (saved)
         saved = approved.checkUnlocked();
     if (!saved) {
         platform::removeTree(place.toStdString());
-        return std::unexpected(Error{
-            ErrorCode::Refused, {}, Text::tr("no copy could be kept: %1").arg(saved.error().toString()), 0, true});
+        const QString why = unasked ? Text::tr("no copy could be kept: %1. Try again, or decline the copy (--no-copy)")
+                                    : Text::tr("no copy could be kept: %1");
+        return std::unexpected(Error{ErrorCode::Refused, {}, why.arg(saved.error().toString()), 0, true});
     }
-    return change->apply(approved, context);
+    auto applied = change->apply(approved, context);
+    if (!applied && (applied.error().changedNothing ||
+                     (change.as<topics::DeleteTopic>() != nullptr && wasTurnedDown(applied.error()))))
+        platform::removeTree(place.toStdString());
+    return applied;
+}
+
+/// The one rule for a change whose user has not asked for a copy. See changes::CopyOffer.
+Result<void> decideOnCopy(const Change& asked, Plan& plan, Context& context) {
+    if (!canKeepCopy(plan))
+        return {};
+    const Doomed doomed = doomedBy(plan.change);
+    const DoomedMessages messages = TRY(findDoomedMessages(context, doomed));
+    if (messages.isEmpty() || !checkCopyHelps(context, plan.change))
+        return {};
+    const qint64 free = openPlace(copiesFolder())->freeBytes();
+    plan.copyNote = copyNote(messages.bytes(), free);
+    if (asked.as<NoCopy>() != nullptr) {
+        plan.change = NoCopy{{plan.change}};
+        return {};
+    }
+    const auto offer = [&](const QString& reason) -> Result<void> {
+        plan.consequences.append(
+            reason + u' ' +
+            Text::tr("If you keep a copy of the messages first (--keep-copy), undo can bring them back."));
+        plan.details.append(plan.copyNote);
+        return {};
+    };
+    const auto doWithout = [&plan](const QString& why) -> Result<void> {
+        plan.warnings.append(Text::tr("No copy of the messages is kept, because %1.").arg(why));
+        return {};
+    };
+    const QString tooLarge =
+        Text::tr("Samsa copies no more than %1 by itself.").arg(format::bytes(kUnaskedCopyBytesMax));
+    if (!masking::mayStoreContent(context))
+        return offer(Text::tr("Samsa copies nothing from a production or masked cluster by itself."));
+    if (messages.bytes() > kUnaskedCopyBytesMax)
+        return offer(tooLarge);
+    const auto prospect = prospectOfCopy(context, doomed, messages);
+    if (!prospect && prospect.error().code == ErrorCode::Cancelled)
+        return std::unexpected(prospect.error());
+    if (!prospect)
+        return doWithout(prospect.error().why);
+    if (prospect->bytes > kUnaskedCopyBytesMax)
+        return offer(tooLarge);
+    if (free >= 0 && free < prospect->bytes + kSpareBytes)
+        return doWithout(Text::tr("this computer's disk has only %1 free").arg(format::bytes(free)));
+    return KeepCopy{{plan.change}, {}, *prospect}.addTo(plan, context);
 }
 
 Result<Change> readKeepCopy(const QJsonObject& json, const operations::Registry& registry) {
-    return KeepCopy{TRY(registry.changeFromJson(json[u"change"].toObject())), json[u"place"].toString()};
+    const Change change = TRY(registry.changeFromJson(json[u"change"].toObject()));
+    return json[u"declined"].toBool() ? Change(NoCopy{{change}})
+                                      : Change(KeepCopy{{change}, json[u"place"].toString()});
 }
 
 Result<Change> readBringBack(const QJsonObject& json, const operations::Registry& registry) {
@@ -347,8 +464,35 @@ Result<Change> readBringBack(const QJsonObject& json, const operations::Registry
 
 } // namespace
 
-Change withCopy(const Change& change) {
-    return KeepCopy{change};
+Change withCopyChoice(const Change& change, bool keepsCopy) {
+    const Change alone = withoutCopyChoice(change);
+    return keepsCopy ? Change(KeepCopy{{alone}}) : Change(NoCopy{{alone}});
+}
+
+Result<Change> withCopyChoice(const Change& change, const operations::Arguments& arguments) {
+    const bool keeps = arguments.flag(kKeepCopyOption), declines = arguments.flag(kNoCopyOption);
+    if (keeps && declines)
+        return fail(ErrorCode::Invalid, u"--no-copy"_s, Text::tr("it cannot be combined with --keep-copy"));
+    return keeps || declines ? withCopyChoice(change, keeps) : change;
+}
+
+Change withoutCopyChoice(const Change& change) {
+    if (const auto* kept = change.as<KeepCopy>())
+        return kept->change;
+    const auto* declined = change.as<NoCopy>();
+    return declined != nullptr ? declined->change : change;
+}
+
+QList<operations::Parameter> copyParameters() {
+    return {{.name = kKeepCopyOption,
+             .type = operations::Parameter::Type::Flag,
+             .help = Text::tr("Copy the messages that this deletes, so that undo can bring them back, even from a "
+                              "production or masked cluster, or if they take more than 100 MB."),
+             .label = Text::tr("Always keep a copy")},
+            {.name = kNoCopyOption,
+             .type = operations::Parameter::Type::Flag,
+             .help = Text::tr("Keep no copy of the messages that this deletes."),
+             .label = Text::tr("Keep no copy")}};
 }
 
 Result<Change> undoWithSettings(const Change& undo, const QStringList& settings) {
@@ -361,32 +505,10 @@ Result<Change> undoWithSettings(const Change& undo, const QStringList& settings)
     return changed;
 }
 
-Result<void> checkUndoLasts(const Plan& plan) {
-    const auto* undo = plan.change.as<BringBack>();
-    if (undo == nullptr || undo->restore.expiring.isEmpty() || undo->restore.settings.contains(u"retention.ms"_s))
-        return {};
-    return fail(ErrorCode::Refused, {},
-                Text::tr("retention would delete all restored messages of %1 at once, and an undo works only once; add "
-                         "--set retention.ms=-1 to keep them, or set another retention")
-                    .arg(changes::someOf(undo->restore.expiring)));
-}
-
 void provideCopyOffer(operations::Backends& backends) {
-    const auto addOffer = [](Plan& plan, Context& context) {
-        if (!canKeepCopy(plan) ||
-            (plan.safety != operations::Safety::Destructive && !checkCopyHelps(context, plan.change)))
-            return;
-        const qint64 bytes = bytesOf(context, doomedBy(plan.change)), free = openPlace(copiesFolder())->freeBytes();
-        plan.copyNote = copyNote(bytes, free);
-        if (bytes == 0) // There are no messages to bring back.
-            return;
-        plan.details.append(
-            Text::tr("If you keep a copy of the messages first (--keep-copy), undo can bring them back.") + u' ' +
-            spaceSentence(bytes, free));
-    };
-    backends.provide<changes::CopyOffer>([addOffer]() -> Result<std::shared_ptr<changes::CopyOffer>> {
+    backends.provide<changes::CopyOffer>([]() -> Result<std::shared_ptr<changes::CopyOffer>> {
         (void)keptCopies(); // Old copies go with the next change of any kind.
-        return std::make_shared<changes::CopyOffer>(changes::CopyOffer{addOffer});
+        return std::make_shared<changes::CopyOffer>(changes::CopyOffer{decideOnCopy});
     });
 }
 
@@ -408,20 +530,14 @@ void declareKeepCopy(operations::Registry& registry) {
 }
 
 void addKeepCopyOption(operations::Operation& operation) {
-    static const QStringList kDeleting{u"topic delete"_s, u"topic purge"_s, u"topic set"_s, u"topic unset"_s,
-                                       u"state apply"_s};
+    static const QStringList kDeleting{u"topic delete"_s, u"topic purge"_s, u"topic set"_s,
+                                       u"topic unset"_s,  u"state apply"_s, u"application reset"_s};
     if (!kDeleting.contains(operation.id))
         return;
-    operation.parameters.append(
-        {.name = kKeepCopyOption,
-         .type = operations::Parameter::Type::Flag,
-         .help =
-             Text::tr("Save the messages that this deletes on this computer first, so that undo can bring them back."),
-         .label = Text::tr("Keep a copy")});
+    operation.parameters += copyParameters();
     operation.change = [make = operation.change](const operations::Arguments& arguments,
                                                  Context& context) -> Result<Change> {
-        const Change change = TRY(make(arguments, context));
-        return arguments.flag(kKeepCopyOption) ? withCopy(change) : change;
+        return withCopyChoice(TRY(make(arguments, context)), arguments);
     };
 }
 

@@ -8,14 +8,19 @@ namespace models::backup {
 
 inline constexpr int kCopyDays = 7;
 
-operations::Change withCopy(const operations::Change& change);
+/// Makes the change keep a copy whatever its size, or keep none.
+operations::Change withCopyChoice(const operations::Change& change, bool keepsCopy);
+/// The same by the options of copyParameters(). Without them, it returns the change itself.
+Result<operations::Change> withCopyChoice(const operations::Change& change, const operations::Arguments& arguments);
+/// The change that a plan makes, apart from its copy.
+operations::Change withoutCopyChoice(const operations::Change& change);
+/// --keep-copy and --no-copy.
+QList<operations::Parameter> copyParameters();
+/// Gives these options to an operation that can delete messages.
+void addKeepCopyOption(operations::Operation& operation);
 /// Makes the undo of a change with a copy give settings such as "retention.ms=-1" to its topics. Invalid for any other.
 Result<operations::Change> undoWithSettings(const operations::Change& undo, const QStringList& settings);
-/// Refused if retention would delete all that this undo brings back to a topic, unless the user chose that retention.
-Result<void> checkUndoLasts(const operations::Plan& plan);
-/// Gives --keep-copy to an operation that can delete messages.
-void addKeepCopyOption(operations::Operation& operation);
-/// Lets the pipeline offer a copy in each plan that deletes messages or shortens a retention.
+/// Lets the pipeline keep or offer a copy in each plan that deletes messages or shortens a retention.
 void provideCopyOffer(operations::Backends& backends);
 
 struct KeptCopy {

@@ -404,10 +404,16 @@ Result<QString> OpenBackup::apply(const client::ApprovedPlan& approved, operatio
     Activity activity(u"local:"_s + name, address.place, store::BackupNote::Activity::Restoring);
     const auto cluster = Opening(approved, *this, archive, selection, activity).run(context);
     activity.finish([](store::BackupNote&) {});
-    if (cluster)
-        return cluster->bootstrapServers;
-    removeUnfinished(approved, name); // Half a backup must not pass for the whole.
-    return std::unexpected(Error{cluster.error().code, {}, cluster.error().toString(), 0, true});
+    if (!cluster) {
+        removeUnfinished(approved, name); // Half a backup must not pass for the whole.
+        return std::unexpected(Error{cluster.error().code, {}, cluster.error().toString(), 0, true});
+    }
+    QStringList lacks = sentencesOf(selection.gaps);
+    for (const auto& chosen : selection.topics)
+        lacks += lacksOf(chosen, {u"acls"_s}); // The cluster gets no ACLs in any case.
+    for (const auto& sentence : std::as_const(lacks))
+        context.noteLeftOut(sentence);
+    return cluster->bootstrapServers;
 }
 
 Result<operations::Verified> OpenBackup::verify(const operations::Plan&, operations::Context&) const {

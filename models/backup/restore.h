@@ -22,7 +22,6 @@ struct RestoreBackup {
     std::shared_ptr<Stopper> stopper = std::make_shared<Stopper>();
     QJsonArray differences = {}; ///< What its plan has found, for the plan's JSON.
     QStringList shortened = {};  ///< Those of `survivors` that get their saved retention back before the restore.
-    QStringList expiring = {};   ///< Its plan has found that retention deletes all restored messages of these topics.
     void stop() const { stopper->stop(); }
     SAMSA_CHANGE(RestoreBackup);
 };
@@ -40,6 +39,7 @@ struct TopicRestore {
     QList<Bounds> bounds = {}; ///< What is left to restore, by partition.
 
     bool takesSettings = false;
+    QStringList removedLimits = {}; ///< It gets -1 for these settings, or retention would delete restored messages.
     QList<std::pair<qint64, qint64>> extents = {}; ///< The first and the end offset of each partition of the target.
     QMap<QString, SavedGroup> readers = {};        ///< The groups that have offsets in the target.
     bool movesGroups = false; ///< It brings no message, but a group has read more of those that the target has.
@@ -51,7 +51,7 @@ struct TopicRestore {
     [[nodiscard]] qint64 count(bool& isExact) const;
     /// Whether the target already has all messages and positions, although this restore has not begun.
     [[nodiscard]] bool lacksNothing() const;
-    /// The settings of a new topic: the saved ones, and the user's.
+    /// The settings of a new topic: the saved ones without `removedLimits`, and the user's.
     [[nodiscard]] QMap<QString, QString> settingsWith(const RestoreBackup& request) const;
     [[nodiscard]] QStringList groupsLeft(const RestoreBackup& request) const;
     [[nodiscard]] QList<client::AclRule> acls(const RestoreBackup& request) const;
@@ -65,7 +65,8 @@ struct Restore {
 
 /// Refused if a target has messages that it may not mix with, or another restore to it is unfinished.
 Result<Restore> prepareRestore(operations::Context& context, const Archive& archive, const RestoreBackup& request);
-/// Returns sentences about what was out of the ordinary. `messages` grows by those that it has restored.
+/// Returns sentences about what was out of the ordinary, and notes in the context what it has left out. `messages`
+/// grows by those that it has restored.
 Result<QStringList> restoreTopic(const client::ApprovedPlan& approved, operations::Context& context,
                                  const Archive& archive, const RestoreBackup& request, TopicRestore topic, int brokers,
                                  Activity& activity, qint64& messages);
@@ -92,6 +93,14 @@ Result<QList<Difference>> groupDifferences(operations::Context& context, const A
                                            const RestoreBackup& request, const TopicRestore& topic);
 Result<Placement> placeGroup(const client::ApprovedPlan& approved, operations::Context& context, const Archive& archive,
                              const TopicRestore& topic, const QString& name);
+
+// restore_retention.cpp
+
+/// The saved retention limits under which a new topic would lose restored messages. Those that the user has set stay.
+QStringList limitsToRemove(const TopicRestore& topic, const RestoreBackup& request);
+/// `settings` are those under which the restored messages will be kept.
+QList<Difference> retentionDifferences(const TopicRestore& topic, const RestoreBackup& request,
+                                       const QMap<QString, QString>& settings);
 
 // restore_limits.cpp
 

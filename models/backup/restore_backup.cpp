@@ -10,17 +10,18 @@
 #include "models/changes/masked_messages.h"
 #include "models/client/registry_settings.h"
 #include "models/masking/saved_masks.h"
+#include "models/operations/harm.h"
 #include "models/registry/subject_client.h"
 #include "models/topics/alter_config.h"
 #include "models/topics/setting_arguments.h"
 
-#include <QDateTime>
 #include <QJsonArray>
 
 namespace models::backup {
 
 using namespace Qt::StringLiterals;
 using operations::Context;
+using operations::HarmKind;
 using operations::Parameter;
 using operations::Plan;
 using operations::Safety;
@@ -55,66 +56,11 @@ bool hasSettings(Context& context, const TopicRestore& topic, const QMap<QString
 
 /// The settings under which the restored messages will be kept.
 QMap<QString, QString> targetSettings(Context& context, const RestoreBackup& request, const TopicRestore& topic) {
-    if (topic.takesSettings || request.shortened.contains(topic.target))
+    if ((topic.takesSettings && topic.journal.partitions.isEmpty()) || request.shortened.contains(topic.target))
         return topic.settingsWith(request);
     auto settings = ownSettings(context, topic);
     settings.insert(request.settings);
     return settings;
-}
-
-/// Whether all messages that are left to restore are older than retention.ms.
-bool areAllExpired(const TopicRestore& topic, const QMap<QString, QString>& settings) {
-    const qint64 retentionMs = settings.value(u"retention.ms"_s, u"-1"_s).toLongLong();
-    if (retentionMs < 0 || !settings.value(u"cleanup.policy"_s, u"delete"_s).contains("delete"_L1))
-        return false;
-    qint64 newestMs = -1;
-    for (int i = 0; i < topic.bounds.size(); ++i)
-        for (const auto& chunk : topic.chosen.topic.partitions[i].chunks)
-            if (topic.bounds[i].reaches(chunk))
-                newestMs = std::max(newestMs, chunk.newestMs);
-    return newestMs >= 0 && QDateTime::currentMSecsSinceEpoch() - newestMs > retentionMs;
-}
-
-QString retentionAdvice(const RestoreBackup& request, const TopicRestore& topic, const QString& setting) {
-    if (request.isUndo)
-        return Text::tr("To keep them, run 'samsa undo' with --set %1=-1.").arg(setting);
-    return topic.journal.createsTopic
-               ? Text::tr("To keep them, give the new topic the setting %1=-1 (--set).").arg(setting)
-               : Text::tr("To keep them, raise that setting first.");
-}
-
-void warnOfRetention(const RestoreBackup& request, const TopicRestore& topic, const QMap<QString, QString>& settings,
-                     Differences& differences) {
-    if (!settings.value(u"cleanup.policy"_s, u"delete"_s).contains("delete"_L1))
-        return;
-    if (!settings.contains(u"retention.ms"_s))
-        return differences.append(
-            {u"retention"_s,
-             Text::tr("The retention of %1 is unknown, so it may delete the restored messages.").arg(topic.target)});
-    const qint64 retentionMs = settings.value(u"retention.ms"_s).toLongLong();
-    const qint64 retentionBytes = settings.value(u"retention.bytes"_s, u"-1"_s).toLongLong();
-    bool isTooOld = false, isTooLarge = false;
-    for (int i = 0; i < topic.bounds.size(); ++i) {
-        qint64 bytes = 0;
-        for (const auto& chunk : topic.chosen.topic.partitions[i].chunks) {
-            if (!topic.bounds[i].reaches(chunk))
-                continue;
-            bytes += chunk.batchBytes;
-            isTooOld = isTooOld || (retentionMs >= 0 && chunk.oldestMs >= 0 &&
-                                    QDateTime::currentMSecsSinceEpoch() - chunk.oldestMs > retentionMs);
-        }
-        isTooLarge = isTooLarge || (retentionBytes >= 0 && bytes > retentionBytes);
-    }
-    const auto warn = [&](const QString& setting, const QString& limit) {
-        differences.append(
-            {u"retention"_s, Text::tr("Retention will delete restored messages of %1, because its %2 is %3.")
-                                     .arg(topic.target, setting, limit) +
-                                 u' ' + retentionAdvice(request, topic, setting)});
-    };
-    if (isTooOld)
-        warn(u"retention.ms"_s, format::duration(retentionMs));
-    if (isTooLarge)
-        warn(u"retention.bytes"_s, format::bytes(retentionBytes));
 }
 
 void describeLimits(const TopicRestore& topic, const QMap<QString, QString>& settings, Differences& differences) {
@@ -128,9 +74,11 @@ void describeLimits(const TopicRestore& topic, const QMap<QString, QString>& set
                                                   "its old messages: %2. They apply to all producers.")
                                              .arg(topic.target, pairsOf(lifted).join(u", "))});
     if (!demands.areComplete && !topic.journal.createsTopic)
-        differences.append({u"lifted"_s, Text::tr("If %1 would refuse a saved message for its size or a missing key, "
-                                                  "that limit is lifted until the restore ends.")
-                                             .arg(topic.target)});
+        differences.append({.kind = u"lifted"_s,
+                            .sentence = Text::tr("If %1 would refuse a saved message for its size or a missing key, "
+                                                 "that limit is lifted until the restore ends.")
+                                            .arg(topic.target),
+                            .isDetail = true});
 }
 
 void describeReplicas(const TopicRestore& topic, const QMap<QString, QString>& settings, int brokers,
@@ -153,25 +101,61 @@ void describeReplicas(const TopicRestore& topic, const QMap<QString, QString>& s
     }
 }
 
+bool mayHaveKeys(const SavedTopic& topic) {
+    return std::ranges::any_of(topic.partitions, [](const SavedPartition& partition) {
+        return std::ranges::any_of(partition.chunks, [](const Chunk& chunk) { return chunk.keyless < chunk.messages; });
+    });
+}
+
+/// Whether a partition of the target gets messages, and holds others that may be newer. Those that an earlier restore
+/// has brought from the same log are not, unless this one starts before them.
+bool mayHoldNewerMessages(const TopicRestore& topic, int partition) {
+    const auto [first, end] = topic.extents.value(partition);
+    const Bounds& bounds = topic.bounds[partition];
+    bool isExact = true;
+    if (first == end || bounds.count(topic.chosen.topic.partitions[partition], isExact) == 0)
+        return false;
+    qint64 delivered = 0;
+    bool startsEarlier = true;
+    for (const auto& each : topic.journal.deliveries.values(partition))
+        if (each.lineage == topic.journal.lineageOf(partition) && each.targetStart >= 0) {
+            delivered += each.targetNext - std::max(each.targetStart, first);
+            startsEarlier = startsEarlier && bounds.wanted.first < each.stretch.first;
+        }
+    return topic.isSameTopic || startsEarlier || delivered < end - first;
+}
+
 void describeMixing(const TopicRestore& topic, const QMap<QString, QString>& settings, Plan& plan,
                     Differences& differences) {
-    if (topic.existing && topic.existing->partitions.size() > topic.bounds.size())
-        differences.append({u"partitions"_s,
-                            Text::tr("%1 has more partitions than the backup. Each message keeps its partition, so new "
-                                     "messages with the same key may go to another one.")
-                                .arg(topic.target)});
+    if (topic.existing && topic.existing->partitions.size() > topic.bounds.size()) {
+        Difference wider{u"partitions"_s,
+                         Text::tr("%1 has more partitions than the backup. Each message keeps its partition, so new "
+                                  "messages with the same key may go to another one.")
+                             .arg(topic.target)};
+        // In the saved topic itself, the keys have moved already.
+        wider.isDetail = topic.isSameTopic || !mayHaveKeys(topic.chosen.topic);
+        if (!wider.isDetail)
+            wider.harm = HarmKind::WrongPartition;
+        differences.append(wider);
+    }
     if (topic.heldOffsets == 0 || topic.isResumed)
         return;
     plan.safety = std::max(plan.safety, Safety::Disruptive);
     differences.append(
         {u"mixed"_s, Text::tr("%1 has up to %2. The restored messages come after them, even if they are older.")
                          .arg(topic.target, messageCount(topic.heldOffsets))});
-    if (settings.value(u"cleanup.policy"_s).contains("compact"_L1)) {
-        plan.safety = Safety::Destructive;
-        plan.losses.append(Text::tr("%1 is compacted, so a restored message replaces a newer one with the same key.")
-                               .arg(topic.target));
-        differences.append({u"replaces"_s, plan.losses.last()});
-    }
+    if (!settings.value(u"cleanup.policy"_s).contains("compact"_L1))
+        return;
+    Difference replaces{u"replaces"_s, Text::tr("%1 is compacted, so a restored message replaces the value that its "
+                                                "key has there, even if that is newer.")
+                                           .arg(topic.target)};
+    for (int i = 0; i < topic.bounds.size(); ++i)
+        if (mayHoldNewerMessages(topic, i)) {
+            replaces.harm = HarmKind::Overwriting;
+            plan.safety = Safety::Destructive;
+        }
+    replaces.isDetail = !replaces.harm;
+    differences.append(replaces);
 }
 
 /// A topic that exists may have other settings than the one that was saved.
@@ -201,6 +185,7 @@ Result<void> describeSettings(Context& context, const RestoreBackup& request, co
         plan.lines.append(line);
     }
     plan.losses += settings.losses;
+    plan.harms += settings.harms;
     plan.safety = std::max(plan.safety, settings.safety);
     return {};
 }
@@ -246,28 +231,39 @@ Result<void> describeSchemas(Context& context, const TopicRestore& topic, Plan& 
         plan.consequences.append(Text::tr("The messages get the IDs that their schemas have in this registry."));
     if (schemas->changesKeys() && topic.bounds.size() > 1)
         differences.append(
-            {u"key-schema"_s,
-             Text::tr(
-                 "The keys of %1 may get another schema ID, but each message keeps its partition. A new message "
-                 "with the same key may then go to another partition, where it does not replace or delete the "
-                 "old one. To avoid that, import the schemas with their IDs, and leave them out here (--skip schemas).")
-                 .arg(topic.target)});
+            {.kind = u"key-schema"_s,
+             .sentence =
+                 Text::tr(
+                     "The keys of %1 may get another schema ID, but each message keeps its partition. A new message "
+                     "with the same key may then go to another partition, where it does not replace or delete the "
+                     "old one. To avoid that, import the schemas with their IDs, and leave them out here (--skip "
+                     "schemas).")
+                     .arg(topic.target),
+             .harm = HarmKind::WrongPartition});
     plan.servers = {client::Server::named(context.cluster().config, client::kSchemaRegistry.prefix)};
     return {};
 }
 
-void describeAcls(Context& context, const QList<client::AclRule>& rules, Plan& plan) {
+Result<void> describeAcls(Context& context, const QList<client::AclRule>& rules, Plan& plan) {
     if (rules.isEmpty())
-        return;
+        return {};
     const auto present = access::readAcls(context);
+    if (!present && present.error().code == ErrorCode::Unsupported) {
+        plan.warnings.append(Text::tr("This cluster has no ACLs, so the saved ones do not protect the messages here."));
+        return {};
+    }
     if (!present)
-        return plan.warnings.append(Text::tr("The saved ACLs are not restored: %1").arg(present.error().why));
+        return fail(
+            ErrorCode::Refused, {},
+            Text::tr("the saved ACLs cannot be restored: %1; use another login, or leave them out (--skip acls)")
+                .arg(present.error().why));
     for (const auto& rule : rules)
         if (const operations::PlanLine line{u"ACL"_s, {}, access::sentenceOf(rule)};
             !present->contains(rule) && !plan.lines.contains(line)) {
             plan.lines.append(line);
             plan.safety = std::max(plan.safety, Safety::Disruptive);
         }
+    return {};
 }
 
 /// Names those of the restored groups that no difference names.
@@ -300,7 +296,7 @@ Result<bool> describeTopic(Context& context, const RestoreBackup& request, const
                                       : u"%1, %2"_s.arg(messages, changes::partitionCount(saved.partitions.size())),
                        Text::tr("%1 as saved at %2").arg(saved.name, format::dateTime(saved.readMs))});
     const auto settings = targetSettings(context, request, topic);
-    warnOfRetention(request, topic, settings, differences);
+    differences += retentionDifferences(topic, request, settings);
     if (request.isUndo && !request.settings.isEmpty())
         plan.consequences.append(
             Text::tr("%1 gets these settings: %2.").arg(topic.target, pairsOf(request.settings).join(u", ")));
@@ -312,7 +308,7 @@ Result<bool> describeTopic(Context& context, const RestoreBackup& request, const
     describeLimits(topic, meanwhile, differences);
     if (!request.skipped.contains(u"schemas") && !saved.schemas.isEmpty())
         TRY(describeSchemas(context, topic, plan, differences));
-    describeAcls(context, topic.acls(request), plan);
+    TRY(describeAcls(context, topic.acls(request), plan));
     if (topic.chosen.isMasked)
         plan.safety = std::max(plan.safety, Safety::Disruptive);
     TRY(describeSettings(context, request, topic, plan, differences));
@@ -332,6 +328,20 @@ Result<bool> describeTopic(Context& context, const RestoreBackup& request, const
     plan.warnings.append(
         Text::tr("%1 gets the originals of masked fields, which the history records.").arg(topic.target));
     return true;
+}
+
+/// The kinds of gaps that take nothing away from what this restore is meant to bring.
+QStringList ignoredGaps(const RestoreBackup& request, const TopicRestore& topic) {
+    QStringList kinds = request.skipped;
+    if (!topic.journal.createsTopic)
+        kinds.append(u"acls"_s);
+    if (!topic.takesSettings)
+        kinds.append(u"settings"_s);
+    if (request.isUndo) // Those messages were gone before the change.
+        kinds.append(u"missed"_s);
+    if (request.survivors.contains(topic.target)) // The groups still have their offsets.
+        kinds.append(u"groups"_s);
+    return kinds;
 }
 
 Result<operations::Change> makeRestore(const operations::Arguments& arguments, Context&) {
@@ -399,7 +409,6 @@ Result<Plan> RestoreBackup::plan(Context& context) const {
     RestoreBackup decided = *this;
     decided.choice.newestPoint = restore.selection.newestPoint;
     decided.differences = {};
-    decided.expiring = {};
     QStringList targets, groups, facts{u"restore"_s};
     for (const auto& topic : restore.topics) {
         facts << topic.target << topic.journal.source;
@@ -407,12 +416,17 @@ Result<Plan> RestoreBackup::plan(Context& context) const {
         const bool hasWork = TRY(describeTopic(context, *this, topic, restore.brokers, plan, found));
         if (hasWork)
             found += TRY(groupDifferences(context, archive, *this, topic));
+        const bool bringsMessages = hasWork && !topic.journal.isFinished && !topic.movesGroups;
+        for (auto& each : found) {
+            if (each.kind == u"doubled") // The selection cannot know that it is for a restore.
+                each.harm = HarmKind::Duplicates;
+            if (!bringsMessages)
+                each.harm.reset();
+        }
         addDifferences(topic.target, found, plan, decided.differences);
         if (!hasWork)
             continue;
         targets.append(topic.target);
-        if (isUndo && areAllExpired(topic, targetSettings(context, *this, topic)))
-            decided.expiring.append(topic.target);
         for (const auto& group : topic.groupsLeft(*this))
             if (topic.chosen.topic.groups.contains(group))
                 groups.append(group);
@@ -467,16 +481,25 @@ Result<QString> RestoreBackup::apply(const client::ApprovedPlan& approved, Conte
             activity.expect(std::max<qint64>(0, bounds.wanted.next - bounds.wanted.first));
     qint64 messages = 0;
     Result<QStringList> notes;
+    QStringList lacks = sentencesOf(restore.selection.gaps);
     int begun = 0;
     for (const auto& topic : restore.topics) {
         if (topic.lacksNothing())
             continue;
         ++begun;
         const auto more = restoreTopic(approved, context, archive, *this, topic, restore.brokers, activity, messages);
+        lacks += lacksOf(topic.chosen, ignoredGaps(*this, topic));
+        if (!more && isDamage(more.error()) && !more.error().changedNothing) { // The other topics may be whole.
+            lacks.append(Text::tr("%1 is not fully restored (%2). To continue it, run: %3")
+                             .arg(topic.target, more.error().toString(), topic.journal.options));
+            continue;
+        }
         notes = more ? *notes + *more : more;
         if (!notes)
             break;
     }
+    for (const auto& sentence : std::as_const(lacks))
+        context.noteLeftOut(sentence);
     activity.finish([](store::BackupNote&) {});
     if (!notes)
         return std::unexpected(Error{notes.error().code,

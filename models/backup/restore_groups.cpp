@@ -4,12 +4,14 @@
 #include "models/backup/restore.h"
 #include "models/backup/text.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
 
 namespace models::backup {
 
 using namespace Qt::StringLiterals;
+using operations::HarmKind;
 
 namespace {
 
@@ -210,13 +212,15 @@ Result<Placement> placementOf(const Archive& archive, const TopicRestore& topic,
 Result<QList<Difference>> groupDifferences(operations::Context& context, const Archive& archive,
                                            const RestoreBackup& request, const TopicRestore& topic) {
     QList<Difference> differences;
-    const auto add = [&](const QString& kind, const QStringList& groups, const QString& sentence) {
+    const auto add = [&](const QString& kind, const QStringList& groups, const QString& sentence,
+                         std::optional<HarmKind> harm) {
         for (const auto& group : groups)
-            differences.append({kind, sentence.arg(topic.target, changes::someOf(groups)), group});
+            differences.append({kind, sentence.arg(topic.target, changes::someOf(groups)), group, {}, harm});
     };
     if (request.skipped.contains(u"groups")) {
         add(u"skips"_s, topic.journal.staleGroups,
-            Text::tr("These groups have outdated offsets in %1, so they may skip messages: %2. Reset them first."));
+            Text::tr("These groups have outdated offsets in %1, so they may skip messages: %2. Reset them first."),
+            HarmKind::Skipping);
         return differences;
     }
     const QStringList left = topic.groupsLeft(request);
@@ -241,14 +245,26 @@ Result<QList<Difference>> groupDifferences(operations::Context& context, const A
         if (placement.isAhead)
             ahead.append(name);
     }
+    // A group comes to harm only in a topic that it reads. Under a new name, it may never do so.
+    const auto duplicatesFor = [&topic](const QStringList& names) {
+        const bool readsTarget =
+            topic.target == topic.chosen.topic.name ||
+            std::ranges::any_of(names, [&](const auto& each) { return topic.readers.contains(each); });
+        return readsTarget ? std::optional(HarmKind::Duplicates) : std::nullopt;
+    };
     add(u"running"_s, stuck,
         Text::tr("These groups are running, so their positions in %1 cannot be set, and they may repeat or skip "
-                 "messages: %2. Stop them first."));
+                 "messages: %2. Stop them first."),
+        duplicatesFor(stuck));
     add(u"repeats"_s, readingAll,
         Text::tr("These groups have other messages to read in %1 first. They then read all restored messages, even "
-                 "those that they had read before: %2."));
-    add(u"repeats"_s, repeating, Text::tr("These groups may read some messages of %1 again: %2."));
-    add(u"ahead"_s, ahead, Text::tr("These groups are further in %1 than in the backup, and are not moved back: %2."));
+                 "those that they had read before: %2."),
+        duplicatesFor(readingAll));
+    // In a new topic, only a share group repeats messages, and only those that it had not finished in order.
+    add(u"repeats"_s, repeating, Text::tr("These groups may read some messages of %1 again: %2."),
+        topic.journal.createsTopic ? std::nullopt : duplicatesFor(repeating));
+    add(u"ahead"_s, ahead, Text::tr("These groups are further in %1 than in the backup, and are not moved back: %2."),
+        {});
     return differences;
 }
 

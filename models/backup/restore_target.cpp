@@ -344,6 +344,8 @@ bool TopicRestore::lacksNothing() const {
 QMap<QString, QString> TopicRestore::settingsWith(const RestoreBackup& request) const {
     auto all = chosen.topic.inherited;
     all.insert(chosen.topic.settings);
+    for (const auto& name : removedLimits)
+        all.insert(name, u"-1"_s);
     all.insert(request.settings);
     return all;
 }
@@ -408,6 +410,8 @@ Result<Restore> prepareRestore(operations::Context& context, const Archive& arch
             topic.bounds[i].wanted.first = topic.journal.partitions[i].next;
         }
         topic.takesSettings = topic.journal.createsTopic || (request.isUndo && !request.survivors.contains(saved.name));
+        if (topic.takesSettings && topic.journal.partitions.isEmpty()) // A later run finds the settings in place.
+            topic.removedLimits = limitsToRemove(topic, request);
         topic.journal.clusterKey = context.cluster().key;
         topic.journal.topic = topic.target;
         for (const auto& name : topic.lacksNothing() && !topic.isSameTopic ? topic.groupsLeft(request) : QStringList())

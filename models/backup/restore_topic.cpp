@@ -4,6 +4,7 @@
 #include "models/backup/text.h"
 #include "models/base/refusal.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/wire/access_client.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/batch_writer.h"
@@ -75,8 +76,9 @@ public:
             if (const auto placed = persistently([&] { return place(group); }); placed)
                 m_journal.placedGroups.append(group);
             else
-                notes.append(Text::tr("The position of %1 in %2 was not restored: %3. Stop the group, and run: %4")
-                                 .arg(group, m_topic.target, placed.error().why, m_journal.options));
+                m_context.noteLeftOut(
+                    Text::tr("The position of %1 in %2 was not restored: %3. Stop the group, and run: %4")
+                        .arg(group, m_topic.target, placed.error().why, m_journal.options));
         }
         m_journal.isFinished = true;
         return keep();
@@ -186,9 +188,16 @@ private:
                     return done;
                 done ? changes.append(change) : refused.append(change.name);
             }
+        for (const auto& name : std::as_const(m_topic.removedLimits))
+            if (refused.contains(name))
+                TRY(operations::checkAllowed(
+                    {{operations::HarmKind::Expiry,
+                      Text::tr("The cluster refuses %1=-1 for %2, so retention may delete the restored messages.")
+                          .arg(name, m_topic.target)}},
+                    m_context.allowed()));
         if (!refused.isEmpty())
-            notes.append(Text::tr("The cluster did not take these settings of %1: %2.")
-                             .arg(m_topic.target, refused.join(u", ")));
+            m_context.noteLeftOut(Text::tr("The cluster did not take these settings of %1: %2.")
+                                      .arg(m_topic.target, refused.join(u", ")));
         return awaitSettings(changes);
     }
 
@@ -197,8 +206,8 @@ private:
         if (rules.isEmpty())
             return {};
         const auto present = access::readAcls(m_context);
-        if (!present) // The plan has said so.
-            return {};
+        if (!present) // The plan has said if the cluster has no ACLs.
+            return present.error().code == ErrorCode::Unsupported ? Result<void>() : std::unexpected(present.error());
         rules.removeIf([&present](const client::AclRule& rule) { return present->contains(rule); });
         return rules.isEmpty() ? Result<void>() : noted(m_admin.access().createAcls(m_approved, rules, 20s));
     }

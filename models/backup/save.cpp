@@ -75,6 +75,7 @@ public:
     Result<Saved> run(const SaveRequest& request, Probes& probes) {
         m_scan = TRY(wire::TopicScan::open(m_context.cluster().config));
         m_hasRegistry = m_survey.topics.first().topic.hadRegistry;
+        m_skipsSchemas = request.skipped.contains(u"schemas");
         if (m_hasRegistry) {
             const auto isTopic = [this](const QString& name) { return m_survey.allTopics.contains(name); };
             const auto subjects = TRY(m_context.backend<registry::SubjectClient>())->subjects(false);
@@ -85,11 +86,15 @@ public:
         }
         m_sinceCheckpoint.start();
         m_saved.point = m_survey.point;
-        m_saved.notes = m_survey.notes;
-        m_saved.problems = m_survey.warnings;
+        m_saved.notes = m_survey.warnings + m_survey.notes;
+        if (!m_survey.missingTopics.isEmpty())
+            m_saved.leftOut.append(Text::tr("These topics were not saved, because the cluster does not show them: %1.")
+                                       .arg(changes::someOf(m_survey.missingTopics)));
         if (const auto outcome = saveUntilSettled(request, probes); !outcome) {
-            (void)checkpoint(true);
-            return std::unexpected(outcome.error());
+            const bool canContinue = checkpoint(true) && !m_fatal && m_stopper.check();
+            if (!canContinue || !m_saved.unreadable)
+                return std::unexpected(outcome.error());
+            return m_saved;
         }
         return finish();
     }
@@ -207,11 +212,14 @@ private:
         m_activity.expect(std::accumulate(m_survey.topics.cbegin(), m_survey.topics.cend(), qint64{0},
                                           [](qint64 sum, const auto& each) { return sum + each.newOffsets(); }));
         m_saved.stuckSinceMs = 0;
+        m_saved.unreadable.reset();
         Result<void> outcome;
         for (const auto& topic : std::as_const(m_survey.topics)) {
             const auto done = topic.error ? std::unexpected(*topic.error) : saveTopic(topic);
             outcome = outcome ? done : outcome;
-            m_saved.notes += topic.warnings;
+            if (!done && !m_saved.unreadable)
+                m_saved.unreadable = done.error();
+            m_saved.notes += topic.notes;
             if (m_fatal || !m_stopper.check())
                 break;
         }
@@ -450,7 +458,8 @@ private:
         if (!m_samples)
             return {};
         if (!m_hasRegistry) {
-            if (isFinal && !m_topic->schemas.isEmpty()) // They are from an earlier point, and may be out of date.
+            // They are from an earlier point, and may be out of date.
+            if (isFinal && !m_topic->schemas.isEmpty() && !m_skipsSchemas)
                 m_topic->unread.append(u"schemas"_s);
             return {};
         }
@@ -495,8 +504,8 @@ private:
                 partition.tip.reset();
         const AddedPoint added = TRY(m_archive.addPoint(m_saved.point, nextTime()));
         m_saved.id = added.id;
-        m_saved.problems += sentencesOf(m_saved.point.gaps());
-        m_saved.notes += m_saved.problems + added.warnings;
+        m_saved.leftOut += sentencesOf(m_saved.point.gaps());
+        m_saved.notes += added.warnings;
         m_saved.notes.removeDuplicates();
         for (const auto& manifest : m_archive.manifests(Archive::Folder::Unfinished).value_or(QList<Manifest>()))
             (void)m_archive.place().remove(manifest.file);
@@ -514,6 +523,7 @@ private:
     std::atomic<qint64> m_files = 0;
     std::unique_ptr<wire::TopicScan> m_scan;
     bool m_hasRegistry = false;
+    bool m_skipsSchemas = false;
     QHash<QString, QStringList> m_subjects; ///< By their topics.
 
     // These belong to the topic that is being read. A lane is used by one thread at a time.

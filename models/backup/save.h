@@ -12,9 +12,11 @@ struct Saved {
     Point point;
     qint64 newMessages = 0;
     qint64 newBytes = 0;
-    QStringList notes = {};    ///< Sentences about what was out of the ordinary.
-    QStringList problems = {}; ///< Those among them that name a gap of the point, or a mistake of the request.
-    qint64 stuckSinceMs = 0;   ///< The earliest TopicSurvey::stuckSinceMs, or 0.
+    QStringList notes = {};   ///< Sentences about what was out of the ordinary, but has cost nothing.
+    QStringList leftOut = {}; ///< Sentences about the gaps of the point, and about named topics that do not exist.
+    qint64 stuckSinceMs = 0;  ///< The earliest TopicSurvey::stuckSinceMs, or 0.
+    /// Why a topic could not be read. The point then has no ID, and waits for the next run to finish it.
+    std::optional<Error> unreadable = {};
 };
 
 /// The originals of masked topics are saved only after the audit log has recorded that.

@@ -208,14 +208,25 @@ void addDifferences(const QString& topic, const QList<Difference>& differences, 
                     QJsonArray& json) {
     const auto orNull = [](const QString& text) { return text.isEmpty() ? QJsonValue() : QJsonValue(text); };
     for (const auto& each : differences) {
-        if (!plan.warnings.contains(each.sentence) && !plan.losses.contains(each.sentence))
-            plan.warnings.append(each.sentence);
+        QStringList& remarks = each.isDetail ? plan.details : plan.warnings;
+        if (each.harm && !plan.harms.contains({*each.harm, each.sentence}))
+            plan.harms.append({*each.harm, each.sentence});
+        else if (!each.harm && !remarks.contains(each.sentence))
+            remarks.append(each.sentence);
         json.append(QJsonObject{{u"topic"_s, topic},
                                 {u"kind"_s, each.kind},
                                 {u"group"_s, orNull(each.group)},
                                 {u"gap"_s, orNull(each.gap)},
                                 {u"text"_s, each.sentence}});
     }
+}
+
+QStringList lacksOf(const ChosenTopic& chosen, const QStringList& ignored) {
+    QStringList sentences;
+    for (const auto& each : chosen.differences)
+        if ((each.kind == u"gap" && !ignored.contains(each.gap)) || each.kind == u"compacted")
+            sentences.append(each.sentence);
+    return sentences;
 }
 
 QList<operations::Parameter> choiceParameters() {
@@ -252,7 +263,7 @@ Result<Selection> select(const Archive& archive, const Choice& choice) {
     const auto take = [&](const Point& point, const QString& id, const QStringList& patterns) {
         for (const auto& gap : point.gaps())
             if (gap.topic.isEmpty() && choice.topics.isEmpty())
-                selection.warnings.append(gap.sentence);
+                selection.gaps.append(gap);
         for (const auto& topic : point.topics)
             if ((choice.topics.isEmpty() || matches(patterns, topic.name)) && !selection.topics.contains(topic.name)) {
                 selection.topics.insert(topic.name,
@@ -307,6 +318,7 @@ Result<Selection> select(const Archive& archive, const Choice& choice) {
         for (const auto& gap : topic.gaps())
             chosen.differences.append(gapDifference(gap.kind, gap.sentence));
     }
+    selection.warnings += sentencesOf(selection.gaps);
     selection.warnings.removeDuplicates();
     return selection;
 }

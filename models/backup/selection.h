@@ -26,9 +26,11 @@ struct Difference {
     QString sentence = {};
     QString group = {};
     QString gap = {}; ///< The gap's own kind, if `kind` is "gap".
+    std::optional<operations::HarmKind> harm = {};
+    bool isDetail = false; ///< A difference that is neither a harm nor a detail is a warning.
 };
 
-/// Adds the sentences that the plan lacks to its warnings, and the differences of `topic` to `json`.
+/// Adds the sentences that the plan lacks to it, and the differences of `topic` to `json`.
 void addDifferences(const QString& topic, const QList<Difference>& differences, operations::Plan& plan,
                     QJsonArray& json);
 
@@ -48,7 +50,11 @@ struct Selection {
     QString newestPoint = {};
     bool hasEarlierPoints = false;
     QStringList warnings = {}; ///< About the choice. Each topic has its own differences.
+    QList<Gap> gaps = {};      ///< Those that belong to no topic.
 };
+
+/// The sentences of the differences that say what the chosen topic lacks, except for gaps of the `ignored` kinds.
+QStringList lacksOf(const ChosenTopic& chosen, const QStringList& ignored = {});
 
 /// A pattern that the newest point does not match takes the newest earlier point that it does, as for a deleted topic.
 /// A time takes the point before it, and the messages up to that time from the points after it.

@@ -137,7 +137,8 @@ Result<void> readState(operations::Context& context, const SaveRequest& request,
         if (const auto read = readTips(scan, all[i].topic, all[i].ends, !request.isMasked); !read)
             all[i].error = read.error();
     }));
-    readAcls(context, surveys);
+    if (!request.skipped.contains(u"acls"))
+        readAcls(context, surveys);
     return {};
 }
 
@@ -192,7 +193,7 @@ void buildOn(TopicSurvey& now, const SavedTopic& earlier, const QMap<int, Contin
             continue;
         kept.chunks.removeIf([&partition](const Chunk& chunk) { return chunk.next <= partition.start; });
         if (const QString why = whyStartOver(topic, earlier, kept, continuity, files); !why.isEmpty()) {
-            now.warnings.append(why);
+            now.notes.append(why);
         } else if (continuity == Continuity::Same) {
             kept.start = partition.start;
             kept.missed = partition.missed;
@@ -201,7 +202,7 @@ void buildOn(TopicSurvey& now, const SavedTopic& earlier, const QMap<int, Contin
             topic.withheld += kept.withheld;
         }
     }
-    now.warnings.removeDuplicates();
+    now.notes.removeDuplicates();
     topic.wholeMs = earlier.wholeMs;
     const bool hasMessages = topic.sum(&Chunk::messages) > 0;
     if (hasMessages || topic.hadRegistry) {
@@ -230,7 +231,7 @@ void continueRun(TopicSurvey& now, const SavedTopic& saved, const QSet<int>& tru
         }
     }
     if (!truncated.isEmpty())
-        now.warnings.append(rewoundSentence(topic.name));
+        now.notes.append(rewoundSentence(topic.name));
     if (now.heldBack.isEmpty())
         now.stuckSinceMs = 0;
     topic.wholeMs = saved.wholeMs;
@@ -267,9 +268,9 @@ Result<void> compareWithPlace(const Archive& archive, bool isFull, Probes* probe
             return;
         if (before->id != each.topic.id) {
             countMissed(each.topic, {}, false);
-            return each.warnings.append(Text::tr("%1 was deleted and created again, so it is saved from its start. "
-                                                 "Earlier points still hold the old topic.")
-                                            .arg(each.topic.name));
+            return each.notes.append(Text::tr("%1 was deleted and created again, so it is saved from its start. "
+                                              "Earlier points still hold the old topic.")
+                                         .arg(each.topic.name));
         }
         countMissed(each.topic, *before, before->readMs > timeOfPoint(newestId));
         if (const auto found = compareLogs(each, *before, scan))
@@ -337,13 +338,17 @@ Result<Survey> surveyCluster(operations::Context& context, const Archive& archiv
     survey.point.clusterKey = context.cluster().key;
     for (const auto& topic : metadata.topics)
         survey.allTopics.insert(topic.name);
-    for (const auto& pattern : request.topics)
-        if (std::ranges::none_of(states, [&](const auto* each) { return matchesGlob(pattern, each->name); }))
-            survey.warnings.append(Text::tr("No topic matches %1.").arg(pattern));
+    for (const auto& pattern : request.topics) {
+        if (std::ranges::any_of(states, [&](const auto* each) { return matchesGlob(pattern, each->name); }))
+            continue;
+        survey.warnings.append(Text::tr("No topic matches %1.").arg(pattern));
+        if (!hasWildcards(pattern))
+            survey.missingTopics.append(pattern);
+    }
     survey.point.mayLackTopics =
         std::ranges::any_of(request.topics, hasWildcards) && !changes::topicVisibility(context).isExact();
     const auto registry = context.backend<registry::SubjectClient>();
-    const bool hasRegistry = request.withSchemas && registry && (*registry)->isNamed();
+    const bool hasRegistry = !request.skipped.contains(u"schemas") && registry && (*registry)->isNamed();
     for (const auto* state : states) {
         TopicSurvey each{{state->name, state->topicId, static_cast<int>(state->partitions.first().replicas.size())}};
         each.topic.partitions.resize(state->partitions.size());

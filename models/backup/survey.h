@@ -14,13 +14,13 @@ struct SaveRequest {
     bool isFull = false;    ///< It builds on no earlier point.
     /// Where a copy for an undo may end, by topic and partition. The partitions that a topic does not list stay empty.
     QMap<QString, QMap<int, qint64>> limits = {};
-    bool withSchemas = true;
+    QStringList skipped = {}; ///< Any of "groups", "acls" and "schemas". They are not read, and leave no gap.
 };
 
 struct TopicSurvey {
-    SavedTopic topic = {};   ///< With what the place holds, so each partition ends where reading has to start.
-    QList<qint64> ends = {}; ///< Where reading ends: before the first open transaction.
-    QStringList warnings = {};
+    SavedTopic topic = {};           ///< With what the place holds, so each partition ends where reading has to start.
+    QList<qint64> ends = {};         ///< Where reading ends: before the first open transaction.
+    QStringList notes = {};          ///< Sentences that say why it is saved from its start.
     std::optional<Error> error = {}; ///< Why a partition cannot be read now.
     qint64 newBytes = -1;            ///< An estimate, or -1.
     QSet<int> heldBack = {}; ///< The partitions in which an open transaction keeps later messages from being read.
@@ -36,8 +36,9 @@ struct Survey {
     QList<TopicSurvey> topics = {};
     QStringList warnings = {}; ///< Sentences about problems that are not gaps of the point.
     QStringList notes = {};
-    QSet<QString> allTopics = {}; ///< Those of the cluster.
-    qint64 lastMs = 0;            ///< The time of the place's newest manifest.
+    QStringList missingTopics = {}; ///< The request names them exactly, but the cluster does not show them.
+    QSet<QString> allTopics = {};   ///< Those of the cluster.
+    qint64 lastMs = 0;              ///< The time of the place's newest manifest.
 };
 
 /// The topics that have changed under a run, so that what it has read is not their state at its cut.

@@ -4,10 +4,12 @@
 
 namespace models::changes {
 
-/// The back end that says in a plan whether a copy of the messages can be kept first. models/backup provides it.
+/// The back end that decides for every plan whether the messages that it deletes are copied first. models/backup
+/// provides it.
 struct CopyOffer {
-    /// Adds the offer to the plan, if there is one. It blocks.
-    std::function<void(operations::Plan& plan, operations::Context& context)> addTo;
+    /// Makes the plan of `asked` keep a copy, or offer one, or say why it has none. It blocks.
+    std::function<Result<void>(const operations::Change& asked, operations::Plan& plan, operations::Context& context)>
+        addTo;
 };
 
 } // namespace models::changes

@@ -109,7 +109,7 @@ audit::AuditEntry entryFor(const Pipeline::Setup& setup, const Plan& plan) {
     entry.undo = toText(plan.undo);
     entry.undoText = plan.undoText;
     entry.undoes = plan.undoes;
-    entry.continues = plan.settledUndo != nullptr;
+    entry.continues = plan.settledUndo != nullptr && !plan.keepsCopy;
     entry.via = setup.via;
     if (plan.change->type().needs.kafka)
         entry.principal = principalOf(setup.cluster.config);
@@ -209,10 +209,12 @@ Result<Plan> Pipeline::plan(const Change& change) const {
     plan.serverLock = protection.refusal;
     plan.typeToConfirm = confirmationFor(plan, m_setup.cluster, m_setup.cluster.production || protection.production);
     Context context(m_setup.cluster, m_setup.backends);
-    if (const auto offer = context.backend<CopyOffer>())
-        (*offer)->addTo(plan, context);
     if (const auto operators = context.backend<OperatorCheck>())
         addAdvice(plan, TRY((*operators)->check(plan.change, context)));
+    if (const auto offer = context.backend<CopyOffer>())
+        TRY((*offer)->addTo(change, plan, context));
+    if (!plan.copyNote.isEmpty()) // The choice of a copy bears on the command's options.
+        plan.samsaCommand = samsaLines(plan.change->commands(), plan, m_setup.cluster);
     return plan;
 }
 

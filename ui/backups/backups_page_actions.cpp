@@ -2,6 +2,7 @@
 #include "ui/backups/backups_page.h"
 
 #include "models/backup/backup_queries.h"
+#include "models/base/flag_hints.h"
 #include "models/base/moment.h"
 #include "models/base/task.h"
 #include "models/changes/cluster_reads.h"
@@ -174,6 +175,9 @@ void BackupsPage::verify() {
             context().notify({shell::whatFailed(verified.error()), theme::Tone::Bad});
         else if (verified->ok)
             context().notify({tr("No file of %1 is damaged.").arg(place), theme::Tone::Good});
+        else if (!models::backup::hasFoundDamage(*verified))
+            context().notify(
+                {tr("No file of %1 is damaged, but its newest point is incomplete.").arg(place), theme::Tone::Warn});
         else if (isVisible())
             showDamage(*verified, this);
         else
@@ -197,12 +201,17 @@ void BackupsPage::restore() {
         flow->service()->clusterKey(), isOne ? u"messages"_s : u"topics"_s, isOne ? targets.first() : QString(), {}};
     const QString text =
         tr("The messages are in %1 on %2.").arg(models::changes::someOf(targets), flow->service()->clusterName());
-    flow->start(change, true, [this, result, text, isOne, names = m_panel->change().choice.topics] {
+    const auto showOutcome = [this, result, text, isOne, names = m_panel->change().choice.topics](
+                                 const models::operations::Plan&, const models::changes::Applied& applied) {
         if (m_panel->change().choice.topics != names) // The user is preparing another restore.
             return;
         m_topics->clearTicks();
-        m_panel->showRestored(text, isOne ? tr("Open topic") : tr("Open topics"),
-                              [this, result] { context().go(result); });
+        m_panel->showRestored(text, models::withoutFlagHints(applied.leftOut.join(u' ')),
+                              isOne ? tr("Open topic") : tr("Open topics"), [this, result] { context().go(result); });
+    };
+    // The service signals the outcome of a change right after the flow has been told that it is done.
+    flow->start(change, true, [this, service = flow->service(), showOutcome] {
+        connect(service, &models::changes::ChangeService::applied, this, showOutcome, Qt::SingleShotConnection);
     });
 }
 
@@ -213,9 +222,8 @@ void BackupsPage::openForm(const QString& operation, changes::ChangeFlow* flow) 
     initial.add(u"topic"_s, entered.choice.topics.join(u", "));
     if (entered.choice.untilMs)
         initial.add(u"until"_s, models::momentText(*entered.choice.untilMs));
-    for (const auto& [name, pairs] : {std::pair(u"rename"_s, entered.renames), std::pair(u"set"_s, entered.settings)})
-        for (const auto& [key, value] : pairs.asKeyValueRange())
-            initial.add(name, key + u'=' + value);
+    for (const auto& [from, to] : entered.renames.asKeyValueRange())
+        initial.add(u"rename"_s, from + u'=' + to);
     for (const auto& skipped : entered.skipped)
         initial.add(u"skip"_s, skipped);
     if (entered.appends)

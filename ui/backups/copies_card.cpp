@@ -105,7 +105,8 @@ void CopiesCard::setCopies(const models::PlainTable& copies) {
 void CopiesCard::readEntries() {
     if (m_audit == nullptr || m_copies.rows.isEmpty())
         return;
-    models::task::then(m_audit->find({.clusterKey = m_flow->service()->clusterKey(), .words = u"--keep-copy"_s}), this,
+    const auto oldestMs = static_cast<qint64>(cellIn(m_copies, m_copies.rows.first(), u"kept").number.value_or(0));
+    models::task::then(m_audit->find({.clusterKey = m_flow->service()->clusterKey(), .sinceMs = oldestMs}), this,
                        [this](const models::Result<QList<AuditEntry>>& entries) {
                            for (const auto& entry : entries.value_or(QList<AuditEntry>()))
                                for (const auto& row : std::as_const(m_copies.rows))

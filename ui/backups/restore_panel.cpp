@@ -79,7 +79,6 @@ RestorePanel::RestorePanel(const Actions& actions, QWidget* parent)
     m_schemas = addOption(tr("Schemas"), column);
     m_acls = addOption(tr("ACLs"), column);
     m_groups = addOption(tr("Offsets of groups"), column);
-    m_unlimited = addOption(tr("No time limit on new topics"), column);
     column->addWidget((new widgets::Button(actions.more, theme::ButtonKind::Quiet, fields))->small(), 0,
                       Qt::AlignLeading);
     column->addStretch(1);
@@ -159,11 +158,6 @@ void RestorePanel::setTicked(const QList<TickedTopic>& topics, const QString& pr
     offer(m_groups, &ListedTopic::hasGroups, !renamesAll,
           renamesAll ? tr("The new topics would count towards their lag.")
                      : tr("Stopped groups continue where they were."));
-    const bool allAreNew = std::ranges::none_of(topics, &TickedTopic::targetExists);
-    updateOption(m_unlimited, allAreNew, any(&ListedTopic::wouldExpire),
-                 !allAreNew                       ? tr("An existing topic keeps its retention.")
-                 : any(&ListedTopic::wouldExpire) ? tr("Otherwise Kafka deletes old messages at once.")
-                                                  : tr("Otherwise they get the saved retention."));
     if (!topics.isEmpty())
         m_follow = {};
     if (!m_follow)
@@ -198,11 +192,14 @@ void RestorePanel::updateSummary() {
     m_effect->show();
 }
 
-void RestorePanel::showRestored(const QString& text, const QString& linkText, const std::function<void()>& follow) {
+void RestorePanel::showRestored(const QString& text, const QString& leftOut, const QString& linkText,
+                                const std::function<void()>& follow) {
     m_follow = follow;
-    m_title->setText(tr("Restored"));
+    m_title->setText(leftOut.isEmpty() ? tr("Restored") : tr("Restored in part"));
     m_summary->setText(text);
-    m_effect->hide();
+    m_effect->setText(leftOut);
+    m_effect->setInk(Ink::Warn);
+    m_effect->setVisible(!leftOut.isEmpty());
     m_link->setText(linkText);
     m_link->setVisible(true);
 }
@@ -221,8 +218,6 @@ models::backup::RestoreBackup RestorePanel::change() const {
          {std::pair(m_groups, u"groups"_s), std::pair(m_acls, u"acls"_s), std::pair(m_schemas, u"schemas"_s)})
         if (option.box->isEnabled() && !option.box->isChecked())
             change.skipped.append(word);
-    if (m_unlimited.box->isChecked())
-        change.settings.insert(u"retention.ms"_s, u"-1"_s);
     return change;
 }
 

@@ -26,8 +26,9 @@ public:
     [[nodiscard]] QString targetKey() const;
     /// Options that the user has not touched get the value that suits these topics.
     void setTicked(const QList<TickedTopic>& topics, const QString& problem);
-    /// It stays until a topic is ticked.
-    void showRestored(const QString& text, const QString& linkText, const std::function<void()>& follow);
+    /// It stays until a topic is ticked. `leftOut` is empty if the restore was complete.
+    void showRestored(const QString& text, const QString& leftOut, const QString& linkText,
+                      const std::function<void()>& follow);
 
     /// A sentence that says why no restore can be planned from what was entered.
     [[nodiscard]] const QString& problem() const { return m_problem; }
@@ -52,7 +53,7 @@ private:
     widgets::PlainLabel *m_title, *m_summary, *m_effect;
     QComboBox* m_into;
     QLineEdit* m_until;
-    Option m_schemas, m_acls, m_groups, m_unlimited;
+    Option m_schemas, m_acls, m_groups;
     QHash<const QCheckBox*, bool> m_choices; ///< What the user has chosen.
     QAction* m_link;
     std::function<void()> m_follow; ///< It is set while the panel shows a result.

@@ -70,8 +70,8 @@ struct ChangeFlow::Request {
     bool isUndo = false;
     Review review = {};
     QPointer<widgets::Dialog> form = {};
-    decltype(plan) planWithoutCopy = {}; ///< Set once the user has chosen to keep a copy.
-    Refused failed = {};                 ///< Set while the form waits for the outcome.
+    decltype(plan) firstPlan = {}; ///< Set while the user has changed whether a copy is kept.
+    Refused failed = {};           ///< Set while the form waits for the outcome.
 };
 
 ChangeFlow::ChangeFlow(models::changes::ChangeService* service, shell::PageContext& context, QWidget* near)
@@ -217,7 +217,7 @@ widgets::PlanDialog* ChangeFlow::show(const Plan& plan, const Request& request, 
                 form->resume();
         };
     }
-    if (!plan.copyNote.isEmpty() && !request.review.approved && (!plan.keepsCopy || request.planWithoutCopy))
+    if (!plan.copyNote.isEmpty() && !request.review.approved && !request.isUndo)
         text.setKeepsCopy = [self = QPointer(this), plan, request, shown](bool keeps) {
             if (self)
                 self->setKeepsCopy(keeps, plan, request, *shown);
@@ -237,8 +237,9 @@ widgets::PlanDialog* ChangeFlow::show(const Plan& plan, const Request& request, 
 
 void ChangeFlow::setKeepsCopy(bool keeps, const Plan& plan, const Request& request, widgets::PlanDialog* dialog) {
     Request other = request;
-    other.plan = keeps ? requestFor(models::backup::withCopy(plan.change), {}).plan : request.planWithoutCopy;
-    other.planWithoutCopy = keeps ? request.plan : nullptr;
+    other.plan =
+        request.firstPlan ? request.firstPlan : requestFor(models::backup::withCopyChoice(plan.change, keeps), {}).plan;
+    other.firstPlan = request.firstPlan ? nullptr : request.plan;
     dialog->setBusy(tr("Planning again\u2026"));
     other.plan(this, [this, plan, request, other, old = QPointer(dialog)](const models::Result<Plan>& planned) {
         if (!old || old->isHidden())

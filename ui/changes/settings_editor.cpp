@@ -1,5 +1,6 @@
 #include "ui/changes/settings_editor.h"
 
+#include "models/backup/keep_copy.h"
 #include "models/changes/change_service.h"
 #include "models/topics/alter_config.h"
 #include "ui/changes/change_flow.h"
@@ -80,7 +81,7 @@ SettingsEditor::SettingsEditor(models::changes::ChangeService* service, ChangeFl
     connect(m_table->horizontalScrollBar(), &QScrollBar::valueChanged, this, fitSoon);
 
     connect(service, &models::changes::ChangeService::applied, this, [this](const models::operations::Plan& plan) {
-        if (plan.change.as<models::topics::AlterConfig>() != nullptr)
+        if (models::backup::withoutCopyChoice(plan.change).as<models::topics::AlterConfig>() != nullptr)
             emit applied();
     });
     connect(m_model, &SettingTableModel::pendingEditsChanged, this, &SettingsEditor::changed);
@@ -92,7 +93,10 @@ void SettingsEditor::fit() {
     int name = kNameAtLeast;
     const QFontMetrics mono(theme::of(this).font(theme::Face::Mono));
     for (int i = 0; i < m_model->rowCount(); ++i)
-        name = std::max(name, static_cast<int>(mono.horizontalAdvance(m_model->index(i, SettingTableModel::NameColumn).data().toString()) / std::max(1.0, theme::of(this).textScale)) + 24);
+        name = std::max(name, static_cast<int>(mono.horizontalAdvance(
+                                                   m_model->index(i, SettingTableModel::NameColumn).data().toString()) /
+                                               std::max(1.0, theme::of(this).textScale)) +
+                                  24);
     name = std::min(name, room >= theme::scaled(this, kWide) ? kNameAtMost : kNameAtLeast);
     if (m_fitted == name)
         return; // widths that somebody gave stay
@@ -112,7 +116,8 @@ void SettingsEditor::resizeEvent(QResizeEvent* event) {
     fit();
 }
 
-void SettingsEditor::setResource(const models::client::ConfigResource& resource, const QString& of, const QStringList& names) {
+void SettingsEditor::setResource(const models::client::ConfigResource& resource, const QString& of,
+                                 const QStringList& names) {
     m_of = of;
     m_model->setResource(resource, names);
 }

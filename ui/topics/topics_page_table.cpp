@@ -1,4 +1,5 @@
 // The columns of the topic list, and the data that only they need.
+#include "models/backup/keep_copy.h"
 #include "models/changes/batch_change.h"
 #include "models/metrics/metrics_store.h"
 #include "models/session/cluster_session.h"
@@ -176,7 +177,7 @@ void TopicsPage::requestRetention() {
 
 /// The session keeps a topic's retention for a minute, which is too long after a change.
 void TopicsPage::reloadRetention(const models::operations::Plan& applied) {
-    for (const auto& part : models::changes::partsOf(applied.change)) {
+    for (const auto& part : models::changes::partsOf(models::backup::withoutCopyChoice(applied.change))) {
         const auto* change = part.as<models::topics::AlterConfig>();
         if (change != nullptr && change->resource.kind == models::client::ResourceKind::Topic)
             m_session->refreshConfigs(change->resource);

@@ -31,6 +31,7 @@ public:
     ///     same A B           fails unless they are equal
     ///     says TEXT COMMAND  fails unless the command prints the text
     ///     fails TEXT COMMAND the same, and the command has to fail
+    ///     partly TEXT COMMAND the same, and the command has to exit with 3 after it has left something out
     [[nodiscard]] static Outcome shell(const char* script) {
         const char* const tools =
             "set -eo pipefail; cd \"$SAMSA_HOME\"; trap 'echo \"line $LINENO: $BASH_COMMAND\" >&2' ERR; "
@@ -45,7 +46,9 @@ public:
             "-X enable.auto.offset.store=false -X auto.offset.reset=error; }; "
             "same() { [ \"$1\" = \"$2\" ] || { echo \"${1:0:300} is not ${2:0:300}\" >&2; return 1; }; }; "
             "says() { \"${@:2}\" >out 2>&1 && grep -qF -- \"$1\" out || { cat out >&2; return 1; }; }; "
-            "fails() { ! \"${@:2}\" >out 2>&1 && grep -qF -- \"$1\" out || { cat out >&2; return 1; }; }; set -E; ";
+            "fails() { ! \"${@:2}\" >out 2>&1 && grep -qF -- \"$1\" out || { cat out >&2; return 1; }; }; "
+            "partly() { local code=0; \"${@:2}\" >out 2>&1 || code=$?; [ $code = 3 ] && grep -q incomplete out && "
+            "grep -qF -- \"$1\" out || { cat out >&2; return 1; }; }; set -E; ";
         return run(QStringLiteral("bash"), {QStringLiteral("-c"), QString::fromUtf8(tools) + QString::fromUtf8(script),
                                             QStringLiteral(SAMSA_TEST_PROGRAM)});
     }

@@ -45,15 +45,16 @@ private slots:
 
     void expiredMessagesAndANewTopicAreNoticed() {
         VERIFY_SCRIPT("put moves 1 5; dev backup create m -t moves; put moves 6 9; dev topic purge moves --offset 0:7\n"
-                      "says 'deleted up to 2 messages before' dev backup create m -t moves\n"
+                      "partly 'deleted up to 2 messages before' dev backup create m -t moves\n"
                       "says 'has gaps' samsa backup status -c dev\n"
                       "dev topic delete moves; put moves 20 40\n"
                       "says 'deleted and created again' dev backup create m -t moves\n"
                       "dev backup restore m --rename moves=new; same $(get new) $(seq -s, 20 40)\n"
-                      "dev backup restore m --rename moves=old --point $(ls m/points | sed -n '2s/-.*//p'); same $(get "
+                      "partly 'deleted up to 2' dev backup restore m --rename moves=old --point $(ls m/points | sed -n "
+                      "'2s/-.*//p'); same $(get "
                       "old) 8,9\n"
                       "dev topic delete moves; put moves 1 5; dev topic purge moves --offset 0:3\n"
-                      "says 'deleted up to 3 messages before' dev backup create m -t moves\n");
+                      "partly 'deleted up to 3 messages before' dev backup create m -t moves\n");
     }
 
     void aMissingNewestPointIsNoticed() {
@@ -99,7 +100,7 @@ private slots:
                       "'s/.*\"//' | paste -sd,; }\n"
                       "says 'with 4 messages' dev backup create o -t credit -t debit; same \"$(kinds list)\" ''\n"
                       "put credit 3 3 -X transactional.id=quick\n"
-                      "says 'only a part of a transaction' dev backup create o -t credit -t debit\n"
+                      "partly 'only a part of a transaction' dev backup create o -t credit -t debit\n"
                       "same $(kinds list) open-transaction,split-transaction; same $(kinds verify) $(kinds list)\n"
                       "says 'has an open transaction' samsa backup status -c dev; ls backups/stuck-*\n"
                       "dev transaction abort slow\n"
@@ -109,20 +110,49 @@ private slots:
                       "dev backup restore o -t credit --rename credit=credited; same $(get credited) 1,2,3\n");
     }
 
+    void whatAnOpenTransactionHoldsBackIsNeverTakenForSaved() {
+        VERIFY_SCRIPT("put held 0 0");
+        beginTransaction(u"holding"_s, u"held"_s);
+        VERIFY_SCRIPT(
+            "put held 1 100; partly 'Run the backup again' dev backup create he -t held\n"
+            "partly 'open transaction' samsa backup verify he\n"
+            "partly 'open transaction' dev backup restore he --rename held=held-part\n"
+            "code=0; samsa cluster up short --from-backup he >out 2>&1 || code=$?; same $code 3\n"
+            "grep -q 'open transaction' out; says held samsa topic list -c short\n"
+            "samsa cluster down short --delete; dev transaction abort holding\n"
+            "dev backup create he -t held; samsa backup verify he\n"
+            "dev backup restore he --rename held=held-part --append; same $(get held-part) $(seq -s, 0 100)\n");
+    }
+
+    void aDeletionSaysWhatAnOpenTransactionKeepsOutOfItsCopy() {
+        VERIFY_SCRIPT("put stuck 1 2");
+        beginTransaction(u"stuck"_s, u"stuck"_s);
+        VERIFY_SCRIPT(
+            "put stuck 3 3; says 'A transaction is open in stuck' dev topic delete stuck\n"
+            "same $(grep -c 'You can undo' out) 0; partly 'open transaction' dev undo; same $(get stuck) 1,2\n"
+            "dev transaction abort stuck\n");
+    }
+
+    void aNamedTopicThatDoesNotExistIsLeftOut() {
+        VERIFY_SCRIPT("put named 1 1; partly 'does not show them: nmaed' dev backup create na -t named -t nmaed\n"
+                      "says 'No topic matches' dev backup create na -t named -t 'none*'\n");
+    }
+
     void anOpenTransactionWhoseMessagesWerePurgedIsAGapToo() {
         VERIFY_SCRIPT("put ledger 1 2");
         beginTransaction(u"purged"_s, u"ledger"_s);
-        VERIFY_SCRIPT("put ledger 3 3; dev topic purge ledger --offset 0:3; put ledger 4 4 -X transactional.id=later\n"
-                      "says 'has an open transaction' dev backup create l -t ledger\n"
-                      "dev transaction abort purged\n"
-                      "says 'with 2 messages' dev backup create l -t ledger\n");
+        VERIFY_SCRIPT(
+            "put ledger 3 3; dev topic purge ledger --offset 0:3 --no-copy; put ledger 4 4 -X transactional.id=later\n"
+            "partly 'has an open transaction' dev backup create l -t ledger\n"
+            "dev transaction abort purged\n"
+            "says 'with 2 messages' dev backup create l -t ledger\n");
     }
 
     void purgesDuringTheBackupDoNotHideAnOpenTransaction() {
         constexpr int kMessages = 50'000;
         VERIFY_SCRIPT("put journal 1 2");
         beginTransaction(u"forgotten"_s, u"journal"_s);
-        VERIFY_SCRIPT("put journal 3 3 -X transactional.id=early; dev topic purge journal --offset 0:5\n"
+        VERIFY_SCRIPT("put journal 3 3 -X transactional.id=early; dev topic purge journal --offset 0:5 --no-copy\n"
                       "put journal 1 50000; put journal 4 4 -X transactional.id=late");
         const std::jthread purges([config = config()](const std::stop_token& stop) {
             tests::RawClients raw(config);
@@ -130,7 +160,7 @@ private slots:
                 raw.purge(u"journal"_s, offset);
         });
         VERIFY_SCRIPT(
-            "says 'has an open transaction' dev backup create jo -t journal; same $(grep -c truncated out) 0\n"
+            "partly 'has an open transaction' dev backup create jo -t journal; same $(grep -c truncated out) 0\n"
             "dev transaction abort forgotten\n");
     }
 
@@ -139,7 +169,7 @@ private slots:
         beginTransaction(u"blocking"_s, u"queue"_s);
         VERIFY_SCRIPT("put queue 3 5 -X transactional.id=steady");
         beginTransaction(u"steady"_s, u"queue"_s);
-        VERIFY_SCRIPT("says 'has an open transaction' dev backup create q -t queue\n"
+        VERIFY_SCRIPT("partly 'has an open transaction' dev backup create q -t queue\n"
                       "dev transaction abort blocking; dev transaction abort steady\n"
                       "says 'with 3 messages' dev backup create q -t queue\n");
     }
@@ -164,8 +194,8 @@ private slots:
             "dev schema add Note note.avsc; dev topic create notes --partitions 1\n"
             "send() { printf \"\\0\\0\\0\\0\\1$1\" >value; kcat -P -b $BOOTSTRAP_SERVERS -t notes $(yes value | head "
             "-n 10); }\n"
-            "send '\\4ab'; says 'seem to name a schema' dev backup create s -t notes\n"
-            "says 'seem to name a schema' dev backup create s -t notes\n"
+            "send '\\4ab'; partly 'seem to name a schema' dev backup create s -t notes\n"
+            "partly 'seem to name a schema' dev backup create s -t notes\n"
             "send '\\10abcd'; dev backup create s -t notes; dev backup create s2 -t notes\n"
             "for place in s s2; do\n"
             "newest=$(ls $place/points/* | tail -n 1); grep -q '\"subject\":\"Note\"' $newest; grep -q "
@@ -175,7 +205,8 @@ private slots:
 
     void aDeletedSchemaStaysOnlyWhileMessagesNeedIt() {
         VERIFY_SCRIPT(
-            "saved() { dev backup create d -t typed >out; grep -oE '\"(deleted\":true|version\":[0-9])' $(ls "
+            "saved() { dev backup create d -t typed >out || [ $? = 3 ]; grep -oE '\"(deleted\":true|version\":[0-9])' "
+            "$(ls "
             "d/points/* | tail -n 1) | sed 's/.*://' | paste -sd,; }\n"
             "dev topic create typed --partitions 1\n"
             "for doc in a b c; do\n"
@@ -204,7 +235,7 @@ private slots:
                       "says '1 damaged file' samsa backup status -c dev\n"
                       "says 'A file of hurt is damaged' samsa backup list h; says 'found damage' dev backup restore h "
                       "--rename hurt=healed --plan\n"
-                      "fails \"$file\" dev backup restore h --rename hurt=healed; same \"$(get healed)\" ''\n"
+                      "partly \"$file\" dev backup restore h --rename hurt=healed; same \"$(get healed)\" ''\n"
                       "fails \"$file\" samsa cluster up half --from-backup h; [ ! -e clusters/half ]\n"
                       "cp whole h/$file; dev backup restore h --rename hurt=healed; same $(get healed) $(seq -s, 500)\n"
                       "rm h/$file; fails missing samsa backup verify h\n"
@@ -252,8 +283,8 @@ private slots:
             "printf '%s\\n' '{\"mail\":\"anna@example.org\"}' 'anna, no JSON' | kcat -P -b $BOOTSTRAP_SERVERS -t "
             "people\n"
             "fails 'masking rules apply to people' dev backup create p -t people; [ ! -e p ]\n"
-            "says 'lacks 1 message that could not be masked' dev backup create p -t people --masked\n"
-            "says 'is masked' dev backup restore p --rename people=masked; get masked | grep -v anna | grep -q mail\n"
+            "partly 'lacks 1 message that could not be masked' dev backup create p -t people --masked\n"
+            "partly 'is masked' dev backup restore p --rename people=masked; get masked | grep -v anna | grep -q mail\n"
             "fails 'not masked as this one' dev backup create p -t people --show-originals\n"
             "dev backup create q -t people --show-originals; says ShowOriginals samsa audit list --json\n"
             "dev mask add bare value.mail=show; fails 'do not cover bare'  dev backup restore q --rename people=bare\n"

@@ -77,7 +77,7 @@ private slots:
             ":' EXIT\n"
             "until says 'are running' dev backup restore v --rename live=alive --plan 2>/dev/null; do [ $SECONDS -lt "
             "60 ]; done\n"
-            "says 'was not restored' dev backup restore v --rename live=alive; kill $!; wait\n"
+            "partly 'was not restored' dev backup restore v --rename live=alive; kill $!; wait\n"
             "dev backup restore v --rename live=alive; same $(get alive) 1,2,3,4,5; same $(at app alive) 4\n");
     }
 
@@ -89,6 +89,7 @@ private slots:
         QVERIFY(commit("closing", "stale", 12));
         QVERIFY(commit("unsaved", "stale", 15));
         VERIFY_SCRIPT("says '\"kind\": \"skips\"' dev backup restore s --skip groups --plan --json\n"
+                      "fails '--allow skipping' dev backup restore s --skip groups\n"
                       "says 'same message as when they were saved: closing.' dev backup restore s\n"
                       "same $(at closing stale) 13; same $(at unsaved stale) 11\n");
     }
@@ -110,7 +111,8 @@ private slots:
         VERIFY_SCRIPT("put read 1 4; dev backup create n -t read; dev group reset newer --topic read --to-latest\n"
                       "dev topic purge read --offset 0:2; says 'some messages of read again: newer' dev backup restore "
                       "n --append --plan\n"
-                      "says '\"group\": \"newer\"' dev backup restore n --append --plan --json\n");
+                      "says '\"group\": \"newer\"' dev backup restore n --append --plan --json\n"
+                      "fails '--allow duplicates' dev backup restore n --append; same $(get read) 3,4\n");
     }
 
     void aTimeSaysWhatItCannotRebuild() {
@@ -130,7 +132,8 @@ private slots:
     void aTopicAcceptsWhatItOnceAccepted() {
         VERIFY_SCRIPT("dev topic create strict --partitions 1; put strict 1 1; head -c 30000 /dev/urandom | base64 -w0 "
                       "| kcat -P -b $BOOTSTRAP_SERVERS -t strict\n"
-                      "dev topic set strict max.message.bytes=10000 cleanup.policy=compact min.compaction.lag.ms=1d; "
+                      "dev topic set strict max.message.bytes=10000 cleanup.policy=compact min.compaction.lag.ms=1d "
+                      "--allow data-loss; "
                       "sum=$(fetch strict | cksum)\n"
                       "before=$(samsa state export -c dev); dev topic delete strict --keep-copy\n"
                       "says 'accepts its old messages: cleanup.policy=delete, max.message.bytes=' dev undo\n"
@@ -168,8 +171,8 @@ private slots:
             "typed\n"
             "there backup restore e --rename typed=home --plan --json >out; same \"$(grep key-schema out)\" ''\n"
             "there schema delete typed-key --permanent\n"
-            "says '\"kind\": \"key-schema\"' there backup restore e --rename typed=away --plan --json; samsa cluster "
-            "down there --delete\n");
+            "says '\"kind\": \"key-schema\"' there backup restore e --rename typed=away --plan --json\n"
+            "grep -q wrong-partition out; samsa cluster down there --delete\n");
     }
 
     void aDeletedSchemaDoesNotBecomeTheLatest() {
@@ -201,14 +204,15 @@ private slots:
     }
 
     void aRewoundPartitionDoesNotDoubleTheOthers() {
-        VERIFY_SCRIPT("samsa cluster up lab --brokers 1; eval \"$(samsa cluster env lab)\"\n"
-                      "lab() { samsa \"$@\" -c lab --yes; }; lab topic create two --partitions 2\n"
-                      "add() { echo $2 | kcat -P -b $BOOTSTRAP_SERVERS -t two -p $1; }\n"
-                      "add 0 a; add 1 b; samsa cluster snapshot lab one; add 1 lost\n"
-                      "lab backup create two -t two; dev backup restore two\n"
-                      "samsa cluster rewind lab one; add 1 c; lab backup create two -t two\n"
-                      "samsa cluster down lab --delete; eval \"$(samsa cluster env dev)\"\n"
-                      "says 'older messages twice' dev backup restore two --append; same $(get two -p 0) a\n");
+        VERIFY_SCRIPT(
+            "samsa cluster up lab --brokers 1; eval \"$(samsa cluster env lab)\"\n"
+            "lab() { samsa \"$@\" -c lab --yes; }; lab topic create two --partitions 2\n"
+            "add() { echo $2 | kcat -P -b $BOOTSTRAP_SERVERS -t two -p $1; }\n"
+            "add 0 a; add 1 b; samsa cluster snapshot lab one; add 1 lost\n"
+            "lab backup create two -t two; dev backup restore two\n"
+            "samsa cluster rewind lab one; add 1 c; lab backup create two -t two\n"
+            "samsa cluster down lab --delete; eval \"$(samsa cluster env dev)\"\n"
+            "says 'older messages twice' dev backup restore two --append --allow duplicates; same $(get two -p 0) a\n");
     }
 
     void aCompressedMessageFitsATopicThatNowUnpacksIt() {
@@ -258,6 +262,7 @@ private slots:
             "dev topic purge z.undone --keep-copy; dev undo; dev backup create z -t 'z.*'\n"
             "says 'some may come twice' dev backup restore z --until $time --rename z.undone=z1 --rename z.redo=z2 "
             "--plan\n"
+            "grep -q 'allow duplicates' out\n"
             "later=$(sed -n 's/.*choose the point \\(.*\\) (--point)\\.$/\\1/p' out)\n"
             "dev backup restore z -t z.redo --point $later --until $time --rename z.redo=z2; same $(get z2) 2\n");
     }
@@ -271,13 +276,29 @@ private slots:
             "dev backup restore u -t shop --rename shop=last; same $(get last) 1,2,3,4,5,666\n");
     }
 
-    void retentionThatWouldDeleteTheRestoreIsNamed() {
-        VERIFY_SCRIPT("dev topic create brief --partitions 1 --set retention.ms=1h; put brief 1 3; dev topic set brief "
-                      "retention.ms=1\n"
-                      "dev backup create b -t brief\n"
-                      "says 'Retention will delete restored messages' dev backup restore b --rename brief=kept --plan\n"
-                      "dev backup restore b --rename brief=kept --set retention.ms=-1 >said; same \"$(grep Retention "
-                      "said)\" ''\n");
+    void retentionDoesNotDeleteARestore() {
+        VERIFY_SCRIPT("put brief 1 3; dev topic set brief retention.ms=1; dev backup create b -t brief\n"
+                      "says 'kept gets retention.ms=-1' dev backup restore b --rename brief=kept\n"
+                      "says 'from no limit' dev topic set kept retention.ms=1h --plan; same $(get kept) 1,2,3\n"
+                      "dev topic create hasty --partitions 1 --set retention.ms=1\n"
+                      "fails '--allow expiry' dev backup restore b --rename brief=hasty; same \"$(get hasty)\" ''\n"
+                      "dev backup restore b --rename brief=hasty --allow expiry\n"
+                      "says 'Retention will delete' dev backup restore b --rename brief=chosen --set retention.ms=1\n");
+    }
+
+    void onlyOlderValuesOverwriteInACompactedTopic() {
+        VERIFY_SCRIPT(
+            "dev topic create prices --partitions 1 --set cleanup.policy=compact\n"
+            "price() { echo $2 | kcat -P -b $BOOTSTRAP_SERVERS -t $1 -K:; }\n"
+            "follow() { dev backup create pr -t prices; dev backup restore pr --rename prices=twin --append; }\n"
+            "price prices tea:1; follow; price prices tea:2; follow; same $(get twin) 1,2\n"
+            "price prices tea:3; price twin tea:4; fails '--allow overwriting' follow; same $(get twin) 1,2,4\n");
+    }
+
+    void keysDoNotMissTheirPartitionUnasked() {
+        VERIFY_SCRIPT("dev topic create narrow --partitions 1; echo a:1 | kcat -P -b $BOOTSTRAP_SERVERS -t narrow -K:\n"
+                      "dev backup create nw -t narrow; dev topic create broad --partitions 3\n"
+                      "fails '--allow wrong-partition' dev backup restore nw --rename narrow=broad\n");
     }
 
     void aBackupBecomesAClusterWithTheSameOffsets() {

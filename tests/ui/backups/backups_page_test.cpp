@@ -1,6 +1,7 @@
 // The page of backups, and the copy that a plan's dialog offers.
 #include "models/backup/archive.h"
 #include "models/base/moment.h"
+#include "models/masking/saved_masks.h"
 #include "models/topics/delete_topic.h"
 #include "tests/models/backup/backup_home.h"
 #include "tests/support/test_registry.h"
@@ -17,6 +18,7 @@
 #include <QCompleter>
 #include <QListWidget>
 #include <QMenu>
+#include <QSignalSpy>
 
 using namespace Qt::StringLiterals;
 
@@ -132,11 +134,19 @@ private slots:
 
     void anEarlierPointIsRestoredAndALaterOneShowsItsGap() {
         VERIFY_SCRIPT("put orders.old 1 2; dev backup create nightly -t 'ord*'; put orders.old 3 6\n"
-                      "dev topic purge orders.old --offset 0:4; dev backup create nightly -t 'ord*'\n"
-                      "dev topic delete orders.old");
+                      "dev topic purge orders.old --offset 0:4 --no-copy; partly 'deleted up to 2' dev backup create "
+                      "nightly -t 'ord*'\n"
+                      "dev topic delete orders.old --no-copy");
         QVERIFY(m_rig->trigger("reload"));
         EVENTUALLY(lists(u"orders.old\\|2\\|.*\\|has gaps\\|not there"_s) && says(u"orders.old deleted up to 2"_s));
         QCOMPARE(strip()->currentIndex().data(Qt::AccessibleDescriptionRole).toString(), u"has gaps"_s);
+        QVERIFY(m_rig->trigger("verify"));
+        EVENTUALLY(m_rig->notices.join(u' ').contains(u"newest point is incomplete"));
+        tick(u"orders.old"_s);
+        QVERIFY(press(u"Review restore\u2026"_s) && m_rig->confirm());
+        EVENTUALLY(says(u"Restored in part"_s) && m_rig->dialog() == nullptr);
+        VERIFY_SCRIPT("dev topic delete orders.old --no-copy");
+        EVENTUALLY(lists(u"orders.old\\|2\\|.*\\|has gaps\\|not there"_s));
         tick(u"orders.old"_s);
         QTest::keyClick(strip(), Qt::Key_Left);
         QVERIFY(!press(u"Review restore\u2026"_s)); // The table still has the topics of the other point.
@@ -199,8 +209,6 @@ private slots:
             QCOMPARE(m_rig->dialog()->findChild<QCheckBox*>()->isChecked(), keeps);
             QCOMPARE(m_rig->dialogText().contains(u"permanently"), !keeps);
             QCOMPARE(m_rig->dialogText().contains(u"only in your copy"), keeps);
-            QCOMPARE(m_rig->dialog()->findChildren<ui::widgets::Button*>().last()->text(),
-                     keeps ? u"Copy, then delete"_s : u"Delete topic"_s);
             QCOMPARE(m_rig->dialog()->findChild<QLineEdit*>()->text(), u"ord"_s);
         }
         QVERIFY(m_rig->confirm(u"orders"_s));
@@ -213,6 +221,31 @@ private slots:
         EVENTUALLY(strip()->count() > 0 && lists(u"^\\|orders\\|5\\|.*\\|created again\\|"_s) &&
                    !lists(u"orders.old"_s));
         EVENTUALLY(m_rig->named<QComboBox>("Saved in", m_rig->page)->currentText().startsWith(u"Kept copy"));
+    }
+
+    void aSmallDeletionKeepsItsCopyUnlessTheBoxIsUnticked() {
+        using models::masking::MaskSource;
+        const auto provide = [](models::operations::Backends& backends) {
+            backends.provide<MaskSource>([]() -> models::Result<std::shared_ptr<MaskSource>> {
+                return std::make_shared<MaskSource>(MaskSource{[](bool) { return models::masking::Masks(); }});
+            });
+            models::backup::provideCopyOffer(backends);
+        };
+        models::changes::ChangeService service(models::workbench::targetOf(&m_rig->session, provide), &m_rig->audit);
+        ui::changes::ChangeFlow flow(&service, *m_rig, m_rig->page);
+        VERIFY_SCRIPT("put copied 1 2; put declined 1 2");
+        for (const QString& topic : {u"copied"_s, u"declined"_s}) {
+            flow.start(models::topics::DeleteTopic{topic});
+            QVERIFY(m_rig->showPlan() && m_rig->dialog()->findChild<QCheckBox*>()->isChecked());
+            if (topic == u"declined") {
+                m_rig->dialog()->findChild<QCheckBox*>()->click();
+                EVENTUALLY(m_rig->dialogText().contains(u"permanently"));
+            }
+            QSignalSpy outcomes(&flow, &ui::changes::ChangeFlow::undoChanged);
+            QVERIFY(m_rig->confirm(topic));
+            EVENTUALLY(!outcomes.isEmpty() && m_rig->dialog() == nullptr);
+        }
+        VERIFY_SCRIPT("says copied samsa backup copies; same $(grep -c declined out) 0");
     }
 
     void hundredsOfPointsAreReadOnlyAsTheyComeIntoView() {

@@ -326,7 +326,7 @@ def purge_a_topic(c):
     c.produce("spam", 1, age_ms=0)
     for options, first in ((("--before", "1 h ago"), 3), ((), 4)):
         plan = c.change("topic", "purge", "spam", *options)["plan"]
-        assert plan["losses"] and not plan["canUndo"], plan
+        assert plan["losses"] and plan["canUndo"], plan
         same(exact(c.ask("topic", "describe", "spam")["topic"]["messages"]), 4 - first)
         c.agrees("get-offsets @ --topic spam --time earliest", f"^spam:0:{first}$")
 

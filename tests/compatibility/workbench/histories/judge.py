@@ -15,6 +15,7 @@ CAUSES = {
     "replaces": {"other messages"},
     "deleted-again": {"purged target"},
     "retention": {"short retention"},
+    "unlimited": {"short retention"},
     "key-schema": {"typed keys"},
     "compacted": {"until, compacted"},
     "transaction": {"until, transactions"},

@@ -11,6 +11,18 @@ from model import Expectation
 from steps import TOPICS
 from world import SHORT_RETENTION, World
 
+# The model judges what a restore does, so the plan may do all that it announces.
+ALLOWANCES = [f"--allow={harm}" for harm in ("expiry", "overwriting", "duplicates", "wrong-partition")]
+
+
+def has_added_point(answer: dict | None) -> bool:
+    """A point with gaps is added too, although its command exits with 3."""
+    return bool(answer and answer.get("applied")) and not any("unfinished" in each for each in answer["leftOut"])
+
+
+def has_failed(answer: dict) -> bool:
+    return answer["exit"] != 0 and not answer.get("applied")
+
 
 def causes_of(pairs, topic):
     return {cause for cause, name in pairs if name == topic}
@@ -61,7 +73,8 @@ class Player(World):
 
     def verify(self):
         answer = self.samsa.run("backup", "verify", self.place)
-        require(answer["exit"] == 0, "the backup does not verify", answer)
+        require(answer.get("damage") == [], "the backup does not verify", answer)
+        require(answer["exit"] == (3 if self.points[-1].gaps else 0), "verify misjudges the newest point", answer)
         for point in self.points:
             gaps = gaps_in(row for row in answer["gaps"] if row["point"] == point.id)
             require(gaps == point.gaps, "verify and list show other gaps", f"{gaps} and {point.gaps}")
@@ -119,7 +132,7 @@ class Player(World):
         if busy:
             end = self.moment()
             point.afterwards, point.causes = end.topics, point.causes | end.causes
-        has_succeeded = answer is not None and answer["exit"] == 0
+        has_succeeded = has_added_point(answer)
         require(has_succeeded or answer is None or down, "a backup fails", answer)
         listed, known = self.listed(), [each.id for each in self.points]
         new = [each for each in listed if each not in known]
@@ -136,6 +149,7 @@ class Player(World):
             judge_notices(point.gaps, topic, causes_of(self.causes | point.causes, topic))
         self.verify()
         if has_succeeded:
+            require(answer["exit"] == (3 if point.gaps else 0), "the exit code and the gaps disagree", answer)
             places = self.samsa.must("backup", "status", "-c", "home")["places"]
             (status,) = (each for each in places if self.place.samefile(each["place"]))
             require(status["state"] == ("gaps" if point.gaps else "complete"), "status and list disagree", status)
@@ -153,7 +167,7 @@ class Player(World):
             return
         (manifest,) = self.place.glob(f"points/{self.points[-1].id}-*")
         hidden = manifest.rename(self.folder / "hidden")
-        require(self.samsa.run("backup", "verify", self.place)["exit"] != 0, "a lost point goes unnoticed", manifest)
+        require(self.samsa.run("backup", "verify", self.place).get("damage"), "a lost point goes unnoticed", manifest)
         hidden.rename(manifest)
         self.verify()
 
@@ -170,9 +184,9 @@ class Player(World):
         (self.folder / "passphrase").write_text("correct horse battery\n")
         place = [self.folder / f"shared-{next(self.counter)}", "--passphrase-file", self.folder / "passphrase"]
         answers = self.from_two_computers("backup", "create", *place, "--topic", topics[0])
-        successes = sum(each["exit"] == 0 for each in answers)
+        successes = sum(map(has_added_point, answers))
         answer = self.rival.run("backup", "verify", *place)
-        require(successes > 0 and answer["exit"] == 0 and answer["read"]["points"] == successes,
+        require(successes > 0 and answer.get("damage") == [] and answer["read"]["points"] == successes,
                 "two backups at once damage the place", answer)
 
     # Restores
@@ -233,11 +247,12 @@ class Player(World):
 
     def carry_out(self, words, kill, down):
         """Runs a restore or an undo, and again if it was killed or has failed while a broker was down."""
+        words = [*words, *ALLOWANCES]
         with self.home.watching_share_group():
             with self.outage(down):
                 notices = differences_in(self.samsa.run(*words, "--plan")) if kill else set()
                 answer = self.attempt(words, kill)
-            if answer is None or (down and answer["exit"] != 0):
+            if answer is None or (down and has_failed(answer)):
                 notices |= differences_in(answer or {})
                 answer = self.attempt(words, None)
                 if kill and "already been undone" in answer.get("error", {}).get("message", ""):
@@ -247,7 +262,7 @@ class Player(World):
     def conclude(self, cluster, expectations, answer, notices, may_refuse=False):
         """`expectations` has one for each target's name."""
         results = [(expected, cluster.look(target)) for target, expected in expectations.items()]
-        if answer["exit"] != 0 and answer.get("error", {}).get("code") != "NothingToDo":
+        if has_failed(answer) and answer.get("error", {}).get("code") != "NothingToDo":
             require(all(contents(after) == contents(expected.before) for expected, after in results),
                     "a restore stops halfway", answer.get("error"))
             may_refuse = may_refuse or any(map(is_unfit, expectations.values()))
@@ -322,10 +337,11 @@ class Player(World):
         expected = self.expect_point(points[-1], topic, self.home, target)
         for broker in range(1, self.home.brokers + 1):  # Each restore begins before the other's messages are visible.
             self.samsa.must("cluster", "fault", "home", "disk", broker, "slow", "200ms")
-        answers = self.from_two_computers("backup", "restore", self.place, "-t", topic, f"--rename={topic}={target}")
+        answers = self.from_two_computers("backup", "restore", self.place, "-t", topic, f"--rename={topic}={target}",
+                                          *ALLOWANCES)
         self.samsa.must("cluster", "heal", "home")
         if not any(each.get("maybeApplied") for each in answers):
-            self.conclude(self.home, {target: expected}, min(answers, key=lambda each: each["exit"]),
+            self.conclude(self.home, {target: expected}, min(answers, key=has_failed),
                           set().union(*map(differences_in, answers)))
 
     # Deletions and their undos
@@ -333,7 +349,7 @@ class Player(World):
     def remove(self, verb, state, words, copy, down, hanging, saved=None):
         """Returns whether it was done. With a copy, Samsa may refuse if it cannot cover everything."""
         with self.outage(down):
-            answer = self.samsa.run("topic", *words, "-c", "home", "--yes", *["--keep-copy"] * copy)
+            answer = self.samsa.run("topic", *words, "-c", "home", "--yes", "--keep-copy" if copy else "--no-copy")
         if answer["exit"] != 0:
             require(copy and (down or hanging or self.transactions), "a deletion is refused", answer.get("error"))
             now = self.home.look(state.name)
