@@ -1,6 +1,7 @@
 #include "embedded-broker/platform/socket.h"
 
 #include "embedded-broker/platform/native_socket.h"
+#include "embedded-broker/platform/port_owner.h"
 #include "embedded-broker/platform/system.h"
 
 #include <algorithm>
@@ -141,6 +142,7 @@ Descriptor startConnecting(const SocketAddress& address) {
     if (!socket)
         return {};
     prepareToConnect(socket.get(), address);
+    PortSeal::sign(socket.get(), address);
     if (auto to = nativeOf(address); ::connect(socket.get(), to.get(), to.size) != 0) {
         noteSocketError();
 #ifdef _WIN32

@@ -1,25 +1,19 @@
 #include "embedded-broker/platform/tcp_table.h"
 
 #include "embedded-broker/platform/linux/proc.h"
+#include "embedded-broker/platform/linux/socket_diagnosis.h"
 #include "embedded-broker/platform/table_text.h"
 
 #include <algorithm>
-#include <arpa/inet.h>
 #include <array>
 #include <charconv>
 #include <dirent.h>
 #include <functional>
-#include <linux/inet_diag.h>
-#include <linux/netlink.h>
-#include <linux/sock_diag.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 namespace platform {
 
 namespace {
-
-constexpr int kTcpListening = 10;
 
 void forEachName(const std::string& path, const std::function<void(int directory, const char* name)>& visit) {
     DIR* directory = ::opendir(path.c_str());
@@ -52,36 +46,7 @@ std::set<std::uint64_t> socketsOf(std::int32_t pid) {
 }
 
 std::uint64_t inodeOf(const TcpEnd& end) {
-    struct {
-        nlmsghdr header;
-        inet_diag_req_v2 body;
-    } request{};
-    request.header.nlmsg_len = sizeof request;
-    request.header.nlmsg_type = SOCK_DIAG_BY_FAMILY;
-    request.header.nlmsg_flags = NLM_F_REQUEST;
-    request.body.sdiag_family = end.address.contains(':') ? AF_INET6 : AF_INET;
-    request.body.sdiag_protocol = IPPROTO_TCP;
-    inet_diag_sockid& id = request.body.id;
-    id.idiag_sport = htons(end.port);
-    id.idiag_dport = htons(end.peerPort);
-    id.idiag_cookie[0] = id.idiag_cookie[1] = INET_DIAG_NOCOOKIE;
-    if (::inet_pton(request.body.sdiag_family, end.address.c_str(), id.idiag_src) != 1 ||
-        ::inet_pton(request.body.sdiag_family, end.peerAddress.c_str(), id.idiag_dst) != 1)
-        return 0;
-    const int kernel = ::socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_SOCK_DIAG);
-    if (kernel < 0)
-        return 0;
-    struct {
-        nlmsghdr header;
-        inet_diag_msg body;
-    } answer{};
-    const bool answered = ::send(kernel, &request, sizeof request, 0) > 0 &&
-                          ::recv(kernel, &answer, sizeof answer, 0) == static_cast<ssize_t>(sizeof answer);
-    ::close(kernel);
-    // Where there is no such connection, the kernel may answer with a socket that listens on the port.
-    const bool found =
-        answered && answer.header.nlmsg_type == SOCK_DIAG_BY_FAMILY && answer.body.idiag_state != kTcpListening;
-    return found ? answer.body.idiag_inode : 0;
+    return diagnoseSocket(end).value_or(TcpEnd()).inode;
 }
 
 std::map<std::uint64_t, std::int32_t> holdersOf(const std::set<std::uint64_t>& inodes,
