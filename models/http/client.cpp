@@ -2,6 +2,7 @@
 
 #include "embedded-broker/base/host_paths.h"
 #include "embedded-broker/platform/authorities.h"
+#include "embedded-broker/platform/port_owner.h"
 #include "models/base/reason.h"
 #include "models/network/dial.h"
 
@@ -127,7 +128,14 @@ void setLogin(CURL* easy, const Endpoint& endpoint) {
 struct RouteResources {
     std::unique_ptr<curl_slist, Deleter<curl_slist_free_all>> connectTo;
     std::shared_ptr<const platform::ShortPath> socksSocket;
+    std::uint16_t forwardedPort = 0;
 };
+
+int signForForward(void* port, curl_socket_t socket, curlsocktype) {
+    platform::PortSeal::sign(static_cast<int>(socket),
+                             {platform::IpAddress::loopback(), *static_cast<const std::uint16_t*>(port)});
+    return CURL_SOCKOPT_OK;
+}
 
 int portOf(const QUrl& url) {
     return url.port(url.scheme() == u"https" ? 443 : 80);
@@ -144,6 +152,9 @@ Result<void> setForward(CURL* easy, const Endpoint& endpoint, const QUrl& url, c
             ::curl_slist_append(nullptr, QByteArray("::127.0.0.1:" + QByteArray::number(port)).constData()));
         if (!connectTo)
             return fail(ErrorCode::Internal, {}, Reason::tr("out of memory"));
+        resources.forwardedPort = static_cast<std::uint16_t>(port);
+        ::curl_easy_setopt(easy, CURLOPT_SOCKOPTFUNCTION, signForForward);
+        ::curl_easy_setopt(easy, CURLOPT_SOCKOPTDATA, &resources.forwardedPort);
     }
     ::curl_easy_setopt(easy, CURLOPT_CONNECT_TO, connectTo.get());
     ::curl_easy_setopt(easy, CURLOPT_NOPROXY, port != 0 ? "*" : nullptr);
@@ -154,6 +165,7 @@ Result<void> setForward(CURL* easy, const Endpoint& endpoint, const QUrl& url, c
 Result<void> setRoute(CURL* easy, const Endpoint& endpoint, const QUrl& url, const Limits& limits,
                       RouteResources& resources) {
     ::curl_easy_setopt(easy, CURLOPT_CONNECT_TO, nullptr);
+    ::curl_easy_setopt(easy, CURLOPT_SOCKOPTFUNCTION, nullptr);
     resources = {};
     if (endpoint.confidential && url.scheme() == u"http") {
         ::curl_easy_setopt(easy, CURLOPT_NOPROXY, "*");

@@ -121,6 +121,10 @@ Result<std::unique_ptr<KubectlProcess>> KubectlProcess::start(const QString& con
                     KubectlText::tr("kubectl was not found. Install it, and make sure that its folder is in PATH."));
     if (!context.isEmpty()) // As one word, no name can be taken for an option.
         command.arguments.append("--context=" + context.toUtf8());
+    if (arguments.value(0) == u"port-forward") { // Go prefers Multipath TCP, whose listeners cannot be sealed.
+        const QByteArray given = qgetenv("GODEBUG");
+        command.environment.append("GODEBUG=" + given + (given.isEmpty() ? "" : ",") + "multipathtcp=0");
+    }
     for (const auto& argument : arguments)
         command.arguments.append(argument.toUtf8());
     return std::make_unique<KubectlProcess>(TRY(startChild(command)));

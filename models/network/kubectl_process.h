@@ -25,6 +25,7 @@ public:
 
     /// Waits until kubectl prints or ends, `cancelFd` is readable or the time is over, and reads what was printed.
     void wait(int milliseconds, int cancelFd = -1);
+    [[nodiscard]] platform::Pid pid() const { return m_child.pid; }
     [[nodiscard]] bool hasEnded() const { return m_hasEnded; }
     [[nodiscard]] bool hasSucceeded() const;
     /// What it wrote to standard error, or else how it ended.

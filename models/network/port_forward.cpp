@@ -1,5 +1,6 @@
 #include "models/network/port_forward.h"
 
+#include "embedded-broker/platform/port_owner.h"
 #include "models/base/reason.h"
 #include "models/base/task.h"
 #include "models/network/kubectl_process.h"
@@ -23,9 +24,17 @@ constexpr auto kForwardBackoffMax = 4s;
 constexpr auto kLoginBackoff = 15s; ///< Each attempt may open a browser or count towards a lockout.
 
 /// The port in "Forwarding from 127.0.0.1:41234 -> 9092", or 0.
-int announcedPort(const QByteArray& output) {
+std::uint16_t announcedPort(const QByteArray& output) {
     const QRegularExpression line(uR"(Forwarding from 127\.0\.0\.1:(\d+) -> )"_s);
-    return line.match(QString::fromUtf8(output)).captured(1).toInt();
+    return line.match(QString::fromUtf8(output)).captured(1).toUShort();
+}
+
+Error foreignClientError(const QString& context, const PodPort& target) {
+    return {ErrorCode::Unreachable, kubectlName(context),
+            KubectlText::tr("Samsa ended the port-forward to the pod %1, because another user of this computer "
+                            "connected to it.")
+                .arg(target.pod),
+            0};
 }
 
 /// A client that hangs up while the pod still sends makes kubectl complain, and some versions then exit.
@@ -105,7 +114,9 @@ void PortForward::serve() {
 
 PortForward::Outcome PortForward::watch(KubectlProcess& process) {
     const auto began = Clock::now();
-    for (bool isUp = false;;) {
+    std::optional<platform::PortSeal> seal;
+    for (std::uint16_t port = 0;;) {
+        const bool isUp = port != 0;
         process.wait(kForwardCheckMs);
         const QString words = process.lastWords();
         if (process.hasEnded())
@@ -116,18 +127,25 @@ PortForward::Outcome PortForward::watch(KubectlProcess& process) {
             process.output.clear(); // kubectl prints a line for each connection, and blocks when the pipe is full.
             if (!forwardingFailure(words).isEmpty())
                 return outcomeOf(words, true);
+            if (!*seal && platform::hasForeignClient(port))
+                return {Ending::Failed, foreignClientError(m_context, m_target)};
             continue;
         }
         if (Clock::now() - began > kForwardStartMax)
             return {Ending::Failed, kubectlTimeout(m_context, words)};
+        port = announcedPort(process.output);
+        if (port != 0) {
+            seal.emplace(process.pid(), port);
+            if (platform::hasForeignClient(port)) // It was faster than the seal.
+                return {Ending::Failed, foreignClientError(m_context, m_target)};
+        }
         const std::lock_guard lock(m_mutex);
         m_words = words;
-        if (const int port = announcedPort(process.output); port > 0) {
+        if (port != 0) {
             // Starting took several round trips to the pod's node, and a refusal takes about two.
             const auto startup = std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - began);
             m_opened = {port, std::clamp<std::chrono::milliseconds>(startup / 2, 100ms, 1s)};
             m_endSignal = process.endSignal();
-            isUp = true;
             m_changed.notify_all();
         }
         process.output = process.output.right(1024);

@@ -1,6 +1,7 @@
 #pragma once
 // Inside models/network: the `kubectl port-forward` to one port of one pod. It starts when a connection needs it, and
 // starts again after it has ended, which kubectl does as soon as the pod refuses a single connection.
+// On Linux, its port is sealed against other processes. Where that fails, kubectl is ended when another user connects.
 
 #include "models/network/dial.h"
 #include "models/network/pod_locator.h"

@@ -1,5 +1,6 @@
 // The Kubernetes route: which pod a name leads to, and the life of its port-forwards.
 
+#include "embedded-broker/platform/port_owner.h"
 #include "embedded-broker/platform/system.h"
 #include "models/http/client.h"
 #include "tests/models/kubernetes/kubectl_checks.h"
@@ -181,6 +182,24 @@ private slots:
             VERIFY_FAILS(dial(freshRoute(kubectl), host, 9092, std::chrono::steady_clock::now()), TimedOut,
                          "may be waiting for you");
         QTRY_COMPARE_WITH_TIMEOUT(kubectl.calls("plug-in").size(), 2, 60'000);
+    }
+
+    void anotherProgramCannotUseTheForward() {
+        const auto probe = platform::listenOn({platform::IpAddress::loopback()}, 1);
+        if (!platform::PortSeal(platform::processId(), platform::localAddress(probe.get()).value().port))
+            QSKIP("this system cannot seal a port");
+        FakeKubectl kubectl;
+        kubectl.addPod("main-pool-0", brokerLabels());
+        kubectl.forward("main-pool-0", 9092, m_server.port());
+        const Route route = freshRoute(kubectl);
+        const auto own = dial(route, kPodHost, 9092, inOneMinute());
+        QVERIFY(isAnswered(own));
+        sockaddr_storage forward{};
+        socklen_t size = sizeof forward;
+        QCOMPARE(::getpeername(own->get(), reinterpret_cast<sockaddr*>(&forward), &size), 0);
+        const Descriptor plain(::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0));
+        static_cast<void>(::connect(plain.get(), reinterpret_cast<sockaddr*>(&forward), size));
+        QVERIFY(!platform::waitFor(plain.get(), platform::kWritable, 500));
     }
 
     void httpKeepsTheHostName() {
