@@ -8,7 +8,7 @@ samsa_library(app_cli
           cli/lifecycle.cpp cli/log_command.cpp cli/options.cpp cli/output.cpp cli/run_command.cpp cli/serve_command.cpp
           cli/temporary_cluster.cpp cli/state_option.cpp cli/backup_option.cpp cli/run_remains.cpp cli/shrink.cpp cli/test_record.cpp
           cli/commands_program.cpp cli/services.cpp cli/expectation.cpp cli/expectation_check.cpp cli/expectation_findings.cpp
-          cli/lab_verbs.cpp cli/lab_text.cpp cli/foreground.cpp cli/topic_option.cpp
+          cli/lab_verbs.cpp cli/lab_text.cpp cli/foreground.cpp cli/topic_option.cpp cli/cluster_lock.cpp
   LINKS broker_cluster
   PRIVATE_LINKS broker_control broker_faults broker_inspect fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 
@@ -41,7 +41,8 @@ add_dependencies(samsa samsa-demo)
 
 if(SAMSA_BUILD_REGISTRY)
   pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd>=0.9.75)
-  samsa_library(app_http SOURCES common/http_listener.cpp LINKS broker_base PkgConfig::MICROHTTPD PRIVATE_LINKS fmt::fmt)
+  samsa_library(app_http SOURCES common/http_listener.cpp common/request_origin.cpp
+    LINKS broker_base PkgConfig::MICROHTTPD PRIVATE_LINKS fmt::fmt)
 
   # The schema registry of a local cluster. The engine knows it as a program that stands beside the broker.
   pkg_check_modules(RE2 REQUIRED re2)

@@ -1,14 +1,10 @@
 #include "app/cli/audited_lab.h"
 
 #include "app/cli/audit_note.h"
-#include "app/cli/commands_program.h"
+#include "app/cli/cluster_lock.h"
 #include "embedded-broker/cluster/checkup_verdict.h"
-#include "embedded-broker/cluster/cluster.h"
 #include "embedded-broker/control/channel.h"
-#include "embedded-broker/platform/files.h"
 
-#include <cerrno>
-#include <filesystem>
 #include <fmt/format.h>
 
 namespace app::cli {
@@ -56,28 +52,6 @@ std::optional<LabChange> changeOf(const std::string& name, const Json& arguments
     if (name == "compact")
         return LabChange{"CompactTopic", "topic " + field("topic") + " compacted"};
     return std::nullopt;
-}
-
-broker::Result<void> passLock(const std::string& cluster, const std::string& unlock) {
-    const auto database = std::filesystem::path(broker::cluster::stateDirectory()) / "samsa.db";
-    const auto isMissing = [](const std::string& path) { return !platform::exists(path) && errno == ENOENT; };
-    if (isMissing(database.string()) && isMissing(database.string() + ".spare"))
-        return {};
-    if (commandsProgram({})) {
-        const auto check = TRY(runSamsa({}, {"__lock", "local:" + cluster, unlock}));
-        if (check.code == 0)
-            return {};
-        std::string_view reason = check.err;
-        reason.remove_prefix(reason.starts_with("samsa: ") ? 7 : 0);
-        return broker::fail(broker::ErrorCode::Fenced,
-                            std::string(reason.substr(0, reason.find_last_not_of('\n') + 1)));
-    }
-    if (TRY(broker::cluster::clusterStatus(cluster)).ephemeral)
-        return {};
-    return broker::fail(broker::ErrorCode::Fenced,
-                        fmt::format("{} may lock the cluster '{}', and the engine alone cannot read it; use the whole "
-                                    "of Samsa for this, or give the engine a folder of its own in SAMSA_HOME",
-                                    database.string(), cluster));
 }
 
 } // namespace

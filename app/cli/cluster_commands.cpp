@@ -171,7 +171,8 @@ void addShape(CLI::App* command, Options& options) {
     command
         ->add_option("--listen", options.listen,
                      "also listen on this address, for containers, virtual machines and other machines: ADDRESS or "
-                     "NAME://ADDRESS:PORT; may be repeated; 'localhost' alone goes back to this machine only")
+                     "NAME://ADDRESS:PORT; may be repeated; 127.0.0.1 lets in the other users of this machine, and "
+                     "'localhost' alone goes back to the default")
         ->allow_extra_args(false);
     command
         ->add_option("--advertise", options.advertise,
@@ -310,6 +311,7 @@ int runCluster(int argc, char** argv) {
     addName(command, options);
     addShape(command, options);
     addFromBackup(command, options);
+    command->add_option("--unlock", options.unlock, kUnlockHelp);
     command->alias("start")->alias("create");
     command->add_flag("--foreground", options.foreground,
                       "keep running until Ctrl+C or SIGTERM, then stop the cluster; its data is kept");
@@ -318,6 +320,7 @@ int runCluster(int argc, char** argv) {
     command->add_flag("--delete", options.remove, "also delete the cluster and all its data");
     command->add_flag("--all", options.all, "all clusters");
     command->add_flag("-y,--yes", options.yes, "delete without asking; a script is never asked");
+    command->add_option("--unlock", options.unlock, kUnlockHelp);
     add("list", "list the clusters on this machine", list)->alias("ls");
     command = add("status", "show the state of a cluster and its nodes", status);
     addName(command, options);
@@ -348,6 +351,7 @@ int runCluster(int argc, char** argv) {
                   replaceNodeDisk);
     addName(command, options, true);
     command->add_option("ID", options.node, "the node, numbered from 1")->required();
+    command->add_option("--unlock", options.unlock, kUnlockHelp);
     addName(add("add", "add a broker", addNode), options);
     command = add("logs", "print the brokers' logs", logs);
     addName(command, options);
@@ -364,9 +368,13 @@ int runCluster(int argc, char** argv) {
                      "raise only this feature, such as share.version=2 for dead-letter queues; may be repeated")
         ->type_name("NAME=LEVEL")
         ->allow_extra_args(false);
-    command = add("reset", "delete a cluster's data; its name, ports and settings are kept", reset);
+    command = add("reset",
+                  "empty a cluster; its name, ports and settings are kept, and so is a snapshot of small data "
+                  "that is neither production nor masked",
+                  reset);
     addName(command, options);
     command->add_flag("-y,--yes", options.yes, "delete without asking; a script is never asked");
+    command->add_option("--unlock", options.unlock, kUnlockHelp);
     command = add("env", "print a cluster's addresses as NAME=VALUE lines", environment);
     addName(command, options);
     command->footer("To set them in a shell: export $(samsa cluster env)\nIn bash, if a path may contain spaces: while "
@@ -399,7 +407,7 @@ int runCluster(int argc, char** argv) {
     const auto shape =
         command->get_options([command](const CLI::Option* one) { return one != command->get_help_ptr(); });
     command->add_option("NAME", options.name, "use this running cluster instead, and leave it running");
-    command->add_option("--unlock", options.unlock, "the connection's name, if NAME is marked production or read-only");
+    command->add_option("--unlock", options.unlock, kUnlockHelp);
     command->callback([&options, &code, shape, name = command->get_option("NAME")] {
         const auto given = std::ranges::find_if(shape, [](const CLI::Option* one) { return one->count() > 0; });
         if (name->count() > 0 && given != shape.end())

@@ -23,6 +23,8 @@ void printEvent(const Event& event) {
     const auto node = std::ranges::find(event.status.nodes, event.node, &NodeStatus::id);
     if (event.kind == EventKind::NodeDied && node != event.status.nodes.end())
         fmt::print(stderr, "samsa: node {} {}; its log is {}\n", node->id, node->lastExit, node->logFile);
+    else if (event.kind == EventKind::NodeNotice && event.node == broker::kNoNode)
+        fmt::print(stderr, "samsa: {}\n", printable(event.logTail));
     else if (event.kind == EventKind::NodeNotice)
         fmt::print(stderr, "samsa: node {}: {}\n", event.node, printable(event.logTail));
 }

@@ -58,8 +58,10 @@ public:
         m_command
             ->add_option("NAME", options.name, kind == Kind::Query ? "the cluster (default: local)" : "the cluster")
             ->required(kind == Kind::Change);
-        if (kind == Kind::Change)
+        if (kind == Kind::Change) {
             m_command->add_flag("-y,--yes")->description("do not ask");
+            m_command->add_option("--unlock", options.unlock, kUnlockHelp);
+        }
         m_command->callback([&options, &code, call, fills = m_fills] {
             const auto result = run(options, call, *fills);
             if (!result) {
@@ -109,7 +111,7 @@ private:
         for (const auto& step : fills)
             TRY(step(arguments));
         AuditedLab lab(options.name, commandLine(options.words));
-        lab.obeyLock({});
+        lab.obeyLock(options.unlock);
         const bool stopsWatching = arguments.erase("stop") > 0;
         Json result = TRY(lab.call(call, arguments));
         if (stopsWatching)

@@ -2,6 +2,7 @@
 
 #include "app/cli/audit_note.h"
 #include "app/cli/backup_option.h"
+#include "app/cli/cluster_lock.h"
 #include "app/cli/foreground.h"
 #include "app/cli/log_command.h"
 #include "app/cli/output.h"
@@ -31,6 +32,27 @@ int changeCluster(const Options& options, const std::string& kind, const std::st
     if (!recordedStatus(options.name))
         return act();
     return noted({kind, options.name, -1, before, after, commandLine(options.words)}, act);
+}
+
+/// Reports a change that the lock has refused, and notes the attempt for the audit log.
+int refuse(const Options& options, const std::string& kind, const broker::Error& why) {
+    return changeCluster(options, kind, {}, {}, [&why] {
+        const int code = report(why);
+        return why.code == ErrorCode::Fenced ? static_cast<int>(kRefused) : code;
+    });
+}
+
+/// A cluster that does not exist has no lock, and the verb itself says that it is missing.
+Result<void> passLockOf(const Options& options) {
+    return recordedStatus(options.name) ? passLock(options.name, options.unlock) : Result<void>();
+}
+
+/// Whether `up` gives an existing cluster other broker settings, such as a shorter retention.
+bool changesSettings(const ClusterSpec& spec) {
+    const auto recorded = clusterSpec(spec.name);
+    return recorded && std::ranges::any_of(spec.settings, [&recorded](const auto& setting) {
+               return std::ranges::count(recorded->settings, setting) == 0;
+           });
 }
 
 int show(const Options& options, const Result<ClusterStatus>& status) {
@@ -131,26 +153,31 @@ bool isTypedByHand() {
 }
 
 /// Tells a person what would be deleted, and asks.
-bool mayDelete(const Options& options, const std::vector<std::string>& names, const char* what) {
+bool mayDelete(const Options& options, const std::vector<std::string>& names, const char* what, bool isFinal) {
     std::string question;
     for (const auto& name : names)
         if (recordedStatus(name))
             question += fmt::format("This deletes {} {} in {}.\n", what, name, clusterDirectory(name));
     if (question.empty() || options.yes || !isTypedByHand())
         return true;
-    const std::string answer = platform::readAnswer(question + "It cannot be undone. Delete? [y/N] ");
+    const std::string answer =
+        platform::readAnswer(question + (isFinal ? "It cannot be undone. " : "") + "Delete? [y/N] ");
     if (answer == "y" || answer == "Y" || answer == "yes")
         return true;
     report({ErrorCode::Cancelled, "not confirmed; nothing was changed"});
     return false;
 }
 
-int resetNow(const Options& options) {
+int resetNow(const Options& options, bool keepsSnapshot) {
     const auto stopped = stopAll(options.name);
     if (!stopped)
         return report(stopped.error());
-    if (auto done = resetCluster(options.name); !done)
-        return report(done.error());
+    const auto isKept = resetCluster(options.name, keepsSnapshot);
+    if (!isKept)
+        return report(isKept.error());
+    if (*isKept)
+        fmt::print(stderr, "samsa: to undo the reset, run 'samsa cluster rewind {} {}'\n", options.name,
+                   kBeforeResetTag);
     if (!*stopped)
         return show(options, clusterStatus(options.name));
     ClusterSpec spec;
@@ -180,6 +207,8 @@ int up(const Options& options) {
         report(spec.error());
         return kUsage;
     }
+    if (const auto passed = changesSettings(*spec) ? passLockOf(options) : Result<void>(); !passed)
+        return refuse(options, "ConfigureCluster", passed.error());
     spec->lease = options.foreground;
     if (options.foreground && ClusterClient::connect(options.name))
         return report({ErrorCode::Busy, fmt::format("the cluster '{0}' is already running; stop it with 'samsa cluster "
@@ -249,9 +278,22 @@ int down(const Options& options) {
             if (cluster.up() || options.remove)
                 names.push_back(cluster.name);
     }
-    if (options.remove && !mayDelete(options, names, "all messages, settings and snapshots of the cluster"))
-        return kRefused;
     int code = kOk;
+    const auto about = [&options](const std::string& name) {
+        Options one = options;
+        one.name = name;
+        return one;
+    };
+    if (options.remove) {
+        std::erase_if(names, [&](const std::string& name) {
+            const auto passed = passLockOf(about(name));
+            if (!passed)
+                code = refuse(about(name), "DeleteCluster", passed.error());
+            return !passed;
+        });
+        if (!mayDelete(options, names, "all messages, settings and snapshots of the cluster", true))
+            return kRefused;
+    }
     for (const auto& name : names) {
         // A cluster that fails to stop does not keep the others running.
         const auto stopped = stopAll(name);
@@ -260,10 +302,8 @@ int down(const Options& options) {
             continue;
         }
         if (options.remove) {
-            Options one = options;
-            one.name = name;
             const int removed =
-                changeCluster(one, "DeleteCluster", "data directory: " + clusterDirectory(name), {}, [&name] {
+                changeCluster(about(name), "DeleteCluster", "data directory: " + clusterDirectory(name), {}, [&name] {
                     const auto done = removeCluster(name);
                     return !done && done.error().code != ErrorCode::NoSuchCluster ? report(done.error())
                                                                                   : static_cast<int>(kOk);
@@ -310,6 +350,8 @@ int restart(const Options& options) {
 }
 
 int replaceNodeDisk(const Options& options) {
+    if (const auto passed = passLockOf(options); !passed)
+        return refuse(options, "ReplaceDisk", passed.error());
     return changeCluster(options, "ReplaceDisk", {}, fmt::format("broker {} starts with an empty disk", *options.node),
                          [&] { return replaceDiskNow(options); });
 }
@@ -319,10 +361,16 @@ int addNode(const Options& options) {
 }
 
 int reset(const Options& options) {
-    if (!mayDelete(options, {options.name}, "all topics, messages and groups of the cluster"))
+    if (const auto cluster = recordedStatus(options.name); !cluster)
+        return report(cluster.error());
+    const auto mayKeep = passLockAndAskToKeep(options.name, options.unlock);
+    if (!mayKeep)
+        return refuse(options, "ResetCluster", mayKeep.error());
+    const bool isFinal = !*mayKeep || !canUndoReset(options.name);
+    if (!mayDelete(options, {options.name}, "all topics, messages and groups of the cluster", isFinal))
         return kRefused;
     return changeCluster(options, "ResetCluster", "data directory: " + clusterDirectory(options.name), {},
-                         [&] { return resetNow(options); });
+                         [&] { return resetNow(options, *mayKeep); });
 }
 
 int upgrade(const Options& options) {

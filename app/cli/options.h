@@ -10,6 +10,8 @@ inline constexpr auto kStartTimeout = broker::seconds(400);
 inline constexpr auto kStopTimeout = broker::seconds(60);
 inline constexpr auto kAnswerTimeout = broker::seconds(10);
 
+inline constexpr const char* kUnlockHelp = "the connection's name, if the cluster is marked production or read-only";
+
 struct Options {
     std::string name = broker::cluster::kDefaultClusterName;
     std::optional<int> brokers;

@@ -1,6 +1,7 @@
 #include "app/cli/output.h"
 
 #include "app/cli/cli.h"
+#include "embedded-broker/control/refusal.h"
 
 #include <algorithm>
 #include <array>
@@ -99,18 +100,22 @@ std::string describe(const ClusterStatus& status) {
                             isEverywhere(listener) ? "every address of this machine" : listener.address);
     }
     text += fmt::format("  data in {}\n", status.dataDirectory);
+    for (const auto& user : status.refusedUsers)
+        text += fmt::format("  {}\n", broker::control::refusalSentence(printable(user)));
     return text;
 }
 
 std::string describeExposure(const ClusterStatus& status) {
-    std::string others;
+    std::vector<std::string> others;
+    if (!status.ownerOnly)
+        others.emplace_back("every user of this machine");
     for (const auto& listener : status.listeners)
         if (!isLoopback(listener))
-            others +=
-                fmt::format(" and anyone who can reach {}", isEverywhere(listener) ? "this machine" : listener.address);
-    return fmt::format("  it has no passwords: every user of this machine{} can use it; for passwords, create a new "
-                       "cluster with --secure\n",
-                       others);
+            others.push_back("anyone who can reach " + (isEverywhere(listener) ? "this machine" : listener.address));
+    if (others.empty())
+        return {};
+    return fmt::format("  it has no passwords: {} can use it; for passwords, create a new cluster with --secure\n",
+                       fmt::join(others, " and "));
 }
 
 std::string describe(const broker::cluster::ClusterAccess& access, bool passwords) {

@@ -11,6 +11,7 @@
 #include "app/common/open_cluster.h"
 #include "app/common/terminal.h"
 #include "app/common/text.h"
+#include "models/masking/stored_content.h"
 #include "models/workbench/all_operations.h"
 
 namespace app::commands {
@@ -31,14 +32,19 @@ QString withSuggestion(const QString& problem, const QString& suggestion, const 
                                 : Text::tr("%1; did you mean '%2'? %3").arg(problem, suggestion, otherwise);
 }
 
-/// `samsa __lock CLUSTER UNLOCK` fails if the cluster is locked. It serves samsa-cli, which cannot read locks itself.
+/// `samsa __lock CLUSTER UNLOCK [keep]` fails if the cluster is locked. It repeats the word "keep" if the cluster's
+/// content may be stored. It serves samsa-cli, which can read neither locks nor masks.
 int runLockCheck(const QByteArrayList& words) {
     models::workbench::Workbench workbench(common::commandLineOptions());
-    const auto cluster = common::openCluster(workbench, {.name = QString::fromUtf8(words.value(0))});
+    const auto cluster =
+        common::openCluster(workbench, {.name = QString::fromUtf8(words.value(0)), .onlyIdentity = true});
     if (!cluster)
         return printError(cluster.error(), false);
     const auto passed = common::passLock(**cluster, QString::fromUtf8(words.value(1)));
-    return passed ? kOk : printError(passed.error(), false);
+    if (!passed)
+        return printError(passed.error(), false);
+    const bool mayKeep = words.value(2) == "keep" && models::masking::mayStoreContent((*cluster)->context());
+    return mayKeep ? printOutput(u"keep\n"_s) : kOk;
 }
 
 /// `words` begin with the noun.

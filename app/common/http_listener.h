@@ -1,10 +1,12 @@
 #pragma once
 // Listens for HTTP with libmicrohttpd. The schema registry and `samsa watch --metrics` answer through it. It needs no
-// Qt.
+// Qt. Requests from web pages get the status 403, and never reach the handler.
 
+#include "app/common/request_origin.h"
 #include "embedded-broker/base/error.h"
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <microhttpd.h>
 #include <string>
@@ -20,6 +22,10 @@ struct ListenerOptions {
     unsigned idleSeconds = 120;
     /// Otherwise one thread for each address answers all of its connections.
     bool threadPerConnection = false;
+    HostNames hostNames = {}; ///< The addresses are added to them.
+    /// If it is set, a request on a socket for which it returns false gets the status 403 and `refusal`.
+    std::function<bool(int socket)> admits = {};
+    std::string refusal = {};
     std::vector<MHD_OptionItem> more = {};
 };
 
@@ -34,9 +40,15 @@ public:
     HttpListener& operator=(const HttpListener&) = delete;
 
 private:
-    explicit HttpListener(ListenerOptions options);
+    HttpListener(ListenerOptions options, MHD_AccessHandlerCallback handler, void* self);
+    /// Returns why the request is refused, or an empty text.
+    [[nodiscard]] std::string_view problemOf(MHD_Connection* connection) const;
+    static MHD_Result answer(void* listener, MHD_Connection* connection, const char* url, const char* method,
+                             const char* version, const char* data, std::size_t* size, void** state);
 
     ListenerOptions m_options;
+    MHD_AccessHandlerCallback m_handler;
+    void* m_self;
     std::vector<MHD_Daemon*> m_daemons; ///< One for each socket.
 };
 

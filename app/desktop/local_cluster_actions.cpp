@@ -80,7 +80,22 @@ LocalClusterActions::LocalClusterActions(Services& services, ui::shell::MainWind
     new RewindWatch(services, main, this);
     connect(&m_main, &ui::shell::MainWindow::currentLocationChanged, this, &LocalClusterActions::refresh);
     connect(&m_services, &Services::clustersChanged, this, &LocalClusterActions::refresh);
+    connect(&m_services.local, &localcluster::LocalClusterService::eventHappened, this,
+            &LocalClusterActions::tellRefusal);
     refresh();
+}
+
+void LocalClusterActions::tellRefusal(const localcluster::LocalClusterEvent& event) {
+    if (event.kind != localcluster::LocalClusterEvent::NodeNotice || event.node >= 0)
+        return;
+    const auto openSettings = [this, name = event.cluster] {
+        if (const auto cluster = m_services.local.cluster(name))
+            changeSettings(*cluster);
+    };
+    m_main.notify({tr("%1 refused a client of the user %2. To let in every user of this computer, add 127.0.0.1 under "
+                      "“Also listen on”.")
+                       .arg(event.cluster, event.reason),
+                   ui::theme::Tone::Warn, tr("Cluster settings…"), openSettings});
 }
 
 void LocalClusterActions::makeCommands() {
@@ -104,7 +119,7 @@ void LocalClusterActions::makeCommands() {
         {"local.settings", tr("Cluster settings…"), Safety::Changes,
          tr("Broker settings, and where it listens for containers and other machines"), nullptr, &D::changeSettings},
         {"local.enableAcls", tr("Turn on ACLs…"), Safety::Changes,
-         tr("Adds an address for logins, where ACLs are enforced. The usual address stays open to everyone"),
+         tr("Adds an address for logins, where ACLs are enforced. The usual address still needs no login"),
          withoutLogins, &D::enableAcls},
         {"local.add", tr("Add a broker"), Safety::Changes, tr("Ready in a moment; existing partitions are not moved"),
          whileUp, &D::addBroker},

@@ -45,6 +45,7 @@ private:
         void (LocalClusterActions::*run)(const LocalCluster& cluster) = nullptr;
     };
     void makeCommands();
+    void tellRefusal(const models::localcluster::LocalClusterEvent& event);
     void refresh();
     void start(const LocalCluster& cluster);
     void startWith(const LocalCluster& cluster, const models::localcluster::StartOptions& options);

@@ -3,6 +3,8 @@
 #include "app/common/http_listener.h"
 #include "embedded-broker/security/crypto.h"
 
+#include <algorithm>
+#include <cctype>
 #include <cstring>
 #include <fmt/format.h>
 
@@ -32,6 +34,15 @@ std::string decoded(const char* text) {
     std::string copy(text != nullptr ? text : "");
     copy.resize(MHD_http_unescape(copy.data()));
     return copy;
+}
+
+/// The types that Confluent's registry takes. A web page can send none of them without an Origin.
+bool isAcceptedType(const std::string& contentType) {
+    std::string type = contentType.substr(0, contentType.find(';'));
+    type.erase(type.find_last_not_of(" \t") + 1);
+    std::ranges::transform(type, type.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+    return type.empty() || type == kJson || type == kOwnJson || type == "application/vnd.schemaregistry+json" ||
+           type == "application/octet-stream";
 }
 
 bool mayEnter(MHD_Connection* connection, const std::vector<User>& users) {
@@ -111,12 +122,7 @@ struct HttpServer::Private {
             return refuse(MHD_HTTP_UNAUTHORIZED, "Unauthorized: log in as a user of the cluster");
         if (arriving->tooLarge)
             return refuse(413, "The request is larger than 20 MB");
-        // What a page in a browser can send without being asked is text, a form, or bytes without a type.
-        const std::string type = header(connection, MHD_HTTP_HEADER_CONTENT_TYPE);
-        const bool known =
-            type.empty() ? header(connection, MHD_HTTP_HEADER_ORIGIN).empty()
-                         : type.find("json") != std::string::npos || type.find("octet-stream") != std::string::npos;
-        if (!known && !arriving->request.body.empty())
+        if (!arriving->request.body.empty() && !isAcceptedType(header(connection, MHD_HTTP_HEADER_CONTENT_TYPE)))
             return refuse(MHD_HTTP_UNSUPPORTED_MEDIA_TYPE, "HTTP 415 Unsupported Media Type");
         auto& request = arriving->request;
         MHD_get_connection_values(connection, MHD_GET_ARGUMENT_KIND, &addArgument, &request);
@@ -148,6 +154,9 @@ broker::Result<std::unique_ptr<HttpServer>> HttpServer::start(const ServerOption
          .port = options.port,
          .certificate = options.certificate,
          .threadPerConnection = true,
+         .hostNames = options.hostNames,
+         .admits = options.admits,
+         .refusal = "Only the cluster's owner may connect, unless it is started with --listen 127.0.0.1",
          .more = {{MHD_OPTION_UNESCAPE_CALLBACK, reinterpret_cast<std::intptr_t>(&untouched), nullptr},
                   {MHD_OPTION_NOTIFY_COMPLETED, reinterpret_cast<std::intptr_t>(&forget), nullptr}}},
         handler, server->m_private.get()));

@@ -2,8 +2,10 @@
 // The door of the registry, by libmicrohttpd: a thread for each connection, so that a slow change keeps nobody from
 // reading.
 
+#include "app/common/request_origin.h"
 #include "app/registry/api.h"
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -20,6 +22,8 @@ struct ServerOptions {
     std::uint16_t port = 0;
     std::string certificate; ///< PEM with its key: https. Empty: http
     std::vector<User> users; ///< who may log in; empty: no login
+    common::HostNames hostNames;
+    std::function<bool(int socket)> admits; ///< If it is empty, every user of this machine may connect.
 };
 
 class HttpServer {

@@ -3,6 +3,8 @@
 #include "app/common/settings_file.h"
 #include "app/registry/http_server.h"
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/control/refusal.h"
+#include "embedded-broker/platform/port_owner.h"
 #include "embedded-broker/platform/process.h"
 #include "embedded-broker/platform/system.h"
 
@@ -47,12 +49,17 @@ int main(int argc, char** argv) {
     std::string servers, settings, users, certificate, idFile;
     ServerOptions options;
     int replicas = 1, ready = -1;
+    bool ownerOnly = false;
     CLI::App program("A schema registry with a Confluent-compatible API; 'samsa cluster up --registry' starts it.",
                      "samsa-registry");
     program.add_option("--bootstrap-servers", servers, "the cluster that stores the schemas")->required();
     program.add_option("--port", options.port, "where to listen")->required();
     program.add_option("--listen", options.addresses, "addresses to listen on (default: localhost)")
         ->allow_extra_args(false);
+    program.add_option("--host-name", options.hostNames.given, "another name by which clients reach it")
+        ->allow_extra_args(false);
+    program.add_flag("--any-host-name", options.hostNames.any, "answer whatever name clients reach it by");
+    program.add_flag("--owner-only", ownerOnly, "on loopback addresses, answer only this user and root");
     program.add_option("--replicas", replicas, "replication factor of the _schemas topic, if it has to be created");
     program.add_option("--client-settings", settings,
                        "librdkafka client settings, for a cluster that requires a login");
@@ -63,6 +70,7 @@ int main(int argc, char** argv) {
     CLI11_PARSE(program, argc, argv);
     if (options.addresses.empty())
         options.addresses.emplace_back("localhost");
+    options.hostNames.localNetwork = options.addresses != std::vector<std::string>{"localhost"};
 
     app::common::Properties client{{"bootstrap.servers", servers}};
     if (!settings.empty()) {
@@ -84,10 +92,18 @@ int main(int argc, char** argv) {
     Api api(topic, replicas, IdFile(idFile));
     if (const auto loaded = api.load(std::chrono::seconds(100)); !loaded)
         return failed(loaded.error());
+    const platform::Descriptor parent(platform::inherited(ready));
+    platform::OwnerGate gate([&parent](const std::string& user) {
+        broker::log::warning("registry", "{}", broker::control::refusalSentence(user));
+        if (parent)
+            platform::writeAll(parent.get(), fmt::format("{}{}\n", broker::control::kRefusedLine, user));
+    });
+    if (ownerOnly)
+        options.admits = [&gate](int socket) { return gate.admits(socket); };
     const auto server = HttpServer::start(options, api);
     if (!server)
         return failed(server.error());
-    if (const platform::Descriptor parent(platform::inherited(ready)); parent)
+    if (parent)
         platform::writeAll(parent.get(), "ready\n");
     // What was answered is in the cluster, so a signal may end this at any moment.
     for (;;)

@@ -1,6 +1,7 @@
 #include "app/watch/metrics_server.h"
 
 #include "app/common/http_listener.h"
+#include "embedded-broker/platform/port_owner.h"
 #include "models/alerts/monitor.h"
 #include "models/session/cluster_session.h"
 
@@ -101,10 +102,14 @@ MetricsServer::~MetricsServer() = default;
 
 Result<void> MetricsServer::listen(const MetricsSettings& settings) {
     m_labels = settings.labels;
+    // Beyond this machine, Prometheus uses whatever name its service discovery has found.
+    const auto address = platform::IpAddress::parse(settings.host);
+    const bool isLocal = address ? platform::isLoopback(*address) : settings.host == "localhost";
     auto listener = common::HttpListener::start({.addresses = {settings.host},
                                                  .port = settings.port,
                                                  .connectionsMax = kScrapersMax,
-                                                 .idleSeconds = kScraperIdleSeconds},
+                                                 .idleSeconds = kScraperIdleSeconds,
+                                                 .hostNames = {.any = !isLocal}},
                                                 answerScraper, this);
     if (!listener)
         return fail(ErrorCode::Refused, QStringLiteral("--metrics"), QString::fromStdString(listener.error().message));

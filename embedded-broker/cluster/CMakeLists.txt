@@ -3,7 +3,7 @@ samsa_library(broker_cluster
   SOURCES changed_settings.cpp client.cpp cluster_file.cpp disks.cpp engine.cpp files.cpp home.cpp kept_run.cpp keeping.cpp
           listeners.cpp path_values.cpp preflight.cpp program_output.cpp registry_process.cpp secrets.cpp settings_check.cpp
           upgrade.cpp wire.cpp fork.cpp lab_client.cpp lab_log_files.cpp rewind_commit.cpp snapshot_calls.cpp
-          snapshot_copy.cpp snapshot_store.cpp checkup_verdict.cpp rewind_clients.cpp port_move.cpp
+          snapshot_copy.cpp snapshot_store.cpp checkup_verdict.cpp rewind_clients.cpp port_move.cpp reset_snapshot.cpp
   LINKS broker_base broker_security broker_settings
   PRIVATE_LINKS broker_control broker_inspect fmt::fmt nlohmann_json::nlohmann_json)
 

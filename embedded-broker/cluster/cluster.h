@@ -29,6 +29,7 @@ namespace broker::cluster {
 using platform::Descriptor;
 
 inline constexpr const char* kDefaultClusterName = "local";
+inline constexpr const char* kBeforeResetTag = "before-reset"; ///< The data that the last reset removed.
 inline constexpr int kBrokersMax = 9;
 inline constexpr int kBrokersDefault = 3;
 inline constexpr int kLogDirectoriesMax = 4;
@@ -104,6 +105,9 @@ struct ClusterStatus {
     std::vector<NodeStatus> nodes;  ///< by id
     std::vector<ListenerStatus> listeners;  ///< of clients; empty when an older supervisor does not say
     std::optional<RegistryStatus> registry; ///< none: the cluster has none
+    bool ownerOnly = false;                 ///< Its brokers refuse the other users of this machine.
+    /// Whose clients were refused since the supervisor started, oldest first: "nobody (65534)".
+    std::vector<std::string> refusedUsers = {};
     bool up() const { return supervisorPid != 0; }
     /// Every node serves.
     bool serving() const;
@@ -129,6 +133,7 @@ struct ClusterSpec {
     bool ephemeral = false; ///< new, and removed with all its data when it stops (`cluster run`)
     bool secure = false;    ///< a new cluster speaks SASL_SSL, with a CA, certificates, users and ACLs of its own
     /// Beside localhost, where every cluster listens; replaces what was given before. Only "localhost": nowhere else.
+    /// "127.0.0.1" adds no listener, but opens those on this machine to all its users.
     std::optional<std::vector<ListenSpec>> listen;
     bool onlySettings =
         false; ///< `settings` are all there are: what else an existing cluster has goes back to its default
@@ -205,7 +210,7 @@ std::string_view toString(EventKind kind);
 
 struct Event {
     EventKind kind = EventKind::NodeDied;
-    NodeId node = kNoNode;
+    NodeId node = kNoNode; ///< A NodeNotice without one says that a client was refused.
     WallMs atMs = 0;
     std::optional<int> exitCode; ///< NodeDied, NodeStopped
     std::optional<int> signal;   ///< NodeDied by one
@@ -292,7 +297,10 @@ Result<ClusterSpec> clusterSpec(const std::string& name);
 /// ClusterClient::start, and then nothing changes. Busy: they are good, and the cluster runs.
 Result<void> changeCluster(const ClusterSpec& spec);
 /// Removes a stopped cluster's data; its name, ports, settings and snapshots stay. Busy while it runs.
-Result<void> resetCluster(const std::string& name);
+/// With `keepsSnapshot`, the data becomes the snapshot "before-reset" if canUndoReset(). Returns whether it did.
+Result<bool> resetCluster(const std::string& name, bool keepsSnapshot = false);
+/// Whether the cluster has data that a snapshot can hold, and no broker has more than 100 MB of it.
+bool canUndoReset(const std::string& name);
 /// Removes a stopped cluster altogether. Busy while it runs.
 Result<void> removeCluster(const std::string& name);
 /// The last `lines` lines of a text file that begin at byte `from` or later, at most 64 KiB of it; empty when there is none.

@@ -107,6 +107,7 @@ Result<ClusterFile> loadCluster(const ClusterPaths& paths, const std::string& na
         file.ephemeral = root.value("ephemeral", false);
         file.secure = root.value("secure", false);
         file.verbatim = root.value("verbatim", false);
+        file.openToAllUsers = root.value("openToAllUsers", false);
         file.replicationFactor = root.at("replicationFactor").get<int>();
         file.minInsyncReplicas = root.at("minInsyncReplicas").get<int>();
         for (const auto& pair : root.at("settings"))
@@ -183,6 +184,8 @@ Result<void> saveCluster(const ClusterPaths& paths, const ClusterFile& file) {
               {"nodes", nodes}};
     if (file.verbatim)
         root["verbatim"] = true;
+    if (file.openToAllUsers)
+        root["openToAllUsers"] = true;
     for (const auto& jump : file.clock.jumps)
         root["clock"].push_back({{"atMs", jump.atMs}, {"byMs", jump.byMs}});
     return replaceFile(paths.file(), root.dump(2, ' ', false, json::error_handler_t::replace) + '\n');
@@ -322,6 +325,7 @@ ClusterStatus stoppedStatus(const ClusterFile& file, const ClusterPaths& paths) 
     status.engine = file.engine;
     status.ephemeral = file.ephemeral;
     status.secure = file.secure;
+    status.ownerOnly = isOwnerOnly(file) && file.engine == Engine::Samsa;
     status.listeners = listenerStatus(file);
     status.bootstrapServers = status.listeners.front().bootstrapServers;
     status.registry = registryStatus(file, paths);

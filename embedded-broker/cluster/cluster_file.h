@@ -46,6 +46,7 @@ struct ClusterFile {
     int racks = 0;                  ///< 0 = nodes have no broker.rack
     DataClock clock;                ///< How far the lab has aged the data.
     bool verbatim = false;          ///< Its only node gets `settings` and no defaults, as a container's does.
+    bool openToAllUsers = false;    ///< Every user of this machine may connect (--listen 127.0.0.1).
 };
 
 /// Controller ports stand this far above the client ports; a block of twice as many belongs to a cluster.

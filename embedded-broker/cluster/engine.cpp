@@ -1,6 +1,7 @@
 #include "embedded-broker/cluster/engine.h"
 
 #include "embedded-broker/cluster/changed_settings.h"
+#include "embedded-broker/cluster/listeners.h"
 #include "embedded-broker/cluster/path_values.h"
 #include "embedded-broker/cluster/secrets.h"
 #include "embedded-broker/platform/own_program.h"
@@ -111,6 +112,8 @@ Result<Command> nodeCommand(const ClusterFile& file, const NodePlan& node, const
         command.controlFd = 4;
         if (const auto users = SecretPaths{paths.directory}.scramUsers(); file.secure || platform::exists(users))
             command.argv.insert(command.argv.end(), {"--scram-users", users});
+        if (isOwnerOnly(file))
+            command.argv.emplace_back("--owner-only");
         if (node.replaceDisk)
             command.argv.emplace_back("--replace-disk");
         else if (node.formatted)

@@ -1,14 +1,18 @@
 // What is done with clusters that are down: thrown away, emptied, given another disk or other settings; and what their
 // files say.
+#include "embedded-broker/base/file_copy.h"
 #include "embedded-broker/base/random.h"
 #include "embedded-broker/base/uuid.h"
 #include "embedded-broker/cluster/clocks.h"
 #include "embedded-broker/cluster/cluster.h"
 #include "embedded-broker/cluster/disks.h"
 #include "embedded-broker/cluster/home.h"
+#include "embedded-broker/cluster/listeners.h"
 #include "embedded-broker/cluster/preflight.h"
+#include "embedded-broker/cluster/reset_snapshot.h"
 #include "embedded-broker/cluster/rewind_commit.h"
 #include "embedded-broker/cluster/secrets.h"
+#include "embedded-broker/cluster/snapshot_store.h"
 #include "embedded-broker/cluster/stored_marks.h"
 
 #include <algorithm>
@@ -86,6 +90,8 @@ Result<ClusterSpec> clusterSpec(const std::string& name) {
     for (const auto& each : file.listeners)
         spec.listen->push_back(
             {fmt::format("{}://{}", each.name, endpoint(each.address, each.port)), endpoint(each.host, each.hostPort)});
+    if (file.openToAllUsers)
+        spec.listen->push_back({kAllUsersAddress, {}});
     return spec;
 }
 
@@ -99,10 +105,21 @@ Result<void> changeCluster(const ClusterSpec& spec) {
     return reconcile(spec, paths, std::move(file), !down, reservations);
 }
 
-Result<void> resetCluster(const std::string& name) {
-    return whileDown(name, [](const ClusterPaths& paths, const ClusterFile& file) -> Result<void> {
+bool canUndoReset(const std::string& name) {
+    const auto file = loadCluster(pathsOf(name), name);
+    return file && fitsResetSnapshot(pathsOf(name), *file);
+}
+
+Result<bool> resetCluster(const std::string& name, bool keepsSnapshot) {
+    TRY(recordedStatus(name));
+    Descriptor snapshots; // A fork also takes this lock before that of all clusters.
+    if (keepsSnapshot || pathExists(snapshotsDirectory(pathsOf(name))))
+        snapshots = TRY(lockSnapshots(pathsOf(name), false));
+    bool isKept = false;
+    TRY(whileDown(name, [&](const ClusterPaths& paths, const ClusterFile& file) -> Result<void> {
         ClusterFile fresh = file;
         TRY(finishRewind(paths, fresh)); // Otherwise the next start would.
+        isKept = TRY(replaceResetSnapshot(paths, fresh, keepsSnapshot));
         for (const auto& node : file.nodes)
             TRY(removeTree(paths.node(node.id)));
         // Without its data it is another cluster, but most clients ignore its new ID. A producer that stays connected
@@ -115,7 +132,8 @@ Result<void> resetCluster(const std::string& name) {
         for (auto& node : fresh.nodes)
             node.formatted = node.replaceDisk = false;
         return saveCluster(paths, fresh);
-    });
+    }));
+    return isKept;
 }
 
 Result<void> removeCluster(const std::string& name) {

@@ -23,7 +23,7 @@ std::string sentenceOf(const Event& event) {
     case EventKind::NodeResumed:
         return fmt::format("Broker {} was resumed", event.node);
     case EventKind::NodeNotice:
-        return fmt::format("Broker {}: {}", event.node, event.logTail);
+        return event.node == kNoNode ? std::string() : fmt::format("Broker {}: {}", event.node, event.logTail);
     default:
         return {};
     }

@@ -2,6 +2,7 @@
 
 #include "embedded-broker/base/java_properties.h"
 #include "embedded-broker/platform/socket.h"
+#include "embedded-broker/platform/system.h"
 
 #include <algorithm>
 #include <charconv>
@@ -265,8 +266,19 @@ std::vector<std::pair<std::string, std::string>> listenerProperties(const Cluste
     return properties;
 }
 
+bool opensToAllUsers(const std::vector<ListenSpec>& specs) {
+    return std::ranges::any_of(
+        specs, [](const ListenSpec& spec) { return spec.address == kAllUsersAddress && spec.advertise.empty(); });
+}
+
+bool isOwnerOnly(const ClusterFile& file) {
+    return platform::backEnd() == platform::BackEnd::Linux && !file.verbatim && !file.openToAllUsers;
+}
+
 std::vector<std::string> outsideAddresses(const ClusterFile& file) {
     std::vector<std::string> outside;
+    if (file.openToAllUsers)
+        outside.emplace_back(kAllUsersAddress);
     for (const auto& listener : listenersOf(file, file.nodes.front()))
         if (!isLoopback(listener.address))
             outside.push_back(isEverywhere(listener.address) ? "this machine" : listener.address);

@@ -40,7 +40,12 @@ std::vector<std::pair<std::string, std::string>> listenerProperties(const Cluste
 bool isLoopback(std::string_view address);
 /// 0.0.0.0, :: or nothing: all addresses of this machine.
 bool isEverywhere(std::string_view address);
-/// Where somebody beyond this machine's loopback finds the cluster: an address, or "this machine" for all of them.
+/// As the whole of a --listen, it opens the cluster to every user of this machine.
+inline constexpr const char* kAllUsersAddress = "127.0.0.1";
+bool opensToAllUsers(const std::vector<ListenSpec>& specs);
+/// Whether Samsa's brokers and registry refuse other users on their loopback addresses. A container's node never does.
+bool isOwnerOnly(const ClusterFile& file);
+/// Where others than its owner were invited to the cluster: an address, or "this machine" for all of them.
 std::vector<std::string> outsideAddresses(const ClusterFile& file);
 /// The names that a certificate for clients elsewhere must have.
 std::vector<std::string> outsideHosts(const ClusterFile& file);

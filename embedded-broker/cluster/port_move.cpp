@@ -36,14 +36,6 @@ std::vector<int> portsInUse(const ClusterFile& file) {
     return ports;
 }
 
-bool hasDynamicQuorum(const ClusterFile& file, const ClusterPaths& paths) {
-    return std::ranges::any_of(file.nodes, [&paths](const NodePlan& node) {
-        const auto text = readFile(paths.logDirectory(node.id) + "/__cluster_metadata-0/quorum-state", 1 << 16);
-        const auto state = control::parseInput<nlohmann::json>(text.value_or(""));
-        return state.contains("data_version") && state.at("data_version") != 0;
-    });
-}
-
 Result<void> checkSettingsAllowMove(const ClusterFile& file) {
     for (const auto& [key, value] : file.settings)
         if (std::ranges::count(kSettingsWithPorts, key) > 0)
@@ -116,6 +108,14 @@ Result<void> moveTakenListeners(ClusterFile& file, const ChooseBlock& chooseBloc
 }
 
 } // namespace
+
+bool hasDynamicQuorum(const ClusterFile& file, const ClusterPaths& paths) {
+    return std::ranges::any_of(file.nodes, [&paths](const NodePlan& node) {
+        const auto text = readFile(paths.logDirectory(node.id) + "/__cluster_metadata-0/quorum-state", 1 << 16);
+        const auto state = control::parseInput<nlohmann::json>(text.value_or(""));
+        return state.contains("data_version") && state.at("data_version") != 0;
+    });
+}
 
 Result<ClusterFile> withOtherPorts(const ClusterFile& file, const ClusterPaths& paths, std::uint16_t firstPort,
                                    const ChooseBlock& chooseBlock) {

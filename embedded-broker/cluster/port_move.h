@@ -19,4 +19,7 @@ using ChooseBlock = std::function<Result<std::uint16_t>(const std::string& addre
 Result<ClusterFile> withOtherPorts(const ClusterFile& file, const ClusterPaths& paths, std::uint16_t firstPort,
                                    const ChooseBlock& chooseBlock);
 
+/// Whether the controllers' addresses are stored in the metadata log below `paths`.
+bool hasDynamicQuorum(const ClusterFile& file, const ClusterPaths& paths);
+
 } // namespace broker::cluster

@@ -169,6 +169,7 @@ Result<ClusterFile> planNewCluster(const ClusterSpec& spec, const ClusterPaths& 
     if (spec.listen) {
         auto wanted = TRY(parseListen(*spec.listen));
         TRY(placeListeners(std::move(wanted), file, spec.ephemeral, reservations));
+        file.openToAllUsers = opensToAllUsers(*spec.listen);
     }
     TRY(checkConfirmed(spec, file, nullptr));
     TRY(checkSettings(file, paths));
@@ -228,7 +229,8 @@ Result<void> reconcile(const ClusterSpec& spec, const ClusterPaths& paths, Clust
     if (spec.listen) {
         auto wanted = TRY(parseListen(*spec.listen));
         TRY(placeListeners(std::move(wanted), file, false, reservations));
-        changed = changed || file.listeners != before.listeners;
+        file.openToAllUsers = opensToAllUsers(*spec.listen);
+        changed = changed || file.listeners != before.listeners || file.openToAllUsers != before.openToAllUsers;
     }
     if (wantsOtherPorts && !running) {
         file = TRY(planMove(file, paths, *spec.firstPort, reservations));
@@ -262,8 +264,10 @@ std::vector<std::string> openAddresses(const ClusterSpec& spec) {
     auto file = existing ? existing : planCluster(spec, kFirstPort, "");
     if (!file || file->secure || !wanted)
         return {};
-    if (spec.listen)
+    if (spec.listen) {
         file->listeners = *wanted;
+        file->openToAllUsers = opensToAllUsers(*spec.listen);
+    }
     for (const auto& [key, value] : spec.settings) {
         std::erase_if(file->settings, [&](const auto& each) { return each.first == key; });
         file->settings.emplace_back(key, value);

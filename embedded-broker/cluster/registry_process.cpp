@@ -62,6 +62,12 @@ Result<Command> registryCommand(const ClusterFile& file, const ClusterPaths& pat
     for (const auto& listener : listeners)
         command.argv.insert(command.argv.end(),
                             {"--listen", isEverywhere(listener.address) ? "0.0.0.0" : listener.address});
+    for (const auto& host : outsideHosts(file))
+        command.argv.insert(command.argv.end(), {"--host-name", host});
+    if (file.verbatim) // A container cannot know the names that its network gives it.
+        command.argv.emplace_back("--any-host-name");
+    if (isOwnerOnly(file))
+        command.argv.emplace_back("--owner-only");
     if (file.secure) {
         const SecretPaths secrets{paths.directory};
         command.argv.insert(

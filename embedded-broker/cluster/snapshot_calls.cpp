@@ -106,6 +106,9 @@ Result<void> checkNewTag(const SnapshotTarget& target, const std::string& tag) {
     if (tag == kBeforeRewindTag)
         return fail(ErrorCode::InvalidArgument,
                     fmt::format("the tag '{}' is kept for the state that a rewind abandons; choose another", tag));
+    if (tag == kBeforeResetTag)
+        return fail(ErrorCode::InvalidArgument,
+                    fmt::format("the tag '{}' is kept for the data that a reset removes; choose another", tag));
     if (!pathExists(snapshotPaths(target.paths, tag).directory))
         return {};
     std::string taken;
@@ -182,29 +185,6 @@ Result<Json> deleteSnapshotCall(LabClient& lab, const Json& arguments) {
     return Json::object();
 }
 
-/// A rewind swaps directories by renaming them, which cannot replace a link or a mounted disk.
-Result<void> checkDataIsMovable(const SnapshotTarget& target) {
-    const auto home = platform::factsOf(target.paths.directory).value_or(platform::FileFacts());
-    for (const auto& node : target.file.nodes) {
-        auto directories = target.paths.logDirectories(node.id, target.file.logDirectories);
-        directories.push_back(target.paths.node(node.id));
-        for (const auto& directory : directories)
-            if (const auto facts = platform::factsOf(directory, platform::Links::DoNotFollow);
-                facts && (facts->kind != platform::FileFacts::Kind::Directory || facts->device != home.device))
-                return fail(ErrorCode::Unsupported,
-                            fmt::format("a rewind cannot replace {}, which is a link, a file or another file system; "
-                                        "fork the snapshot instead",
-                                        directory));
-    }
-    return {};
-}
-
-bool hasDataToKeep(const SnapshotTarget& target) {
-    return std::ranges::any_of(target.file.nodes, [&target](const NodePlan& node) {
-        return pathExists(target.paths.logDirectory(node.id) + "/__cluster_metadata-0");
-    });
-}
-
 /// Lays out what rewind_commit.h describes.
 Result<void> prepareRewind(const SnapshotTarget& target, const Snapshot& snapshot, const std::string& settled,
                            const SnapshotWork& work) {
@@ -218,7 +198,7 @@ Result<void> prepareRewind(const SnapshotTarget& target, const Snapshot& snapsho
         for (const auto& directory : target.paths.logDirectories(node.id, target.file.logDirectories))
             kept.bytes += bytesBelow(directory);
     }
-    if (hasDataToKeep(target)) {
+    if (hasDataToKeep(target.paths, target.file)) {
         TRY(copyClusterFiles(target.paths, kept.paths));
         TRY(writeSnapshotFile(kept));
     }
@@ -243,10 +223,10 @@ Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     const auto lock = TRY(lockSnapshots(target.paths, dryRun));
     auto snapshot = TRY(findSnapshot(target.paths, lab.cluster(), tag));
     const auto then = TRY(clusterOfSnapshot(snapshot, lab.cluster()));
-    TRY(checkDataIsMovable(target));
+    TRY(checkDataIsMovable(target.paths, target.file));
     TRY(orKeepData(checkSnapshotFiles(snapshot, then)));
     Json result{{"snapshot", snapshotJson(snapshot)}, {"restart", Json::array()}};
-    if (hasDataToKeep(target))
+    if (hasDataToKeep(target.paths, target.file))
         result["kept"] = kBeforeRewindTag;
     Json clients = Json::array();
     if (ClusterClient::connect(lab.cluster())) {

@@ -149,6 +149,28 @@ Result<void> checkSnapshotsPossible(const ClusterFile& file) {
     return {};
 }
 
+Result<void> checkDataIsMovable(const ClusterPaths& paths, const ClusterFile& file) {
+    const auto home = platform::factsOf(paths.directory).value_or(platform::FileFacts());
+    for (const auto& node : file.nodes) {
+        auto directories = paths.logDirectories(node.id, file.logDirectories);
+        directories.push_back(paths.node(node.id));
+        for (const auto& directory : directories)
+            if (const auto facts = platform::factsOf(directory, platform::Links::DoNotFollow);
+                facts && (facts->kind != platform::FileFacts::Kind::Directory || facts->device != home.device))
+                return fail(ErrorCode::Unsupported,
+                            fmt::format("a rewind cannot replace {}, which is a link, a file or another file system; "
+                                        "fork the snapshot instead",
+                                        directory));
+    }
+    return {};
+}
+
+bool hasDataToKeep(const ClusterPaths& paths, const ClusterFile& file) {
+    return std::ranges::any_of(file.nodes, [&paths](const NodePlan& node) {
+        return pathExists(paths.logDirectory(node.id) + "/__cluster_metadata-0");
+    });
+}
+
 Result<Descriptor> lockSnapshots(const ClusterPaths& cluster, bool shared) {
     const std::string directory = snapshotsDirectory(cluster);
     TRY(makeOneDirectory(directory));

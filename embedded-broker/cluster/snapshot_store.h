@@ -5,7 +5,7 @@
 //                 cluster.json, security/, registry-ids.json    as they were
 //                 logs/, layout.json one replica of each partition (lab/snapshot_job.h)
 //                 checksums.json     the size and CRC of each file above, except snapshot.json; older versions lack it
-//                 node-N/data...     in place of those three in "before-rewind": the abandoned directories themselves
+//                 node-N/data...     in "before-rewind" and "before-reset", the abandoned directories instead of those
 //   snapshots/.work-*, .trash-*      unfinished or removed; the next change deletes them
 //
 // A snapshot never changes after it has its name.
@@ -40,6 +40,10 @@ Result<Snapshot> findSnapshot(const ClusterPaths& cluster, const std::string& na
 Result<ClusterFile> clusterOfSnapshot(const Snapshot& snapshot, const std::string& name);
 /// Unsupported for Apache Kafka, and for log directories outside the cluster's own.
 Result<void> checkSnapshotsPossible(const ClusterFile& file);
+/// A rewind swaps directories by renaming them, which cannot replace a link or a mounted disk.
+Result<void> checkDataIsMovable(const ClusterPaths& paths, const ClusterFile& file);
+/// False for a cluster that has not run since it was created or reset.
+bool hasDataToKeep(const ClusterPaths& paths, const ClusterFile& file);
 /// Waits for it. Forks share it; whatever changes snapshots has it alone.
 Result<Descriptor> lockSnapshots(const ClusterPaths& cluster, bool shared);
 

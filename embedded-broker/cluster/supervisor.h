@@ -54,8 +54,9 @@ private:
         NodeState state = NodeState::Stopped;
         platform::Pid pid = 0;
         Descriptor ready;
-        bool served = false; ///< since this start
-        int failures = 0;    ///< starts in a row that came to nothing
+        std::string readyText; ///< The line that is arriving through `ready`.
+        bool served = false;   ///< since this start
+        int failures = 0;      ///< starts in a row that came to nothing
         WallMs sinceMs = 0;
         std::string lastExit;
         std::string lastTail;
@@ -106,6 +107,8 @@ private:
     Result<void> addNode(const IncomingRequest& request);
     void readReady(Node& node);
     void readNotices(Node& node);
+    /// Takes a line of a broker or the registry, and ignores it unless it reports a refused client.
+    void noteRefusal(std::string_view line);
     void enter(Node& node, NodeState state, std::optional<EventKind> event);
     void reap();
     void died(Node& node, platform::Ending ending);
@@ -146,6 +149,7 @@ private:
     std::vector<int> m_gone;         ///< clients to forget when no handler is using them
     std::vector<std::unique_ptr<Node>> m_nodes;
     RegistryChild m_registry;
+    std::vector<std::string> m_refusedUsers;
     std::vector<Waiting> m_waiting;
     std::unique_ptr<LabHub> m_lab;
     Faults* m_faults = nullptr; ///< It belongs to the lab.

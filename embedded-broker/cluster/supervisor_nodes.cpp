@@ -6,6 +6,8 @@
 #include "embedded-broker/cluster/listeners.h"
 #include "embedded-broker/cluster/secrets.h"
 #include "embedded-broker/cluster/supervisor.h"
+#include "embedded-broker/control/refusal.h"
+#include "embedded-broker/platform/port_owner.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -202,6 +204,7 @@ void Supervisor::readNotices(Node& one) {
     for (std::size_t end = 0; (end = one.readyText.find('\n')) != std::string::npos; one.readyText.erase(0, end + 1)) {
         if (one.readyText.starts_with("logs "))
             one.hasUnreadableLog = one.readyText.starts_with("logs unreadable");
+        noteRefusal(std::string_view(one.readyText).substr(0, end));
         if (!one.readyText.starts_with(kNotice))
             continue;
         one.lastNotice = one.readyText.substr(kNotice.size(), end - kNotice.size());
@@ -213,6 +216,18 @@ void Supervisor::readNotices(Node& one) {
                  .logTail = one.lastNotice,
                  .status = {}});
     }
+}
+
+void Supervisor::noteRefusal(std::string_view line) {
+    if (!line.starts_with(control::kRefusedLine))
+        return;
+    const std::string user(line.substr(control::kRefusedLine.size()));
+    if (m_refusedUsers.size() >= platform::OwnerGate::kReportedUsersMax || std::ranges::count(m_refusedUsers, user) > 0)
+        return;
+    m_refusedUsers.push_back(user);
+    const std::string sentence = control::refusalSentence(user);
+    log::warning("supervisor", "{}", sentence);
+    publish({.kind = EventKind::NodeNotice, .exitCode = {}, .signal = {}, .logTail = sentence, .status = {}});
 }
 
 void Supervisor::enter(Node& one, NodeState state, std::optional<EventKind> event) {
@@ -310,6 +325,7 @@ ClusterStatus Supervisor::status() const {
     ClusterStatus status = stoppedStatus(m_file, m_paths);
     status.supervisorPid = platform::processId();
     status.leased = !m_keep;
+    status.refusedUsers = m_refusedUsers;
     for (std::size_t i = 0; i < m_nodes.size(); ++i) {
         const Node& one = *m_nodes[i];
         status.nodes[i].pid = isAlive(one.state) ? one.pid : 0;

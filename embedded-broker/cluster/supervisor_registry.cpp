@@ -34,6 +34,7 @@ Result<void> Supervisor::startRegistry() {
     one.again = {}; // not before: where it cannot start now, it is tried again as it would have been
     one.pid = child.pid;
     one.ready = std::move(child.ready);
+    one.readyText.clear();
     one.served = false;
     one.lastExit.clear();
     one.lastTail.clear();
@@ -72,7 +73,14 @@ void Supervisor::readRegistryReady() {
             unwatch(one.ready);
             return;
         }
-        if (one.served) // the one line that there is
+        auto& text = one.readyText;
+        text.append(buffer, static_cast<std::size_t>(n));
+        bool isReady = false;
+        for (std::size_t end = 0; (end = text.find('\n')) != std::string::npos; text.erase(0, end + 1)) {
+            isReady = isReady || text.starts_with("ready\n");
+            noteRefusal(std::string_view(text).substr(0, end));
+        }
+        if (!isReady)
             continue;
         one.served = true;
         one.failures = 0;

@@ -1,5 +1,6 @@
 #include "embedded-broker/cluster/wire.h"
 #include "embedded-broker/control/json_input.h"
+#include "embedded-broker/control/refusal.h"
 
 #include <array>
 #include <fmt/format.h>
@@ -127,6 +128,9 @@ ordered_json statusJson(const ClusterStatus& status) {
                              {"port", listener.port},
                              {"bootstrapServers", listener.bootstrapServers},
                              {"securityProtocol", listener.protocol}});
+    ordered_json refusals = ordered_json::array();
+    for (const auto& user : status.refusedUsers)
+        refusals.push_back({{"user", user}, {"message", control::refusalSentence(user)}});
     return {{"name", status.name},
             {"bootstrapServers", status.bootstrapServers},
             {"dataDirectory", status.dataDirectory},
@@ -137,6 +141,8 @@ ordered_json statusJson(const ClusterStatus& status) {
             {"ephemeral", status.ephemeral},
             {"securityProtocol", status.secure ? "SASL_SSL" : "PLAINTEXT"},
             {"listeners", std::move(listeners)},
+            {"ownerOnly", status.ownerOnly},
+            {"refusedClients", std::move(refusals)},
             {"schemaRegistry", registryJson(status.registry)},
             {"nodes", std::move(nodes)}};
 }
@@ -158,6 +164,9 @@ ClusterStatus statusOf(const ordered_json& value) {
                                     one.at("port").get<std::uint16_t>(), one.at("bootstrapServers").get<std::string>(),
                                     one.at("securityProtocol").get<std::string>()});
     status.registry = registryOf(value.value("schemaRegistry", ordered_json())); // an older supervisor does not say
+    status.ownerOnly = value.value("ownerOnly", false);
+    for (const auto& one : value.value("refusedClients", ordered_json::array()))
+        status.refusedUsers.push_back(one.at("user").get<std::string>());
     for (const auto& one : value.at("nodes")) {
         NodeStatus node;
         node.id = one.at("id").get<NodeId>();

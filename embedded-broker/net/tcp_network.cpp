@@ -1,6 +1,7 @@
 #include "embedded-broker/net/tcp_network.h"
 
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/net/admission.h"
 #include "embedded-broker/net/resolver.h"
 #include "embedded-broker/net/tcp_connection.h"
 #include "embedded-broker/platform/system.h"
@@ -50,6 +51,10 @@ public:
                 if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM)
                     pause(errno);
                 return;
+            }
+            if (admission() && !admission()(accepted)) {
+                platform::close(accepted);
+                continue;
             }
             (*onAccept)(TcpConnection::adopt(m_loop, accepted, m_frameBytesMax));
             if (alive.use_count() == 1)

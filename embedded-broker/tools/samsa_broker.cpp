@@ -1,7 +1,7 @@
 // samsa-broker: the process of one node.
 //
 //   samsa-broker [--cluster-id ID [--scram-users FILE] [--formatted | --replace-disk]] [--ready-fd N]
-//                [--control-fd N] [--die-with-parent] [--changed-settings NAMES] FILE.properties
+//                [--control-fd N] [--die-with-parent] [--changed-settings NAMES] [--owner-only] FILE.properties
 //   samsa-broker --upgrade-features [--feature NAME=LEVEL]... FILE.properties
 //   samsa-broker --enforce-settings NAMES FILE.properties
 //   samsa-broker --create-topics NAME[:PARTITIONS],... FILE.properties
@@ -20,20 +20,26 @@
 // --changed-settings the node sees to that before it reports "ready", and removes the file. --enforce-settings does it
 // for a node that is already running. --create-topics also needs a running node (create_topics.h).
 //
+// With --owner-only, listeners on loopback addresses accept only this user and root. The line "refused USER\n" on
+// descriptor N names another user who has tried.
+//
 // --control-fd is an inherited socket through which the supervisor controls the lab (control/README.md).
 // --snapshot-job starts no node: it works on log directories (lab/snapshot_job.h) and prints the result as JSON.
 
 #include "embedded-broker/base/descriptor_budget.h"
 #include "embedded-broker/base/disk.h"
 #include "embedded-broker/base/log.h"
+#include "embedded-broker/control/refusal.h"
 #include "embedded-broker/lab/lab.h"
 #include "embedded-broker/lab/snapshot_job.h"
+#include "embedded-broker/net/admission.h"
 #include "embedded-broker/net/disk_pool.h"
 #include "embedded-broker/net/event_loop.h"
 #include "embedded-broker/net/tcp_network.h"
 #include "embedded-broker/net/tls_network.h"
 #include "embedded-broker/node/format.h"
 #include "embedded-broker/node/node.h"
+#include "embedded-broker/platform/port_owner.h"
 #include "embedded-broker/platform/process.h"
 #include "embedded-broker/platform/system.h"
 #include "embedded-broker/settings/reference_page.h"
@@ -70,6 +76,7 @@ struct Options {
     int readyDescriptor = -1;
     int controlDescriptor = -1;
     bool dieWithParent = false;
+    bool ownerOnly = false;
     std::map<std::string, std::int16_t> features;
     bool upgradeFeatures = false;
     bool snapshotJob = false;
@@ -81,7 +88,8 @@ struct Options {
 
 constexpr const char* kUsage =
     "usage: samsa-broker [--cluster-id ID [--scram-users FILE] [--formatted | "
-    "--replace-disk]] [--ready-fd N] [--control-fd N] [--die-with-parent] [--changed-settings NAMES] FILE.properties\n"
+    "--replace-disk]] [--ready-fd N] [--control-fd N] [--die-with-parent] [--changed-settings NAMES] "
+    "[--owner-only] FILE.properties\n"
     "       samsa-broker --enforce-settings NAMES FILE.properties\n"
     "       samsa-broker --create-topics NAME[:PARTITIONS],... FILE.properties\n"
     "       samsa-broker --upgrade-features [--feature NAME=LEVEL]... FILE.properties\n"
@@ -113,6 +121,8 @@ Result<Options> parseArguments(int argc, char** argv) {
                             fmt::format("{} needs a file descriptor number, not \"{}\".", argument, value));
         } else if (argument == "--die-with-parent") {
             options.dieWithParent = true;
+        } else if (argument == "--owner-only") {
+            options.ownerOnly = true;
         } else if (argument == "--check") {
             options.checkOnly = true;
         } else if (argument == "--settings") {
@@ -251,6 +261,12 @@ Result<void> run(const Options& options, const platform::SignalWatch& stops) {
     }
     TRY(node::formatIfNeeded(*disk, *random, loop.wallNow(), *config, options.clusterId, scramUsers,
                              options.unformatted));
+    platform::OwnerGate gate([&parent](const std::string& user) {
+        log::warning("net", "{}", control::refusalSentence(user));
+        parent.tell(fmt::format("{}{}\n", control::kRefusedLine, user));
+    });
+    if (options.ownerOnly)
+        net::admission() = [&gate](int socket) { return gate.admits(socket); };
     net::TcpNetwork network(loop);
     std::optional<lab::Lab> lab;
     if (options.controlDescriptor >= 0)

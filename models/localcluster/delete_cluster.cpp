@@ -2,7 +2,9 @@
 
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
+#include "models/localcluster/engine_types.h"
 #include "models/localcluster/local_control.h"
+#include "models/localcluster/reset_rule.h"
 #include "models/localcluster/text.h"
 #include "models/operations/operation.h"
 #include "models/wire/admin_client.h"
@@ -46,6 +48,32 @@ Result<Contents> contentsOf(operations::Context& context) {
     return contents;
 }
 
+void addLosses(operations::Plan& plan, operations::Context& context, const LocalCluster& now) {
+    // A cluster with a broker down could keep the plan waiting, and its counts would be incomplete.
+    const auto contents = now.serving() ? contentsOf(context) : fail(ErrorCode::Unreachable, now.name, {});
+    if (contents) {
+        plan.losses.append(
+            Text::tr("%n topic(s) will be permanently deleted (messages: up to %1).", nullptr, contents->topics)
+                .arg(format::count(contents->messages)));
+        // Only emptiness is assumed: a cluster must be deletable while a program keeps writing to it.
+        if (contents->messages == 0)
+            plan.assumptions.append(changes::assumeMessageCount(now.name, 0));
+    } else {
+        plan.losses.append(Text::tr("All its topics and messages will be permanently deleted."));
+    }
+    plan.losses.append(Text::tr("Its consumer groups, schemas and quotas will be deleted, too, as will the users, ACLs "
+                                "and settings that were added while it was running."));
+}
+
+bool resetKeepsSnapshot(const operations::Context& context, const QString& cluster) {
+    const auto rule = context.backend<ResetRule>();
+    return rule && (*rule)->mayKeepContent(context) && door::canUndoReset(cluster.toStdString());
+}
+
+QString undoOfReset() {
+    return Text::tr("To undo it, rewind the cluster to the snapshot %1.").arg(QLatin1String(door::kBeforeResetTag));
+}
+
 } // namespace
 
 operations::ChangeType DeleteCluster::type() {
@@ -79,33 +107,24 @@ Result<operations::Plan> DeleteCluster::plan(operations::Context& context) const
     operations::Plan plan;
     plan.title = (dataOnly ? Text::tr("Delete the data of %1") : Text::tr("Delete the cluster %1")).arg(cluster);
     plan.doneText = (dataOnly ? Text::tr("Deleted the data of %1") : Text::tr("Deleted the cluster %1")).arg(cluster);
-    plan.headline = (dataOnly ? Text::tr("All data of %1 will be permanently deleted.")
-                              : Text::tr("The cluster %1 and all its data will be permanently deleted."))
+    const bool isKept = dataOnly && resetKeepsSnapshot(context, cluster);
+    plan.headline = (isKept     ? Text::tr("%1 will be emptied, and its data kept as a snapshot.")
+                     : dataOnly ? Text::tr("All data of %1 will be permanently deleted.")
+                                : Text::tr("The cluster %1 and all its data will be permanently deleted."))
                         .arg(cluster);
     plan.action = Text::tr("Delete");
     plan.target = plan.subject = cluster;
     plan.safety = operations::Safety::Destructive;
     plan.hasSteps = true;
-    plan.undoText = Text::tr("Cannot be undone.");
+    plan.undoText = isKept ? undoOfReset() : Text::tr("Cannot be undone.");
+    plan.expectation = operations::fingerprint({isKept ? u"kept"_s : u"lost"_s});
     plan.lines.append({dataOnly ? Text::tr("data") : Text::tr("cluster"), now.dataDirectory, {}});
     plan.assumptions.append({u"cluster-id:"_s + cluster, now.clusterId,
                              Text::tr("Nobody has deleted the data of %1 since this plan was made.").arg(cluster),
                              Text::tr("%1 was deleted or reset, and holds other data now").arg(cluster)});
 
-    // A cluster with a broker down could keep the plan waiting, and its counts would be incomplete.
-    const auto contents = now.serving() ? contentsOf(context) : fail(ErrorCode::Unreachable, cluster, {});
-    if (contents) {
-        plan.losses.append(
-            Text::tr("%n topic(s) will be permanently deleted (messages: up to %1).", nullptr, contents->topics)
-                .arg(format::count(contents->messages)));
-        // Only emptiness is assumed: a cluster must be deletable while a program keeps writing to it.
-        if (contents->messages == 0)
-            plan.assumptions.append(changes::assumeMessageCount(cluster, 0));
-    } else {
-        plan.losses.append(Text::tr("All its topics and messages will be permanently deleted."));
-    }
-    plan.losses.append(Text::tr("Its consumer groups, schemas and quotas will be deleted, too, as will the users, ACLs "
-                                "and settings that were added while it was running."));
+    if (!isKept)
+        addLosses(plan, context, now);
     if (dataOnly)
         plan.consequences.append(now.secure
                                      ? Text::tr("It keeps its name, its ports, the settings that it starts with, its "
@@ -118,8 +137,11 @@ Result<operations::Plan> DeleteCluster::plan(operations::Context& context) const
 
 Result<QString> DeleteCluster::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
     auto* control = TRY(context.backend<LocalControl>());
-    TRY(dataOnly ? control->reset(approved, cluster) : control->remove(approved, cluster));
-    return QString();
+    if (!dataOnly) {
+        TRY(control->remove(approved, cluster));
+        return QString();
+    }
+    return TRY(control->reset(approved, cluster, resetKeepsSnapshot(context, cluster))) ? undoOfReset() : QString();
 }
 
 Result<operations::Verified> DeleteCluster::verify(const operations::Plan& plan, operations::Context& context) const {

@@ -57,7 +57,21 @@ public:
         door::ClusterClient client;
         std::unique_ptr<QSocketNotifier> notifier;
         std::map<door::RequestId, Done> waiting;
+        std::size_t refusalsTold = 0;
     };
+
+    /// Adds a notice without a node for each refused user who is new to this connection. Its reason is the user.
+    static void addRefusals(Connection& connection, const door::ClusterStatus& status,
+                            QList<LocalClusterEvent>& events) {
+        for (auto& told = connection.refusalsTold; told < status.refusedUsers.size(); ++told)
+            events.append({connection.name,
+                           LocalClusterEvent::NodeNotice,
+                           -1,
+                           QDateTime::currentDateTime(),
+                           false,
+                           text(status.refusedUsers[told]),
+                           {}});
+    }
 
     explicit Private(LocalClusterService* owner)
         : q(owner) {
@@ -119,7 +133,9 @@ public:
         for (auto& message : *messages) {
             if (auto* const event = std::get_if<door::Event>(&message)) {
                 newest = clusterOf(event->status);
-                if (event->kind == door::EventKind::RegistryChanged)
+                addRefusals(*connection, event->status, events);
+                const bool isRefusal = event->kind == door::EventKind::NodeNotice && event->node == broker::kNoNode;
+                if (isRefusal || event->kind == door::EventKind::RegistryChanged)
                     continue;
                 const auto node = std::ranges::find(newest->nodes, event->node, &LocalNode::id);
                 events.append({name, kindOf(event->kind), event->node, moment(event->atMs), event->expected,
@@ -132,10 +148,12 @@ public:
             }
             auto& reply = std::get<door::Reply>(message);
             Outcome outcome;
-            if (reply.result)
+            if (reply.result) {
                 newest = clusterOf(*reply.result);
-            else
+                addRefusals(*connection, *reply.result, events);
+            } else {
                 outcome = messageText(reply.result.error().message);
+            }
             if (const auto it = connection->waiting.find(reply.id); it != connection->waiting.end()) {
                 answers.emplace_back(std::move(it->second), std::move(outcome));
                 connection->waiting.erase(it);

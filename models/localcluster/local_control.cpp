@@ -114,8 +114,14 @@ Result<void> LocalControl::configure(const client::ApprovedPlan&, const StartOpt
     return whileStopped(options.name, [&] { return outcomeOf(options.name, door::changeCluster(spec)); });
 }
 
-Result<void> LocalControl::reset(const client::ApprovedPlan&, const QString& cluster) {
-    return whileStopped(cluster, [&cluster] { return outcomeOf(cluster, door::resetCluster(cluster.toStdString())); });
+Result<bool> LocalControl::reset(const client::ApprovedPlan&, const QString& cluster, bool keepsSnapshot) {
+    bool isKept = false;
+    TRY(whileStopped(cluster, [&] {
+        const auto done = door::resetCluster(cluster.toStdString(), keepsSnapshot);
+        isKept = done.value_or(false);
+        return outcomeOf(cluster, done);
+    }));
+    return isKept;
 }
 
 Result<void> LocalControl::remove(const client::ApprovedPlan&, const QString& cluster) {

@@ -22,8 +22,9 @@ public:
     /// Gives the cluster the settings and listeners of `options`, and restarts it if it is running. Invalid settings
     /// are refused before anything is stopped.
     Result<void> configure(const client::ApprovedPlan& approved, const StartOptions& options);
-    /// Deletes the cluster's data, and restarts it if it is running. Its name, ports and settings stay.
-    Result<void> reset(const client::ApprovedPlan& approved, const QString& cluster);
+    /// Deletes the cluster's data, and restarts it if it is running. Its name, ports and settings stay. Returns whether
+    /// the data was kept as a snapshot.
+    Result<bool> reset(const client::ApprovedPlan& approved, const QString& cluster, bool keepsSnapshot);
     /// Stops the cluster, and deletes it with all its data.
     Result<void> remove(const client::ApprovedPlan& approved, const QString& cluster);
 

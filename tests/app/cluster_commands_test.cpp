@@ -1,4 +1,5 @@
 // `samsa cluster ...` as a shell sees it: exit codes, sentences, JSON. The broker is a fake one.
+#include "embedded-broker/platform/system.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/command.h"
 #include "tests/support/test_registry.h"
@@ -144,7 +145,8 @@ private slots:
         QCOMPARE(samsa({u"cluster"_s, u"status"_s, u"c"_s}).code, 3); // nothing was made
         const auto plain = samsa(up + QStringList{u"--port"_s, port});
         QCOMPARE(plain.code, 0);
-        QVERIFY2(plain.out.contains("every user of this machine can use it"), plain.out);
+        QCOMPARE(plain.out.contains("every user of this machine can use it"),
+                 platform::backEnd() != platform::BackEnd::Linux);
         QCOMPARE(plain.out.contains("external: "), false);
         QCOMPARE(samsa({u"cluster"_s, u"down"_s, u"c"_s}).code, 0);
 

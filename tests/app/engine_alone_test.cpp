@@ -215,6 +215,8 @@ private slots:
         QVERIFY(database.open(QIODevice::WriteOnly));
         QVERIFY(typed(u"cluster fault dev kill 1"_s).err.contains("may lock"));
         QVERIFY(printed(u"cluster serve dev"_s, kAdvanceCall).contains("may lock"));
+        QCOMPARE(typed(u"cluster down dev --delete"_s).code, 3);
+        QCOMPARE(typed(u"cluster snapshot dev one --unlock dev"_s).code, 0);
         QCOMPARE(printed(u"cluster faults dev"_s), "The cluster has no faults.\n");
         const QString script = u"\"$0\" cluster snapshot $SAMSA_CLUSTER new"_s;
         const QString samsa = m_folder.filePath(u"samsa"_s);

@@ -121,7 +121,8 @@ void StartClusterDialog::make(const StartOptions& now) {
     m_settings->setPlainText(lines.join(u'\n'));
     m_listen = text(tr("Also listen on"), u"172.17.0.1 host.docker.internal"_s,
                     tr("For containers, virtual machines and other machines. On each line, enter an address of this "
-                       "machine, a space, and the host name that clients connect to."));
+                       "machine, a space, and the host name that clients connect to. A line with only 127.0.0.1 lets "
+                       "in the other users of this machine."));
     lines.clear();
     for (const auto& [address, advertise] : now.listen.value_or(QList<Listener>()))
         lines.append(advertise.isEmpty() ? address : address + u' ' + advertise);
@@ -195,7 +196,7 @@ void StartClusterDialog::finish(const models::localcluster::Outcome& problem) {
 bool StartClusterDialog::listensElsewhere() const {
     for (const auto& line : linesOf(m_listen))
         if (const QString address = line.section(u"://"_s, -1); // A listener's name may come first.
-            !address.startsWith(u"localhost"_s) && !address.startsWith(u"127."_s))
+            line == u"127.0.0.1" || (!address.startsWith(u"localhost"_s) && !address.startsWith(u"127."_s)))
             return true;
     return false;
 }

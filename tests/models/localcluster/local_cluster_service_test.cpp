@@ -6,9 +6,11 @@
 #include "models/localcluster/configure_cluster.h"
 #include "models/localcluster/delete_cluster.h"
 #include "models/localcluster/local_control.h"
+#include "models/localcluster/reset_rule.h"
 #include "models/localcluster/taken_port.h"
 #include "tests/support/cluster_home.h"
 #include "tests/support/loopback.h"
+#include "tests/support/other_user.h"
 #include "tests/support/test_registry.h"
 #include "tests/support/wide_reasons.h"
 
@@ -48,6 +50,7 @@ public:
         : audit(models::store::Database::open(home.path() + u"/samsa.db"_s).value()) {
         auto backends = std::make_shared<models::operations::Backends>();
         backends->provide<LocalControl>([control = controlThrough(&service)] { return control; });
+        backends->provide<ResetRule>([] { return std::make_shared<ResetRule>([](const auto&) { return true; }); });
         m_changes.emplace(
             models::changes::Target{
                 .info =
@@ -382,6 +385,31 @@ private slots:
         QVERIFY(now.listen->first().advertise.startsWith(u"host.docker.internal:"_s));
     }
 
+    void aRefusedClientIsToldAlsoToAWindowThatOpensLater() {
+        if (!tests::canActAsOtherUser())
+            QSKIP(tests::kNeedsOtherUser);
+        ClusterHome home;
+        qunsetenv("SAMSA_BROKER");
+        const auto follow = [](LocalClusterService& service, QStringList& users) {
+            connect(&service, &LocalClusterService::eventHappened, &service, [&users](const LocalClusterEvent& event) {
+                if (event.kind == LocalClusterEvent::NodeNotice && event.node < 0)
+                    users.append(event.reason);
+            });
+        };
+        QStringList told, toldLater;
+        LocalClusterService service;
+        follow(service, told);
+        Answer started;
+        service.start(options(u"c"_s, 1), started.done());
+        VERIFY_DONE(started);
+        const auto client = tests::connectAs(tests::kOtherUser,
+                                             {platform::IpAddress::loopback(), service.cluster(u"c"_s)->nodes[0].port});
+        QTRY_COMPARE(told, QStringList{QString::number(tests::kOtherUser)});
+        LocalClusterService later;
+        follow(later, toldLater);
+        QTRY_COMPARE(toldLater, told);
+    }
+
     void resetRestartAndRemove() {
         ClusterHome home;
         LocalClusterService service;
@@ -403,6 +431,7 @@ private slots:
         VERIFY_DONE(reset);
         QTRY_VERIFY(service.cluster(u"c"_s)->serving());
         QVERIFY(QString::fromStdString(broker::cluster::clusterStatus("c")->clusterId) != id);
+        QVERIFY(QFileInfo::exists(home.path() + u"/clusters/c/snapshots/before-reset/node-2/data"_s));
         Answer removed;
         changes.apply(DeleteCluster{u"c"_s}, removed.done());
         VERIFY_DONE(removed);

@@ -223,7 +223,7 @@ def check_profile(version: int, folder: Path) -> None:
         if version >= 4:
             check_depot(home)
     finally:
-        samsa("cluster", "down", "--all", "--delete")
+        samsa("cluster", "down", "--all")  # Some are locked, and their data goes with the folder.
 
 
 def main() -> None:
