@@ -35,7 +35,7 @@ struct Answer {
     QStringList notes = {}; ///< Sentences that qualify the tables.
     bool ok = true;         ///< False if a check has a negative result. The command then exits with 3.
     std::any detail = {};   ///< The values behind the tables, for a page that needs more than their cells.
-    std::function<Result<QString>(Context&)> saved = {}; ///< Makes the file for the command's --out.
+    std::function<Result<QString>(Context&)> saved = {}; ///< Makes the file for the command's --output.
 };
 
 /// A cell's `json` if it has one; else its number, which is null when negative; else its text.

@@ -49,7 +49,7 @@ struct PageSpec {
     SubTab subTab = {};
     /// Whether the sidebar and the sub-tabs list the page for this cluster. The palette offers it in any case.
     std::function<bool(const QString& cluster)> isListed = {};
-    /// Returns where a place of this kind is shown. It keeps released links working when their content has moved.
+    /// Returns the place on this page that is shown instead, such as the section of the manual about a subject.
     std::function<Location(const Location& place)> redirect = {};
     /// False for a page that works while its cluster is stopped or unreachable, and says so itself.
     bool needsConnection = true;
@@ -92,7 +92,7 @@ public:
     [[nodiscard]] const PageSpec* sidebarEntryOf(const QString& kind) const;
     /// The pages that have a title, section by section.
     [[nodiscard]] QList<const PageSpec*> sidebarEntries() const;
-    /// Follows redirects. It returns nothing if they lead to no page.
+    /// Follows the redirect of the place's page. It returns nothing if there is no such page.
     [[nodiscard]] std::optional<Location> resolve(Location place) const;
 
 private:
