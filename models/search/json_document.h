@@ -99,7 +99,10 @@ inline Scalar scalarOf(ondemand::value value, bool wantsRaw) {
             // It has more digits or a larger exponent than 64 bits hold, and is a number all the same.
             std::string_view raw = value.raw_json_token();
             raw = raw.substr(0, raw.find_last_not_of(" \t\r\n") + 1);
-            return numberInText(raw).value_or(scalar);
+            if (const auto exact = numberInText(raw))
+                return *exact;
+            if (platform::realFromChars(raw.data(), raw.data() + raw.size(), scalar.number).ec == std::errc())
+                scalar.kind = Scalar::Kind::Number; // Damaged JSON may still begin with a number.
         }
         break;
     }
