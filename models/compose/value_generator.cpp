@@ -31,10 +31,15 @@ JsonValue& childNumber(JsonValue& parent, std::size_t position) {
     return parent.children[position];
 }
 
+/// A minimum length beyond `limit` is not even attempted, so that the encoder reports it at once.
+qint64 attemptedLength(const OutlineType& type, qint64 limit) {
+    return type.lengthMin <= limit ? type.lengthMin : 0;
+}
+
 /// The made-up texts are ASCII, so bytes are characters.
 void fitLength(std::string& text, const OutlineType& type, Random& random) {
     constexpr qint64 kPaddedMax = 1 << 20;
-    if (const qint64 missing = std::min(type.lengthMin, kPaddedMax) - std::ssize(text); missing > 0) {
+    if (const qint64 missing = attemptedLength(type, kPaddedMax) - std::ssize(text); missing > 0) {
         std::string padding(static_cast<std::size_t>(missing), 'a');
         for (char& letter : padding)
             letter = static_cast<char>('a' + random.below(26));
@@ -190,13 +195,14 @@ void ValueGenerator::fillRecord(const Node& node, Filling& filling, JsonValue& v
 
 void ValueGenerator::fillItems(const Node& node, Filling& filling, JsonValue& value, int depth) {
     constexpr int kDuplicatesMax = 50;
+    constexpr qint64 kItemsMax = 10'000;
     const auto& type = *node.type;
     const bool isMap = node.keys >= 0;
     resetTo(value, isMap ? JsonValue::Kind::Object : JsonValue::Kind::Array);
     qint64 wanted = std::ssize(node.children);
     if (wanted == 0 && !isLean(filling, depth) && typeOf(node.items).height < OutlineType::kEndless)
         wanted = filling.random.between(1, 3);
-    wanted = std::min({std::max(wanted, type.lengthMin), type.lengthMax.value_or(INT32_MAX), qint64{10'000}});
+    wanted = std::min({std::max(wanted, attemptedLength(type, kItemsMax)), type.lengthMax.value_or(INT32_MAX), kItemsMax});
     std::size_t count = 0;
     for (int duplicates = 0;
          std::cmp_less(count, wanted) && duplicates < kDuplicatesMax && !isExhausted();) {

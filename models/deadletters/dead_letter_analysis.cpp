@@ -144,6 +144,9 @@ Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSour
         if (!batch.records.isEmpty() || !batch.endReached.isEmpty() || batch.throttled.count() > 0)
             lastRead = now;
         failed.insert(batch.failed);
+        for (const auto& [partition, error] : batch.failed.asKeyValueRange())
+            if (error.code == ErrorCode::Corrupt && ends.remove(partition)) // Waiting would not make it readable.
+                study.all.unread.insert(partition, error.why);
         if (now - lastRead > 2 * kWaitTimeout) {
             const QString silence = Text::tr("no messages were received, although some were expected");
             if (done == 0)

@@ -209,10 +209,13 @@ private slots:
     }
 
     void aSchemaCannotAskForGigabytes() {
-        const Destination destination = destinationWith(serdes::jsonSchema(
-            quotesOf("{'type':'array','minItems':1000000000,'items':{'type':'string','minLength':1000000000}}")));
-        QVERIFY(!checkDraft(draftWith("{{any}}"), destination).at(0).isWarning);
-        QVERIFY(sampleText(destination.value).size() < 16 << 20);
+        for (const char* schema :
+             {"{'type':'array','minItems':1000000000,'items':{'type':'string','minLength':1000000000}}",
+              "{'type':'array','minItems':10000,'items':{'type':'string','minLength':1000000}}"}) {
+            const Destination destination = destinationWith(serdes::jsonSchema(quotesOf(schema)));
+            QVERIFY(!checkDraft(draftWith("{{any}}"), destination).at(0).isWarning);
+            QVERIFY(sampleText(destination.value).size() < 16 << 20);
+        }
     }
 
     void aDraftCannotAskForGigabytes() {
