@@ -171,11 +171,11 @@ private slots:
             QVERIFY2(run(line).code == 0, qPrintable(line));
         const QByteArray padding = QByteArray("{\"n\":1}\n").repeated(3000);
         import(u"mixed"_s, padding + run(u"consume mixed -c shop"_s).out + padding);
-        const auto copied = run(u"replay mixed -c dev --to-cluster shop --unlock shop --allow-masked"_s);
-        QVERIFY2(copied.code == 0 && copied.err.contains("gets masked messages"), copied.err);
+        const auto copied = run(u"replay mixed -c dev --to-cluster shop --unlock shop --allow masked"_s);
+        QVERIFY2(copied.code == 0 && copied.err.contains("take the substitutes for real"), copied.err);
         const int entry =
             QJsonDocument::fromJson(run(u"audit list --json -c shop"_s).out)[u"entries"][0][u"id"].toInt();
-        QVERIFY(printed(u"audit show %1 -c shop"_s.arg(entry)).contains("--allow-masked"));
+        QVERIFY(printed(u"audit show %1 -c shop"_s.arg(entry)).contains("--allow masked"));
     }
 };
 

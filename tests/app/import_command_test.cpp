@@ -97,7 +97,7 @@ private slots:
         // Plain text has to be asked for, and an import encodes only when it is asked to.
         const auto text = onDev(u"send -t people hello -y"_s);
         QVERIFY2(text.code == 2 && text.err.contains("--format text"), text.err);
-        QVERIFY(onDev(u"send -t people hello --format text --plan"_s).out.contains("Warning: people has a schema"));
+        QVERIFY(onDev(u"send -t people hello --format text --plan"_s).out.contains("(--allow unreadable): people has"));
         const QByteArray line = "{'id':5,'email':'c'}\n";
         QVERIFY(onDev(u"import - -t people --plan"_s, line).err.contains("--encode"));
         QCOMPARE(onDev(u"import - -t people --encode -y"_s, line).code, 0);
@@ -167,8 +167,9 @@ private slots:
         QCOMPARE(command(u"topic create orders --partitions 1 -y -c dev"_s).code, 0);
         QCOMPARE(command(u"topic set orders message.timestamp.before.max.ms=1000 -y -c dev"_s).code, 0);
         for (const int count : {1, 2}) { // One message and several are reported in different ways.
-            const auto refused =
-                command(u"send planted -t orders --timestamp 2020-01-01T00:00 -y -c dev --generate %1"_s.arg(count));
+            const auto refused = command(
+                u"send planted -t orders --timestamp 2020-01-01T00:00 --allow expiry -y -c dev --generate %1"_s.arg(
+                    count));
             const QByteArray failure = refused.err.trimmed().split('\n').last();
             // librdkafka reports INVALID_RECORD instead if several records of one batch are refused.
             const bool isOneBatch = count > 1 && failure.contains("failed to validate record");

@@ -107,7 +107,8 @@ private slots:
         slow.write(numbered(1, 5000));
         slow.closeWriteChannel();
         QTRY_VERIFY_WITH_TIMEOUT(!stored(u"strict"_s).isEmpty(), 60'000);
-        QCOMPARE(command(u"topic set strict cleanup.policy=compact -y"_s).code, 0); // It refuses lines without a key.
+        // A compacted topic refuses lines without a key.
+        QCOMPARE(command(u"topic set strict cleanup.policy=compact --allow data-loss -y"_s).code, 0);
         QVERIFY(slow.waitForFinished(60'000));
         const QByteArray said = slow.readAllStandardError();
         const QByteArray count = QByteArray::number(stored(u"strict"_s).count('\n'));
@@ -133,10 +134,11 @@ private slots:
 
     void aWarningIsAskedAboutOnTheTerminal() {
         QVERIFY(create(u"asked"_s));
+        QCOMPARE(command(u"topic set asked message.timestamp.type=LogAppendTime -y"_s).code, 0);
         for (const auto& [keys, code] : {std::pair{"n\n", 3}, {"y\n", 0}}) {
-            auto run = inShell(uR"(echo one | "$0" import - -t asked --without-transactions -c dev)"_s);
+            auto run = inShell(uR"(echo one | "$0" import - -t asked -c dev)"_s);
             QVERIFY2(run.answer("[y/N]", keys), run.screen());
-            QVERIFY2(run.screen().contains("\r\n\r\nWarning: Without transactions"), run.screen());
+            QVERIFY2(run.screen().contains("\r\n\r\nWarning: Timestamps are not kept"), run.screen());
             QCOMPARE(run.exitCode(), code);
         }
         QCOMPARE(stored(u"asked"_s), "one\n");
@@ -147,8 +149,8 @@ private slots:
         const auto lines = command(u"import - -t paid -y"_s, "{'offset':0,'value':'a','transaction':'aborted'}\n"
                                                              "{'offset':1,'value':'b'}\n"
                                                              "{'offset':2,'value':'c','transaction':'open'}\n");
-        VERIFY_EXIT(lines, 0, "aborted transactions are left out (line 1)");
-        VERIFY_EXIT(lines, 0, "Warning: Messages whose transaction was still open");
+        VERIFY_EXIT(lines, 3, "aborted transactions are left out (line 1)");
+        VERIFY_EXIT(lines, 3, "incomplete: Messages whose transaction was still open");
         VERIFY_EXIT(command(u"import - -t paid -y"_s, "partition,offset,value,transaction\n0,0,d,\n0,1,e,aborted\n"), 0,
                     "aborted transactions are left out (line 3)");
         VERIFY_EXIT(command(u"import - -t paid -y"_s, "{'key':'k','value':'f','transaction':'aborted'}\n"), 3,

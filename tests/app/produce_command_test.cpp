@@ -301,7 +301,9 @@ private slots:
         }
         for (const auto* partition : {"0", "1"})
             QCOMPARE(command(u"produce grown -K : -c dev -p "_s + QLatin1String(partition), values).code, 0);
-        const auto sent = command(u"produce grown -K : -Z -c dev"_s, "c1:again\n" + tombstones + "other:\n");
+        const QByteArray lines = "c1:again\n" + tombstones + "other:\n";
+        QCOMPARE(command(u"produce grown -K : -Z -c dev"_s, lines).code, 3); // The value might miss its key.
+        const auto sent = command(u"produce grown -K : -Z --partitioner murmur2 -c dev"_s, lines);
         QVERIFY2(sent.code == 0 && sent.err.contains("partitions were added") &&
                      sent.err.contains("delete 60 values") && sent.err.contains("not found: other"),
                  sent.err);
@@ -338,7 +340,7 @@ private slots:
         QCOMPARE(liveKeys(u"moved-copy"_s).size(), 1);
     }
 
-    void aScriptIsWarnedOfATombstoneThatCannotBePlaced() {
+    void aTombstoneThatCannotBePlacedIsRefused() {
         QVERIFY(createCompacted(u"unread"_s, 3));
         QCOMPARE(command(u"produce unread -K : -c dev"_s, "a:1\n").code, 0);
         QCOMPARE(command(u"cluster fault dev error Fetch TOPIC_AUTHORIZATION_FAILED --topic unread"_s).code, 0);
@@ -347,8 +349,18 @@ private slots:
         const auto sent = command(u"produce unread -K : -Z -c outside"_s, "a:\n");
         QCOMPARE(command(u"connection remove outside -y"_s).code, 0);
         QCOMPARE(command(u"cluster heal dev"_s).code, 0);
-        QVERIFY2(sent.code == 0 && sent.err.contains("can neither find the key"), sent.err);
-        QCOMPARE(liveKeys(u"unread"_s), QByteArrayList());
+        QVERIFY2(sent.code == 3 && sent.err.contains("can neither find the key"), sent.err);
+        QCOMPARE(stored(u"unread"_s), "a=1\n");
+    }
+
+    void anEmptyValueStopsTheLinesForACompactedTopic() {
+        QVERIFY(createCompacted(u"blanked"_s, 1));
+        const QByteArray lines = "a:1\na:\nb:2\n";
+        const auto sent = command(u"produce blanked -K : -c dev"_s, lines);
+        QVERIFY2(sent.code == 3 && sent.err.contains("--allow overwriting"), sent.err);
+        QCOMPARE(stored(u"blanked"_s), "a=1\n");
+        QCOMPARE(command(u"produce blanked -K : --only-lines 2- --allow overwriting -c dev"_s, lines).code, 0);
+        QCOMPARE(stored(u"blanked"_s), "a=1\na=\nb=2\n");
     }
 
     void wantedLinesBeyondTheInputAreNamed() {
@@ -381,7 +393,7 @@ private slots:
         const QByteArray lines = "one\n{\"iban\":\"***\",\"maskedFields\":\"value.iban\"}\n";
         QCOMPARE(command(u"produce guarded -c shop"_s, lines).code, 3);
         const auto refused = command(u"produce guarded -c shop --unlock shop"_s, lines);
-        QVERIFY2(refused.code == 3 && refused.err.contains("line 2") && refused.err.contains("--allow-masked"),
+        QVERIFY2(refused.code == 3 && refused.err.contains("line 2") && refused.err.contains("--allow masked"),
                  refused.err);
         QCOMPARE(command(u"produce guarded -c shop --unlock shop --allow-masked"_s, lines).code, 0);
         QCOMPARE(stored(u"guarded"_s, u"%s"_s), "one\none\n{\"iban\":\"***\"}\n");

@@ -222,7 +222,8 @@ private slots:
                          {QStringLiteral("replay"), QStringLiteral("-b"), QString::fromLatin1(servers),
                           QStringLiteral("-t"), QStringLiteral("from"), QStringLiteral("--to-topic"),
                           QStringLiteral("to"), QStringLiteral("--keep-partitions"), QStringLiteral("--rate"),
-                          QStringLiteral("4000"), QStringLiteral("--until"), QStringLiteral("2 h ago")});
+                          QStringLiteral("4000"), QStringLiteral("--until"), QStringLiteral("2 h ago"),
+                          u"--details"_s});
             QVERIFY(replay.waitForStarted());
             if (kills < kKills) {
                 // Each time while new messages arrive, so that something is on its way.

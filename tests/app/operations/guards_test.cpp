@@ -291,7 +291,7 @@ private slots:
             u"replay -c staging -t customers --to-cluster prod --to-topic orders --yes --unlock prod"_s;
         for (const auto& line : {u"import masked.jsonl -c prod -t orders --yes --unlock prod"_s, copy}) {
             const qsizetype before = messagesIn(u"prod"_s, u"orders"_s);
-            VERIFY_SAYS(line, 3, "(--allow-masked)");
+            VERIFY_SAYS(line, 3, "(--allow masked)");
             VERIFY_SAYS(line + u" --allow-masked"_s, 0, "substitutes");
             QCOMPARE(messagesIn(u"prod"_s, u"orders"_s), before + 1);
         }
@@ -319,7 +319,7 @@ private slots:
         ways << u"backup restore masked-members"_s;
         for (const auto& way : ways) {
             const QString line = way + u" -c prod --unlock prod --yes"_s;
-            VERIFY_SAYS(line, 3, "(--allow-masked)");
+            VERIFY_SAYS(line, 3, "(--allow masked)");
             VERIFY_SAYS(line + u" --allow-masked"_s, 0, "substitutes");
         }
         QVERIFY(!samsa(u"search -q --where offset>=0 -c prod -t arrivals"_s).out.contains("maskedFields"));

@@ -249,6 +249,9 @@ private slots:
         QCOMPARE(out->record.headers, kept);
         QCOMPARE(*out->record.value, QByteArray(R"({"a":1})"));
         QCOMPARE((*editor)->uses().first().added, 1);
+
+        edits.list += sets({"key=other"}).list;
+        QCOMPARE(Editor::open(edits, {}).value()->edit(from).value().partition, -1);
     }
 
     void areKeptAsTheyAre() {

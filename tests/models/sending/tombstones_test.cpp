@@ -122,10 +122,13 @@ private slots:
         Transfer transfer = m_transfer;
         Tombstones tombstones(transfer, index);
         QCOMPARE(partitions(tombstones, "abc"), QList<int>{-1});
-        QVERIFY(said(tombstones).startsWith(u"Samsa could not look") && !said(tombstones).contains(u"delete"));
-        QVERIFY(tombstones.isGuess("abc", -1) && !tombstones.isGuess("abc", 0));
+        QVERIFY(said(tombstones).startsWith(u"Samsa could not look") && !said(tombstones).contains(u"found no such"));
+        QCOMPARE(tombstones.findings().last().kind, HarmKind::WrongPartition);
+        Tombstones chosen(transfer, index);
+        chosen.place("abc", 0);
         transfer.partitioner.isGiven = true;
-        QVERIFY(!tombstones.isGuess("abc", -1));
+        chosen.place("abc", -1);
+        QVERIFY(!chosen.hasGuessed());
     }
 
     void repeatsAreNamedIfTheTopicMayNotBeCompacted() {
