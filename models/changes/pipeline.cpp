@@ -3,6 +3,7 @@
 #include "models/base/language.h"
 #include "models/base/reason.h"
 #include "models/changes/command_notes.h"
+#include "models/changes/content_sweep.h"
 #include "models/changes/copy_offer.h"
 #include "models/changes/masked_messages.h"
 #include "models/changes/operator_check.h"
@@ -137,19 +138,33 @@ void recordForOwners(const Pipeline::Setup& setup, const Plan& plan, const Prote
     }
 }
 
-/// Records that Samsa sent nothing. The refusal stands even if it cannot be recorded.
+/// Records that Samsa sent nothing. The refusal stands even if it cannot be recorded. If the reason may quote a message,
+/// `logged` takes its place in the log.
 std::unexpected<Error> refuse(const Pipeline::Setup& setup, const Plan& plan, const Error& reason,
-                              const Protection& protection = {}) {
+                              const Protection& protection = {}, const QString& logged = {}) {
     if (setup.audit != nullptr) {
         auto entry = entryFor(setup, plan);
         entry.endedMs = entry.startedMs;
         entry.outcome = audit::Outcome::Refused;
-        entry.detail = Reason::inEnglish(reason.why);
+        entry.detail = logged.isEmpty() ? Reason::inEnglish(reason.why) : logged;
         entry.undo.clear();
         recordForOwners(setup, plan, protection, entry.outcome, entry.detail);
         setup.audit->record({entry}).waitForFinished();
     }
     return std::unexpected(Error{reason.code, plan.title, reason.why, reason.kafkaCode, true});
+}
+
+/// What the log gets in place of the reason why a plan with message content was refused. It is empty for other plans.
+QString reasonWithoutContent(const Plan& plan, const QList<operations::Harm>& harms = {}) {
+    if (std::ranges::none_of(plan.lines, &operations::PlanLine::isContent))
+        return {};
+    const language::InEnglish english;
+    QStringList names;
+    for (const auto kind : operations::kindsOf(harms))
+        if (!plan.allowed.contains(kind))
+            names.append(nameOf(kind));
+    return names.isEmpty() ? Text::tr("the plan could not be made again")
+                           : Text::tr("its harms were not allowed: %1").arg(names.join(u", "));
 }
 
 Applied verifyChange(const Pipeline::Setup& setup, const Plan& plan) {
@@ -253,7 +268,7 @@ std::optional<Error> Pipeline::lockOf(const Plan& plan) const {
 
 Result<void> Pipeline::checkHarms(const Plan& plan) const {
     if (const auto allowed = operations::checkAllowed(plan.harms, plan.allowed); !allowed)
-        return refuse(m_setup, plan, allowed.error());
+        return refuse(m_setup, plan, allowed.error(), {}, reasonWithoutContent(plan, plan.harms));
     return {};
 }
 
@@ -273,7 +288,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     const Plan recorded = forAuditLog(m_setup, plan);
     const auto again = makePlan(m_setup, plan.change);
     if (!again)
-        return refuse(m_setup, recorded, again.error());
+        return refuse(m_setup, recorded, again.error(), {}, reasonWithoutContent(plan));
     if (const QString difference = changedSincePlan(plan, *again); !difference.isEmpty())
         return refuse(m_setup, recorded, {ErrorCode::ChangedMeanwhile, {}, difference});
     if (!operations::checkAllowed(again->harms, plan.allowed))
@@ -297,10 +312,16 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
 
     Context context(m_setup.cluster, m_setup.backends, false);
     context.setAllowed(plan.allowed);
+    const auto sweep = context.backend<ContentSweep>();
+    const auto finishSweep = sweep ? (*sweep)->begin() : nullptr;
     // The first call covers a change that is killed halfway, and the second one the topics that the change creates.
     rememberMaskedTopics(context, *again);
     const auto report = plan.change->apply(approved, context);
     rememberMaskedTopics(context, *again);
+    if (const auto swept = finishSweep ? finishSweep() : Result<void>(); !swept)
+        context.noteLeftOut(Text::tr("The cluster's drafts and sent messages could not be removed from this computer: "
+                                     "%1. Opening the window tries it again.")
+                                .arg(swept.error().toString()));
     if (!report) {
         const Error& error = report.error();
         // A request without an answer may have been carried out.
