@@ -6,6 +6,8 @@
 #include "models/changes/undo_entry.h"
 #include "models/connect/connect_settings.h"
 #include "models/workbench/all_operations.h"
+#include "models/workbench/local_settings.h"
+#include "models/workbench/outside_production.h"
 #include "models/workbench/server_locks.h"
 
 #include <QJsonDocument>
@@ -53,7 +55,7 @@ QJsonObject objectSchema(const QJsonObject& properties, const QJsonArray& requir
             {u"additionalProperties"_s, false}};
 }
 
-/// A server that was started for one cluster does not show what was done elsewhere.
+/// An assistant sees the audit log of one cluster at a time, so that it learns nothing about the others.
 Result<void> requireEntryOfCluster(const models::operations::Context& context, qint64 id) {
     auto* log = TRY(context.backend<models::audit::AuditLog>());
     const auto entry = TRY(log->entry(id).result());
@@ -221,9 +223,9 @@ Result<const Operation*> Toolbox::choose(Call& call, bool changes) const {
 /// Each call opens the cluster again, so that it sees the connection and its lock as they are now.
 Result<std::shared_ptr<models::workbench::Cluster>> Toolbox::open(Call& call, bool needed) {
     if (needed && call.address.isEmpty()) {
-        const auto names = TRY(m_workbench.clusterNames());
+        const auto names = TRY(models::workbench::namesOutsideProduction(m_workbench));
         return fail(ErrorCode::NotFound, u"cluster"_s,
-                    names.isEmpty() ? u"there is no saved connection and no local cluster"_s
+                    names.isEmpty() ? u"no saved connection or local cluster is available"_s
                                     : u"name one of these: %1"_s.arg(names.join(u", ")));
     }
     if (const auto* operation = call.operation) {
@@ -233,13 +235,20 @@ Result<std::shared_ptr<models::workbench::Cluster>> Toolbox::open(Call& call, bo
         if (models::connect::isAddress(call.address.connect))
             return fail(ErrorCode::Refused, u"connect"_s,
                         u"give the name of one of the connection's Connect clusters"_s);
-        for (const auto& parameter : operation->parameters)
-            if (!m_options.address.isEmpty() && operation->noun() != u"audit" &&
-                call.arguments.contains(parameter.name) &&
-                parameter.completion == models::operations::Parameter::Names::Connections)
+        for (const auto& parameter : operation->parameters) {
+            // The entries of `audit list` are those of the call's cluster, whatever else it asks for.
+            if (parameter.completion != models::operations::Parameter::Names::Connections ||
+                operation->noun() == u"audit" || !call.arguments.contains(parameter.name))
+                continue;
+            if (!m_options.address.isEmpty())
                 return fail(ErrorCode::Refused, parameter.name, u"this server was started for one cluster"_s);
+            for (const auto& name : TRY(argumentsOf(*operation, call.arguments)).texts(parameter.name))
+                TRY(models::workbench::requireOutsideProduction(m_workbench, name));
+        }
     }
-    auto cluster = TRY(m_workbench.open(call.address));
+    const bool isNamedByUser = !m_options.address.name.isEmpty();
+    auto cluster = TRY(isNamedByUser ? m_workbench.open(call.address)
+                                     : models::workbench::openOutsideProduction(m_workbench, call.address));
     call.secrets = cluster->info().config.secrets.values();
     call.warnings = cluster->warnings();
     if (call.cancellation != nullptr)
@@ -247,16 +256,28 @@ Result<std::shared_ptr<models::workbench::Cluster>> Toolbox::open(Call& call, bo
     return cluster;
 }
 
+/// A row of `connection list` has a connection's ID or a local cluster's name as its key.
+void Toolbox::leaveOutProduction(models::operations::Answer& connections) {
+    for (auto& section : connections.sections)
+        section.table.rows.removeIf([&](const models::PlainRow& row) {
+            const QString name = section.id == u"localClusters" ? models::workbench::localKey(row.key) : row.key;
+            return !models::workbench::requireOutsideProduction(m_workbench, name);
+        });
+}
+
 Result<QJsonObject> Toolbox::runQuery(Call& call, const Operation& operation) {
     const auto arguments = TRY(argumentsOf(operation, call.arguments));
-    const auto cluster = TRY(open(call, operation.needs.cluster()));
+    const auto cluster = TRY(open(call, operation.needs.cluster() || operation.noun() == u"audit"));
     // The changes of an address are logged under its saved connection, which only lock() finds.
     if (operation.noun() == u"audit" && call.address.name.isEmpty() && !call.address.isEmpty())
         std::ignore = cluster->lock();
     auto context = cluster->context();
-    if (operation.id == u"audit describe" && !m_options.address.isEmpty())
+    if (operation.id == u"audit describe")
         TRY(requireEntryOfCluster(context, arguments.integer(u"id"_s)));
-    QJsonObject answer = toJson(TRY(operation.query(arguments, context)));
+    auto found = TRY(operation.query(arguments, context));
+    if (operation.id == u"connection list")
+        leaveOutProduction(found);
+    QJsonObject answer = toJson(found);
     for (const auto& [section, name] :
          {std::pair(u"messages"_s, u"untrustedMessages"_s), {u"rows"_s, u"untrustedRows"_s}})
         if (answer.value(section).isArray() && (section == u"messages" || operation.id == u"topic query")) {
@@ -281,7 +302,7 @@ Result<QJsonObject> Toolbox::planChange(Call& call) {
         auto context = cluster->context();
         if (call.operation != &kUndo)
             return pipeline.plan(TRY(call.operation->change(arguments, context)));
-        if (arguments.integer(u"id"_s, 0) != 0 && !m_options.address.isEmpty())
+        if (arguments.integer(u"id"_s, 0) != 0)
             TRY(requireEntryOfCluster(context, arguments.integer(u"id"_s)));
         auto* log = TRY(context.backend<models::audit::AuditLog>());
         const auto entry = TRY(models::changes::entryToUndo(*log, cluster->info().key, arguments.integer(u"id"_s, 0)));

@@ -48,6 +48,7 @@ private:
     [[nodiscard]] bool offers(const models::operations::Operation& operation) const;
     models::Result<const models::operations::Operation*> choose(Call& call, bool changes) const;
     models::Result<std::shared_ptr<models::workbench::Cluster>> open(Call& call, bool needed);
+    void leaveOutProduction(models::operations::Answer& connections);
     models::Result<QJsonObject> runQuery(Call& call, const models::operations::Operation& operation);
     models::Result<QJsonObject> planChange(Call& call);
     models::Result<QJsonObject> applyPlan(Call& call);

@@ -3,6 +3,7 @@
 #include "models/base/blocking_call.h"
 #include "models/connections/connection_store.h"
 #include "models/mirrors/other_clusters.h"
+#include "models/workbench/outside_production.h"
 #include "models/workbench/text.h"
 #include "models/workbench/user_profile.h"
 
@@ -13,8 +14,9 @@ namespace {
 
 class WorkbenchClusters final : public mirrors::OtherClusters {
 public:
-    explicit WorkbenchClusters(std::shared_ptr<UserProfile> user)
-        : m_workbench(std::move(user)) {}
+    WorkbenchClusters(std::shared_ptr<UserProfile> user, bool offersProduction)
+        : m_workbench(std::move(user))
+        , m_offersProduction(offersProduction) {}
 
     /// A page asks every few seconds, so a cluster keeps its connections for as long as its settings stay the same.
     Result<operations::Context> open(const QString& name) override {
@@ -23,7 +25,9 @@ public:
             if (const auto known = m_open.value(name); known.cluster && !known.recheck.hasExpired())
                 return known.cluster->context();
         }
-        const auto fresh = TRY(m_workbench.open({.name = name}));
+        const ClusterAddress address{.name = name};
+        const auto fresh =
+            TRY(m_offersProduction ? m_workbench.open(address) : openOutsideProduction(m_workbench, address));
         const std::lock_guard lock(m_mutex);
         if (m_cancelled)
             return fail(ErrorCode::Cancelled, name, Text::tr("the cluster was closed"));
@@ -34,7 +38,9 @@ public:
         return known.cluster->context();
     }
 
-    Result<QStringList> names() override { return m_workbench.clusterNames(); }
+    Result<QStringList> names() override {
+        return m_offersProduction ? m_workbench.clusterNames() : namesOutsideProduction(m_workbench);
+    }
 
     void cancel() override {
         const std::lock_guard lock(m_mutex);
@@ -51,16 +57,18 @@ private:
     };
 
     Workbench m_workbench;
+    const bool m_offersProduction;
     std::mutex m_mutex; ///< Guards the members below.
     QHash<QString, Opened> m_open;
     bool m_cancelled = false;
 };
 
 void provideClustersOf(operations::Backends& backends, const Profile& profile,
-                       const UserProfile::ReadConnections& connections) {
+                       const UserProfile::ReadConnections& connections, bool offersProduction = true) {
     backends.provide<mirrors::OtherClusters>(
-        [profile, connections]() -> Result<std::shared_ptr<mirrors::OtherClusters>> {
-            return std::make_shared<WorkbenchClusters>(std::make_shared<UserProfile>(profile, connections));
+        [profile, connections, offersProduction]() -> Result<std::shared_ptr<mirrors::OtherClusters>> {
+            return std::make_shared<WorkbenchClusters>(std::make_shared<UserProfile>(profile, connections),
+                                                       offersProduction);
         });
 }
 
@@ -68,6 +76,10 @@ void provideClustersOf(operations::Backends& backends, const Profile& profile,
 
 void provideOtherClusters(operations::Backends& backends, const Profile& profile) {
     provideClustersOf(backends, profile, {});
+}
+
+void provideClustersForAssistant(operations::Backends& backends, const Profile& profile) {
+    provideClustersOf(backends, profile, {}, false);
 }
 
 void provideOtherClusters(operations::Backends& backends, const Profile& profile,

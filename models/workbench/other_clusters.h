@@ -12,6 +12,8 @@ class ConnectionStore;
 namespace models::workbench {
 
 void provideOtherClusters(operations::Backends& backends, const Profile& profile);
+/// It offers no production cluster.
+void provideClustersForAssistant(operations::Backends& backends, const Profile& profile);
 /// For the window, whose connections may have secrets that are not saved anywhere.
 void provideOtherClusters(operations::Backends& backends, const Profile& profile,
                           const QPointer<connections::ConnectionStore>& store);

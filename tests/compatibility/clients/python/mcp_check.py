@@ -94,13 +94,17 @@ async def check(mode, version, home):
 
     subprocess.run([SAMSA, "connection", "add", "prod", "--servers", SERVERS, "--production", "--yes"], check=True,
                    env={**os.environ, "SAMSA_HOME": home}, capture_output=True)
-    async with server(home, mode, "--allow-changes") as client:
-        planned = await call(client, "plan_change", cluster="prod", operation="topic delete", arguments={"topic": [topic]})
+    async with server(home, mode) as client:
+        refused = await call(client, "list_topics", cluster="prod")
+        fact("production is not offered unless it is named", refused.get("code") == "NotFound", refused)
+
+    async with server(home, mode, "-c", "prod", "--allow-changes") as client:
+        planned = await call(client, "plan_change", operation="topic delete", arguments={"topic": [topic]})
         fact("a plan for production has no ID", "planId" not in planned and "locked" in planned["cannotApply"], planned)
-        refused = await call(client, "plan_change", cluster="prod", operation="connection remove")
+        refused = await call(client, "plan_change", operation="connection remove")
         fact("and its connection is out of reach", refused["code"] == "NotFound", refused)
 
-    async with server(home, mode, *address) as client:
+    async with server(home, mode, "-c", "prod") as client:
         listed = subprocess.run([SAMSA, "audit", "list", "--json"], check=True, capture_output=True,
                                 env={**os.environ, "SAMSA_HOME": home})
         connection_entry = json.loads(listed.stdout)["entries"][0]["id"]
