@@ -1,6 +1,7 @@
 #include "models/backup/originals.h"
 
 #include "models/audit/record_read.h"
+#include "models/masking/cluster_rules.h"
 #include "models/masking/saved_masks.h"
 #include "models/store/database.h"
 
@@ -10,12 +11,15 @@ Result<QList<masking::Rule>> rulesOfOriginal(operations::Context& context, const
     if (chosen.isMasked)
         return {};
     auto rules = chosen.maskRules;
-    const auto saved = context.once(QStringLiteral("backup/rules"), [&context]() -> Result<QList<masking::SavedRule>> {
-        return masking::savedRules(*TRY(context.backend<store::Database>()));
-    });
-    for (const auto& each : TRY(saved))
-        if (each.clusterKey == chosen.clusterKey && !rules.contains(each.rule))
-            rules.append(each.rule);
+    auto* database = TRY(context.backend<store::Database>());
+    // The key may have led to another cluster since, whose rules describe the same topics.
+    for (const auto& key : {masking::ownerOfId(chosen.clusterId), chosen.clusterKey}) {
+        const auto saved =
+            context.once(QStringLiteral("backup/rules/") + key, [&] { return masking::rulesOf(*database, key); });
+        for (const auto& rule : TRY(saved))
+            if (!rules.contains(rule))
+                rules.append(rule);
+    }
     return rules;
 }
 

@@ -225,9 +225,6 @@ Result<operations::Plan> EditConnection::plan(operations::Context& context) cons
     plan.expectation = operations::fingerprint(
         QStringList{u"connection settings"_s, id} + undo.settings.keys() + undo.settings.values() +
         (whole ? lockedPlacesOf(profile).values() << accessName(profile.access()) : QStringList()));
-    if (edited.config.servers() != profile.config.servers())
-        plan.warnings.append(Text::tr(
-            "If the new servers are another cluster's, this connection's masking rules no longer cover the old one."));
     if (decided.confirmed) {
         plan.safety = operations::Safety::Destructive;
         plan.warnings.append(

@@ -14,6 +14,12 @@ bool mayHoldConnectSecrets(const QString& topic) {
     return has(u"config") || (has(u"status") && (has(u"connect") || has(u"mm2")));
 }
 
+bool isOfConnectConfig(const client::Record& record) {
+    const QByteArray key = record.key.value_or(QByteArray());
+    return key == "session-key" || ((key.startsWith("connector-") || key.startsWith("task-")) && record.value &&
+                                    record.value->contains("\"properties\""));
+}
+
 QStringList maskConnectSecrets(client::Record& record) {
     if (!record.key || !record.value)
         return {};

@@ -1,6 +1,5 @@
 #include "models/masking/fork_rules.h"
 
-#include "models/connections/stored_connections.h"
 #include "models/localcluster/fork_origins.h"
 #include "models/localcluster/local_cluster.h"
 #include "models/masking/cluster_rules.h"
@@ -11,43 +10,40 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-/// The keys under which the rules of the fork's ancestors are saved.
-Result<QStringList> keysOfOrigins(store::Database& database, const localcluster::NewFork& fork,
-                                  const QList<SavedRule>& saved) {
-    QStringList keys;
-    for (const auto& each : saved)
-        keys.append(each.clusterKey);
-    keys.removeDuplicates();
-    const auto profiles = TRY(connections::storedProfiles(database));
-    QStringList found;
+/// The rules of the fork's ancestors. One of them may have been reset or deleted since, so they are found by the IDs
+/// that they had.
+Result<QList<SavedRule>> rulesOfOrigins(store::Database& database, const localcluster::NewFork& fork) {
+    QStringList owners;
     for (const auto& origin : fork.origins) {
-        found.append(u"local:"_s + origin.name);
-        connections::ClusterIdentity identity{origin.clusterId, {}};
+        Reached reached{u"local:"_s + origin.name, {origin.clusterId, {}}, true};
         if (const auto cluster = localcluster::findCluster(origin.name))
-            identity.servers = cluster->bootstrapServers.split(u',', Qt::SkipEmptyParts);
-        found += keysOfCluster(keys, profiles, identity);
+            reached.identity.servers = cluster->bootstrapServers.split(u',', Qt::SkipEmptyParts);
+        owners.append(TRY(findOwners(database, reached)).own);
     }
-    return found;
+    auto rules = TRY(readRules(database));
+    rules.removeIf([&owners](const SavedRule& each) { return !owners.contains(each.owner); });
+    return rules;
 }
 
 Result<void> copyRules(store::Connection& connection, const QString& forkKey, const QList<SavedRule>& rules) {
     // An earlier cluster of the same name must not open a field that the original masks.
     TRY(connection.execute("DELETE FROM mask_rule WHERE cluster_key=? AND method=?", {forkKey, toId(Method::Show)}));
-    for (const auto& [key, rule] : rules)
+    TRY(connection.execute("DELETE FROM mask_cluster WHERE cluster_key=?", {forkKey}));
+    for (const auto& [owner, rule] : rules)
         TRY(connection.execute("INSERT OR REPLACE INTO mask_rule VALUES (?,?,?,?)",
                                {forkKey, rule.topic, rule.field, toId(rule.method)}));
-    TRY(connection.execute("INSERT OR REPLACE INTO mask_key SELECT ?, secret FROM mask_key WHERE cluster_key=?",
-                           {forkKey, rules.first().clusterKey}));
-    return {};
+    const QList<QVariant> both{forkKey, rules.first().owner};
+    TRY(connection.execute("INSERT OR REPLACE INTO mask_key SELECT ?, secret FROM mask_key WHERE cluster_key=?", both));
+    return connection.execute("INSERT OR IGNORE INTO mask_repeat SELECT ?, topic, field FROM mask_repeat "
+                              "WHERE cluster_key=?",
+                              both);
 }
 
 } // namespace
 
-Result<void> passRulesToForks(store::Database& database, const std::function<Result<QList<SavedRule>>()>& readRules) {
+Result<void> passRulesToForks(store::Database& database) {
     for (const auto& fork : TRY(localcluster::newForks())) {
-        auto rules = TRY(readRules());
-        const auto keys = rules.isEmpty() ? QStringList() : TRY(keysOfOrigins(database, fork, rules));
-        rules.removeIf([&keys](const SavedRule& each) { return !keys.contains(each.clusterKey); });
+        const auto rules = TRY(rulesOfOrigins(database, fork));
         const auto copy = [&](store::Connection& connection) -> Result<bool> {
             TRY(connection.transaction(
                 [&](store::Connection& inner) { return copyRules(inner, u"local:"_s + fork.name, rules); }));

@@ -5,8 +5,8 @@
 
 namespace models::masking {
 
-/// Copies rules, and the key of their pseudonyms, to the forks that were made since the last call. savedRules() calls
+/// Copies rules, and the key of their pseudonyms, to the forks that were made since the last call. ownersOf() calls
 /// it first, so no rule is read or changed before a fork has its own.
-Result<void> passRulesToForks(store::Database& database, const std::function<Result<QList<SavedRule>>()>& readRules);
+Result<void> passRulesToForks(store::Database& database);
 
 } // namespace models::masking

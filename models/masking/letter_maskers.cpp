@@ -2,6 +2,8 @@
 
 #include "models/client/failure_headers.h"
 #include "models/masking/handed_out.h"
+#include "models/masking/inherited_rules.h"
+#include "models/masking/repeated_keys.h"
 #include "models/masking/rule_path.h"
 
 #include <algorithm>
@@ -47,7 +49,8 @@ Masker* LetterMaskers::maskerFor(std::span<const serdes::HeaderView> headers) {
 std::unique_ptr<Masker> LetterMaskers::makeMasker(const QStringList& origins) const {
     QList<Rule> followed;
     for (const auto& origin : origins)
-        followed += m_masks.rulesFor(origin);
+        if (const auto rules = m_masks.rulesFor(origin); !rules.isEmpty())
+            followed += m_masks.repeatedKeys ? withKeyRules(rules, m_masks.repeatedKeys->known(origin), origin) : rules;
     followed.removeIf([this](const Rule& rule) { return Masks{{rule}}.appliesTo(m_topic); });
     // Any producer can write such a header, so it must not uncover what the topic itself masks.
     const auto rulesHere = m_masks.rulesFor(m_topic);

@@ -1,16 +1,16 @@
 #include "models/masking/mask_changes.h"
 
 #include "models/base/format.h"
-#include "models/base/stop_after.h"
-#include "models/client/route_settings.h"
+#include "models/masking/managed_rules.h"
 #include "models/masking/masker.h"
-#include "models/masking/saved_masks.h"
+#include "models/masking/repeated_keys.h"
 #include "models/masking/text.h"
 #include "models/masking/topic_sample.h"
 #include "models/operations/operation.h"
 #include "models/registry/registry.h"
 #include "models/store/database.h"
-#include "models/wire/admin_client.h"
+
+#include <ranges>
 
 namespace models::masking {
 
@@ -24,29 +24,10 @@ const Rule* ruleForSamePlace(const QList<Rule>& rules, const Rule& wanted) {
     return found != rules.end() ? &*found : nullptr;
 }
 
-/// The rules that are saved under any key of the cluster, newest first.
-Result<QList<SavedRule>> savedForCluster(const operations::Context& context) {
-    auto* database = TRY(context.backend<store::Database>());
-    auto saved = TRY(savedRules(*database));
-    const QString own = context.cluster().key;
-    QStringList others;
-    for (const auto& each : std::as_const(saved))
-        if (each.clusterKey != own && !others.contains(each.clusterKey))
-            others.append(each.clusterKey);
-    // While it is unknown which other connections lead here, their rules are left alone.
-    const auto sameCluster = context.backend<SameCluster>();
-    const auto same =
-        sameCluster && !others.isEmpty() ? (**sameCluster)(others).value_or(QStringList()) : QStringList();
-    saved.removeIf([&](const SavedRule& each) { return each.clusterKey != own && !same.contains(each.clusterKey); });
-    std::ranges::reverse(saved);
-    return saved;
-}
-
 /// For each place, the rule that counts.
-Result<QList<Rule>> currentRules(const operations::Context& context) {
-    const auto saved = TRY(savedForCluster(context));
+QList<Rule> currentRules(const ManagedRules& managed) {
     QList<Rule> rules;
-    for (const auto& each : saved)
+    for (const auto& each : managed.saved | std::views::reverse)
         if (ruleForSamePlace(rules, each.rule) == nullptr)
             rules.append(each.rule);
     return rules;
@@ -76,28 +57,33 @@ QString placesOf(const QList<Rule>& rules) {
                              : Text::tr("%n field(s)", nullptr, static_cast<int>(rules.size()));
 }
 
-/// Rules can be added while the cluster is down and without its secrets, so this gives up soon and never tries a login
-/// that lacks them. It is empty if nothing could be read.
-QList<client::Record> sampleIfReachable(const client::ClientConfig& config, const QString& topic) {
-    const bool lacksSecrets =
-        config.secrets.isEmpty() &&
-        (config.properties.contains(client::kRouteSetting) ||
-         config.properties.value(u"security.protocol"_s).startsWith(u"sasl", Qt::CaseInsensitive));
-    if (config.bootstrapServers.isEmpty() || lacksSecrets || topic.contains(u'*'))
-        return {};
-    wire::AdminClient admin(config);
-    const auto timer = stopAfter(std::chrono::seconds(2), [&admin] { admin.cancel(); });
-    const auto metadata = admin.metadata();
-    const bool exists = metadata && std::ranges::count(metadata->topics, topic, &client::TopicState::name) > 0;
+/// It is empty if nothing could be read.
+QList<client::Record> sampleIfReachable(const client::ClientConfig& config, const ManagedRules& managed,
+                                        const QString& topic) {
+    const bool exists =
+        managed.metadata && std::ranges::count(managed.metadata->topics, topic, &client::TopicState::name) > 0;
     return exists ? sampleTopic(config, topic).value_or(QList<client::Record>()) : QList<client::Record>();
 }
 
+/// The fields of the topic's keys that repeat a value which `rules` mask.
+QStringList keysRepeating(const client::ClientConfig& config, const QList<client::Record>& sample, QList<Rule> rules,
+                          const QString& topic) {
+    if (sample.isEmpty())
+        return {};
+    for (auto& rule : rules) // A pseudonym would need the cluster's secret.
+        rule.method = rule.method == Method::Show ? Method::Show : Method::Hide;
+    const auto decoder = std::make_shared<serdes::Decoder>(serdes::Choice(), registry::Registry::of(config), topic);
+    return findKeyRepeats(sample, Masks{rules}, topic, decoder, decoder).fields;
+}
+
 /// A rule with a mistyped field masks nothing, so the plan says whether the newest messages have each field.
-void checkFields(const client::ClientConfig& config, const QList<Rule>& rules, operations::Plan& plan) {
+/// It also says which keys will be masked, and returns their fields by topic.
+QMap<QString, QStringList> checkFields(const client::ClientConfig& config, const ManagedRules& managed,
+                                       const QList<Rule>& rules, operations::Plan& plan) {
     QMap<QString, QList<client::Record>> samples;
     for (const auto& rule : rules) {
         if (!samples.contains(rule.topic))
-            samples.insert(rule.topic, sampleIfReachable(config, rule.topic));
+            samples.insert(rule.topic, sampleIfReachable(config, managed, rule.topic));
         const auto sample = samples.value(rule.topic);
         qsizetype lacking = 0;
         bool isFound = false;
@@ -118,11 +104,21 @@ void checkFields(const client::ClientConfig& config, const QList<Rule>& rules, o
             plan.consequences.append(
                 Text::tr("Samsa could not check that messages have %1, so check its spelling.").arg(placesOf({rule})));
     }
+    QMap<QString, QStringList> repeats;
+    for (const auto& [topic, sample] : samples.asKeyValueRange())
+        if (const auto fields = keysRepeating(config, sample, currentRules(managed) + rules, topic);
+            !fields.isEmpty()) {
+            repeats.insert(topic, fields);
+            plan.consequences.append(
+                Text::tr("The keys of %1 repeat a masked field, so all of them get pseudonyms.").arg(topic));
+        }
+    return repeats;
 }
 
 Result<operations::Plan> planRules(const operations::Context& context, const QList<Rule>& toAdd,
                                    const QList<Rule>& toRemove) {
-    const auto own = TRY(currentRules(context));
+    const auto managed = TRY(managedRules(context, RuleUse::Change));
+    const auto own = currentRules(managed);
     const auto wanted = TRY(normalized(toAdd));
     const auto unwanted = TRY(normalized(toRemove));
     operations::Plan plan;
@@ -151,6 +147,13 @@ Result<operations::Plan> planRules(const operations::Context& context, const QLi
         if (before == nullptr)
             return fail(ErrorCode::NotFound, placesOf({rule}),
                         Text::tr("%1 has no such rule; samsa mask list shows its rules").arg(context.cluster().name));
+        const auto isOfEarlierCluster = [&](const SavedRule& each) {
+            return each.owner != managed.owners.own && isOwnerOfId(each.owner) && each.rule == *before;
+        };
+        if (std::ranges::any_of(managed.saved, isOfEarlierCluster))
+            return fail(ErrorCode::Unreachable, placesOf({rule}),
+                        Text::tr("Samsa does not know yet which cluster %1 leads to; connect to it first")
+                            .arg(context.cluster().name));
         removed.append(*before);
         note(rule, before, {});
     }
@@ -167,20 +170,18 @@ Result<operations::Plan> planRules(const operations::Context& context, const QLi
         plan.doneText = Text::tr("Stopped masking %1").arg(placesOf(removed));
         plan.headline = Text::tr("Samsa will stop masking %1.").arg(placesOf(removed));
     } else {
-        plan.change = AddMasks{added, removed};
         plan.title = Text::tr("Mask %1").arg(placesOf(added));
         plan.action = Text::tr("Mask");
         plan.doneText = Text::tr("Masked %1").arg(placesOf(added));
         plan.headline = Text::tr("Samsa will apply the new masking rules to %1.").arg(placesOf(added));
-        plan.consequences = {
+        plan.details = {
             Text::tr("Lists, exports, copies to other clusters, commands and assistants get masked values."),
             Text::tr("Messages in which the field cannot be found for certain are withheld."),
-            Text::tr(
-                "Dead-letter and retry topics that are named after the topic are masked, too, as is any dead letter "
-                "whose headers name it. Other copies, and the keys of tombstones, need rules of their own.")};
-        checkFields(context.cluster().config, added, plan);
+            Text::tr("Dead-letter and retry topics that are named after the topic are masked, too, as is any dead "
+                     "letter whose headers name it.")};
+        plan.change = AddMasks{added, removed, checkFields(context.cluster().config, managed, added, plan)};
     }
-    plan.consequences.append(Text::tr("The rules are kept on this computer. The cluster is not changed."));
+    plan.details.append(Text::tr("The rules are kept on this computer. The cluster is not changed."));
     const bool shows = std::ranges::count(added, Method::Show, &Rule::method) > 0;
     if (!undo.rules.isEmpty() || shows) {
         plan.safety = operations::Safety::Disruptive;
@@ -194,19 +195,22 @@ Result<operations::Plan> planRules(const operations::Context& context, const QLi
     return plan;
 }
 
-Result<QString> applyRules(const operations::Context& context, const QList<Rule>& added, const QList<Rule>& removed) {
+Result<QString> applyRules(const operations::Context& context, const QList<Rule>& added, const QList<Rule>& removed,
+                           const QMap<QString, QStringList>& repeatingKeys) {
     auto* database = TRY(context.backend<store::Database>());
-    TRY(saveRules(*database, context.cluster().key, added, removed));
-    const auto remaining = TRY(savedForCluster(context));
-    for (const auto& each : remaining)
-        if (ruleForSamePlace(removed, each.rule) != nullptr)
-            TRY(saveRules(*database, each.clusterKey, {}, {each.rule}));
+    const auto owners = TRY(managedRules(context, RuleUse::Continue)).owners;
+    TRY(saveRules(*database, owners.own, added, removed));
+    for (const auto& other : owners.others)
+        if (!isOwnerOfId(other))
+            TRY(saveRules(*database, other, {}, removed));
+    for (const auto& [topic, fields] : repeatingKeys.asKeyValueRange())
+        TRY(saveKeyRepeats(*database, owners.own, topic, fields));
     return QString();
 }
 
 Result<operations::Verified> verifyRules(const operations::Context& context, const QList<Rule>& added,
                                          const QList<Rule>& removed) {
-    const auto own = TRY(currentRules(context));
+    const auto own = currentRules(TRY(managedRules(context, RuleUse::Continue)));
     const QString count = Text::tr("%n rule(s)", nullptr, static_cast<int>(own.size()));
     return operations::Verified{
         own.size() > added.size() ? Text::tr("%1 in all").arg(count) : count,
@@ -246,7 +250,7 @@ Result<operations::Plan> AddMasks::plan(operations::Context& context) const {
 }
 
 Result<QString> AddMasks::apply(const client::ApprovedPlan&, operations::Context& context) const {
-    return applyRules(context, rules, removed);
+    return applyRules(context, rules, removed, repeatingKeys);
 }
 
 Result<operations::Verified> AddMasks::verify(const operations::Plan&, operations::Context& context) const {
@@ -274,7 +278,7 @@ Result<operations::Plan> RemoveMasks::plan(operations::Context& context) const {
 }
 
 Result<QString> RemoveMasks::apply(const client::ApprovedPlan&, operations::Context& context) const {
-    return applyRules(context, {}, rules);
+    return applyRules(context, {}, rules, {});
 }
 
 Result<operations::Verified> RemoveMasks::verify(const operations::Plan&, operations::Context& context) const {

@@ -4,12 +4,16 @@
 #include "models/masking/masks.h"
 #include "models/operations/change.h"
 
+#include <QMap>
+
 namespace models::masking {
 
 /// A rule replaces the one with the same topic and field.
 struct AddMasks {
     QList<Rule> rules;
     QList<Rule> removed = {}; ///< An undo that restores some rules may also have to remove others.
+    /// The plan sets it: by topic, the fields of the keys that repeat a masked value.
+    QMap<QString, QStringList> repeatingKeys = {};
     SAMSA_CHANGE(AddMasks);
 };
 

@@ -1,6 +1,5 @@
 // `mask list` and `mask suggest`.
-#include "models/connections/stored_connections.h"
-#include "models/masking/saved_masks.h"
+#include "models/masking/managed_rules.h"
 #include "models/masking/text.h"
 #include "models/masking/topic_sample.h"
 #include "models/operations/operation.h"
@@ -16,43 +15,34 @@ PlainCell methodCell(Method method) {
     return {.text = toTitle(method), .json = toId(method)};
 }
 
-Result<Masks> knownMasks(const operations::Context& context, bool mayAskCluster) {
+Result<Masks> knownMasks(const operations::Context& context) {
     const auto* source = TRY(context.backend<MaskSource>());
-    auto masks = source->load(mayAskCluster);
+    auto masks = source->load(true);
     if (!masks.problem.isEmpty())
         return fail(ErrorCode::Storage, Text::tr("read the masking rules"), masks.problem);
     return masks;
 }
 
 Result<operations::Answer> listMasks(const operations::Arguments& arguments, operations::Context& context) {
-    const auto masks = TRY(knownMasks(context, false));
-    auto* database = TRY(context.backend<store::Database>());
-    const auto saved = TRY(savedRules(*database));
-    const auto profiles = TRY(connections::storedProfiles(*database));
-    const auto ownerOf = [&](const Rule& rule) {
-        QString key;
-        for (const auto& each : saved)
-            if (each.rule == rule && key != context.cluster().key)
-                key = each.clusterKey;
-        const auto profile = std::ranges::find(profiles, key, &connections::ConnectionProfile::id);
-        return key == context.cluster().key ? context.cluster().name : profile != profiles.end() ? profile->name : key;
-    };
-    operations::Section section{u"rules"_s, Text::tr("Masking rules"),
-                                PlainTable{{{u"topic"_s, Text::tr("Topic")},
-                                            {u"field"_s, Text::tr("Field")},
-                                            {u"method"_s, Text::tr("Method")},
-                                            {u"savedWith"_s, Text::tr("Saved with")}}}};
+    const auto managed = TRY(managedRules(context, RuleUse::List));
+    operations::Section section{
+        u"rules"_s, Text::tr("Masking rules"),
+        PlainTable{
+            {{u"topic"_s, Text::tr("Topic")}, {u"field"_s, Text::tr("Field")}, {u"method"_s, Text::tr("Method")}}}};
     section.emptyText = Text::tr("No field is masked.");
-    for (const auto& rule : masks.rules)
+    for (const auto& [owner, rule] : managed.saved)
         if (!arguments.has(u"topic"_s) || Masks{{rule}}.appliesTo(arguments.text(u"topic"_s)))
-            section.table.rows.append({QString::number(section.table.rows.size()),
-                                       {{rule.topic}, {rule.field}, methodCell(rule.method), {ownerOf(rule)}}});
+            section.table.rows.append(
+                {QString::number(section.table.rows.size()), {{rule.topic}, {rule.field}, methodCell(rule.method)}});
+    const auto all = TRY(readRules(*TRY(context.backend<store::Database>())));
+    if (!isOwnerOfId(managed.owners.own) && !managed.metadata && all.size() > managed.saved.size())
+        section.certainty = Certainty::atLeast(Text::tr("Samsa has not learned the cluster's ID yet"));
     return operations::Answer{{section}};
 }
 
 Result<operations::Answer> suggestMasks(const operations::Arguments& arguments, operations::Context& context) {
     const QString topic = arguments.text(u"topic"_s);
-    const auto masks = TRY(knownMasks(context, true));
+    const auto masks = TRY(knownMasks(context));
     const auto found = TRY(suggestForTopic(context.cluster().config, masks, topic));
     operations::Section section{
         u"suggestions"_s, Text::tr("Suggested rules"),

@@ -2,6 +2,7 @@
 
 #include "models/client/failure_headers.h"
 #include "models/masking/connect_secrets.h"
+#include "models/masking/key_masker.h"
 #include "models/masking/letter_maskers.h"
 #include "models/masking/repeats.h"
 #include "models/masking/text.h"
@@ -36,11 +37,16 @@ struct Masker::Private {
         , substitutes(masks.key, static_cast<std::size_t>(rules.size()))
         , key(keyDecoder, substitutes)
         , value(valueDecoder, substitutes)
+        , allKeys(masks, topic, rules, keyDecoder, substitutes,
+                  [masks, topic, keyDecoder, valueDecoder](const QList<client::Record>& sample) {
+                      return findKeyRepeats(sample, masks, topic, keyDecoder, valueDecoder);
+                  })
         , repeatsInKey(std::move(keyDecoder), substitutes, masks.key.isEmpty() ? Method::Hide : Method::Pseudonym)
         , repeatsInValue(std::move(valueDecoder), substitutes, std::nullopt)
         , hits(rules.size(), 0) {}
 
     std::expected<client::Record, QString> applyRules(const client::Record& record);
+    std::expected<void, QString> maskRepeatsInKey(client::Record& masked, QStringList& repeating);
     void viewHeaders(const client::Record& record);
     void maskHeaders(const client::Record& original, client::Record& masked, QStringList& repeating);
     std::shared_ptr<const client::MaskNote> noteOfMessage(const QStringList& repeating);
@@ -52,6 +58,7 @@ struct Masker::Private {
     QString problem;
     Substitutes substitutes;
     PartMasker key, value;
+    KeyMasker allKeys;
     RepeatMasker repeatsInKey, repeatsInValue; ///< Keys get pseudonyms, so that they stay distinct.
     RuleTree headerRules, shownHeaders;
     QStringList namedHeaders;
@@ -246,13 +253,28 @@ std::expected<client::Record, QString> Masker::Private::applyRules(const client:
             !done)
             return std::unexpected(done.error());
     if (masked.key)
-        if (auto done = repeatsInKey.mask({bytesView(*masked.key), true, headers}, *masked.key, repeating); !done)
+        if (auto done = maskRepeatsInKey(masked, repeating); !done)
             return std::unexpected(done.error());
     if (auto note = noteOfMessage(repeating))
         masked.mask = std::move(note);
     if (masked.mask && substitutes.handedOut)
         noteMaskedFields(masked.mask->fields);
     return masked;
+}
+
+std::expected<void, QString> Masker::Private::maskRepeatsInKey(client::Record& masked, QStringList& repeating) {
+    using Evidence = KeyMasker::Evidence;
+    const auto evidence = !masked.value                ? Evidence::Tombstone
+                          : substitutes.hasOriginals() ? Evidence::MaskedField
+                                                       : Evidence::OtherFields;
+    if (auto done = allKeys.mask({bytesView(*masked.key), true, headers}, evidence, *masked.key, repeating); !done)
+        return done;
+    QStringList found;
+    if (auto done = repeatsInKey.mask({bytesView(*masked.key), true, headers}, *masked.key, found); !done)
+        return done;
+    allKeys.learn(found);
+    repeating += found;
+    return {};
 }
 
 client::Record Masker::maskOrWithhold(const client::Record& record) {
@@ -265,6 +287,10 @@ client::Record Masker::maskOrWithhold(const client::Record& record) {
     withheld.headers.clear();
     withheld.mask = std::make_shared<const client::MaskNote>(client::MaskNote{.withheld = masked.error()});
     return withheld;
+}
+
+QStringList Masker::repeatingKeyFields() const {
+    return m_private->allKeys.fields();
 }
 
 QList<qint64> Masker::hits() const {

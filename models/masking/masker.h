@@ -11,7 +11,7 @@
 
 namespace models::masking {
 
-/// One thread uses it. It may wait for the schema registry, so the interface thread must not.
+/// One thread uses it. It may wait for the schema registry or sample the topic, so the interface thread must not.
 class Masker {
 public:
     /// The decoders are those of the topic's keys and values. A null one reads only formats that describe themselves.
@@ -32,6 +32,8 @@ public:
     client::Record maskOrWithhold(const client::Record& record);
     /// For each of Masks::rulesFor(topic), the number of messages so far that had its field.
     [[nodiscard]] QList<qint64> hits() const;
+    /// The fields that have no rule, but are masked in all keys because one key has repeated a masked value there.
+    [[nodiscard]] QStringList repeatingKeyFields() const;
 
 private:
     struct Private;

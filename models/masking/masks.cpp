@@ -140,6 +140,11 @@ QList<Rule> Masks::rulesFor(const QString& topic) const {
     return found;
 }
 
+bool Masks::operator==(const Masks& other) const {
+    return rules == other.rules && key == other.key && problem == other.problem &&
+           hidesConnectSecrets == other.hidesConnectSecrets && substitutesFile == other.substitutesFile;
+}
+
 bool Masks::hidesConnectSecretsIn(const QString& topic) const {
     return hidesConnectSecrets && mayHoldConnectSecrets(topic);
 }

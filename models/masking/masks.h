@@ -6,12 +6,15 @@
 #include <QJsonArray>
 #include <QList>
 #include <QStringList>
+#include <memory>
 
 namespace models::store {
 class Database;
 }
 
 namespace models::masking {
+
+class RepeatedKeys;
 
 enum class Method {
     Remove,    ///< The field is left out, or is null or empty where the schema requires it.
@@ -55,6 +58,9 @@ struct Masks {
     bool hidesConnectSecrets = false;
     /// Where a Masker notes its substitutes, so that a SubstituteFinder recognizes them later. It may be empty.
     QString substitutesFile = {};
+    /// What all readers have found out about keys that repeat a masked field. Without it, a Masker knows only the
+    /// messages that it has seen itself.
+    std::shared_ptr<RepeatedKeys> repeatedKeys = {};
     /// Dead-letter and retry topics also get the rules of the topic that they are named after. If several rules name
     /// one field, the last of the topic's own counts.
     [[nodiscard]] QList<Rule> rulesFor(const QString& topic) const;
@@ -63,11 +69,12 @@ struct Masks {
     [[nodiscard]] bool appliesTo(const QString& topic) const;
     /// Whether the topic's messages must go through a Masker. Any topic may hold a masked topic's dead letters.
     [[nodiscard]] bool mayApplyTo(const QString& topic) const { return !rules.isEmpty() || appliesTo(topic); }
-    bool operator==(const Masks&) const = default;
+    /// It ignores `repeatedKeys`.
+    bool operator==(const Masks& other) const;
 };
 
 /// Reads a cluster's rules, with its key, which is created by the first call. It blocks. Operations use
-/// `context.backend<Masks>()` instead, which also covers saved connections that lead to the same cluster.
+/// `context.backend<Masks>()` instead, which also asks the cluster for its ID.
 Masks loadMasks(store::Database& database, const QString& clusterKey);
 
 } // namespace models::masking

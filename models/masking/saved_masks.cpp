@@ -2,7 +2,10 @@
 
 #include "models/masking/fork_rules.h"
 #include "models/masking/handed_out.h"
+#include "models/masking/reached_masks.h"
+#include "models/masking/repeated_keys.h"
 #include "models/masking/text.h"
+#include "models/masking/topic_sample.h"
 #include "models/store/database.h"
 
 #include <QRandomGenerator>
@@ -16,7 +19,7 @@ namespace {
 
 constexpr qsizetype kSecretBytes = 32;
 
-/// The oldest secret of these clusters. If they have none, the first one gets one.
+/// The oldest secret of these owners. If they have none, the first one gets one.
 Result<QByteArray> secretOf(store::Database& database, const QStringList& clusterKeys) {
     const auto read = [clusterKeys](store::Connection& connection) -> Result<QByteArray> {
         for (const bool isRetry : {false, true}) {
@@ -41,6 +44,48 @@ Result<QByteArray> secretOf(store::Database& database, const QStringList& cluste
     return secret;
 }
 
+Result<Masks> masksOfOwners(store::Database& database, const RuleOwners& owners, const MaskRequest& request) {
+    Masks masks{.hidesConnectSecrets = true};
+    QStringList withRules;
+    for (const auto& [owner, rule] : TRY(readRules(database))) {
+        if (owner != owners.own && !isOwnerOfId(owners.own))
+            masks.problem = request.doubt;
+        if (!owners.contains(owner))
+            continue;
+        masks.rules.append(rule);
+        withRules.append(owner);
+    }
+    if (!withRules.isEmpty())
+        masks.substitutesFile = HandedOut::fileBeside(database.path());
+    if (!withRules.isEmpty() || request.needsKey)
+        masks.key = TRY(secretOf(database, withRules.isEmpty() ? QStringList{owners.own} : withRules));
+    return masks;
+}
+
+/// A failure to read or to save only means that the topic is sampled again.
+std::shared_ptr<RepeatedKeys> repeatedKeysOf(const std::shared_ptr<store::Database>& database, const QString& owner,
+                                             const std::function<client::ClientConfig()>& config) {
+    const auto load = [database, owner](const QString& topic) {
+        const auto read = [&](store::Connection& connection) {
+            return connection.query("SELECT field FROM mask_repeat WHERE cluster_key=? AND topic=? ORDER BY rowid",
+                                    {owner, topic});
+        };
+        QStringList fields;
+        for (const auto& row : database->run<QList<store::Row>>(read).result().value_or(QList<store::Row>()))
+            fields.append(row[0].toString());
+        return fields;
+    };
+    const auto save = [database, owner](const QString& topic, const QStringList& fields) {
+        (void)saveKeyRepeats(*database, owner, topic, fields);
+    };
+    const auto sample = [config](const QString& topic) {
+        return sampleTopic(config(), topic, kKeySampleSize).value_or(QList<client::Record>());
+    };
+    return std::make_shared<RepeatedKeys>(RepeatedKeys::Sources{load, save, sample});
+}
+
+} // namespace
+
 Result<QList<SavedRule>> readRules(store::Database& database) {
     const auto read = [](store::Connection& connection) {
         return connection.query("SELECT cluster_key, topic, field, method FROM mask_rule ORDER BY rowid");
@@ -53,22 +98,36 @@ Result<QList<SavedRule>> readRules(store::Database& database) {
     return rules;
 }
 
-} // namespace
-
-Result<QList<SavedRule>> savedRules(store::Database& database) {
-    TRY(passRulesToForks(database, [&database] { return readRules(database); }));
-    return readRules(database);
+Result<RuleOwners> ownersOf(store::Database& database, const Reached& reached) {
+    TRY(passRulesToForks(database));
+    return findOwners(database, reached);
 }
 
-Result<void> saveRules(store::Database& database, const QString& clusterKey, const QList<Rule>& added,
+Result<QList<Rule>> rulesOf(store::Database& database, const RuleOwners& owners) {
+    QList<Rule> rules;
+    for (const auto& [owner, rule] : TRY(readRules(database)))
+        if (owners.contains(owner))
+            rules.append(rule);
+    return rules;
+}
+
+Result<QList<Rule>> rulesOf(store::Database& database, const QString& clusterKey) {
+    return rulesOf(database, TRY(ownersOf(database, {clusterKey})));
+}
+
+Result<void> saveRules(store::Database& database, const QString& owner, const QList<Rule>& added,
                        const QList<Rule>& removed) {
     const auto write = [&](store::Connection& connection) -> Result<void> {
         for (const auto& rule : removed + added)
             TRY(connection.execute("DELETE FROM mask_rule WHERE cluster_key=? AND topic=? AND field=?",
-                                   {clusterKey, rule.topic, rule.field}));
+                                   {owner, rule.topic, rule.field}));
         for (const auto& rule : added)
-            TRY(connection.execute("INSERT OR REPLACE INTO mask_rule VALUES (?,?,?,?)",
-                                   {clusterKey, rule.topic, rule.field, toId(rule.method)}));
+            TRY(connection.execute("INSERT INTO mask_rule VALUES (?,?,?,?)",
+                                   {owner, rule.topic, rule.field, toId(rule.method)}));
+        // If the keys also repeat a field that stays masked, the next reader finds that out again.
+        for (const auto& rule : removed)
+            TRY(connection.execute("DELETE FROM mask_repeat WHERE cluster_key=? AND topic GLOB ?",
+                                   {owner, rule.topic}));
         return {};
     };
     const auto transaction = [&write](store::Connection& connection) -> Result<bool> {
@@ -79,38 +138,34 @@ Result<void> saveRules(store::Database& database, const QString& clusterKey, con
     return {};
 }
 
-Masks loadMasks(store::Database& database, const QString& clusterKey, const SameCluster& sameCluster, bool needsKey) {
-    const auto saved = savedRules(database);
-    if (!saved)
-        return {.problem = saved.error().why};
-    QStringList others;
-    for (const auto& each : *saved)
-        if (each.clusterKey != clusterKey && !others.contains(each.clusterKey))
-            others.append(each.clusterKey);
-    const auto same = others.isEmpty() || !sameCluster ? QStringList() : sameCluster(others);
+Result<void> saveKeyRepeats(store::Database& database, const QString& owner, const QString& topic,
+                            const QStringList& fields) {
+    const auto write = [&](store::Connection& connection) -> Result<bool> {
+        for (const auto& field : fields)
+            TRY(connection.execute("INSERT OR IGNORE INTO mask_repeat VALUES (?,?,?)", {owner, topic, field}));
+        return true;
+    };
+    TRY(database.run<bool>(write).result());
+    return {};
+}
 
-    Masks masks{.problem = same ? QString() : same.error().why, .hidesConnectSecrets = true};
-    QStringList owners;
-    for (const auto& each : *saved) {
-        if (each.clusterKey != clusterKey && !(same && same->contains(each.clusterKey)))
-            continue;
-        masks.rules.append(each.rule);
-        owners.append(each.clusterKey);
-    }
-    if (owners.isEmpty() && !needsKey)
+Masks loadMasks(const std::shared_ptr<store::Database>& database, const MaskRequest& request) {
+    const auto load = [&]() -> Result<Masks> {
+        const auto owners = TRY(ownersOf(*database, request.reached));
+        auto masks = TRY(masksOfOwners(*database, owners, request));
+        if (request.config && !masks.rules.isEmpty())
+            masks.repeatedKeys = repeatedKeysOf(database, owners.own, request.config);
         return masks;
-    if (!owners.isEmpty())
-        masks.substitutesFile = HandedOut::fileBeside(database.path());
-    const auto secret = secretOf(database, owners.isEmpty() ? QStringList{clusterKey} : owners);
-    if (secret)
-        masks.key = *secret;
-    else
-        masks.problem = secret.error().why;
-    return masks;
+    };
+    const auto masks = load();
+    return masks ? *masks : Masks{.problem = masks.error().why};
 }
 
 Masks loadMasks(store::Database& database, const QString& clusterKey) {
-    return loadMasks(database, clusterKey, {}, true);
+    const MaskRequest request{.reached = {clusterKey}, .needsKey = true};
+    const auto owners = ownersOf(database, request.reached);
+    const auto masks = owners ? masksOfOwners(database, *owners, request) : std::unexpected(owners.error());
+    return masks ? *masks : Masks{.problem = masks.error().why};
 }
 
 Result<Masks> masksForReading(const operations::Context& context, const QString& topic, bool showOriginals) {

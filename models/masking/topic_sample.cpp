@@ -7,16 +7,15 @@
 namespace models::masking {
 namespace {
 
-constexpr qint64 kSampleSize = 2000;
 constexpr qint64 kSampleBytesMax = 32 << 20;
 
 } // namespace
 
-Result<QList<client::Record>> sampleTopic(const client::ClientConfig& config, const QString& topic) {
+Result<QList<client::Record>> sampleTopic(const client::ClientConfig& config, const QString& topic, qint64 countMax) {
     const auto scan = TRY(wire::TopicScan::open(config));
     const auto spans = TRY(scan->spans(topic, {}));
     const auto filled = std::ranges::count_if(spans, [](const auto& span) { return span.end > span.begin; });
-    const qint64 each = std::max<qint64>(2, kSampleSize / std::max<qint64>(1, filled));
+    const qint64 each = std::max<qint64>(2, countMax / std::max<qint64>(1, filled));
     std::optional<Error> error;
     QList<wire::ScanRange> ranges;
     for (auto span = spans.cbegin(); span != spans.cend(); ++span) {
@@ -28,7 +27,7 @@ Result<QList<client::Record>> sampleTopic(const client::ClientConfig& config, co
     QList<client::Record> records;
     qint64 bytes = 0;
     const auto keep = [&](const wire::ScanBatch& batch, const wire::RawRecord& raw) {
-        if (records.size() < kSampleSize && bytes < kSampleBytesMax)
+        if (records.size() < countMax && bytes < kSampleBytesMax)
             bytes += records.emplace_back(wire::recordOf(batch, raw)).sizeBytes();
     };
     const auto read = TRY(wire::visitRecords(

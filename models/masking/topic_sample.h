@@ -6,8 +6,11 @@
 
 namespace models::masking {
 
-/// At most 2,000 messages, as they are stored. It fails if nothing could be read of a topic that has messages.
-Result<QList<client::Record>> sampleTopic(const client::ClientConfig& config, const QString& topic);
+/// The messages are as they are stored. It fails if nothing could be read of a topic that has messages.
+Result<QList<client::Record>> sampleTopic(const client::ClientConfig& config, const QString& topic,
+                                          qint64 countMax = 2000);
+/// So many messages are enough to tell whether a topic's keys repeat a masked field.
+inline constexpr qint64 kKeySampleSize = 500;
 
 struct TopicSuggestions {
     QList<Suggestion> suggestions;

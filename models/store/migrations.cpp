@@ -167,6 +167,42 @@ const QList<Migration>& migrations() {
             ) STRICT;
             CREATE INDEX arrival_by_topic ON arrival(cluster_id, topic);
         )sql"},
+        {14, R"sql(
+            -- Masking rules and their secret are saved under "id:" and Kafka's ID of the cluster, once that is known.
+            -- This table says where a cluster key through which rules were changed has led last. An empty ID is unknown.
+            CREATE TABLE mask_cluster (
+                cluster_key TEXT PRIMARY KEY, cluster_id TEXT NOT NULL, servers TEXT NOT NULL, route TEXT NOT NULL
+            ) STRICT;
+            -- The fields of a topic's keys that repeat a masked value.
+            CREATE TABLE mask_repeat (
+                cluster_key TEXT NOT NULL, topic TEXT NOT NULL, field TEXT NOT NULL,
+                PRIMARY KEY (cluster_key, topic, field)
+            ) STRICT;
+            INSERT INTO mask_cluster
+                SELECT id, coalesce(json_extract(properties, '$."samsa.cluster.id"'), ''), servers,
+                       coalesce(json_extract(properties, '$."samsa.proxy"'), '')
+                FROM connection WHERE id IN (SELECT cluster_key FROM mask_rule) AND json_valid(properties);
+            -- Of two connections to one cluster, the newer rule and the older secret have counted.
+            CREATE TEMP TABLE moved AS
+                SELECT cluster_key, 'id:' || cluster_id AS owner FROM mask_cluster WHERE cluster_id <> '';
+            INSERT OR REPLACE INTO mask_rule (rowid, cluster_key, topic, field, method)
+                SELECT mask_rule.rowid, owner, topic, field, method FROM mask_rule JOIN moved USING (cluster_key)
+                ORDER BY mask_rule.rowid;
+            INSERT OR REPLACE INTO mask_key (rowid, cluster_key, secret)
+                SELECT mask_key.rowid, owner, secret FROM mask_key JOIN moved USING (cluster_key)
+                ORDER BY mask_key.rowid DESC;
+            DROP TABLE moved;
+            -- The undo record of a removed connection tells which cluster its orphaned rules belong to.
+            INSERT OR IGNORE INTO mask_cluster
+                SELECT json_extract(removed, '$.id'),
+                       coalesce(json_extract(removed, '$.properties."samsa.cluster.id"'), ''),
+                       json_extract(removed, '$.servers'),
+                       coalesce(json_extract(removed, '$.properties."samsa.proxy"'), '')
+                FROM (SELECT id, CASE WHEN json_valid(undo) THEN json_extract(undo, '$.connection') END AS removed
+                      FROM audit WHERE kind = 'RemoveConnection')
+                WHERE json_extract(removed, '$.id') IN (SELECT cluster_key FROM mask_rule)
+                ORDER BY id DESC;
+        )sql"},
     };
     return all;
 }

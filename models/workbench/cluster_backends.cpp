@@ -48,16 +48,17 @@ static bool areMasked(operations::Backends& backends, const connect::ConnectClus
     const auto source = backends.get<masking::MaskSource>();
     auto masks = source ? (*source)->load(false) : masking::Masks();
     if (const auto database = backends.get<store::Database>()) {
-        const auto rules = masking::savedRules(**database);
         const auto saved = connections::storedProfiles(**database);
-        if (!rules || !saved)
+        if (!saved)
             return true;
         for (const auto& profile : *saved)
             for (const auto& own : connect::connectClustersOf(profile.config))
-                if (std::ranges::find_first_of(own.urls, cluster.urls) != own.urls.end())
-                    for (const auto& each : *rules)
-                        if (each.clusterKey == profile.id)
-                            masks.rules.append(each.rule);
+                if (std::ranges::find_first_of(own.urls, cluster.urls) != own.urls.end()) {
+                    const auto rules = masking::rulesOf(**database, profile.id);
+                    if (!rules)
+                        return true;
+                    masks.rules += *rules;
+                }
     }
     const auto hasRules = [&masks](const QString& topic) { return !masks.rulesFor(topic).isEmpty(); };
     return !masks.problem.isEmpty() ||

@@ -6,13 +6,14 @@
 #include "models/client/route_settings.h"
 #include "models/connect/connect_client.h"
 #include "models/connections/cluster_lock.h"
-#include "models/masking/cluster_rules.h"
+#include "models/masking/reached_masks.h"
 #include "models/masking/saved_masks.h"
 #include "models/operations/shell_text.h"
 #include "models/store/peek.h"
 #include "models/store/state_paths.h"
 #include "models/wire/admin_client.h"
 #include "models/workbench/all_operations.h"
+#include "models/workbench/other_clusters.h"
 #include "models/workbench/server_locks.h"
 #include "models/workbench/text.h"
 #include <QDeadlineTimer>
@@ -50,6 +51,8 @@ public:
         , m_profile(std::move(profile))
         , m_info(m_resolved.info) {
         provideProfile(*m_backends, m_profile->backends());
+        if (m_profile->isForAssistant())
+            provideClustersForAssistant(*m_backends, m_profile->backends());
         if (m_info.key.isEmpty())
             return;
         m_handle = client::ClusterHandle::onDemand(m_info.config);
@@ -74,13 +77,6 @@ public:
             };
         m_backends->provide<masking::MaskSource>([source]() -> Result<std::shared_ptr<masking::MaskSource>> {
             return std::make_shared<masking::MaskSource>(source);
-        });
-        const masking::SameCluster sameCluster = [weak = weak_from_this()](const QStringList& keys) {
-            const auto self = weak.lock();
-            return self ? self->ownKeys(keys, false) : QStringList();
-        };
-        m_backends->provide<masking::SameCluster>([sameCluster]() -> Result<std::shared_ptr<masking::SameCluster>> {
-            return std::make_shared<masking::SameCluster>(sameCluster);
         });
         m_backends->provide<masking::Masks>([load]() -> Result<std::shared_ptr<masking::Masks>> {
             return std::make_shared<masking::Masks>(load(true, true));
@@ -203,42 +199,34 @@ private:
         return true;
     }
 
-    /// Those of `keys` that lead to this cluster.
-    Result<QStringList> ownKeys(const QStringList& keys, bool mayAskCluster) {
-        const auto saved = TRY(m_profile->savedConnections());
-        const auto own = std::ranges::find(saved, m_resolved.connection, &ConnectionProfile::id);
-        const auto& config = m_resolved.info.config;
-        connections::ClusterIdentity identity{own == saved.end() ? m_resolved.localClusterId : own->clusterId,
-                                              config.servers(), config.properties.value(client::kRouteSetting)};
-        if (mayAskCluster && m_resolved.localClusterId.isEmpty())
-            if (const auto asked = askCluster(identity); !asked && identity.id.isEmpty())
-                return fail(asked.error().code, {},
-                            Text::tr("the cluster does not say which one it is: %1").arg(asked.error().why));
-        return masking::keysOfCluster(keys, saved, identity);
-    }
-
     masking::Masks loadMasks(bool mayAskCluster, bool needsKey) {
         if (!needsKey && store::isKnownEmpty(store::databasePath(), "mask_rule"))
             return {.hidesConnectSecrets = true};
         const auto database = m_profile->database();
         if (!database)
             return {.problem = database.error().toString()};
-        const auto sameCluster = [this, mayAskCluster](const QStringList& keys) {
-            return ownKeys(keys, mayAskCluster);
-        };
-        auto masks = masking::loadMasks(**database, info().key, sameCluster, needsKey);
-        if (mayAskCluster && !masks.rules.isEmpty())
-            rememberClusterId(**database);
+        const auto& config = m_resolved.info.config;
+        masking::MaskRequest request{
+            .reached = {m_resolved.info.key, {{}, config.servers(), config.properties.value(client::kRouteSetting)}},
+            .needsKey = needsKey,
+            .config = [config] { return config; }};
+        // A command that follows a topic loads the rules twice a second, but the cluster is asked only once.
+        std::unique_lock guard(m_mutex);
+        const auto answered = m_answeredIdentity;
+        guard.unlock();
+        if (answered) {
+            request.reached.identity = *answered;
+        } else if (mayAskCluster && m_resolved.localClusterId.isEmpty() && !config.servers().isEmpty()) {
+            const auto asked = askCluster(request.reached.identity);
+            request.reached.isConfirmed = asked.has_value();
+            if (!asked)
+                request.doubt = Text::tr("the cluster does not say which one it is: %1").arg(asked.error().why);
+        }
+        auto masks = masking::loadMasks(*database, request);
+        guard.lock();
+        if (request.reached.isConfirmed && masks.problem.isEmpty())
+            m_answeredIdentity = request.reached.identity;
         return masks;
-    }
-
-    /// With the ID saved, a connection's rules also hold when its cluster is reached by an unknown address.
-    void rememberClusterId(store::Database& database) {
-        const auto saved = m_profile->savedConnections().value_or(QList<ConnectionProfile>());
-        const auto own = std::ranges::find(saved, m_resolved.connection, &ConnectionProfile::id);
-        connections::ClusterIdentity identity;
-        if (own != saved.end() && own->clusterId.isEmpty() && askCluster(identity) && !identity.id.isEmpty())
-            connections::storeClusterId(database, own->id, identity.id).waitForFinished();
     }
 
     Result<void> recordReveal(const QString& topic, const QString& what) {
@@ -365,7 +353,8 @@ private:
     Profiles m_saved;    ///< As the lock was last checked.
     Profiles m_ownLocks; ///< Those of them that protect the cluster.
     QDeadlineTimer m_nextLook;
-    QMap<QString, Access> m_unlocked; ///< By a connection's ID, its access at that time.
+    std::optional<connections::ClusterIdentity> m_answeredIdentity; ///< What the cluster told loadMasks().
+    QMap<QString, Access> m_unlocked;                               ///< By a connection's ID, its access at that time.
 };
 
 } // namespace

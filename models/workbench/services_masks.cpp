@@ -2,51 +2,55 @@
 
 #include "models/workbench/services.h"
 
-#include "models/masking/cluster_rules.h"
+#include "models/masking/reached_masks.h"
 #include "models/masking/saved_masks.h"
 #include "models/workbench/session_lock.h"
 
 namespace models::workbench {
 
 /// Reads a cluster's rules on any thread, with the identity that its session had last.
-class Services::MaskLoader {
+class Services::MaskLoader : public std::enable_shared_from_this<MaskLoader> {
 public:
     MaskLoader(QString key, std::shared_ptr<store::Database> database, QString problem)
         : m_key(std::move(key))
         , m_database(std::move(database))
         , m_problem(std::move(problem)) {}
 
-    /// Returns whether something has changed.
-    bool setIdentity(const connections::ClusterIdentity& identity, bool hasAnswered) {
+    /// Returns whether the rules must be read again.
+    bool update(const connections::ClusterIdentity& identity, bool hasAnswered, const client::ClientConfig& config) {
         const std::lock_guard lock(m_mutex);
-        const std::pair now(identity, hasAnswered || m_cluster.second || !identity.id.isEmpty());
-        return std::exchange(m_cluster, now) != now;
-    }
-
-    /// Those of `keys` that lead to this cluster. It needs the database.
-    Result<QStringList> ownKeys(const QStringList& keys) const {
-        std::unique_lock lock(m_mutex);
-        const auto [identity, isCertain] = m_cluster;
-        lock.unlock();
-        if (!isCertain)
-            return fail(ErrorCode::Busy, {},
-                        tr("the rules of other connections may apply, and the cluster has not identified itself yet"));
-        return masking::keysOfCluster(keys, TRY(connections::storedProfiles(*m_database)), identity);
+        m_config = config;
+        const bool isNews = identity != m_identity || hasAnswered != m_hasAnswered;
+        m_identity = identity;
+        m_hasAnswered = hasAnswered;
+        return isNews;
     }
 
     masking::Masks load(bool needsKey) const {
         if (!m_database)
             return {.problem = m_problem};
-        const auto sameCluster = [this](const QStringList& keys) { return ownKeys(keys); };
-        return masking::loadMasks(*m_database, m_key, sameCluster, needsKey);
+        masking::MaskRequest request{.reached = {m_key}, .needsKey = needsKey};
+        request.config = [self = shared_from_this()] {
+            const std::lock_guard lock(self->m_mutex);
+            return self->m_config;
+        };
+        std::unique_lock lock(m_mutex);
+        request.reached.identity = m_identity;
+        request.reached.isConfirmed = m_hasAnswered;
+        if (!m_hasAnswered)
+            request.doubt = tr("the cluster has not identified itself yet");
+        lock.unlock();
+        return masking::loadMasks(m_database, request);
     }
 
 private:
     const QString m_key;
     const std::shared_ptr<store::Database> m_database;
     const QString m_problem;
-    mutable std::mutex m_mutex;
-    std::pair<connections::ClusterIdentity, bool> m_cluster; ///< The flag says that it will not tell more.
+    mutable std::mutex m_mutex; ///< Guards the members below.
+    connections::ClusterIdentity m_identity;
+    bool m_hasAnswered = false;
+    client::ClientConfig m_config;
 };
 
 masking::ClusterMasks* Services::masks(const QString& key) {
@@ -59,7 +63,8 @@ masking::ClusterMasks* Services::masks(const QString& key) {
     m_maskLoaders.insert(key, loader);
     const auto identify = [of, loader] {
         const auto* lock = of->findChild<SessionLock*>();
-        return lock != nullptr && loader->setIdentity(lock->identity(), static_cast<bool>(of->brokers()));
+        return lock != nullptr &&
+               loader->update(lock->identity(), static_cast<bool>(of->brokers()), of->config().client);
     };
     identify();
     auto* made = new masking::ClusterMasks(key, of->name(), [loader] { return loader->load(false); }, audit.get(), of);
@@ -83,10 +88,6 @@ std::function<void(operations::Backends&)> Services::maskBackends(const QString&
         backends.provide<masking::MaskSource>([loader]() -> Result<std::shared_ptr<masking::MaskSource>> {
             return std::make_shared<masking::MaskSource>(
                 masking::MaskSource{[loader](bool) { return loader->load(false); }});
-        });
-        backends.provide<masking::SameCluster>([loader]() -> Result<std::shared_ptr<masking::SameCluster>> {
-            return std::make_shared<masking::SameCluster>(
-                [loader](const QStringList& keys) { return loader->ownKeys(keys); });
         });
         // A failure is not kept, so the next plan tries again.
         backends.provide<masking::Masks>([loader]() -> Result<std::shared_ptr<masking::Masks>> {

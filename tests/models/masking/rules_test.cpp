@@ -1,4 +1,5 @@
 // How rules are written, saved, changed and suggested.
+#include "models/masking/inherited_rules.h"
 #include "models/masking/saved_masks.h"
 #include "models/masking/suggestions.h"
 #include "tests/models/masking/masking_rig.h"
@@ -75,7 +76,7 @@ private slots:
         const auto replacing =
             rig.plan("mask add", {{"topic", "orders"}, {"field", "value.a=last4"}, {"field", "key"}});
         QCOMPARE(replacing->typeToConfirm, u"dev"_s);
-        QVERIFY(replacing->consequences.join(u' ').contains(u"named after the topic are masked, too"));
+        QVERIFY(replacing->details.join(u' ').contains(u"named after the topic are masked, too"));
         QVERIFY(rig.apply(*replacing));
         QCOMPARE(savedIn(rig), u"key value.a=last4"_s);
         QVERIFY(rig.undo());
@@ -88,15 +89,37 @@ private slots:
         QCOMPARE(savedIn(rig), u"value.a=remove"_s);
     }
 
-    void connectionsToOneClusterShareRulesAndPseudonyms() {
-        using namespace models::masking;
-        const tests::OperationRig rig;
-        const QByteArray unrelated = loadMasks(*rig.database, u"second"_s).key;
-        QVERIFY(saveRules(*rig.database, u"first"_s, {{u"orders"_s, u"key"_s}}, {}));
-        const auto first = loadMasks(*rig.database, u"first"_s);
-        QVERIFY(first.key.size() == 32 && first.key != unrelated);
-        QVERIFY(loadMasks(*rig.database, u"second"_s, [](const QStringList& keys) { return keys; }, false) == first);
-        QVERIFY(loadMasks(*rig.database, u"second"_s).rules.isEmpty());
+    void aTargetShowsNoMoreThanItsSourceOrItself() {
+        const auto added = [](const QString& ofSource, const QString& ofTarget) {
+            QStringList texts;
+            for (const auto& rule : models::masking::inheritedRules(tests::masksOf(ofSource).rules,
+                                                                    tests::masksOf(ofTarget).rules, u"copy"_s))
+                texts.append(toText(rule));
+            return texts.join(u' ');
+        };
+        QCOMPARE(added(u"value=hide value.id=show"_s, {}), u"value=hide value.id=show"_s);
+        QCOMPARE(added(u"value=hide value.id=show"_s, u"key"_s), u"value=hide value.id=show"_s);
+        QCOMPARE(added(u"value=hide value.id=show"_s, u"value=hide"_s), QString());
+        QCOMPARE(added(u"value.a"_s, u"value.a=last4 value.b=show"_s), u"value.a"_s);
+        QCOMPARE(added(u"value.a=last4"_s, u"value=hide"_s), QString());
+        QCOMPARE(added(u"value.list[*]=hide"_s, u"value.list[*].id=show"_s),
+                 u"value.list[*]=hide value.list[*].id=hide"_s);
+        QCOMPARE(added(u"value.id=show"_s, {}), QString());
+    }
+
+    void allKeysAreMaskedOnceOneRepeatsAMaskedField() {
+        tests::MaskingRig rig(u"value.email"_s);
+        const auto keyOf = [&rig](const std::optional<QByteArray>& value) {
+            models::client::Record record;
+            record.key = R"({"shop":"north","login":"ada@mail.test"})";
+            record.value = value;
+            return rig.masker.mask(record).value().key.value();
+        };
+        const QByteArray masked = keyOf(R"({"email":"ada@mail.test"})");
+        QVERIFY2(masked.contains("north") && !masked.contains("ada@"), masked);
+        QCOMPARE(keyOf(std::nullopt), masked);
+        QCOMPARE(keyOf(R"({"email":"changed@mail.test"})"), masked);
+        QCOMPARE(keyOf(R"({"email":"ada@mail.test"})"), masked);
     }
 
     void suggestsByNameAndByValue() {
