@@ -131,6 +131,7 @@ Result<replay::Order> withSending(replay::Order order, const Parsed& parsed) {
     order.placement = keepsPartitions ? replay::Placement::Keep : replay::Placement::ByKey;
     order.messagesPerSecond = parsed.number("rate");
     order.withoutTransactions = parsed.has("without-transactions");
+    order.showsOriginals = parsed.has("show-originals");
     if (!parsed.text("id").isEmpty()) {
         order.id = parsed.text("id");
         order.named = true;

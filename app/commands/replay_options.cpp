@@ -87,6 +87,7 @@ Syntax replaySyntax() {
                "Replace text in a field, the key or a header: value.email @old.example @new.example");
     syntax.add("--mask FIELD[=METHOD]...", "Mask a field, besides those that the source's rules mask. The methods are "
                                            "pseudonym (the default), last4, hide and remove.");
+    syntax.add("--show-originals", "Copy the secrets in Kafka Connect's topics. The audit log records it.");
     syntax.add("--drop-timestamps", "Give each message the time at which it is sent.");
     syntax.add("--drop-headers", "Leave out all headers except those that name a schema.");
     addDecoding(syntax);

@@ -1,7 +1,11 @@
 #include "models/replay/copy_checks.h"
 
 #include "models/base/format.h"
+#include "models/client/failure_headers.h"
 #include "models/masking/connect_secrets.h"
+#include "models/masking/inherited_rules.h"
+#include "models/masking/repeated_keys.h"
+#include "models/masking/topic_sample.h"
 #include "models/messages/comparison.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/text.h"
@@ -22,6 +26,40 @@ bool isAtOrBelow(const QString& path, const QString& field) {
     return path.startsWith(field) && (path.size() == field.size() || QStringView(u".[ ").contains(path[field.size()]));
 }
 
+/// `rules`, and one for each field of the source's keys that repeats what they mask. The chosen messages may all be
+/// tombstones, so the topic's newest messages decide.
+Result<QList<masking::Rule>> withRulesForKeys(const Order& order, const QList<masking::Rule>& rules, bool areSaved) {
+    const QString& topic = order.sourceTopic;
+    if (!masking::mayHaveKeysToMask(rules))
+        return rules;
+    const auto& shared = order.sourceMasks.repeatedKeys;
+    QStringList fields = shared && areSaved ? shared->known(topic) : QStringList();
+    if (fields.isEmpty()) {
+        const auto decoders = TRY(sourceDecoders(order));
+        const auto sample = TRY(masking::sampleTopic(order.source, topic, masking::kKeySampleSize));
+        const auto found =
+            masking::findKeyRepeats(sample, {rules, order.sourceMasks.key}, topic, decoders.key, decoders.value);
+        const auto isTombstone = [](const client::Record& record) { return record.key && !record.value; };
+        fields = !found.isCertain && std::ranges::any_of(sample, isTombstone) ? QStringList{u"key"_s} : found.fields;
+    }
+    return masking::withKeyRules(rules, fields, u"*"_s);
+}
+
+/// The rules that the target lacks for the originals that a replay within the cluster sends to it.
+QList<masking::Rule> rulesToInherit(const Order& order, QList<masking::Rule> ofSource, const QStringList& origins) {
+    const auto& masks = order.sourceMasks;
+    // A dead letter is masked by the topics that its headers name, but only for as long as it has them.
+    if (!order.options.keepHeaders || order.edits)
+        for (const auto& origin : origins)
+            ofSource += masking::inheritedRules(masks.rulesFor(origin), ofSource, order.sourceTopic);
+    return masking::inheritedRules(ofSource, order.decided.rules + masks.rulesFor(order.targetTopic),
+                                   order.targetTopic);
+}
+
+bool staysWithItsRules(const Order& order) {
+    return order.targetTopic == order.sourceTopic || (order.edits && order.edits->toOriginal);
+}
+
 } // namespace
 
 Result<void> decideMasks(Prepared& prepared) {
@@ -38,8 +76,11 @@ Result<void> decideMasks(Prepared& prepared) {
         rules += own;
     }
     rules += order.decided.rules;
-    if (!source.problem.isEmpty() && (!prepared.withinCluster || !rules.isEmpty()))
+    const bool passesRulesOn = prepared.withinCluster && !staysWithItsRules(order);
+    if (!source.problem.isEmpty() && (!prepared.withinCluster || passesRulesOn || !rules.isEmpty()))
         return fail(ErrorCode::Storage, Text::tr("read the source's masking rules"), source.problem);
+    if (!order.planned && !prepared.earlier)
+        rules = TRY(withRulesForKeys(order, rules, !prepared.withinCluster));
     using MaskedLetters = Order::MaskedLetters;
     if (prepared.withinCluster)
         order.maskedLetters = MaskedLetters::Original;
@@ -59,8 +100,8 @@ Result<void> decideMasks(Prepared& prepared) {
         QString::fromLatin1(QCryptographicHash::hash(source.key, QCryptographicHash::Sha256).toHex().left(16));
     if (prepared.earlier && !order.decided.keyDigest.isEmpty() && order.decided.keyDigest != digest)
         return fail(ErrorCode::Refused, Text::tr("replay %1").arg(order.id),
-                    Text::tr("it began with another connection to the source, which gives other pseudonyms. Continue "
-                             "it with that connection, or forget it in Running tasks"));
+                    Text::tr("the source has other pseudonyms than when it began. Forget it in Running tasks, and "
+                             "copy again"));
     order.decided.keyDigest = digest;
     return {};
 }
@@ -77,6 +118,8 @@ Result<std::unique_ptr<MaskTrial>> MaskTrial::open(const Prepared& prepared) {
     trial->m_suggests = !prepared.withinCluster && !prepared.earlier;
     if (const auto make = TRY(maskersFor(prepared.order, trial->m_masks)))
         trial->m_masker = make();
+    if (const Order& order = prepared.order; prepared.withinCluster && !staysWithItsRules(order))
+        trial->m_passedOn = TRY(withRulesForKeys(order, order.sourceMasks.rulesFor(order.sourceTopic), true));
     if (trial->m_masker || trial->m_suggests)
         trial->m_decoders = TRY(sourceDecoders(prepared.order));
     return trial;
@@ -84,8 +127,10 @@ Result<std::unique_ptr<MaskTrial>> MaskTrial::open(const Prepared& prepared) {
 
 std::optional<client::Record> MaskTrial::mask(const client::Record& record) {
     ++m_facts.sampled;
+    m_hasConnectSettings = m_hasConnectSettings || masking::isOfConnectConfig(record);
     if (client::Record probe = record; !m_hasConnectSecrets)
         m_hasConnectSecrets = !masking::maskConnectSecrets(probe).isEmpty();
+    noteOrigins(record);
     const bool isMaskedLetter = m_masker && !m_masker->isActive() && m_masker->appliesTo(record);
     m_hasMaskedLetters = m_hasMaskedLetters || isMaskedLetter;
     if (m_suggests && !isMaskedLetter && m_originalBytes < kSuggestionBytesMax) {
@@ -101,12 +146,16 @@ std::optional<client::Record> MaskTrial::mask(const client::Record& record) {
                               .arg(QString::number(record.partition), QString::number(record.offset), masked.error());
         return std::nullopt;
     }
-    for (const auto& field : masked->mask ? masked->mask->fields : QStringList())
-        m_changesKeys = m_changesKeys || (isAtOrBelow(field, u"key"_s) &&
-                                          std::ranges::count(m_masks.rules, field, &masking::Rule::field) == 0);
     if (masked->mask && m_facts.examples.size() < kMaskExamplesMax)
         addExample(record, *masked);
     return std::move(*masked);
+}
+
+void MaskTrial::noteOrigins(const client::Record& record) {
+    for (const auto& header : record.headers)
+        if (header.value && client::namesFailedTopic(header.name.toStdString()))
+            if (const QString topic = QString::fromUtf8(*header.value); !m_origins.contains(topic))
+                m_origins.append(topic);
 }
 
 void MaskTrial::addExample(const client::Record& original, const client::Record& masked) {
@@ -137,9 +186,13 @@ QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
     if (m_masker) {
         const auto rules = m_masks.rulesFor(order.sourceTopic);
         const auto hits = m_masker->hits();
+        const auto given = order.options.masks + order.sourceMasks.rulesFor(order.sourceTopic);
         for (qsizetype i = 0; i < rules.size(); ++i)
-            if (rules[i].method != masking::Method::Show)
+            if (rules[i].method != masking::Method::Show &&
+                std::ranges::count(given, rules[i].field, &masking::Rule::field) > 0)
                 m_facts.hits.insert(rules[i].field, hits.value(i));
+        prepared.order.decided.rules =
+            masking::withKeyRules(order.decided.rules, m_masker->repeatingKeyFields(), u"*"_s);
     }
     if (m_suggests)
         m_facts.suggestions =
@@ -150,26 +203,20 @@ QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
             findings.append({Level::Warning, Text::tr("Masking %1 this way can make different keys equal. A compacted "
                                                       "topic then keeps only one of them. A pseudonym avoids that.")
                                                  .arg(rule.field)});
-    if (m_changesKeys)
-        findings.append(
-            {prepared.source.configs.value(u"cleanup.policy"_s).contains(u"compact") ? Level::Blocker : Level::Warning,
-             Text::tr("Keys that repeat a masked value get a pseudonym, but those of tombstones do not, so "
-                      "they would delete nothing. Add a masking rule for the key.")});
-    if ((m_changesKeys || masksKeys(order)) && order.placement == Placement::Keep)
+    if (masksKeys(order) && order.placement == Placement::Keep)
         findings.append({Level::Warning, Text::tr("The keys are masked but keep their partitions, so they will not be "
                                                   "where a producer would put them.")});
-    if (prepared.withinCluster && !(order.edits && order.edits->toOriginal)) {
-        const auto covered = order.sourceMasks.rulesFor(order.targetTopic) + order.decided.rules;
-        for (const auto& rule : order.sourceMasks.rulesFor(order.sourceTopic))
-            if (std::ranges::count(covered, rule.field, &masking::Rule::field) == 0)
-                findings.append({Level::Warning, Text::tr("%1 is masked in %2 but not in %3, which gets the originals.")
-                                                     .arg(rule.field, order.sourceTopic, order.targetTopic)});
-    }
-    if (m_hasConnectSecrets)
-        findings.append(
-            {Level::Warning, Text::tr("%1 contains secrets of Kafka Connect. Samsa masks them on screen, but "
-                                      "the copy has them in clear, so that it works.")
-                                 .arg(order.sourceTopic)});
+    if (m_passedOn)
+        m_facts.inherited = rulesToInherit(order, *m_passedOn, m_origins);
+    // The sample may have missed the one connector that has a password.
+    const bool hasSecrets = m_hasConnectSecrets || (m_hasConnectSettings && m_facts.sampled < prepared.offsetsLeft());
+    const bool staysHidden = prepared.withinCluster && masking::mayHoldConnectSecrets(order.targetTopic);
+    m_facts.revealsSecrets = hasSecrets && masking::mayHoldConnectSecrets(order.sourceTopic) && !staysHidden;
+    if (m_facts.revealsSecrets && !order.showsOriginals)
+        findings.append(Finding::harm(HarmKind::Leak,
+                                      Text::tr("%1 contains secrets of Kafka Connect. The copy works only with their "
+                                               "originals (--show-originals), which it stores in clear.")
+                                          .arg(order.sourceTopic)));
     prepared.masking = m_facts;
     return findings;
 }

@@ -7,7 +7,7 @@
 namespace models::replay {
 
 /// Decides which rules apply: the order's own, the source's if the messages leave its cluster, and those that a resumed
-/// copy began with. It fails if the source's rules are unknown.
+/// copy began with. If keys repeat a masked field, it adds a rule for them. It fails if the source's rules are unknown.
 Result<void> decideMasks(Prepared& prepared);
 /// Whether a rule changes the keys.
 bool masksKeys(const Order& order);
@@ -22,15 +22,19 @@ public:
     QList<Finding> finish(Prepared& prepared, bool isCertain);
 
 private:
+    void noteOrigins(const client::Record& record);
     void addExample(const client::Record& original, const client::Record& masked);
 
     masking::Masks m_masks;
     messages::Decoders m_decoders;
     std::unique_ptr<masking::Masker> m_masker; ///< Null if no rule applies.
+    QStringList m_origins;                     ///< The topics that the headers of sampled dead letters name.
+    /// The source's rules, if the originals go to another topic of its cluster.
+    std::optional<QList<masking::Rule>> m_passedOn;
+    bool m_hasConnectSettings = false;
     bool m_hasConnectSecrets = false;
     bool m_hasMaskedLetters = false; ///< It is set only if the source topic has no rules itself.
     bool m_suggests = false;
-    bool m_changesKeys = false;
     QList<client::Record> m_originals; ///< For suggestions.
     qint64 m_originalBytes = 0;
     MaskingFacts m_facts;

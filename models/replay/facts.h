@@ -67,6 +67,8 @@ struct MaskingFacts {
     QMap<QString, qint64> hits; ///< By the field of each rule: the sampled messages that have it.
     QList<MaskExample> examples;
     QList<masking::Suggestion> suggestions;
+    QList<masking::Rule> inherited; ///< The target topic gets these rules before it gets the originals.
+    bool revealsSecrets = false;    ///< Kafka Connect's secrets go where Samsa does not hide them.
 };
 
 /// What a sample of the source topic will become.

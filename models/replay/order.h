@@ -53,6 +53,7 @@ struct Order {
     QString sourceCluster;              ///< its id; empty until it is planned
     qint64 messagesPerSecond = 0;  ///< 0 = no limit
     bool withoutTransactions = false; ///< even where the target has them
+    bool showsOriginals = false;      ///< The user knows that Kafka Connect's secrets are copied in clear.
     CopyOptions options;
     QString storedOptions;      ///< Those of a stored replay. Planning reads them into `options` and `decided`.
     masking::Masks sourceMasks; ///< The rules and the secret of the source's connection. They are never stored.

@@ -122,6 +122,8 @@ QStringList replayWords(const Order& order, Literals literals) {
         words << u"--rate"_s << QString::number(order.messagesPerSecond);
     if (order.withoutTransactions)
         words << u"--without-transactions"_s;
+    if (order.showsOriginals)
+        words << u"--show-originals"_s;
     if (order.named)
         words << u"--id"_s << (options.allTopics.isEmpty() ? order.id : order.id.section(u'.', 0, -2));
     return words;

@@ -5,6 +5,7 @@
 #include "models/audit/record_read.h"
 #include "models/base/format.h"
 #include "models/base/language.h"
+#include "models/masking/managed_rules.h"
 #include "models/operations/operation.h"
 #include "models/replay/plan_memory.h"
 #include "models/replay/replay_command.h"
@@ -91,6 +92,13 @@ Result<QString> ReplayMessages::apply(const client::ApprovedPlan& approved, oper
             TRY(audit::recordRead(*log, from.key, from.name, u"CopyMessages"_s, part.order.sourceTopic, detail)
                     .result());
         }
+    }
+    for (const auto& part : std::as_const(progress->parts)) {
+        TRY(masking::saveInheritedRules(context, part.masking.inherited));
+        if (part.masking.revealsSecrets)
+            TRY(audit::recordRead(*TRY(context.backend<audit::AuditLog>()), from.key, from.name, audit::kRevealKind,
+                                  part.order.sourceTopic, u"a copy to "_s + part.order.targetTopic)
+                    .result());
     }
     auto& connections = progress->memory->connections;
     const auto release = qScopeGuard([&connections] { connections.release(); });

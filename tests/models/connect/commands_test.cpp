@@ -135,10 +135,12 @@ private slots:
                      (found.out + found.err).constData());
         }
         QVERIFY(samsa(u"search -c dev --text password -t connect-configs --show-originals"_s).out.contains("hunter"));
-        const auto copied = samsa(u"replay -c dev -t connect-configs --to-topic backup --yes"_s);
-        VERIFY_EXIT(copied, 0);
-        QVERIFY((copied.out + copied.err).contains("secrets of Kafka Connect") &&
-                !(copied.out + copied.err).contains("hunter"));
+        const QString copy = u"replay -c dev -t connect-configs --to-topic backup --yes"_s;
+        const auto refused = samsa(copy);
+        VERIFY_EXIT(refused, 3);
+        QVERIFY((refused.out + refused.err).contains("secrets of Kafka Connect") &&
+                !(refused.out + refused.err).contains("hunter"));
+        VERIFY_EXIT(samsa(copy + u" --show-originals"_s), 0);
         QVERIFY(samsa(u"search -c dev --text password -t backup"_s).out.contains("hunter"));
 
         for (const auto& option : {u" --show-originals"_s, QString()}) {

@@ -57,7 +57,8 @@ public:
 
 /// A running cluster with what the pages need of it.
 struct Site {
-    Site(const QString& key, const std::shared_ptr<audit::AuditLog>& log, const std::string& settings = {})
+    Site(const QString& key, const std::shared_ptr<store::Database>& database,
+         const std::shared_ptr<audit::AuditLog>& log, const std::string& settings = {})
         : cluster(1, 1, settings) {
         if (!cluster.start())
             qFatal("%s", cluster.logs().c_str());
@@ -68,7 +69,9 @@ struct Site {
         session = std::make_unique<session::ClusterSession>(config);
         const auto load = [rules = rules] { return *rules; };
         masks = std::make_unique<masking::ClusterMasks>(key, key, load, log.get());
-        const auto provide = [log, load](operations::Backends& backends) {
+        const auto provide = [database, log, load](operations::Backends& backends) {
+            backends.provide<store::Database>(
+                [database]() -> Result<std::shared_ptr<store::Database>> { return database; });
             backends.provide<audit::AuditLog>([log]() -> Result<std::shared_ptr<audit::AuditLog>> { return log; });
             backends.provide<masking::MaskSource>([load]() -> Result<std::shared_ptr<masking::MaskSource>> {
                 return std::make_shared<masking::MaskSource>([load](bool) { return load(); });
@@ -292,7 +295,7 @@ private slots:
         m_database = *database;
         m_audit = std::make_shared<audit::AuditLog>(m_database);
         for (const auto& key : {u"here"_s, u"there"_s})
-            m_sites[key] = std::make_unique<Site>(key, m_audit);
+            m_sites[key] = std::make_unique<Site>(key, m_database, m_audit);
         connectSite(u"here"_s);
     }
 
@@ -464,7 +467,7 @@ private slots:
     /// The transactions of this single broker need three replicas, so they never begin.
     void whereNoTransactionBeginsTheSameIsSentWithout() {
         m_sites[u"lonely"_s] =
-            std::make_unique<Site>(u"lonely"_s, m_audit, "transaction.state.log.replication.factor=3\n");
+            std::make_unique<Site>(u"lonely"_s, m_database, m_audit, "transaction.state.log.replication.factor=3\n");
         connectSite(u"lonely"_s);
         createTopic(u"copy"_s, 2, u"lonely"_s);
         const QString five = m_selections.put({u"imported"_s, u"5 selected messages"_s, {{0, 3, 8}}, 5});
@@ -600,12 +603,13 @@ private slots:
         at->addChange(u"value.n"_s, u"777123"_s);
         QTRY_VERIFY_WITH_TIMEOUT(at->named<QLineEdit>("Path")->completer()->model()->rowCount() >= 3, kWaitMs);
         at->addChange(u"value.iban"_s, u"DE99000000000000009999"_s);
-        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"masked in people but not in people-again"));
+        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"people-again inherits the masking rules value.iban"));
         for (const auto& line : at->page->shownPlan()->lines)
             QVERIFY2(!line.before.contains(u"DE0012"), qPrintable(line.before));
         VERIFY_ON(at, at->start() && at->ends());
         QVERIFY(contentOf(u"people-again"_s, 1).first().value->contains("DE99000000000000009999"));
-        const auto entry = m_audit->newest(u"here"_s, 1).result().value().first();
+        QCOMPARE(masking::rulesOf(*m_database, u"here"_s).value().size(), 1);
+        const auto entry = m_audit->newest(u"here"_s, 2).result().value().last(); // The newest has the inherited rule.
         const QString logged = entry.after + entry.samsaCommand + entry.detail;
         QVERIFY2(logged.contains(u"value.iban") && !logged.contains(u"DE99") && !logged.contains(u"777123"),
                  qPrintable(logged));
