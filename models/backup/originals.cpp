@@ -2,6 +2,7 @@
 
 #include "models/audit/record_read.h"
 #include "models/masking/cluster_rules.h"
+#include "models/masking/inherited_rules.h"
 #include "models/masking/saved_masks.h"
 #include "models/store/database.h"
 
@@ -21,6 +22,17 @@ Result<QList<masking::Rule>> rulesOfOriginal(operations::Context& context, const
                 rules.append(rule);
     }
     return rules;
+}
+
+Result<QList<masking::Rule>> rulesToInherit(operations::Context& context, const ChosenTopic& chosen,
+                                            const QString& target, bool isAtHome) {
+    if (chosen.isMasked || (isAtHome && target == chosen.topic.name))
+        return {};
+    const auto source = context.backend<masking::MaskSource>();
+    const auto here = source ? (*source)->load(true) : masking::Masks();
+    const masking::Masks original{TRY(rulesOfOriginal(context, chosen)) +
+                                  (isAtHome ? here.rules : QList<masking::Rule>())};
+    return masking::inheritedRules(original.rulesFor(chosen.topic.name), here.rulesFor(target), target);
 }
 
 Result<void> recordReveal(operations::Context& context, const QString& topic, const QString& where) {

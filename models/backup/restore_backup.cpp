@@ -9,7 +9,8 @@
 #include "models/changes/cluster_reads.h"
 #include "models/changes/masked_messages.h"
 #include "models/client/registry_settings.h"
-#include "models/masking/saved_masks.h"
+#include "models/masking/inherited_rules.h"
+#include "models/masking/managed_rules.h"
 #include "models/operations/harm.h"
 #include "models/registry/subject_client.h"
 #include "models/topics/alter_config.h"
@@ -190,30 +191,6 @@ Result<void> describeSettings(Context& context, const RestoreBackup& request, co
     return {};
 }
 
-/// Whether the restore puts the originals of masked fields where no rule covers them.
-Result<bool> reveals(Context& context, const TopicRestore& topic, const QString& clusterId) {
-    const bool isAtHome = clusterId == topic.chosen.clusterId;
-    if (topic.chosen.isMasked || (isAtHome && topic.target == topic.chosen.topic.name))
-        return false;
-    const auto source = context.backend<masking::MaskSource>();
-    const auto here = source ? (*source)->load(true).rules : QList<masking::Rule>();
-    const auto covering = masking::Masks{here}.rulesFor(topic.target);
-    const masking::Masks original{TRY(rulesOfOriginal(context, topic.chosen)) +
-                                  (isAtHome ? here : QList<masking::Rule>())};
-    const auto fieldsOf = [](const QList<masking::Rule>& rules, bool shown) {
-        QSet<QString> fields;
-        for (const auto& rule : rules)
-            if ((rule.method == masking::Method::Show) == shown)
-                fields.insert(rule.field);
-        return fields;
-    };
-    const auto rules = original.rulesFor(topic.chosen.topic.name);
-    const auto masked = fieldsOf(rules, false);
-    // A rule that shows a field may open a part of a masked one.
-    return !masked.isEmpty() &&
-           (!fieldsOf(covering, false).contains(masked) || !fieldsOf(rules, true).contains(fieldsOf(covering, true)));
-}
-
 Result<void> describeSchemas(Context& context, const TopicRestore& topic, Plan& plan, Differences& differences) {
     if (!TRY(context.backend<registry::SubjectClient>())->isNamed())
         return fail(ErrorCode::Refused, topic.target,
@@ -318,7 +295,12 @@ Result<bool> describeTopic(Context& context, const RestoreBackup& request, const
                                 .areMasked = topic.chosen.isMasked,
                                 .sourceTopicId = saved.id,
                                 .isWithinCluster = clusterId == topic.chosen.clusterId}));
-    if (!TRY(reveals(context, topic, clusterId)))
+    const bool isAtHome = clusterId == topic.chosen.clusterId;
+    const auto inherited = TRY(rulesToInherit(context, topic.chosen, topic.target, isAtHome));
+    if (!inherited.isEmpty())
+        plan.consequences.append(
+            Text::tr("%1 inherits the masking rules %2.").arg(topic.target, masking::rulesText(inherited)));
+    if (inherited.isEmpty() || isAtHome)
         return true;
     if (!request.mayReveal)
         return fail(ErrorCode::Refused, {},
@@ -472,9 +454,13 @@ Result<QString> RestoreBackup::apply(const client::ApprovedPlan& approved, Conte
     const auto lock = TRY(lockFor(context.cluster().name, u"restore:"_s + clusterId));
     const Archive archive = TRY(Archive::open(address, false, stopper.get()));
     const Restore restore = TRY(prepareRestore(context, archive, *this));
-    for (const auto& topic : restore.topics)
-        if (mayReveal && TRY(reveals(context, topic, clusterId)))
+    for (const auto& topic : restore.topics) {
+        const bool isAtHome = clusterId == topic.chosen.clusterId;
+        const auto inherited = TRY(rulesToInherit(context, topic.chosen, topic.target, isAtHome));
+        if (!inherited.isEmpty() && !isAtHome)
             TRY(recordReveal(context, topic.chosen.topic.name, u"a restore to "_s + topic.target));
+        TRY(masking::saveInheritedRules(context, inherited));
+    }
     Activity activity(context.cluster().key, address.place, store::BackupNote::Activity::Restoring);
     for (const auto& topic : restore.topics)
         for (const auto& bounds : topic.bounds)
@@ -545,7 +531,7 @@ void declareRestoreBackup(operations::Registry& registry) {
                   .choiceLabels = {Text::tr("Groups"), Text::tr("ACLs"), Text::tr("Schemas")}},
                  {.name = masking::kShowOriginals,
                   .type = Parameter::Type::Flag,
-                  .help = Text::tr("Restore the originals of masked fields although no rule covers them here. "
+                  .help = Text::tr("Restore the originals of masked fields into another cluster. "
                                    "The audit log records that."),
                   .label = Text::tr("Restore the originals")},
                  {.name = u"append"_s,

@@ -287,10 +287,8 @@ private slots:
             "partly 'is masked' dev backup restore p --rename people=masked; get masked | grep -v anna | grep -q mail\n"
             "fails 'not masked as this one' dev backup create p -t people --show-originals\n"
             "dev backup create q -t people --show-originals; says ShowOriginals samsa audit list --json\n"
-            "dev mask add bare value.mail=show; fails 'do not cover bare'  dev backup restore q --rename people=bare\n"
-            "dev backup restore q --rename people=bare --show-originals; says 'a restore to bare' samsa audit list "
-            "--json\n"
-            "dev backup restore q --rename people=masked --append --show-originals; get masked | grep -q anna\n"
+            "dev mask add bare value.mail=show; says 'bare inherits' dev backup restore q --rename people=bare\n"
+            "get bare | grep -q anna; samsa search -c dev -t bare --text example | grep -v anna | grep -q mail\n"
             "samsa cluster up copy --from-backup q; samsa search -c copy -t people --text example | grep -v anna | "
             "grep -q mail\n");
     }

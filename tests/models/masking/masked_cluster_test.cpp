@@ -133,6 +133,20 @@ private slots:
         QVERIFY(isMasked(read(u"existing"_s, u"-c one"_s, u"%k%s"_s)));
     }
 
+    void aRestoreInheritsTheRules() {
+        fill(u"one"_s, u"saved"_s, customer());
+        VERIFY_SAYS(u"mask add saved value.email -c one --yes"_s, 0, "Masked");
+        const QString place = m_home->path() + u"/backup"_s;
+        VERIFY_SAYS(u"backup create %1 -t saved -c one --show-originals --yes"_s.arg(place), 0, "saved");
+        const QString restore = u"backup restore %1 --rename saved=restored --yes -c "_s.arg(place);
+        VERIFY_SAYS(restore + u"one"_s, 0, "restored inherits");
+        QCOMPARE(read(u"restored"_s, u"-c one"_s), read(u"saved"_s, u"-c one"_s));
+        VERIFY_SAYS(restore + u"two"_s, 3, "--show-originals");
+        VERIFY_SAYS(restore + u"two --show-originals"_s, 0, "restored inherits");
+        VERIFY_SAYS(u"audit list --json"_s, 0, "a restore to restored");
+        QVERIFY(isMasked(read(u"restored"_s, u"-c two"_s)));
+    }
+
     void aCopiedTombstoneDeletesItsMaskedKey() {
         VERIFY_SAYS(u"mask add members value.email -c one --yes"_s, 0, "Masked");
         fill(u"one"_s, u"members"_s, erased());
