@@ -258,13 +258,8 @@ public:
     Result<int> run(replay::Order order) {
         m_source = TRY(common::openCluster(m_workbench, m_parsed.address()));
         m_target = m_source;
-        if (const auto address = targetAddressOf(m_parsed); !address.isEmpty()) {
-            auto target = common::openCluster(m_workbench, address);
-            if (!target && target.error().what == u"-b") // The workbench knows only the options of the source.
-                return fail(ErrorCode::Invalid, u"--to"_s,
-                            u"name the target with either --to-cluster NAME or --to HOST:PORT"_s);
-            m_target = TRY(target);
-        }
+        if (const auto address = targetAddressOf(m_parsed); !address.isEmpty())
+            m_target = TRY(common::openTarget(m_workbench, address, *m_source));
         order.source = m_source->info().config;
         order.target = m_target->info().config;
         // The target keeps its back ends alive, so the pointer need not own the database.
