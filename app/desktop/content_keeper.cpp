@@ -1,7 +1,9 @@
 #include "app/desktop/content_keeper.h"
 
+#include "models/base/task.h"
 #include "models/base/window_content.h"
 #include "models/masking/stored_content.h"
+#include "models/workbench/content_sweep.h"
 #include "models/workbench/session_lock.h"
 #include "ui/shell/tab.h"
 
@@ -26,8 +28,13 @@ ContentKeeper::~ContentKeeper() {
     m_state.setContentRule({});
 }
 
+/// The sweep finds what an earlier version has stored, and clusters that have only now said which ones they are.
 void ContentKeeper::followConnections() {
     m_state.saveSoon();
+    // After a failure, the next start tries again.
+    task::run(
+        this, [database = m_services.database] { return workbench::sweepContent(*database); },
+        [](const Result<void>&) {}, task::Lane::Blocking);
 }
 
 WindowState::Content ContentKeeper::contentOf(const QString& cluster) {

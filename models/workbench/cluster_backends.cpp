@@ -19,6 +19,7 @@
 #include "models/session/observer.h"
 #include "models/state/bulk_topics.h"
 #include "models/wire/admin_client.h"
+#include "models/workbench/content_sweep.h"
 #include "models/workbench/other_clusters.h"
 #include "models/workbench/shared_history.h"
 
@@ -84,6 +85,7 @@ void provideProfile(operations::Backends& backends, const Profile& profile) {
     backends.provide<secrets::SecretClient>(profile.secrets);
     backends.provide<localcluster::LocalControl>([control = profile.localControl] { return control; });
     provideOtherClusters(backends, profile);
+    provideContentSweep(backends);
     backup::provideCopyOffer(backends);
 }
 

@@ -46,6 +46,11 @@ if(TARGET app_desktop)
   target_compile_definitions(app_workspace_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\""
     "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_workspace_test samsa samsa-broker)
+  samsa_test(app_stored_content_test LABEL cluster TIMEOUT 240 SOURCES stored_content_test.cpp
+    LIBS app_desktop samsa_translations test_cluster_home WIDGETS)
+  target_compile_definitions(app_stored_content_test PRIVATE "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\""
+    "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
+  add_dependencies(app_stored_content_test samsa samsa-broker)
 endif()
 
 samsa_test(app_cli_test LABEL cluster TIMEOUT 180 SOURCES cluster_commands_test.cpp lab_commands_test.cpp
