@@ -3,6 +3,7 @@
 #include "app/cli/cli.h"
 #include "app/cli/output.h"
 #include "embedded-broker/platform/files.h"
+#include "embedded-broker/platform/terminal.h"
 
 #include <fmt/format.h>
 #include <thread>
@@ -13,6 +14,12 @@ namespace app::cli {
 namespace {
 
 constexpr std::chrono::milliseconds kFollowPause{100};
+
+/// A log holds names that clients have chosen.
+std::string shownLine(const std::string& line) {
+    static const bool kIsTerminal = platform::isTerminal(platform::kStandardOutput);
+    return (kIsTerminal ? printable(line) : line) + '\n';
+}
 
 /// One file being followed; keeps the bytes of a line that is not whole yet.
 struct Followed {
@@ -26,7 +33,7 @@ struct Followed {
         std::string out;
         std::size_t begin = 0;
         for (auto end = rest.find('\n'); end != std::string::npos; end = rest.find('\n', begin)) {
-            out += prefix + rest.substr(begin, end + 1 - begin);
+            out += shownLine(prefix + rest.substr(begin, end - begin));
             begin = end + 1;
         }
         rest.erase(0, begin);
@@ -40,7 +47,7 @@ struct Followed {
         if (!named || (ours && ours->id == named->id))
             return;
         if (!rest.empty()) // Nobody will end this line.
-            print(prefix + std::exchange(rest, {}) + '\n');
+            print(shownLine(prefix + std::exchange(rest, {})));
         file = platform::openFile(path, platform::Open::Read);
     }
 };
@@ -60,7 +67,7 @@ int showLogs(const std::vector<broker::cluster::NodeStatus>& nodes, int lines, b
         std::size_t begin = 0;
         while (begin < tail.size()) {
             const auto end = std::min(tail.find('\n', begin), tail.size());
-            print(prefixOf(node) + tail.substr(begin, end - begin) + '\n');
+            print(shownLine(prefixOf(node) + tail.substr(begin, end - begin)));
             begin = end + 1;
         }
     }

@@ -2,10 +2,13 @@
 #include "app/cli/cli.h"
 #include "embedded-broker/platform/system.h"
 
+#include <cstdio>
 #include <fmt/format.h>
 #include <string_view>
 
-int main(int argc, char** argv) {
+namespace {
+
+int runCli(int argc, char** argv) {
     const std::string_view first = argc > 1 ? argv[1] : "";
     if (first == "cluster") {
         platform::allowNoDump();
@@ -22,4 +25,14 @@ int main(int argc, char** argv) {
     fmt::print(stderr, "samsa: this is the engine alone, which has no command '{}'; 'samsa --help' says what it has\n",
                first);
     return app::kUsage;
+}
+
+} // namespace
+
+int main(int argc, char** argv) {
+    const int code = runCli(argc, argv);
+    if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)
+        return code;
+    std::fputs("samsa: cannot write to standard output\n", stderr);
+    return code == app::kOk ? app::kFailure : code;
 }

@@ -6,7 +6,6 @@
 #include "app/common/text.h"
 #include "embedded-broker/platform/descriptor.h"
 
-#include <QJsonDocument>
 #include <cerrno>
 #include <cstring>
 
@@ -21,24 +20,6 @@ int printOutput(const QString& text, int code) {
     const QString reason = QString::fromLocal8Bit(std::strerror(errno));
     common::printToStderr(Text::tr("cannot write to standard output (%1)").arg(reason));
     return kFailure;
-}
-
-QString jsonText(const QJsonObject& json, bool inOneLine) {
-    // Qt escapes only the characters below a space. Those escaped here can occur only inside strings.
-    const QString plain = QString::fromUtf8(inOneLine ? QJsonDocument(json).toJson(QJsonDocument::Compact) + '\n'
-                                                      : QJsonDocument(json).toJson());
-    QString text;
-    text.reserve(plain.size());
-    for (const QChar character : plain) {
-        const auto category = character.category();
-        const bool isInvisible = category == QChar::Other_Control || category == QChar::Other_Format ||
-                                 category == QChar::Separator_Line || category == QChar::Separator_Paragraph;
-        if (isInvisible && character != u'\n')
-            text += u"\\u%1"_s.arg(static_cast<uint>(character.unicode()), 4, 16, QLatin1Char('0'));
-        else
-            text += character;
-    }
-    return text;
 }
 
 int printError(const models::Error& error, bool json, QJsonObject document, bool inOneLine) {

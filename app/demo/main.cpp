@@ -10,6 +10,7 @@
 #include <CLI/CLI.hpp>
 #include <atomic>
 #include <cerrno>
+#include <cstring>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -103,16 +104,23 @@ public:
                           all.acknowledged == 1 ? "" : "s", static_cast<double>(all.elapsedMs) / 1000, all.failed));
     }
 
+    /// A reader that has left is no failure.
+    [[nodiscard]] bool hasFailed() const { return m_hasFailed; }
+
 private:
     void line(const ordered_json& object) { write(object.dump(-1, ' ', false, ordered_json::error_handler_t::replace) + '\n'); }
     void write(const std::string& text) {
-        if (!platform::writeAll(m_fd, text))
-            g_stop = true; // nobody watches any more
+        if (platform::writeAll(m_fd, text))
+            return;
+        g_stop = true; // nobody watches any more
+        if (const int error = errno; error != EPIPE && !m_hasFailed.exchange(true))
+            fmt::print(stderr, "samsa demo: cannot write to standard output ({})\n", std::strerror(error));
     }
 
     int m_fd;
     bool m_json;
     Progress m_before;
+    std::atomic<bool> m_hasFailed{false};
 };
 
 int runDemo(int argc, char** argv) {
@@ -195,7 +203,9 @@ int runDemo(int argc, char** argv) {
                                        [&](const std::string& sentence) { report.notice(sentence); },
                                        [&](const Progress& all) {
                                            report.summary(all);
-                                           gExitCode = all.acknowledged > 0 && all.failed == 0 ? kOk : kFailure;
+                                           gExitCode = all.acknowledged > 0 && all.failed == 0 && !report.hasFailed()
+                                                           ? kOk
+                                                           : kFailure;
                                            exitSoon();
                                        }};
     if (const auto seen = app::demo::run(options, events, g_stop); !seen) {

@@ -1,10 +1,12 @@
 #include "app/watch/watch_command.h"
 
 #include "app/common/exit_code.h"
+#include "app/common/json_output.h"
 #include "app/common/open_cluster.h"
 #include "app/common/quit_signals.h"
 #include "app/common/terminal.h"
 #include "app/watch/metrics_server.h"
+#include "embedded-broker/platform/descriptor.h"
 #include "models/alerts/monitor.h"
 #include "models/alerts/problem_reading.h"
 #include "models/alerts/state_report.h"
@@ -14,8 +16,8 @@
 
 #include <QDateTime>
 #include <QEventLoop>
-#include <QJsonDocument>
-#include <cstdio>
+#include <cerrno>
+#include <cstring>
 
 namespace app::watch {
 
@@ -31,9 +33,10 @@ constexpr std::chrono::seconds kFirstVerdictTimeout{180};
 constexpr std::chrono::seconds kDrainTimeout{5};
 
 bool printJson(const QJsonObject& json) {
-    if (std::puts(QJsonDocument(json).toJson(QJsonDocument::Compact).constData()) >= 0 && std::fflush(stdout) == 0)
+    if (const std::string line = common::jsonText(json, true).toStdString();
+        platform::writeAll(platform::kStandardOutput, line))
         return true;
-    common::printToStderr(u"cannot write to standard output"_s);
+    common::printToStderr(u"cannot write to standard output (%1)"_s.arg(QString::fromLocal8Bit(std::strerror(errno))));
     return false;
 }
 
