@@ -5,6 +5,7 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
+#include <cstring>
 #include <sqlite3.h>
 
 namespace models::store::sqlite {
@@ -12,8 +13,12 @@ namespace models::store::sqlite {
 namespace {
 
 std::unexpected<Error> failureOf(sqlite3* db) {
-    return fail(ErrorCode::Storage, Attempt::tr("database"), QString::fromUtf8(sqlite3_errmsg(db)),
-                sqlite3_extended_errcode(db));
+    const int code = sqlite3_extended_errcode(db);
+    QString why = QString::fromUtf8(sqlite3_errmsg(db));
+    // SQLite calls it an I/O error if a full disk has no room for the index of its log.
+    if (const int reason = sqlite3_system_errno(db); (code & 0xff) == SQLITE_IOERR && reason != 0)
+        why += QStringLiteral(" (%1)").arg(QString::fromLocal8Bit(std::strerror(reason)));
+    return fail(ErrorCode::Storage, Attempt::tr("database"), why, code);
 }
 
 int bindValue(sqlite3_stmt* statement, int index, const QVariant& value) {
