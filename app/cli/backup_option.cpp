@@ -11,9 +11,9 @@
 
 namespace app::cli {
 
-int openBackup(const Options& options) {
+OpenedBackup openBackup(const Options& options) {
     if (options.secure || options.engine == "apache" || options.logDirectories || options.racks)
-        return reportUsage("--from-backup cannot be combined with --secure, --engine apache, --log-dirs or --racks");
+        return {reportUsage("--from-backup cannot be combined with --secure, --engine apache, --log-dirs or --racks")};
     std::vector<std::string> words{"backup", "open", "--json", "--yes", "--name", options.name};
     words.insert(words.end(), {"--brokers", std::to_string(options.brokers.value_or(1))});
     if (options.port)
@@ -27,18 +27,19 @@ int openBackup(const Options& options) {
             platform::openFile(options.passphraseFile == "-" ? platform::kStandardInputPath : options.passphraseFile,
                                platform::Open::Read);
         if (!file || !platform::readAll(file.get(), passphrase, 1 << 20))
-            return reportUsage(fmt::format("--passphrase-file: cannot read '{}'", printable(options.passphraseFile)));
+            return {reportUsage(fmt::format("--passphrase-file: cannot read '{}'", printable(options.passphraseFile)))};
         words.insert(words.end(), {"--passphrase-file", "-"});
     }
     words.insert(words.end(), {"--", *options.backup});
     const auto output = runSamsa("--from-backup", words, passphrase, true);
     if (!output)
-        return report(output.error());
-    if (auto answer = nlohmann::json::parse(output->out, nullptr, false);
-        answer.is_object() && answer["applied"] == true)
-        for (const auto& warning : answer["plan"]["warnings"]) // They include the gaps.
-            fmt::print(stderr, "samsa: {}\n", printable(warning.get<std::string>()));
-    return output->code;
+        return {report(output.error())};
+    auto answer = nlohmann::json::parse(output->out, nullptr, false);
+    if (!answer.is_object() || answer["applied"] != true)
+        return {output->code};
+    for (const auto& warning : answer["plan"]["warnings"]) // They include the gaps.
+        fmt::print(stderr, "samsa: {}\n", printable(warning.get<std::string>()));
+    return {output->code, output->code == kOk || output->code == kIncomplete};
 }
 
 } // namespace app::cli

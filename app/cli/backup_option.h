@@ -5,7 +5,10 @@
 
 namespace app::cli {
 
-/// Leaves the new cluster running. Returns an exit code.
-int openBackup(const Options& options);
+struct OpenedBackup {
+    int code = 0;           ///< The exit code.
+    bool isRunning = false; ///< The new cluster also runs if the backup has a gap, which `code` then reports.
+};
+OpenedBackup openBackup(const Options& options);
 
 } // namespace app::cli

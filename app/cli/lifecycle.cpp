@@ -219,9 +219,11 @@ int up(const Options& options) {
         return code;
     if (const int code = confirmOpenAccess(*spec); code != kOk)
         return code;
+    OpenedBackup opened;
     if (options.backup) {
-        if (const int code = openBackup(options); code != kOk)
-            return code;
+        opened = openBackup(options);
+        if (!opened.isRunning)
+            return opened.code;
         if (!options.settings.empty() || !options.listen.empty() || options.foreground) // These are taken at a start.
             (void)stopAll(options.name);
     }
@@ -252,9 +254,11 @@ int up(const Options& options) {
     if (code == kOk)
         code = state.apply(options.name, options.json);
     if (!lease)
-        return code;
-    if (code == kOk)
-        return foreground->stay(*lease);
+        return code == kOk ? opened.code : code;
+    if (code == kOk) {
+        code = foreground->stay(*lease);
+        return code == kOk ? opened.code : code;
+    }
     (void)stopAll(options.name); // The end of the lease would stop it too, but only after this command has returned.
     return code;
 }
