@@ -10,7 +10,9 @@
 #include "models/ksql/ksql_client.h"
 #include "models/kubernetes/operator_guard.h"
 #include "models/localcluster/local_control.h"
+#include "models/localcluster/reset_rule.h"
 #include "models/masking/saved_masks.h"
+#include "models/masking/stored_content.h"
 #include "models/mirrors/topic_reader.h"
 #include "models/prometheus/prometheus_client.h"
 #include "models/providers/provider_admin.h"
@@ -84,6 +86,10 @@ void provideProfile(operations::Backends& backends, const Profile& profile) {
     backends.provide<audit::AuditLog>(profile.audit);
     backends.provide<secrets::SecretClient>(profile.secrets);
     backends.provide<localcluster::LocalControl>([control = profile.localControl] { return control; });
+    backends.provide<localcluster::ResetRule>([] {
+        return std::make_shared<localcluster::ResetRule>(
+            [](const operations::Context& context) { return masking::mayStoreContent(context); });
+    });
     provideOtherClusters(backends, profile);
     provideContentSweep(backends);
     backup::provideCopyOffer(backends);
