@@ -12,7 +12,8 @@ namespace models::audit {
 namespace {
 
 Outcome outcomeOf(const QString& text) {
-    for (const auto outcome : {Outcome::Intended, Outcome::Done, Outcome::Failed, Outcome::Refused, Outcome::Incomplete})
+    for (const auto outcome :
+         {Outcome::Intended, Outcome::Done, Outcome::Failed, Outcome::Refused, Outcome::Incomplete})
         if (text == toString(outcome))
             return outcome;
     return Outcome::Unknown;
