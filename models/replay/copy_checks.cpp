@@ -197,12 +197,16 @@ QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
     if (m_suggests)
         m_facts.suggestions =
             masking::suggestRules(m_originals, m_masks, order.sourceTopic, m_decoders.key, m_decoders.value);
-    for (const auto& rule : order.decided.rules)
-        if (isAtOrBelow(rule.field, u"key"_s) && rule.method != masking::Method::Pseudonym &&
-            rule.method != masking::Method::Show)
-            findings.append({Level::Warning, Text::tr("Masking %1 this way can make different keys equal. A compacted "
-                                                      "topic then keeps only one of them. A pseudonym avoids that.")
-                                                 .arg(rule.field)});
+    for (const auto& rule : order.decided.rules) {
+        if (!isAtOrBelow(rule.field, u"key"_s) || rule.method == masking::Method::Pseudonym ||
+            rule.method == masking::Method::Show)
+            continue;
+        const QString text = Text::tr("Masking %1 this way can make different keys equal. A compacted topic then keeps "
+                                      "only one of them. A pseudonym avoids that.")
+                                 .arg(rule.field);
+        const bool isCompacted = prepared.target.configs.value(u"cleanup.policy"_s).contains(u"compact");
+        findings.append(isCompacted ? Finding::harm(HarmKind::Overwriting, text) : Finding{Level::Warning, text});
+    }
     if (masksKeys(order) && order.placement == Placement::Keep)
         findings.append({Level::Warning, Text::tr("The keys are masked but keep their partitions, so they will not be "
                                                   "where a producer would put them.")});

@@ -256,6 +256,17 @@ private slots:
         QVERIFY(messages.first().key == real);
     }
 
+    void hiddenKeysDoNotOverwriteEachOther() {
+        const QString source = m_topic + u"-source"_s;
+        QVERIFY(fillCompacted({}) && m_judge->createTopic(source, 1));
+        QVERIFY(m_judge->write(source, {messageOf("C-1", "one"), messageOf("C-2", "two")}));
+        const auto outcome =
+            tests::samsa(u"replay %1 --to-topic %2 --mask key=hide -c dev --yes"_s.arg(source, m_topic).split(u' '));
+        VERIFY_FAILS(outcome);
+        VERIFY_SHOWS(outcome, "--allow overwriting");
+        QCOMPARE(arrived().size(), 0);
+    }
+
     void aCompactedTopicNeedsAKey_data() { addRows(tests::sendingDoors()); }
     void aCompactedTopicNeedsAKey() {
         QVERIFY(fillCompacted({}));
