@@ -50,7 +50,7 @@ QString valueName(const Option& option) {
     const auto& parameter = option.parameter;
     if (option.valueName == u"PATH" || option.valueName == u"FILE")
         return u"FILE"_s;
-    if (!option.valueName.isEmpty() && !parameter.positional && parameter.choices.isEmpty())
+    if (!option.valueName.isEmpty() && !parameter.positional && !option.valueName.contains(u'|'))
         return option.valueName;
     switch (parameter.type) {
     case Parameter::Type::Flag:

@@ -75,6 +75,7 @@ public:
     Result<Saved> run(const SaveRequest& request, Probes& probes) {
         m_scan = TRY(wire::TopicScan::open(m_context.cluster().config));
         m_hasRegistry = m_survey.topics.first().topic.hadRegistry;
+        m_mayReveal = request.mayReveal;
         m_skipsSchemas = request.skipped.contains(u"schemas");
         if (m_hasRegistry) {
             const auto isTopic = [this](const QString& name) { return m_survey.allTopics.contains(name); };
@@ -335,6 +336,11 @@ private:
         if (TRY(m_context.backend<masking::MaskSource>())->forAssistant)
             return fail(ErrorCode::Refused, topic,
                         Text::tr("it holds dead letters of masked topics, whose originals cannot be saved here"));
+        if (!m_mayReveal)
+            return fail(
+                ErrorCode::Refused, topic,
+                Text::tr("it holds dead letters of masked topics; choose a masked backup (--masked), or one with "
+                         "the original data (--show-originals)"));
         TRY(recordReveal(m_context, topic, u"a backup in "_s + m_archive.name()));
         m_saved.notes.append(Text::tr("%1 holds dead letters of masked topics. The backup has their originals, which "
                                       "the audit log records.")
@@ -524,6 +530,7 @@ private:
     std::unique_ptr<wire::TopicScan> m_scan;
     bool m_hasRegistry = false;
     bool m_skipsSchemas = false;
+    bool m_mayReveal = false;
     QHash<QString, QStringList> m_subjects; ///< By their topics.
 
     // These belong to the topic that is being read. A lane is used by one thread at a time.

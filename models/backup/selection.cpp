@@ -5,6 +5,7 @@
 #include "models/base/moment.h"
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/store/backup_notes.h"
 
 #include <QJsonArray>
@@ -148,9 +149,11 @@ void describeTime(ChosenTopic& chosen, qint64 untilMs, QStringList& warnings) {
                             .arg(topic.name));
     if (cutsTransactions) // A backup has no markers, so nothing says where a transaction ends.
         chosen.differences.append(
-            {u"transaction"_s, Text::tr("If a transaction was writing to %1 at that time, only a part of it is "
-                                        "restored. To avoid that, choose a whole point (--point).")
-                                   .arg(topic.name)});
+            {.kind = u"transaction"_s,
+             .sentence = Text::tr("If a transaction was writing to %1 at that time, only a part of it is "
+                                  "restored. To avoid that, choose a whole point (--point).")
+                             .arg(topic.name),
+             .harm = operations::HarmKind::DataLoss});
     if (chosen.reachesMs < untilMs)
         chosen.differences.append(
             {u"ends-early"_s, Text::tr("The backup of %1 ends at %2, before the time that you chose.")

@@ -101,9 +101,12 @@ QString keptOffsetsText(const FailoverSurvey& survey) {
 
 void explainStarts(const FailoverSurvey& survey, Plan& plan) {
     QMap<Basis, QStringList> names;
-    QStringList movedBackHere;
+    constexpr qint64 kUsualRereadsMax = 1000; // A checkpoint is usually a few hundred messages early.
+    QStringList movedBackHere, startingOver;
     for (const auto& [partition, surveyed] : survey.partitions.asKeyValueRange()) {
-        if (!surveyed.start.keepsLaterOffset())
+        if (surveyed.start.basis == Basis::NoCheckpoint && surveyed.start.readAgain.value > kUsualRereadsMax)
+            startingOver.append(client::partitionName(partition));
+        else if (!surveyed.start.keepsLaterOffset())
             names[surveyed.start.basis].append(client::partitionName(partition));
         if (surveyed.evidence.committed > surveyed.start.offset)
             movedBackHere.append(client::partitionName(partition));
@@ -116,7 +119,9 @@ void explainStarts(const FailoverSurvey& survey, Plan& plan) {
         if (!partitions.isEmpty())
             plan.harms.append({kind, sentence.arg(changes::someOf(partitions))});
     };
-    warn(names.value(Basis::NoCheckpoint), Text::tr("Without a checkpoint, the group starts at the beginning of %1."));
+    const QString startsOver = Text::tr("Without a checkpoint, the group starts at the beginning of %1.");
+    warn(names.value(Basis::NoCheckpoint), startsOver);
+    addHarm(operations::HarmKind::Duplicates, startingOver, startsOver);
     addHarm(
         operations::HarmKind::Duplicates, names.value(Basis::Recreated),
         Text::tr("The checkpoints do not fit the messages in %1, so the group starts at the beginning there. Either "

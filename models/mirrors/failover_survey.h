@@ -4,6 +4,7 @@
 #include "models/client/kafka_types.h"
 #include "models/mirrors/mirror_flow.h"
 #include "models/mirrors/translation.h"
+#include "models/operations/change.h"
 
 namespace models::mirrors {
 

@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/operations/operation.h"
 #include "models/registry/delete_schemas.h"
 #include "models/registry/parsed_schema.h"
@@ -79,6 +80,8 @@ bool describeChanges(Plan& plan, SubjectClient& client, int latest, const Schema
         mayHarm = mayHarm || verdict.outcome != Outcome::Reads;
         if (verdict.outcome == Outcome::Reads)
             plan.consequences.append(verdict.headline);
+        else if (verdict.outcome == Outcome::Misreads)
+            plan.harms.append({operations::HarmKind::Unreadable, verdict.headline + u' ' + verdict.detail});
         else
             plan.warnings.append(verdict.headline + u' ' + verdict.detail);
     }

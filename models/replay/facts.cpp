@@ -181,7 +181,7 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
 }
 
 /// What the edits come to, and what stands in their way.
-QList<Finding> checkEdits(const EditPreview& editPreview, const Edits& edits) {
+QList<Finding> checkEdits(const EditPreview& editPreview, const Edits& edits, bool leavesCluster) {
     QList<Finding> all;
     for (const auto& problem : editPreview.problems)
         all.append({Level::Blocker, problem});
@@ -191,8 +191,18 @@ QList<Finding> checkEdits(const EditPreview& editPreview, const Edits& edits) {
                                         .arg(format::count(more))});
     for (const auto& sentence : editPreview.unchecked)
         all.append({Level::Warning, sentence});
-    for (const auto& place : editPreview.missed)
-        all.append({Level::Warning, Text::tr("None of the messages has %1.").arg(place)});
+    for (const auto& place : editPreview.missed) {
+        const QString text = Text::tr("None of the messages has %1.").arg(place);
+        const auto removesIt = [&place](const Edit& edit) {
+            return edit.kind == Edit::Kind::Remove && edit.place == place;
+        };
+        if (leavesCluster && std::ranges::any_of(edits.list, removesIt))
+            all.append(Finding::harm(
+                operations::HarmKind::Leak,
+                text + u' ' + Text::tr("If that name is mistyped, the field is copied to the other cluster.")));
+        else
+            all.append({Level::Warning, text});
+    }
     for (auto it = editPreview.added.cbegin(); it != editPreview.added.cend(); ++it)
         all.append({Level::Warning, Text::tr("%1 is missing from %2 of the messages and will be added.")
                                         .arg(it.key(), format::count(it.value()))});
@@ -577,7 +587,8 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
                          warning});
     findings += sampled.findings;
     if (order.edits)
-        findings += checkEdits(*prepared.editPreview, *order.edits);
+        findings +=
+            checkEdits(*prepared.editPreview, *order.edits, prepared.source.clusterId != prepared.target.clusterId);
     findings += back ? checkOriginals(prepared, cluster, memory)
                      : judge(order, source, prepared.target, prepared.transactional);
     if (!prepared.blocked() && !prepared.done()) {

@@ -79,13 +79,15 @@ private:
     std::optional<DecodedEdits> m_decoded;
 };
 
-/// A program that is killed leaves whole buffers of its output behind. Unlike JSON, text does not show the cut.
+/// A program that is killed leaves whole buffers of its output behind.
+constexpr qint64 kPipeBufferBytes = 4096;
+
+/// Unlike JSON, text does not show where it was cut.
 bool mayBeCutShort(const FileFacts& facts, char lastByte) {
     using Content = ImportFormat::Content;
-    constexpr qint64 kBufferBytes = 4096;
     const bool isText = facts.format.framing == Framing::Rows || facts.format.content == Content::Text ||
                         facts.format.content == Content::Console;
-    return isText && lastByte != '\n' && facts.sizeBytes >= kBufferBytes;
+    return isText && lastByte != '\n' && facts.sizeBytes >= kPipeBufferBytes;
 }
 
 /// A message that was made a tombstone has lost the substitutes of its value.
@@ -169,9 +171,14 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     }
     if (!units.error().isEmpty())
         return unreadable(path, units.error());
-    if (isPipedInput(path) && units.text().form().isEmpty() && mayBeCutShort(facts, lastByte))
-        facts.caveats.append(Text::tr("The input ends in the middle of a line. If the program that wrote it was "
-                                      "stopped early, the last message is cut and others are missing."));
+    if (isPipedInput(path) && units.text().form().isEmpty() && mayBeCutShort(facts, lastByte)) {
+        const QString text = Text::tr("The input ends in the middle of a line. If the program that wrote it was "
+                                      "stopped early, the last message is cut and others are missing.");
+        if (facts.sizeBytes % kPipeBufferBytes == 0)
+            facts.schemaFindings.append(sending::Finding::harm(operations::HarmKind::DataLoss, text));
+        else
+            facts.caveats.append(text);
+    }
     const QString fieldList = QStringList(maskedFields.begin(), maskedFields.end()).join(u", ");
     if (facts.isMasked)
         facts.caveats.append(Text::tr("The file was exported with masks, so these fields have substitutes in place of "

@@ -3,6 +3,7 @@
 #include "models/changes/masked_messages.h"
 #include "models/masking/substitute_finder.h"
 #include "models/sending/checks.h"
+#include "models/sending/newer_values.h"
 #include "models/sending/text.h"
 #include "models/sending/tombstones.h"
 
@@ -63,7 +64,9 @@ Result<void> Admission::inspect(const operations::Context& context) {
     const bool hasTombstones = transfer.messages.tombstones > 0 && Tombstones::appliesTo(transfer);
     const bool looksUp = hasTombstones && transfer.visitsAll;
     Tombstones tombstones(transfer);
-    if (searches || checksKeys || looksUp)
+    const bool comparesValues = NewerValues::appliesTo(transfer);
+    NewerValues newerValues(transfer);
+    if (searches || checksKeys || looksUp || (comparesValues && transfer.visit))
         TRY(transfer.visit([&](const client::Record& record, int partition) {
             if (searches && found.substitutes.isEmpty())
                 found.substitutes = substitutesIn(record, transfer, *finder);
@@ -71,7 +74,11 @@ Result<void> Admission::inspect(const operations::Context& context) {
                 found.mayHaveMaskedKeys = finder->mayHaveMaskedKey(record);
             if (looksUp)
                 tombstones.note(record, partition);
+            if (comparesValues)
+                newerValues.note(record);
         }));
+    if (comparesValues)
+        found.findings += newerValues.findings();
 
     found.excludesSubstitutes = finder && mayHide && transfer.visitsAll;
     const bool isInDoubt = searches && found.substitutes.isEmpty() && !found.mayHaveMaskedKeys && finder->isInDoubt();

@@ -51,14 +51,8 @@ QList<Finding> checkSize(const Transfer& transfer) {
 
 QList<Finding> checkCompaction(const Transfer& transfer) {
     const auto& target = transfer.target;
-    const bool lacksKeys = transfer.messages.keyless > 0;
-    const bool mayHaveValues = target.newest.messages.count > 0 || target.newest.error;
-    if (!target.isCompacted() || (!lacksKeys && !(transfer.isCopy() && mayHaveValues)))
+    if (!target.isCompacted() || transfer.messages.keyless == 0)
         return {};
-    if (!lacksKeys)
-        return {{Level::Warning,
-                 Text::tr("%1 is compacted, so these messages replace the values of their keys, even newer ones.")
-                     .arg(target.topic)}};
     QString text = target.whyNeedsKeys();
     if (transfer.isStream)
         text += u' ' + Text::tr("Give --key-separator or --key.");

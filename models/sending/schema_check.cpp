@@ -223,16 +223,20 @@ private:
         const bool certain =
             std::ranges::any_of(use.examples, [](const auto& each) { return !each.second.mayBeNumber; });
         if (!m_target.isNamed()) {
-            if (certain && !sharesRegistry())
-                warn(Text::tr("The messages appear to carry schema IDs, which are sent unchanged. Samsa knows no "
-                              "schema registry for the target, so it could not check what they mean there."));
+            const QString text =
+                Text::tr("The messages appear to carry schema IDs, which are sent unchanged. Samsa knows no "
+                         "schema registry for the target, so it could not check what they mean there.");
+            if (certain && !sharesRegistry() && m_source.isNamed())
+                reportUndecodable(text, false);
+            else if (certain && !sharesRegistry())
+                warn(text);
             return;
         }
         const auto latest = m_target.latest(ofKey);
         if (!latest) {
-            add({certain && !sharesRegistry() ? Finding::Level::Warning : Finding::Level::Note,
-                 Text::tr("Samsa could not check what the messages' schema IDs mean on the target: %1")
-                     .arg(latest.error().why)});
+            const QString text = Text::tr("Samsa could not check what the messages' schema IDs mean on the target: %1")
+                                     .arg(latest.error().why);
+            certain && !sharesRegistry() ? reportUndecodable(text, false) : note(text);
             return;
         }
         m_usesSchemas = m_usesSchemas || certain;
@@ -247,7 +251,9 @@ private:
             if (there.schema)
                 checkMeaning(id, example, ofKey, *there.schema, *latest);
             else if (there.exists || there.pending)
-                warn(Text::tr("Samsa could not check schema ID %1 on the target: %2").arg(id.text(), there.problem));
+                reportUndecodable(
+                    Text::tr("Samsa could not check schema ID %1 on the target: %2").arg(id.text(), there.problem),
+                    false);
             else if (!example.mayBeNumber || (m_source.isNamed() && m_source.find(id, ofKey).schema))
                 missing << id.text();
         }

@@ -107,7 +107,9 @@ private slots:
         const auto backUp = [this](const QString& place, const QString& options) {
             return printed(u"backup create %1 %2 -c dev --yes"_s.arg(m_files.filePath(place), options));
         };
-        const QByteArray done = backUp(u"plain"_s, u"-t rejects -t visits.DLT"_s);
+        const QByteArray refused = backUp(u"refused"_s, u"-t rejects"_s);
+        QVERIFY2(refused.startsWith("failed") && refused.contains("--show-originals"), refused);
+        const QByteArray done = backUp(u"plain"_s, u"-t rejects -t visits.DLT --show-originals"_s);
         QVERIFY2(!done.startsWith("failed") && done.count("holds dead letters of masked topics") == 1, done);
         QVERIFY(printed(u"audit list --json"_s).contains("a backup in"));
         QVERIFY(backUp(u"unmasked"_s, u"-t visits --masked"_s).contains("have no masking rules"));

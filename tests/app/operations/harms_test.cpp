@@ -114,6 +114,27 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(observed() != before, kWaitMs);
     }
 
+    void aCopyDoesNotReplaceNewerValues() {
+        const tests::Judge judge(m_config.bootstrapServers);
+        const auto valueOf = [](const QByteArray& key, qint64 ageMs) {
+            client::Record record;
+            record.key = key;
+            record.value = QByteArray::number(ageMs);
+            record.timestampMs = QDateTime::currentMSecsSinceEpoch() - ageMs;
+            return record;
+        };
+        QVERIFY(judge.createTopic(u"stock"_s, 1, {{"cleanup.policy", "compact"}}));
+        QVERIFY(judge.write(u"stock"_s, {valueOf("tea", 60'000)}));
+        QVERIFY(judge.createTopic(u"older"_s, 1) && judge.write(u"older"_s, {valueOf("tea", 90'000)}));
+        QVERIFY(judge.createTopic(u"others"_s, 1));
+        QVERIFY(judge.write(u"others"_s, {valueOf("coffee", 90'000), valueOf("tea", 30'000)}));
+        const auto refused = samsa(u"replay -t older --to-topic stock"_s);
+        QVERIFY2(refused.code == 3 && refused.err.contains("--allow overwriting"), refused.err.constData());
+        QCOMPARE(judge.read(u"stock"_s).value_or(tests::Judge::Records()).size(), 1);
+        VERIFY_ENDS(u"replay -t others --to-topic stock"_s, 0);
+        VERIFY_ENDS(u"replay -t older --to-topic stock --allow overwriting"_s, 0);
+    }
+
     void anUnknownHarmIsWrongUsage() {
         const auto refused = samsa(u"topic delete clicks --allow everything"_s);
         QVERIFY2(refused.code == 2 && refused.err.contains("data-loss"), refused.err.constData());
