@@ -44,7 +44,7 @@ int Foreground::stay(ClusterClient& client) const {
     const auto cluster = client.call({.action = Action::Subscribe}, kAnswerTimeout);
     if (!cluster)
         return report(cluster.error());
-    std::fflush(stdout);
+    flushOutput();
     fmt::print(stderr, "samsa: {} is ready; press Ctrl+C to stop it\n", cluster->name);
     platform::Awaited awaited[] = {{client.fd()}, {m_signals.descriptor()}};
     bool hasCrashed = haveAllCrashed(*cluster);

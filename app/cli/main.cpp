@@ -1,8 +1,10 @@
 // samsa-cli: `samsa cluster` and the version. In the engine's packages, it also gets all other commands.
 #include "app/cli/cli.h"
+#include "app/cli/output.h"
 #include "embedded-broker/platform/system.h"
 
 #include <cstdio>
+#include <cstring>
 #include <fmt/format.h>
 #include <string_view>
 
@@ -31,8 +33,9 @@ int runCli(int argc, char** argv) {
 
 int main(int argc, char** argv) {
     const int code = runCli(argc, argv);
-    if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)
+    const int error = app::cli::flushOutput();
+    if (error == 0)
         return code;
-    std::fputs("samsa: cannot write to standard output\n", stderr);
+    fmt::print(stderr, "samsa: cannot write to standard output ({})\n", std::strerror(error));
     return code == app::kOk ? app::kFailure : code;
 }

@@ -5,7 +5,9 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <bit>
+#include <cerrno>
 #include <cstdio>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -195,7 +197,14 @@ std::string environmentLines(const ClusterStatus& status) {
 
 void print(const std::string& text) {
     std::fputs(text.c_str(), stdout);
-    std::fflush(stdout);
+    flushOutput();
+}
+
+int flushOutput() {
+    static std::atomic<int> firstError = 0;
+    if ((std::fflush(stdout) != 0 || std::ferror(stdout) != 0) && firstError == 0)
+        firstError = errno != 0 ? errno : EIO;
+    return firstError;
 }
 
 namespace {

@@ -30,6 +30,8 @@ std::string environmentLines(const broker::cluster::ClusterStatus& status);
 
 /// To standard output.
 void print(const std::string& text);
+/// Flushes standard output. Returns the errno of the first write to it that has failed, or 0.
+int flushOutput();
 /// The sentence to standard error; returns the exit code that goes with it.
 int report(const broker::Error& error);
 /// Prints the sentence to standard error and returns kUsage.

@@ -56,7 +56,7 @@ int StateOption::load(const std::optional<std::string>& file, broker::cluster::C
 int StateOption::apply(const std::string& cluster, bool json) const {
     if (!m_isLoaded)
         return kOk;
-    std::fflush(stdout);
+    flushOutput();
     auto applied = runStateCommand("apply", {"--fit", "--yes", "-c", "local:" + cluster}, m_content);
     if (applied.code != kOk) {
         fmt::print(stderr, "samsa: {} started, but the state file was not applied completely\n", cluster);

@@ -18,6 +18,7 @@
 #include <QDateTime>
 #include <QLockFile>
 #include <algorithm>
+#include <cerrno>
 
 namespace models::replay {
 namespace {
@@ -75,9 +76,14 @@ private:
         m_storedRate = m_order.messagesPerSecond;
         QLockFile lock(m_store.lockPath(m_order.id));
         lock.setStaleLockTime(0); // held as long as its process lives
-        if (!lock.tryLock(0))
-            return fail(ErrorCode::Busy, Text::tr("replay %1").arg(m_order.id),
-                        Text::tr("another process is running it"));
+        if (!lock.tryLock(0)) {
+            const int reason = errno;
+            const QString what = Text::tr("replay %1").arg(m_order.id);
+            if (lock.error() == QLockFile::LockFailedError)
+                return fail(ErrorCode::Busy, what, Text::tr("another process is running it"));
+            return fail(ErrorCode::Storage, what,
+                        Text::tr("cannot write %1: %2").arg(m_store.lockPath(m_order.id), qt_error_string(reason)));
+        }
         if (m_prepared.earlier) {
             // Between the plan and the lock another program may have gone on with it.
             auto now = TRY(m_store.find(m_order.id));

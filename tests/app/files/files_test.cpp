@@ -5,6 +5,7 @@
 #include "tests/support/test_registry.h"
 
 #include <QDirIterator>
+#include <QLocalSocket>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -29,6 +30,17 @@ const std::array kWriters{
            "work"},
     Writer{"topic purge", "topic purge orders --offset 0:1 --keep-copy --yes",
            "topic purge orders --offset 0:2 --keep-copy --yes", "home/copies", "home/copies"},
+    Writer{"topic delete, with the copy that it keeps by itself", "topic delete first --yes",
+           "topic delete second --yes", "home/copies", "home/copies"},
+    Writer{"cluster snapshot", "cluster snapshot dev one", "cluster snapshot dev two", "home/clusters/dev/snapshots",
+           "home/clusters/dev/snapshots"},
+    Writer{"backup open", "backup create place -t orders --yes", "backup open place --name opened --yes",
+           "home/clusters/opened", "work"},
+    Writer{"cluster up, from a backup", "backup create place -t orders --yes", "cluster up opened --from-backup place",
+           "home/clusters/opened/node-1", "work"},
+#ifdef SAMSA_HAS_WINDOW
+    Writer{"the window's picture", "--picture out.png --after 0", "--picture out.png --after 0", "work", "work"},
+#endif
     Writer{"use", "use dev", "use local:dev", "home", "home/current-cluster"},
     Writer{"connection set-services", "connection set-services --connect-url http://localhost:1 --yes",
            "connection set-services --connect-url http://localhost:2 --yes", "home", "home/services"},
@@ -84,6 +96,10 @@ class FilesTest : public QObject {
         return tests::run(u"sh"_s,
                           {u"-c"_s, u"cd '%1/work' && umask 022 && %2 \"$SAMSA\" %3"_s.arg(m_root, prefix, line)});
     }
+    /// The prefix of a command for which this folder is full.
+    [[nodiscard]] QString withFull(const QString& folder) const {
+        return u"LD_PRELOAD='" SAMSA_FULL_FOLDER_LIBRARY "' SAMSA_TEST_FULL_FOLDER='%1/%2'"_s.arg(m_root, folder);
+    }
     void write(const QString& name, const QByteArray& content) const {
         QFile file(m_root + u'/' + name);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
@@ -104,6 +120,7 @@ private slots:
         qputenv("SAMSA_BROKER", SAMSA_BROKER_PATH);
         qputenv("SAMSA", SAMSA_TEST_PROGRAM);
         qputenv("SAMSA_CLUSTER", "dev");
+        qputenv("QT_QPA_PLATFORM", "offscreen");
         qputenv("SAMSA_VAULT_PASSWORD_FILE", m_root.toUtf8() + "/password");
         qputenv("SECRET", "--file ../login.properties --secrets vault");
         qputenv("ASAN_OPTIONS", qgetenv("ASAN_OPTIONS") + ":verify_asan_link_order=0");
@@ -116,7 +133,7 @@ private slots:
         write(u"messages"_s, "{\"text\":\"a\\u001b[2Jb\\u009b2Jc\"}\n{\"text\":\"\xc2\x9b\"}\n{\"text\":\"plain\"}\n");
         write(u"person"_s, "{\"phone\":\"+49 30 5550123\"}\n");
         must(u"cluster up dev --brokers 1 --port %1"_s.arg(tests::ClusterHome::freePorts()));
-        for (const auto& topic : {u"orders"_s, u"notes"_s, u"people"_s}) {
+        for (const auto& topic : {u"orders"_s, u"notes"_s, u"people"_s, u"first"_s, u"second"_s}) {
             must(u"topic create %1 --partitions 1 --yes"_s.arg(topic));
             must(u"produce %1 <../%2"_s.arg(topic, topic == u"people" ? u"person"_s : u"messages"_s));
         }
@@ -142,12 +159,24 @@ private slots:
         for (const auto& file : QByteArrayView(writer.name).startsWith("cluster run") ? QStringList() : before.keys())
             QVERIFY2(!QFile::permissions(file).testAnyFlags(QFile::ReadGroup | QFile::ReadOther), qPrintable(file));
 
-        const auto second = samsa(QString::fromUtf8(writer.second),
-                                  u"LD_PRELOAD='" SAMSA_FULL_FOLDER_LIBRARY
-                                  "' SAMSA_TEST_FULL_FOLDER='%1/%2'"_s.arg(m_root, QString::fromUtf8(writer.folder)));
+        const auto second = samsa(QString::fromUtf8(writer.second), withFull(QString::fromUtf8(writer.folder)));
         QVERIFY2(second.code > 0, (second.out + second.err).constData());
         QVERIFY2(second.err.contains("No space left on device"), (second.out + second.err).constData());
         QCOMPARE(filesAt(watched), before);
+        QVERIFY(!QFile::exists(m_root + u"/home/clusters/opened"_s));
+    }
+
+    void aPipedImportOnAFullDiskSendsAllOrNothing() {
+        must(u"topic create piped --partitions 1 --yes"_s);
+        const QString import = u"import - --lines -t piped --yes"_s;
+        const auto refused = samsa(import, u"seq 3 | "_s + withFull(u"home"_s));
+        QVERIFY2(refused.code > 0 && refused.err.endsWith("No space left on device\n"), refused.err.constData());
+        QCOMPARE(samsa(u"consume piped -e"_s).out, "");
+
+        // The kept input serves only to continue after an interruption.
+        VERIFY_CODE(samsa(import, u"seq 3 | "_s + withFull(u"home/piped"_s)), 0);
+        QCOMPARE(samsa(u"consume piped -e"_s).out, "1\n2\n3\n");
+        QVERIFY(filesAt(m_root + u"/home/piped"_s).isEmpty());
     }
 
     /// The page of all commands is generated from their declarations.
@@ -208,8 +237,7 @@ private slots:
         QFETCH(QString, line);
         const auto outcome = samsa(line + u" >/dev/full"_s);
         VERIFY_CODE(outcome, 1);
-        QVERIFY2(outcome.err.contains("standard output") || outcome.err.contains("No space left"),
-                 outcome.err.constData());
+        QVERIFY2(outcome.err.contains("No space left on device"), outcome.err.constData());
     }
 
     void noMessageOrNameTalksToTheTerminal() {
@@ -257,6 +285,33 @@ private slots:
             const auto refused = samsa(change, damage);
             QVERIFY2(refused.code > 0 && refused.err.contains("marked production"), refused.err.constData());
         }
+    }
+
+    void theWindowTellsOfARecoveryOnce() {
+#ifndef SAMSA_HAS_WINDOW
+        QSKIP("This build has no window.");
+#endif
+        const QString home = m_root + u"/recovered"_s, door = m_root + u"/door"_s;
+        VERIFY_CODE(samsa(u"connection add shop --servers localhost:1 --yes"_s, u"SAMSA_HOME='%1'"_s.arg(home)), 0);
+        write(u"recovered/samsa.db"_s, "");
+        QProcess window;
+        window.start(u"env"_s, {u"SAMSA_HOME="_s + home, u"SAMSA_STATE_DOOR="_s + door, u"LANGUAGE=en"_s,
+                                QStringLiteral(SAMSA_TEST_PROGRAM)});
+        const auto shown = [&door] {
+            QLocalSocket socket;
+            socket.connectToServer(door);
+            if (socket.waitForConnected() && socket.write("\n") == 1)
+                while (!socket.canReadLine() && socket.waitForReadyRead()) {
+                }
+            return socket.isOpen() ? socket.readLine() : QByteArray();
+        };
+        QByteArray state;
+        QTRY_VERIFY2_WITH_TIMEOUT((state = shown()).contains("Samsa has repaired its database"),
+                                  (state + window.readAllStandardError()).constData(), 30'000);
+        QVERIFY2(state.contains("recovered all connections, locks and masks"), state.constData());
+        QVERIFY(!QFile::exists(home + u"/samsa.db.report-window"_s));
+        window.kill();
+        QVERIFY(window.waitForFinished());
     }
 };
 
