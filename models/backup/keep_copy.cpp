@@ -5,6 +5,7 @@
 #include "models/backup/copy_prospect.h"
 #include "models/backup/restore.h"
 #include "models/backup/text.h"
+#include "models/base/file_writer.h"
 #include "models/base/format.h"
 #include "models/base/names.h"
 #include "models/base/refusal.h"
@@ -44,6 +45,21 @@ constexpr qint64 kSpareBytes = 500'000'000;
 
 QString copiesFolder() {
     return store::stateDirectory() + u"/copies"_s;
+}
+
+/// A copy that nobody has asked for has this file, which holds the key of its cluster.
+QString unaskedMarkOf(const QString& place) {
+    return place + u"/.unasked"_s;
+}
+
+Result<void> markAsUnasked(const QString& place, const QString& clusterKey) {
+    TRY(makeFolder(place));
+    return writeFile(unaskedMarkOf(place), clusterKey.toUtf8());
+}
+
+QString readUnaskedMark(const QString& place) {
+    QFile mark(unaskedMarkOf(place));
+    return mark.open(QIODevice::ReadOnly) ? QString::fromUtf8(mark.readAll()) : QString();
 }
 
 /// Whether the plan deletes messages that a copy could bring back. A shorter retention is never a safe change, and
@@ -390,8 +406,9 @@ Result<Plan> KeepCopy::plan(Context& context) const {
 
 Result<QString> KeepCopy::apply(const client::ApprovedPlan& approved, Context& context) const {
     const Doomed doomed = doomedBy(change);
-    auto saved = unasked ? saveUnaskedCopy(context, doomed, unasked->lacks, place, *stopper)
-                         : saveCopy(context, doomed, place, *stopper);
+    auto saved = unasked ? markAsUnasked(place, context.cluster().key) : saveCopy(context, doomed, place, *stopper);
+    if (saved && unasked)
+        saved = saveUnaskedCopy(context, doomed, unasked->lacks, place, *stopper);
     if (saved)
         saved = approved.checkUnlocked();
     if (!saved) {
@@ -519,7 +536,7 @@ QList<KeptCopy> keptCopies() {
         const qint64 expiresMs = keptMs + kCopyDays * qint64{86'400'000};
         if (keptMs >= 0 &&
             (expiresMs > QDateTime::currentMSecsSinceEpoch() || !platform::removeTree(folder.filePath().toStdString())))
-            copies.append({folder.filePath(), keptMs, expiresMs});
+            copies.append({folder.filePath(), keptMs, expiresMs, readUnaskedMark(folder.filePath())});
     }
     return copies;
 }

@@ -27,6 +27,7 @@ struct KeptCopy {
     QString place;
     qint64 keptMs = 0;
     qint64 expiresMs = 0;
+    QString unaskedOf = {}; ///< The key of its cluster, unless the user has asked for the copy.
 };
 /// Oldest first. It deletes those that have expired, and blocks.
 QList<KeptCopy> keptCopies();

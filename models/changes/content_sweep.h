@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/base/error.h"
+#include "models/operations/change.h"
 
 #include <functional>
 
@@ -10,8 +10,10 @@ namespace models::changes {
 /// or has removed its connection. models/workbench provides it.
 struct ContentSweep {
     using Finish = std::function<Result<void>()>;
-    /// The pipeline calls it before a change, and its result afterwards. Both block.
-    std::function<Finish()> begin;
+    /// Makes a plan say so if the sweep after its change will take an undo away. It blocks.
+    std::function<void(operations::Plan&, operations::Context&)> addWarnings;
+    /// The pipeline calls it before a change, and its result, if there is one, afterwards. Both block.
+    std::function<Finish(operations::Context&)> begin;
 };
 
 } // namespace models::changes

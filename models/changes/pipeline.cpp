@@ -138,8 +138,8 @@ void recordForOwners(const Pipeline::Setup& setup, const Plan& plan, const Prote
     }
 }
 
-/// Records that Samsa sent nothing. The refusal stands even if it cannot be recorded. If the reason may quote a message,
-/// `logged` takes its place in the log.
+/// Records that Samsa sent nothing. The refusal stands even if it cannot be recorded. If the reason may quote a
+/// message, `logged` takes its place in the log.
 std::unexpected<Error> refuse(const Pipeline::Setup& setup, const Plan& plan, const Error& reason,
                               const Protection& protection = {}, const QString& logged = {}) {
     if (setup.audit != nullptr) {
@@ -228,6 +228,8 @@ Result<Plan> Pipeline::plan(const Change& change) const {
         addAdvice(plan, TRY((*operators)->check(plan.change, context)));
     if (const auto offer = context.backend<CopyOffer>())
         TRY((*offer)->addTo(change, plan, context));
+    if (const auto sweep = context.backend<ContentSweep>())
+        (*sweep)->addWarnings(plan, context);
     if (!plan.copyNote.isEmpty()) // The choice of a copy bears on the command's options.
         plan.samsaCommand = samsaLines(plan.change->commands(), plan, m_setup.cluster);
     return plan;
@@ -313,13 +315,13 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
     Context context(m_setup.cluster, m_setup.backends, false);
     context.setAllowed(plan.allowed);
     const auto sweep = context.backend<ContentSweep>();
-    const auto finishSweep = sweep ? (*sweep)->begin() : nullptr;
+    const auto finishSweep = sweep ? (*sweep)->begin(context) : nullptr;
     // The first call covers a change that is killed halfway, and the second one the topics that the change creates.
     rememberMaskedTopics(context, *again);
     const auto report = plan.change->apply(approved, context);
     rememberMaskedTopics(context, *again);
     if (const auto swept = finishSweep ? finishSweep() : Result<void>(); !swept)
-        context.noteLeftOut(Text::tr("The cluster's drafts and sent messages could not be removed from this computer: "
+        context.noteLeftOut(Text::tr("What Samsa has stored about the cluster could not be erased from this computer: "
                                      "%1. Opening the window tries it again.")
                                 .arg(swept.error().toString()));
     if (!report) {

@@ -4,13 +4,19 @@
 #include "models/base/window_content.h"
 #include "models/changes/content_sweep.h"
 #include "models/client/route_settings.h"
+#include "models/connections/add_connection.h"
+#include "models/connections/remove_connection.h"
+#include "models/connections/set_connection_access.h"
 #include "models/localcluster/local_cluster.h"
 #include "models/masking/cluster_rules.h"
+#include "models/masking/mask_changes.h"
 #include "models/masking/saved_masks.h"
 #include "models/masking/stored_content.h"
 #include "models/replay/edits.h"
 #include "models/replay/piped_input.h"
 #include "models/workbench/local_settings.h"
+#include "models/workbench/stored_undos.h"
+#include "models/workbench/text.h"
 
 #include <QDir>
 #include <QJsonDocument>
@@ -21,6 +27,27 @@ namespace {
 
 using namespace Qt::StringLiterals;
 using connections::ConnectionProfile;
+
+/// What the profile knows about the cluster with this key. It is empty if the key is that of a removed connection.
+std::optional<connections::ClusterIdentity> identityOfKey(const QList<ConnectionProfile>& saved, const QString& key) {
+    static const QRegularExpression connectionId(u"^c-[a-z]{8}$"_s);
+    connections::ClusterIdentity identity;
+    client::ClientConfig config;
+    if (const auto own = std::ranges::find(saved, key, &ConnectionProfile::id); own != saved.end()) {
+        identity = {.id = own->clusterId, .servers = {}, .connection = key};
+        config = own->config;
+    } else if (key.contains(connectionId)) {
+        return std::nullopt;
+    } else if (localName(key).isEmpty()) {
+        config = connections::addressOfKey(key);
+    } else if (const auto local = localcluster::findCluster(localName(key))) {
+        identity.id = local->clusterId;
+        config.bootstrapServers = local->up ? local->bootstrapServers : QString();
+    }
+    identity.servers = config.servers();
+    identity.route = config.properties.value(client::kRouteSetting);
+    return identity;
+}
 
 /// Says whose content has to go, from what the profile knows.
 class SweptClusters {
@@ -44,25 +71,12 @@ public:
 
 private:
     [[nodiscard]] bool decide(const QString& key) const {
-        static const QRegularExpression connectionId(u"^c-[a-z]{8}$"_s);
-        connections::ClusterIdentity identity;
-        client::ClientConfig config;
-        if (const auto own = std::ranges::find(m_saved, key, &ConnectionProfile::id); own != m_saved.end()) {
-            identity = {.id = own->clusterId, .servers = {}, .connection = key};
-            config = own->config;
-        } else if (key.contains(connectionId)) {
+        const auto identity = identityOfKey(m_saved, key);
+        if (!identity)
             return true;
-        } else if (localName(key).isEmpty()) {
-            config = connections::addressOfKey(key);
-        } else if (const auto local = localcluster::findCluster(localName(key))) {
-            identity.id = local->clusterId;
-            config.bootstrapServers = local->up ? local->bootstrapServers : QString();
-        }
-        identity.servers = config.servers();
-        identity.route = config.properties.value(client::kRouteSetting);
-        const bool isProduction = connections::locksOn(m_saved, identity).value(0).production;
+        const bool isProduction = connections::locksOn(m_saved, *identity).value(0).production;
         masking::Masks masks;
-        if (const auto owners = masking::ownersOf(m_database, {key, identity}))
+        if (const auto owners = masking::ownersOf(m_database, {key, *identity}))
             masks.rules = masking::rulesOf(m_database, *owners).value_or(QList<masking::Rule>());
         return masking::mustForgetContent(isProduction, masks);
     }
@@ -153,6 +167,15 @@ Result<void> sweepWindowFile(const QString& path, SweptClusters& clusters) {
     return writeFile(path, QJsonDocument(window_file::withoutContent(read(), keeps)).toJson(QJsonDocument::Compact));
 }
 
+/// The files that recoveries have set aside. They cannot be swept, and nothing tells whose content they hold.
+QStringList damagedFilesOf(const store::Database& database) {
+    const QFileInfo own(database.path());
+    QStringList paths;
+    for (const auto& file : own.dir().entryInfoList({own.fileName() + u".damaged-*"_s}, QDir::Files))
+        paths.append(file.filePath());
+    return paths;
+}
+
 /// What decides which clusters are production or masked.
 struct Protections {
     QList<ConnectionProfile> connections;
@@ -171,7 +194,68 @@ Result<void> sweepIfChanged(store::Database& database, const Result<Protections>
     removed.removeIf([&now](const ConnectionProfile& each) {
         return std::ranges::count(now->connections, each.id, &ConnectionProfile::id) > 0;
     });
-    return sweepContent(database, removed);
+    TRY(sweepContent(database, removed));
+    const auto isNewlyProduction = [&before](const ConnectionProfile& each) {
+        return each.access() == connections::Access::Production &&
+               std::ranges::none_of(before->connections, [&each](const ConnectionProfile& old) {
+                   return old.access() == each.access() && old.config.bootstrapServers == each.config.bootstrapServers;
+               });
+    };
+    if (removed.isEmpty() && now->maskCount <= before->maskCount &&
+        std::ranges::none_of(now->connections, isNewlyProduction))
+        return {};
+    for (const auto& path : damagedFilesOf(database))
+        if (QFile file(path); !file.remove())
+            return fail(ErrorCode::Storage, path, file.errorString());
+    return {};
+}
+
+changes::ContentSweep::Finish beginSweep(operations::Context& context) {
+    auto* database = context.backend<store::Database>().value_or(nullptr);
+    if (database == nullptr)
+        return nullptr;
+    return [database, before = readProtections(*database)] { return sweepIfChanged(*database, before); };
+}
+
+/// The key of the cluster that a change masks or marks as production, or whose connection it removes.
+QString keySweptAfter(const operations::Change& change, const operations::Context& context) {
+    constexpr auto kProduction = connections::Access::Production;
+    if (const auto* masks = change.as<masking::AddMasks>(); masks != nullptr && !masks->rules.isEmpty())
+        return context.cluster().key;
+    if (const auto* mark = change.as<connections::SetConnectionAccess>();
+        mark != nullptr && mark->access == kProduction)
+        return mark->id;
+    if (const auto* add = change.as<connections::AddConnection>();
+        add != nullptr && add->profile.access() == kProduction)
+        return add->profile.config.bootstrapServers;
+    const auto* removal = change.as<connections::RemoveConnection>();
+    return removal != nullptr ? removal->id : QString();
+}
+
+void addSweepWarnings(operations::Plan& plan, operations::Context& context) {
+    const QString key = keySweptAfter(plan.change, context);
+    auto* database = key.isEmpty() ? nullptr : context.backend<store::Database>().value_or(nullptr);
+    if (database == nullptr)
+        return;
+    const auto saved = connections::storedProfiles(*database).value_or(QList<ConnectionProfile>());
+    const auto swept = identityOfKey(saved, key);
+    const bool isRemoval = plan.change.as<connections::RemoveConnection>() != nullptr;
+    const auto isSwept = [&](const StoredUndo& undo) {
+        if (undo.clusterKey == key)
+            return true;
+        const auto other = isRemoval ? std::nullopt : identityOfKey(saved, undo.clusterKey);
+        if (!swept || !other)
+            return false;
+        if (!swept->id.isEmpty() && !other->id.isEmpty())
+            return swept->id == other->id;
+        return std::ranges::any_of(swept->servers, [&](const QString& each) { return other->servers.contains(each); });
+    };
+    if (std::ranges::any_of(storedUndos(), isSwept))
+        plan.warnings.append(Text::tr("Samsa erases the messages that it has kept from this cluster by itself, so "
+                                      "earlier deletions and resets can no longer be undone."));
+    if (const auto damaged = damagedFilesOf(*database); !damaged.isEmpty())
+        plan.warnings.append(
+            Text::tr("Samsa erases %1, which may hold messages of this cluster.").arg(damaged.join(u", "_s)));
 }
 
 } // namespace
@@ -187,16 +271,16 @@ Result<void> sweepContent(store::Database& database, const QList<ConnectionProfi
     TRY(sweepSentMessages({database, {}}, clusters));
     TRY(sweepEdits({database, {}}, clusters));
     TRY(sweepPipedInputs(database, clusters));
-    return sweepWindowFile(own.dir().filePath(u"window.json"_s), clusters);
+    TRY(sweepWindowFile(own.dir().filePath(u"window.json"_s), clusters));
+    for (const auto& undo : storedUndos())
+        if (clusters.hasKey(undo.clusterKey))
+            TRY(undo.erase());
+    return {};
 }
 
 void provideContentSweep(operations::Backends& backends) {
-    backends.provide<changes::ContentSweep>([&backends]() -> Result<std::shared_ptr<changes::ContentSweep>> {
-        auto* database = TRY(backends.get<store::Database>());
-        return std::make_shared<changes::ContentSweep>([database]() -> changes::ContentSweep::Finish {
-            return [database, before = readProtections(*database)] { return sweepIfChanged(*database, before); };
-        });
-    });
+    backends.provide<changes::ContentSweep>(
+        [] { return std::make_shared<changes::ContentSweep>(addSweepWarnings, beginSweep); });
 }
 
 } // namespace models::workbench

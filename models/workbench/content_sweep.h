@@ -1,7 +1,7 @@
 #pragma once
-// Removes from the profile what was stored unasked about clusters that are now production or masked, or whose connection
-// is gone: sent messages, the edits and the input of replays, and the window's queries and drafts. The audit log and what
-// the user has saved stay. See masking/stored_content.h.
+// Removes from the profile what was stored unasked about clusters that are now production or masked, or whose
+// connection is gone: sent messages, the edits and the input of replays, the window's queries and drafts, and what
+// undoes a deletion or a reset. The audit log and what the user has saved stay. See masking/stored_content.h.
 
 #include "models/connections/connection_profile.h"
 

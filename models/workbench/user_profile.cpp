@@ -5,6 +5,7 @@
 #include "models/localcluster/local_control.h"
 #include "models/secrets/secret_client.h"
 #include "models/store/state_paths.h"
+#include "models/workbench/content_sweep.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -19,8 +20,15 @@ Result<std::shared_ptr<store::Database>> UserProfile::database() {
     if (m_shared.database)
         return m_shared.database();
     const std::lock_guard lock(m_mutex);
-    if (!m_database)
-        m_database = TRY(store::Database::open(store::databasePath()));
+    if (m_database)
+        return m_database;
+    const QString upgradeCopy =
+        QStringLiteral("%1.before-%2").arg(store::databasePath()).arg(store::migrations().last().version);
+    const bool wasUpgraded = QFileInfo::exists(upgradeCopy);
+    m_database = TRY(store::Database::open(store::databasePath()));
+    // An earlier version has stored the content of any cluster. After a failure, opening the window tries it again.
+    if (!wasUpgraded && QFileInfo::exists(upgradeCopy))
+        (void)sweepContent(*m_database);
     return m_database;
 }
 

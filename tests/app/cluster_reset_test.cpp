@@ -53,6 +53,23 @@ private slots:
         QVERIFY(!hasSnapshot());
     }
 
+    void protectingAClusterErasesItsSnapshot_data() {
+        QTest::addColumn<QString>("line");
+        QTest::newRow("masked") << u"mask add orders value.email -c dev --yes"_s;
+        QTest::newRow("production") << u"connection add shop --production --yes --servers SERVERS"_s;
+    }
+
+    void protectingAClusterErasesItsSnapshot() {
+        QFETCH(QString, line);
+        QCOMPARE(typed(u"cluster snapshot dev mine"_s).code, 0);
+        QCOMPARE(typed(u"cluster reset dev"_s).code, 0);
+        QVERIFY(hasSnapshot());
+        const auto change = typed(line.replace(u"SERVERS"_s, m_servers));
+        QVERIFY2(change.code == 0 && (change.out + change.err).contains("no longer be undone"),
+                 change.out + change.err);
+        QVERIFY(!hasSnapshot() && typed(u"cluster snapshots dev"_s).out.contains("mine"));
+    }
+
     void theLockIsHonoured_data() {
         QTest::addColumn<bool>("isProduction");
         QTest::newRow("production") << true;

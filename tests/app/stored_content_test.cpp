@@ -21,10 +21,13 @@ class StoredContentTest : public QObject {
     int m_round = 0;
 
     static QStringList allWays() {
-        return u"condition copy draft edit header key ksql message pipe search sent sql trace tombstone value"_s.split(u' ');
+        return u"condition copy draft edit header key ksql message pipe search sent sql trace tombstone value"_s.split(
+            u' ');
     }
     /// The ways whose marks an ordinary cluster leaves in the profile.
-    static QStringList storedWays() { return u"condition copy draft edit ksql pipe search sent sql trace"_s.split(u' '); }
+    static QStringList storedWays() {
+        return u"condition copy draft edit ksql pipe search sent sql trace"_s.split(u' ');
+    }
     static QString mark(const QString& way) { return u"planted"_s + way + u"mark"_s; }
 
     static QByteArrayList encodingsOf(const QString& text) {
@@ -55,8 +58,8 @@ class StoredContentTest : public QObject {
     }
     static void requireMarks(Rig& rig, const QStringList& ways) {
         if (const auto found = marksIn(rig.path({})); found.keys() != ways)
-            throw tests::Stuck{u"the profile has the marks of %1, in %2"_s.arg(found.keys().join(u' '),
-                                                                               found.values().join(u' '))};
+            throw tests::Stuck{
+                u"the profile has the marks of %1, in %2"_s.arg(found.keys().join(u' '), found.values().join(u' '))};
     }
 
     /// In a line, "<way>" stands for the mark of that way, and "~" for a space within a word.
@@ -73,7 +76,8 @@ class StoredContentTest : public QObject {
             throw tests::Stuck{line + u": "_s + QString::fromUtf8(outcome.err)};
     }
     [[nodiscard]] QByteArrayList valuesIn(const QString& servers, const QString& topic) const {
-        const auto read = tests::run(u"kcat"_s, wordsOf(u"-Cqe -X fetch.wait.max.ms=10 -b %1 -t %2"_s.arg(servers, topic)));
+        const auto read =
+            tests::run(u"kcat"_s, wordsOf(u"-Cqe -X fetch.wait.max.ms=10 -b %1 -t %2"_s.arg(servers, topic)));
         return read.out.split('\n').first(read.out.count('\n'));
     }
     static QByteArray linesOf(const QString& way, int count = kMessages) {
@@ -84,7 +88,8 @@ class StoredContentTest : public QObject {
     }
 
     /// Kills the command as soon as its first messages have arrived.
-    void interrupt(const QString& line, const QString& servers, const QString& topic, const QByteArray& input = {}) const {
+    void interrupt(const QString& line, const QString& servers, const QString& topic,
+                   const QByteArray& input = {}) const {
         QProcess slow;
         slow.start(QStringLiteral(SAMSA_TEST_PROGRAM), wordsOf(line + u" --rate 20"_s));
         slow.write(input);
@@ -151,10 +156,14 @@ class StoredContentTest : public QObject {
         UNTIL(!main.state(main.place(), u"history"_s).toStringList().isEmpty());
         main.goInNewTab({shop, u"trace"_s, {}, {{u"text"_s, mark(u"trace"_s)}, {u"do"_s, u"run"_s}}});
         UNTIL(main.currentTab()->label().title.contains(mark(u"trace"_s)));
-        main.currentTab()->setTabState(u"ksql.draft"_s, mark(u"ksql"_s)); // That page needs a server to show its editor.
+        main.currentTab()->setTabState(u"ksql.draft"_s,
+                                       mark(u"ksql"_s)); // That page needs a server to show its editor.
 
-        main.goInNewTab({sandbox, u"copy"_s, orders, {{u"source"_s, shop}, {u"topic"_s, orders}, {u"text"_s, mark(u"copy"_s)}}});
-        tests::waitUntil(u"a change can be added"_s, [&] { return tests::Desk::button(main.page(), u"Add a change"_s); })->click();
+        main.goInNewTab(
+            {sandbox, u"copy"_s, orders, {{u"source"_s, shop}, {u"topic"_s, orders}, {u"text"_s, mark(u"copy"_s)}}});
+        tests::waitUntil(u"a change can be added"_s, [&] {
+            return tests::Desk::button(main.page(), u"Add a change"_s);
+        })->click();
         rig.type(u"Path"_s, u"value.note"_s);
         rig.type(u"New value"_s, mark(u"edit"_s));
         UNTIL(QJsonDocument(main.currentTab()->toJson()).toJson().contains(mark(u"edit"_s).toUtf8()));
@@ -163,8 +172,9 @@ class StoredContentTest : public QObject {
         rig.services().session(shop)->setReadOnly(false);
         for (const auto& value : {models::compose::DraftPart{PartFormat::Text, mark(u"sent"_s)},
                                   models::compose::DraftPart{PartFormat::Null, mark(u"tombstone"_s)}})
-            rig.apply(shop, models::compose::SendMessages{.draft = {.topic = notes, .key = {.text = u"k"_s}, .value = value},
-                                                          .historyName = QString()});
+            rig.apply(shop,
+                      models::compose::SendMessages{.draft = {.topic = notes, .key = {.text = u"k"_s}, .value = value},
+                                                    .historyName = QString()});
         main.goInNewTab({shop, u"send"_s, orders, {}});
         rig.find<ui::compose::PartEditor>(u"Value"_s)->replaceText(mark(u"draft"_s));
         UNTIL(QJsonDocument(main.currentTab()->toJson()).toJson().contains(mark(u"draft"_s).toUtf8()));
@@ -175,8 +185,8 @@ class StoredContentTest : public QObject {
         rig.desk().state.reset();
     }
 
-    static void copyAsBeforeAMigration(Rig& rig) {
-        const auto copy = [path = rig.path(u"samsa.db.before-1"_s)](models::store::Connection& connection) {
+    static void copyDatabase(Rig& rig, const QString& name) {
+        const auto copy = [path = rig.path(name)](models::store::Connection& connection) {
             return connection.query("VACUUM INTO ?", {path});
         };
         REQUIRE(rig.services().database->run<QList<models::store::Row>>(copy).result().has_value());
@@ -255,12 +265,36 @@ private slots:
             useWindow(rig);
             closeWindow(rig);
             requireMarks(rig, storedWays());
-            copyAsBeforeAMigration(rig);
+            copyDatabase(rig, u"samsa.db.before-1"_s);
+            copyDatabase(rig, u"samsa.db.damaged-20270101T000000Z"_s);
             protect(kind);
             requireMarks(rig, {u"condition"_s}); // The audit log stays as it is.
             if (kind == u"production")
                 requireBothContinue();
         });
+    }
+
+    void theFirstCommandAfterAnUpgradeSweeps() {
+        namespace store = models::store;
+        const tests::ClusterHome home;
+        const QString path = home.path() + u"/samsa.db"_s;
+        const auto fill = [](store::Connection& connection) -> models::Result<void> {
+            TRY(connection.execute(
+                "INSERT INTO connection (id, position, name, servers, properties, colour, "
+                "production, read_only) VALUES ('c-abcdefgh', 0, 'shop', 'localhost:1', '{}', '', 1, 1)"));
+            return connection.execute("INSERT INTO send_history VALUES (1, 'c-abcdefgh', '', 'orders', ?, 0, 1, 1, '')",
+                                      {mark(u"sent"_s)});
+        };
+        constexpr int kVersionBeforeTheRule = 13;
+        const auto filled = store::Database::open(path, store::migrations().first(kVersionBeforeTheRule))
+                                .value()
+                                ->run<void>(fill)
+                                .result();
+        QVERIFY2(filled, qPrintable(filled.error().toString()));
+        QCOMPARE(marksIn(home.path()).keys(), QStringList{u"sent"_s});
+        QVERIFY(attempt(u"connection list"_s).out.contains("shop"));
+        QVERIFY(QFile::exists(u"%1.before-%2"_s.arg(path).arg(store::migrations().last().version)));
+        QCOMPARE(marksIn(home.path()).values(), QStringList());
     }
 };
 

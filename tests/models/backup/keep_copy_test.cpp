@@ -23,7 +23,8 @@ private slots:
     }
 
     void aCopyIsKeptOnlyWhereItIsWantedAndNeeded() {
-        VERIFY_SCRIPT("mkdir -p copies; copies=$(ls copies); put declined 1 3; dev topic create bare --partitions 1\n"
+        VERIFY_SCRIPT("dev mask add other value.mail; dev mask remove other value.mail\n"
+                      "mkdir -p copies; copies=$(ls copies); put declined 1 3; dev topic create bare --partitions 1\n"
                       "says 'topic delete --no-copy declined' dev topic delete declined --no-copy --json\n"
                       "fails 'Cannot be undone' dev undo; dev topic delete bare\n"
                       "put secret 1 3; dev mask add other value.mail\n"
@@ -31,6 +32,19 @@ private slots:
                       "same \"$(ls copies)\" \"$copies\"\n"
                       "dev topic delete secret --keep-copy; dev undo; same $(get secret) 2,3; dev mask remove other "
                       "value.mail\n");
+    }
+
+    void protectingAClusterErasesItsUnaskedCopies() {
+        VERIFY_SCRIPT("put asked 1 1; dev topic delete asked --keep-copy; asked=$(ls -d copies/* | tail -n 1)\n"
+                      "keep() { put $1 1 1; dev topic delete $1; copy=$(ls -d copies/* | tail -n 1); }\n"
+                      "keep unasked; samsa connection add far --servers localhost:1 --production --yes >out 2>&1\n"
+                      "same $(grep -c 'no longer be undone' out) 0; [ -d $copy ]\n"
+                      "says 'no longer be undone' dev mask add other value.mail; [ ! -e $copy ]\n"
+                      "dev mask remove other value.mail; keep again\n"
+                      "says 'no longer be undone' samsa connection add near --servers $BOOTSTRAP_SERVERS --production "
+                      "--yes; [ ! -e $copy ]\n"
+                      "for name in far near; do samsa connection remove $name --confirm $name --yes; done\n"
+                      "[ -d $asked ]\n");
     }
 
     void aLargeTopicIsCopiedOnlyOnRequest() {
