@@ -453,6 +453,9 @@ Result<void> decideOnCopy(const Change& asked, Plan& plan, Context& context) {
         Text::tr("Samsa copies no more than %1 by itself.").arg(format::bytes(kUnaskedCopyBytesMax));
     if (!masking::mayStoreContent(context))
         return offer(Text::tr("Samsa copies nothing from a production or masked cluster by itself."));
+    const masking::Masks masks = TRY(context.backend<masking::MaskSource>())->load(true);
+    if (std::ranges::any_of(doomed.topics, [&masks](const QString& each) { return masks.hidesConnectSecretsIn(each); }))
+        return offer(Text::tr("Samsa does not copy a topic by itself that may hold Kafka Connect's passwords."));
     if (messages.bytes() > kUnaskedCopyBytesMax)
         return offer(tooLarge);
     const auto prospect = prospectOfCopy(context, doomed, messages);

@@ -22,6 +22,13 @@ private slots:
                       "dev)\" \"$before\"\n");
     }
 
+    void aCopyOfConnectsPasswordsIsOnlyOffered() {
+        VERIFY_SCRIPT("mkdir -p copies; copies=$(ls copies); put connect-configs 1 3\n"
+                      "says 'If you keep a copy' dev topic delete connect-configs; same \"$(ls copies)\" \"$copies\"\n"
+                      "put connect-configs 1 3; dev topic delete connect-configs --keep-copy; dev undo\n"
+                      "same $(get connect-configs) 1,2,3\n");
+    }
+
     void aCopyIsKeptOnlyWhereItIsWantedAndNeeded() {
         VERIFY_SCRIPT("dev mask add other value.mail; dev mask remove other value.mail\n"
                       "mkdir -p copies; copies=$(ls copies); put declined 1 3; dev topic create bare --partitions 1\n"
