@@ -1,10 +1,12 @@
 #include "models/replay/replay_admission.h"
 
+#include "models/base/format.h"
 #include "models/masking/connect_secrets.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edits.h"
 #include "models/replay/text.h"
 #include "models/sending/admission.h"
+#include "models/sending/checks.h"
 #include "models/sending/dead_letter_check.h"
 
 #include <algorithm>
@@ -12,6 +14,7 @@
 namespace models::replay {
 namespace {
 
+using namespace Qt::StringLiterals;
 using sending::Transfer;
 
 constexpr qint64 kFileSampleMessages = 100'000;
@@ -149,6 +152,23 @@ Transfer transferTo(const Prepared& part, const QString& topic, const TargetFact
     return transfer;
 }
 
+/// A partition keeps at most retention.bytes and one more segment. Compressed messages may still fit.
+QList<sending::Finding> checkRetainedSize(const Transfer& transfer, qint64 bytes) {
+    const auto& target = transfer.target;
+    const qint64 retained = target.number(u"retention.bytes"_s).value_or(-1);
+    if (retained < 0 || !target.settings.value(u"cleanup.policy"_s).contains(u"delete") ||
+        sending::compresses(transfer.config))
+        return {};
+    const qint64 beyond = bytes / std::max(1, target.partitionCount) - retained;
+    if (beyond <= target.number(u"segment.bytes"_s).value_or(beyond))
+        return {};
+    return {sending::Finding::harm(
+        operations::HarmKind::Expiry,
+        Text::tr("%1 keeps only %2 in each partition (retention.bytes), so some of these messages "
+                 "would be deleted soon after they arrive. To keep them, raise its retention first.")
+            .arg(target.topic, format::bytes(retained)))};
+}
+
 } // namespace
 
 Result<void> admitPart(Prepared& part, operations::Context& context, const ReplayControl& control, PlanMemory& memory,
@@ -163,10 +183,12 @@ Result<void> admitPart(Prepared& part, operations::Context& context, const Repla
         else
             TRY(describeFileMessages(part, control, transfer));
         transfer.messages.widen(part.source.sample);
+        const auto ofSize =
+            part.goesBack() ? QList<sending::Finding>() : checkRetainedSize(transfer, part.bytesGuess());
         const auto admission = TRY(sending::admit(context, std::move(transfer), plan, memory.admissions.value(topic)));
         memory.admissions.insert(topic, admission);
         part.admissions.append(admission);
-        for (const auto& finding : admission->findings())
+        for (const auto& finding : admission->findings() + ofSize)
             if (!part.findings.contains(finding))
                 part.findings.append(finding);
     }

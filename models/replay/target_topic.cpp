@@ -26,6 +26,19 @@ bool hasTransactions(const QSet<int>& requests) {
     return true;
 }
 
+/// Apache Kafka names a new partition's leader before that broker has opened the log. It then refuses the first batch,
+/// the transaction is aborted, and consumers that read uncommitted messages get its others twice.
+bool takesMessages(wire::AdminClient& cluster, const client::TopicState& topic) {
+    QList<client::OffsetQuery> queries;
+    for (const auto& partition : topic.partitions) {
+        if (partition.leader < 0)
+            return false;
+        queries.append({.partition = {topic.name, partition.partition}});
+    }
+    const auto ends = cluster.offsets(queries);
+    return ends && std::ranges::none_of(*ends, [](const auto& end) { return end.error.has_value(); });
+}
+
 } // namespace
 
 QMap<QString, QString> configsOf(wire::AdminClient& cluster, const QString& topic) {
@@ -132,8 +145,7 @@ Result<void> createTargetTopic(const client::ApprovedPlan& approved, Prepared& p
     while (std::chrono::steady_clock::now() < deadline) {
         const auto metadata = TRY(cluster.metadata());
         const auto* topic = topicIn(metadata, prepared.order.targetTopic);
-        if (topic != nullptr &&
-            std::ranges::all_of(topic->partitions, [](const auto& each) { return each.leader >= 0; })) {
+        if (topic != nullptr && takesMessages(cluster, *topic)) {
             prepared.order.decided.targetTopicId = topic->topicId;
             return {};
         }

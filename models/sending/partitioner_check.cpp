@@ -39,7 +39,9 @@ Finding unreadableKeys(const Transfer& transfer) {
         Text::tr("Samsa assumes murmur2, as in Java's producer. If you know the partitioner, choose it "
                  "(--partitioner).");
     const QString sentence = text.endsWith(u'.') ? text : QString(text + u'.');
-    return {Finding::Level::Warning, QStringList{sentence, misplacementEffect(transfer), advice}.join(u' ')};
+    const QString whole = QStringList{sentence, misplacementEffect(transfer), advice}.join(u' ');
+    const bool splitsKeys = transfer.target.isCompacted() && transfer.messages.tombstones < transfer.messages.count;
+    return splitsKeys ? Finding::harm(HarmKind::WrongPartition, whole) : Finding{Finding::Level::Warning, whole};
 }
 
 } // namespace

@@ -105,10 +105,13 @@ PlanDialog::PlanDialog(const PlanText& plan, QWidget* near)
         consents.append(harm.consent);
     consents.removeDuplicates();
     for (const auto& text : std::as_const(consents)) {
-        auto* consent = new QCheckBox(text, this);
+        auto* row = new QWidget(this); // A check box ignores the margins that pin() sets.
+        auto* consent = new QCheckBox(text, row);
+        (new QHBoxLayout(row))->addWidget(consent);
+        row->layout()->setContentsMargins({});
         connect(consent, &QCheckBox::toggled, this, [&parts] { parts.apply->setEnabled(parts.canApply()); });
         parts.consents.append(consent);
-        pin(consent);
+        pin(row);
     }
     if (!plan.typeToConfirm.isEmpty()) {
         auto* confirmation = new QWidget(this);

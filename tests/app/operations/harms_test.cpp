@@ -135,6 +135,17 @@ private slots:
         VERIFY_ENDS(u"replay -t older --to-topic stock --allow overwriting"_s, 0);
     }
 
+    void anImportMustFitTheRetainedSize() {
+        const tests::Judge judge(m_config.bootstrapServers);
+        QVERIFY(judge.createTopic(u"small"_s, 1, {{"retention.bytes", "1000"}, {"segment.bytes", "1048576"}}));
+        QFile file(u"large.jsonl"_s);
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(QByteArray(R"({"value":")" + QByteArray(1000, 'x') + "\"}\n").repeated(3000));
+        file.close();
+        const auto refused = samsa(u"import large.jsonl -t small"_s);
+        QVERIFY2(refused.code == 3 && refused.err.contains("--allow expiry"), refused.err.constData());
+    }
+
     void anUnknownHarmIsWrongUsage() {
         const auto refused = samsa(u"topic delete clicks --allow everything"_s);
         QVERIFY2(refused.code == 2 && refused.err.contains("data-loss"), refused.err.constData());

@@ -12,7 +12,7 @@ from steps import TOPICS
 from world import SHORT_RETENTION, World
 
 # The model judges what a restore does, so the plan may do all that it announces.
-ALLOWANCES = [f"--allow={harm}" for harm in ("expiry", "overwriting", "duplicates", "wrong-partition")]
+ALLOWANCES = [f"--allow={harm}" for harm in ("expiry", "overwriting", "duplicates", "wrong-partition", "data-loss")]
 
 
 def has_added_point(answer: dict | None) -> bool:
