@@ -87,18 +87,18 @@ class StoredContentTest : public QObject {
         return lines;
     }
 
+    void startSlowly(QProcess& process, const QString& line, const QByteArray& input = {}) const {
+        process.start(QStringLiteral(SAMSA_TEST_PROGRAM), wordsOf(line + u" --rate 20"_s));
+        process.write(input);
+        process.closeWriteChannel();
+    }
     /// Kills the command as soon as its first messages have arrived.
-    void interrupt(const QString& line, const QString& servers, const QString& topic,
-                   const QByteArray& input = {}) const {
-        QProcess slow;
-        slow.start(QStringLiteral(SAMSA_TEST_PROGRAM), wordsOf(line + u" --rate 20"_s));
-        slow.write(input);
-        slow.closeWriteChannel();
-        UNTIL(slow.state() == QProcess::NotRunning || !valuesIn(servers, topic).isEmpty());
-        if (slow.state() == QProcess::NotRunning)
-            throw tests::Stuck{line + u": "_s + QString::fromUtf8(slow.readAllStandardError())};
-        slow.kill();
-        slow.waitForFinished();
+    void interrupt(QProcess& process, const QString& servers, const QString& topic) const {
+        UNTIL(process.state() == QProcess::NotRunning || !valuesIn(servers, topic).isEmpty());
+        if (process.state() == QProcess::NotRunning)
+            throw tests::Stuck{QString::fromUtf8(process.readAllStandardError())};
+        process.kill();
+        process.waitForFinished();
     }
 
     static QString copyLine() {
@@ -130,9 +130,12 @@ class StoredContentTest : public QObject {
     void useCommands() const {
         command(u"search orders# -c shop --text <message> --show-originals"_s);
         command(u"topic send notes# {\"a\":\"<value>\"} --key <key> --header h=<header> -c shop --unlock shop -y"_s);
-        command(u"send notes# {\"a\":\"<value>\"} --key <key> --header h=<header> -c shop --unlock shop -y"_s);
-        interrupt(copyLine(), m_sandbox, u"copy#"_s);
-        interrupt(importLine(), m_shop, u"piped#"_s, linesOf(u"pipe"_s));
+        command(u"send --topic notes# {\"a\":\"<value>\"} --key <key> --header h=<header> -c shop --unlock shop -y"_s);
+        QProcess copying, importing;
+        startSlowly(copying, copyLine());
+        startSlowly(importing, importLine(), linesOf(u"pipe"_s));
+        interrupt(copying, m_sandbox, u"copy#"_s);
+        interrupt(importing, m_shop, u"piped#"_s);
     }
 
     static QString keyOf(Rig& rig, const QString& name) {
