@@ -209,7 +209,7 @@ private slots:
         writer.begin();
         writer.send("held", 0, "k", "late");
         QVERIFY2(terminal.answer("waiting for partition 0 of held: an open transaction", ""), terminal.screen());
-        QVERIFY(onDev("search held --text late --bytes-max 1MB").err.contains("may have ended"));
+        QVERIFY(onDev("search held --text late --uncommitted --bytes-max 1MB").err.contains("may have ended"));
         writer.commit();
         QVERIFY2(terminal.answer("late", "\x03"), terminal.screen());
     }
