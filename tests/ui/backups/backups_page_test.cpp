@@ -18,7 +18,6 @@
 #include <QCompleter>
 #include <QListWidget>
 #include <QMenu>
-#include <QSignalSpy>
 
 using namespace Qt::StringLiterals;
 
@@ -232,6 +231,8 @@ private slots:
             models::backup::provideCopyOffer(backends);
         };
         models::changes::ChangeService service(models::workbench::targetOf(&m_rig->session, provide), &m_rig->audit);
+        connect(&service, &models::changes::ChangeService::applied, this,
+                [this](const models::operations::Plan& plan) { m_rig->applied.append(plan); });
         ui::changes::ChangeFlow flow(&service, *m_rig, m_rig->page);
         VERIFY_SCRIPT("put copied 1 2; put declined 1 2");
         for (const QString& topic : {u"copied"_s, u"declined"_s}) {
@@ -241,9 +242,8 @@ private slots:
                 m_rig->dialog()->findChild<QCheckBox*>()->click();
                 EVENTUALLY(m_rig->dialogText().contains(u"permanently"));
             }
-            QSignalSpy outcomes(&flow, &ui::changes::ChangeFlow::undoChanged);
             QVERIFY(m_rig->confirm(topic));
-            EVENTUALLY(!outcomes.isEmpty() && m_rig->dialog() == nullptr);
+            EVENTUALLY(m_rig->dialog() == nullptr);
         }
         VERIFY_SCRIPT("says copied samsa backup copies; same $(grep -c declined out) 0");
     }
