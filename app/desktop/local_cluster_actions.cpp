@@ -88,6 +88,8 @@ LocalClusterActions::LocalClusterActions(Services& services, ui::shell::MainWind
 void LocalClusterActions::tellRefusal(const localcluster::LocalClusterEvent& event) {
     if (event.kind != localcluster::LocalClusterEvent::NodeNotice || event.node >= 0)
         return;
+    if (!m_services.databaseProblem.isEmpty()) // The window has room for one notice, and that one matters more.
+        return;
     const auto openSettings = [this, name = event.cluster] {
         if (const auto cluster = m_services.local.cluster(name))
             changeSettings(*cluster);

@@ -66,6 +66,21 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(shows(desk.main(), u"Stopped producing sample data"_s), kWaitTimeoutMs);
     }
 
+    void aRefusedClientDoesNotHideThatTheDatabaseIsUnusable() {
+        const ClusterHome home;
+        Desk desk(home.path());
+        localcluster::LocalClusterEvent refusal;
+        refusal.kind = localcluster::LocalClusterEvent::NodeNotice;
+        refusal.node = -1;
+        emit desk.services->local.eventHappened(refusal);
+        QVERIFY(shows(desk.main(), u"refused a client"_s));
+
+        desk.services->databaseProblem = u"The database cannot be used."_s;
+        desk.main().notify({desk.services->databaseProblem, ui::theme::Tone::Bad});
+        emit desk.services->local.eventHappened(refusal);
+        QVERIFY(shows(desk.main(), desk.services->databaseProblem));
+    }
+
     /// `samsa cluster down mine --delete` in a terminal, and then `up mine`.
     void aClusterThatWasDeletedElsewhereIsLetGo() {
         ClusterHome home;
