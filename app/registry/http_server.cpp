@@ -156,7 +156,8 @@ broker::Result<std::unique_ptr<HttpServer>> HttpServer::start(const ServerOption
          .threadPerConnection = true,
          .hostNames = options.hostNames,
          .admits = options.admits,
-         .refusal = "Only the cluster's owner may connect, unless it is started with --listen 127.0.0.1",
+         .refusal = "Only the cluster's owner may connect, unless it is started with --listen 127.0.0.1 "
+                    "--listen-without-password",
          .more = {{MHD_OPTION_UNESCAPE_CALLBACK, reinterpret_cast<std::intptr_t>(&untouched), nullptr},
                   {MHD_OPTION_NOTIFY_COMPLETED, reinterpret_cast<std::intptr_t>(&forget), nullptr}}},
         handler, server->m_private.get()));

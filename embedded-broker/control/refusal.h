@@ -12,7 +12,8 @@ inline constexpr std::string_view kRefusedLine = "refused ";
 
 inline std::string refusalSentence(std::string_view user) {
     return fmt::format("a client of the user {} was refused, because only the cluster's owner may connect; to let in "
-                       "every user of this machine, stop the cluster and start it with --listen 127.0.0.1",
+                       "every user of this machine, stop the cluster and start it with --listen 127.0.0.1 "
+                       "--listen-without-password",
                        user);
 }
 

@@ -65,7 +65,7 @@ private slots:
         QTRY_COMPARE(cluster(u"status dev --json"_s).json()[u"refusedClients"].toArray().size(), 2);
         const QByteArray status = cluster(u"status dev"_s).out;
         QVERIFY2(status.contains("user 54321 was refused") && status.contains("user 54322 was refused") &&
-                     status.contains("--listen 127.0.0.1"),
+                     status.contains("--listen 127.0.0.1 --listen-without-password"),
                  status);
         QCOMPARE(cluster(u"logs dev"_s).out.count("user 54321 was refused"), 1);
 
