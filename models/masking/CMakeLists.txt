@@ -7,7 +7,7 @@ samsa_qt_library(models_masking_rewriters SOURCES ${hot} letter_maskers.cpp mask
   PRIVATE_LINKS models_connect_values models_store)
 samsa_qt_library(models_masking
   OPERATIONS mask_changes.cpp mask_queries.cpp
-  SOURCES cluster_masks.cpp cluster_masks.h cluster_rules.cpp fork_rules.cpp managed_rules.cpp
+  SOURCES cluster_masks.cpp cluster_masks.h cluster_rules.cpp earlier_copies.cpp fork_rules.cpp managed_rules.cpp
           personal_data.cpp saved_masks.cpp
           stored_content.cpp substitute_finder.cpp suggestions.cpp topic_sample.cpp
   LINKS models_masking_rewriters models_audit models_base models_client models_operations models_serdes models_store

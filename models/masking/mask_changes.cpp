@@ -1,6 +1,7 @@
 #include "models/masking/mask_changes.h"
 
 #include "models/base/format.h"
+#include "models/masking/earlier_copies.h"
 #include "models/masking/managed_rules.h"
 #include "models/masking/masker.h"
 #include "models/masking/repeated_keys.h"
@@ -119,9 +120,16 @@ Result<operations::Plan> planRules(const operations::Context& context, const QLi
                                    const QList<Rule>& toRemove) {
     const auto managed = TRY(managedRules(context, RuleUse::Change));
     const auto own = currentRules(managed);
-    const auto wanted = TRY(normalized(toAdd));
+    auto wanted = TRY(normalized(toAdd));
     const auto unwanted = TRY(normalized(toRemove));
     operations::Plan plan;
+    for (const auto& rule : TRY(normalized(TRY(rulesForEarlierCopies(context, managed, own, wanted)))))
+        if (ruleForSamePlace(wanted, rule) == nullptr && ruleForSamePlace(unwanted, rule) == nullptr) {
+            wanted.append(rule);
+            plan.consequences.append(
+                Text::tr("%1 holds copies from an earlier replay, so it is masked too.").arg(rule.topic));
+        }
+    plan.consequences.removeDuplicates();
     QList<Rule> added;
     QList<Rule> removed;
     AddMasks undo;

@@ -40,12 +40,19 @@ KeyRepeats findKeyRepeats(const QList<client::Record>& messages, const Masks& ma
                           const std::shared_ptr<const serdes::Decoder>& value) {
     // Nobody sees these substitutes, so they are not noted as handed out.
     Masker masker({.rules = masks.rules, .key = masks.key}, topic, key, value);
-    KeyRepeats found;
-    for (const auto& message : messages)
-        if (message.key && masker.mask(message) && message.value && !message.value->isEmpty())
-            found.isCertain = true;
-    found.fields = masker.repeatingKeyFields();
-    return found;
+    QStringList unseen;
+    for (const auto& rule : masks.rulesFor(topic))
+        if (rule.method != Method::Show && !rule.field.startsWith(u"key"))
+            unseen.append(rule.field);
+    for (const auto& message : messages) {
+        if (!message.key)
+            continue;
+        const auto masked = masker.mask(message);
+        if (masked && masked->mask && message.value && !message.value->isEmpty())
+            for (const auto& field : masked->mask->fields)
+                unseen.removeAll(field);
+    }
+    return {masker.repeatingKeyFields(), unseen.isEmpty()};
 }
 
 } // namespace models::masking

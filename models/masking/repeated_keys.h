@@ -16,7 +16,7 @@ namespace models::masking {
 /// What the messages of a topic show about its keys.
 struct KeyRepeats {
     QStringList fields = {}; ///< Such as "key" or "key.email".
-    /// False if no message had both a key and a value that could be compared with it.
+    /// False if some rule's field was in no message with a key, so that the two could not be compared.
     bool isCertain = false;
 };
 

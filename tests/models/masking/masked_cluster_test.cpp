@@ -116,6 +116,30 @@ private slots:
         QCOMPARE(read(u"erased.by-id"_s, u"-c one --tail 1"_s, u"%k"_s), "c-1");
     }
 
+    void aTombstoneStaysMaskedWhileTheSampleLacksTheField() {
+        const QByteArray others = "c-2|{\"name\":\"Grace Hopper\"}\n"_ba.repeated(3000);
+        fill(u"one"_s, u"sparse"_s, erased().replace(kEmail + "|\n"_ba, others + kEmail + "|\n"));
+        VERIFY_SAYS(u"mask add sparse value.email value.name -c one --yes"_s, 0, "Masked");
+        const QByteArray key = read(u"sparse"_s, u"-c one --tail 1"_s, u"%k"_s);
+        QVERIFY2(isMasked(key), key);
+        const QByteArray answer = ask("search_messages", "`topic`:`sparse`,`where`:`offset == 3001`", u"-c one"_s);
+        QVERIFY2(isMasked(answer), answer);
+        VERIFY_SAYS(u"replay sparse -c one --to-cluster two --from 3001 --yes"_s, 0, "sparse");
+        QCOMPARE(read(u"sparse"_s, u"-c two"_s, u"%k"_s), key);
+    }
+
+    void aNewRuleCoversEarlierCopies() {
+        fill(u"one"_s, u"users"_s, customer());
+        const QString copy = u"replay %1 -c one --to-topic %2 --create-topics --yes"_s;
+        VERIFY_SAYS(copy.arg(u"users"_s, u"second"_s), 0, "second");
+        VERIFY_SAYS(copy.arg(u"second"_s, u"third"_s), 0, "third");
+        VERIFY_SAYS(u"mask add users value.email -c one --yes"_s, 0, "second holds copies");
+        QVERIFY(isMasked(read(u"second"_s, u"-c one"_s)));
+        QVERIFY(isMasked(read(u"third"_s, u"-c one"_s)));
+        VERIFY_SAYS(u"undo -c one --yes"_s, 0, "masking");
+        QVERIFY(read(u"third"_s, u"-c one"_s).contains(kEmail));
+    }
+
     void aCopyWithinTheClusterInheritsTheRules() {
         fill(u"one"_s, u"people"_s, erased());
         VERIFY_SAYS(u"mask add people value.email -c one --yes"_s, 0, "all of them get pseudonyms");
