@@ -98,10 +98,9 @@ QList<SettingsDocument> javaDocuments(const QString& from, SettingsText& unreada
     return documents;
 }
 
-SettingsText readJava(const QString& from, const QProcessEnvironment& environment,
-                      const ReadProfileFiles& readProfileFiles) {
+SettingsText readJava(const QString& from, const QProcessEnvironment& environment, const SpringSource& source) {
     SettingsText unreadable;
-    SettingsText read = readSpring(javaDocuments(from, unreadable), environment, readProfileFiles);
+    SettingsText read = readSpring(javaDocuments(from, unreadable), environment, source);
     read.unused += unreadable.unused;
     read.problems += unreadable.problems;
     return read;
@@ -142,33 +141,23 @@ QString withPlainLines(QString text) {
     return text.startsWith(QChar::ByteOrderMark) ? text.sliced(1) : text;
 }
 
-/// Reads the files such as application-dev.yml beside application.yml. Spring prefers properties to YAML.
-Result<QList<SettingsDocument>> profileDocuments(const QString& path, const QString& profile) {
-    const QFileInfo file(path);
-    const QString stem = file.dir().filePath(file.completeBaseName() + u'-' + profile);
-    QList<SettingsDocument> documents;
-    for (const char* suffix : {".yaml", ".yml", ".properties"}) {
-        const QString its = stem + QLatin1String(suffix);
-        if (!QFileInfo::exists(its))
-            continue;
-        const QString content = withPlainLines(TRY(textOfFile(its)));
-        SettingsText unreadable;
-        const auto read = its.endsWith(u".properties") ? javaDocuments(content, unreadable) : yamlDocuments(content);
-        if (!read || !unreadable.problems.isEmpty())
-            return fail(ErrorCode::Invalid, its, read ? unreadable.problems.first().why : read.error().why);
-        documents += *read;
-    }
-    return documents;
+Result<QList<SettingsDocument>> springDocuments(const SpringFile& file) {
+    const QString content = withPlainLines(TRY(textOfFile(file.path)));
+    SettingsText unreadable;
+    auto read = file.isYaml ? yamlDocuments(content) : javaDocuments(content, unreadable);
+    if (!read || !unreadable.problems.isEmpty())
+        return fail(ErrorCode::Invalid, file.path, read ? unreadable.problems.first().why : read.error().why);
+    return read;
 }
 
 SettingsText readAnyFormat(const QString& content, const QProcessEnvironment& environment, const QString& path) {
     const QString from = withPlainLines(content);
-    const ReadProfileFiles readProfileFiles =
-        QFileInfo(path).isFile() ? std::bind_front(profileDocuments, path) : ReadProfileFiles();
+    const SpringSource source{
+        QFileInfo(path).isFile() ? QDir::cleanPath(QFileInfo(path).absoluteFilePath()) : QString(), springDocuments};
     if (isSpringYaml(from))
-        return readSpringYaml(from, environment, readProfileFiles);
+        return readSpringYaml(from, environment, source);
     if (!isEnvText(from))
-        return readJava(from, environment, readProfileFiles);
+        return readJava(from, environment, source);
     EnvSettings read = readEnv(from, environment);
     if (!read.loginFile.isEmpty())
         addLocalLogin(read.text, read.loginFile);

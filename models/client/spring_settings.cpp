@@ -178,6 +178,12 @@ public:
         return TRY(valueOf({}, written.value_or(QString()))).remove(u' ').split(u',', Qt::SkipEmptyParts);
     }
 
+    /// The locations in a value of spring.config.import.
+    Result<QStringList> locationsIn(const QString& written) {
+        static const QRegularExpression kSeparator(uR"(\s*[,;]\s*)"_s);
+        return TRY(valueOf({}, written)).trimmed().split(kSeparator, Qt::SkipEmptyParts);
+    }
+
 private:
     Result<QString> valueOf(const QString& kafkaName, const QString& written) {
         const QString value = TRY(Placeholders{[this](const QString& name) { return variable(name); }}.fill(written));
@@ -268,16 +274,86 @@ Result<QStringList> activeProfiles(const QList<SettingsDocument>& documents, con
     return active.mid(0, kProfilesMax);
 }
 
+constexpr QLatin1String kImportSetting("spring.config.import");
+
+/// The documents of an application's files with some profiles, in the order in which they override each other.
+class LoadedFiles {
+public:
+    LoadedFiles(const QList<SettingsDocument>& given, const SpringSource& source, const QStringList& active,
+                const QProcessEnvironment& environment)
+        : m_source(source)
+        , m_active(active)
+        , m_environment(environment) {
+        if (source.path.isEmpty())
+            addDocuments(given, {});
+        for (const auto& file : source.path.isEmpty() ? QList<SpringFile>() : applicationFiles(source.path, active))
+            file.path == source.path ? addDocuments(given, file.path) : addFile(file);
+    }
+
+    QList<SettingsDocument> documents;
+    QStringList otherFiles;
+    QList<Error> problems;
+
+private:
+    void addFile(const SpringFile& file) {
+        if (file.path == m_source.path || otherFiles.contains(file.path))
+            return;
+        otherFiles.append(file.path);
+        if (const auto read = m_source.read(file))
+            addDocuments(*read, file.path);
+        else
+            problems.append(read.error());
+    }
+
+    /// What a document imports overrides that document.
+    void addDocuments(const QList<SettingsDocument>& added, const QString& path) {
+        for (const auto& each : added) {
+            const SettingsDocument document = withListsJoined(each);
+            documents.append(document);
+            for (const auto& setting : document)
+                if (relaxed(setting.name) == relaxed(kImportSetting) && appliesWith(document, m_active))
+                    if (const auto imported = addImports(setting.value, path); !imported)
+                        problems.append({imported.error().code, kImportSetting, imported.error().why});
+        }
+    }
+
+    Result<void> addImports(const QString& written, const QString& importer) {
+        for (const auto& location : TRY(Application(documents, m_active, m_environment).locationsIn(written))) {
+            if (importer.isEmpty())
+                return fail(ErrorCode::Invalid, {},
+                            Reason::tr("the import may override the Kafka settings; give Samsa the path of the "
+                                       "application's file, or put those settings in the place of the import"));
+            for (const auto& file : TRY(importedFiles(location, importer, m_active)))
+                addFile(file);
+        }
+        return {};
+    }
+
+    const SpringSource& m_source;
+    const QStringList m_active;
+    const QProcessEnvironment& m_environment;
+};
+
+/// With one of these variables, the application reads other files than those that Samsa finds.
+Result<void> checkFilesAreUsual(const QProcessEnvironment& environment) {
+    static const QRegularExpression kName(uR"(\Aspringconfig(?:import|name|(?:additional)?location)\z)"_s);
+    for (const auto& name : environment.keys())
+        if (relaxed(name).contains(kName))
+            return fail(ErrorCode::Unsupported, name,
+                        Reason::tr("Samsa does not follow this variable; unset it, and name the file that has the "
+                                   "Kafka settings"));
+    return {};
+}
+
 /// The files of one application.
 class ApplicationFiles {
 public:
     ApplicationFiles(const QList<SettingsDocument>& documents, const QProcessEnvironment& environment,
-                     const ReadProfileFiles& readProfileFiles)
+                     const SpringSource& source)
         : m_environment(environment)
-        , m_readProfileFiles(readProfileFiles) {
+        , m_source(source) {
         for (const auto& document : documents)
-            m_profiles += profilesOf(m_documents.emplaceBack(withListsJoined(document)));
-        m_profiles.removeDuplicates();
+            m_documents.append(withListsJoined(document));
     }
 
     Result<SettingsText> read() {
@@ -285,9 +361,14 @@ public:
         const auto isSprings = [](const Setting& setting) { return setting.name.startsWith(u"spring."); };
         if (std::ranges::none_of(m_documents | std::views::join, isSprings))
             return Application(m_documents, {}, m_environment).read();
+        TRY(checkFilesAreUsual(m_environment));
         m_overrides = TRY(overridesIn(m_environment));
-        QStringList active = TRY(activeProfiles(m_documents, m_environment));
-        const auto choices = TRY(connectionsByProfile());
+        const LoadedFiles common = load({});
+        for (const auto& document : common.documents)
+            m_profiles += profilesOf(document);
+        m_profiles.removeDuplicates();
+        QStringList active = TRY(activeProfiles(common.documents, m_environment));
+        const auto choices = connectionsByProfile();
         const bool areAlike = m_profiles.size() <= kProfilesMax &&
                               std::ranges::all_of(choices, [&](const auto& each) { return each == choices.first(); });
         if (active.isEmpty() && !areAlike)
@@ -301,7 +382,7 @@ public:
         else
             active = {choices.isEmpty() || choices.contains(m_profiles.first()) ? m_profiles.first()
                                                                                 : choices.firstKey()};
-        SettingsText text = TRY(readWith(active));
+        SettingsText text = readWith(active);
         if (!choices.isEmpty() && connectionIn(text).isEmpty())
             return fail(ErrorCode::Invalid, kProfilesVariable,
                         Reason::tr("the file has no Kafka settings for %1, only for %2")
@@ -322,25 +403,25 @@ private:
         return Reason::tr("As in the application, these variables override the file: %1.").arg(variables.join(u", "));
     }
 
-    Result<SettingsText> readWith(const QStringList& active) const {
-        QList<SettingsDocument> all = m_documents;
-        for (const auto& profile : active)
-            all += TRY(documentsOf(profile));
-        all.append(m_overrides);
-        return Application(all, active, m_environment).read();
-    }
+    LoadedFiles load(const QStringList& active) const { return {m_documents, m_source, active, m_environment}; }
 
-    Result<QList<SettingsDocument>> documentsOf(const QString& profile) const {
-        auto documents = m_readProfileFiles ? TRY(m_readProfileFiles(profile)) : QList<SettingsDocument>();
-        std::ranges::transform(documents, documents.begin(), withListsJoined);
-        return documents;
+    SettingsText readWith(const QStringList& active) const {
+        LoadedFiles files = load(active);
+        if (!files.problems.isEmpty())
+            return {.problems = files.problems};
+        files.documents.append(m_overrides);
+        SettingsText text = Application(files.documents, active, m_environment).read();
+        if (!files.otherFiles.isEmpty())
+            text.notes.append(
+                Reason::tr("As in the application, these files count too: %1.").arg(files.otherFiles.join(u", ")));
+        return text;
     }
 
     /// It has only the profiles that the text names and that lead to a connection.
-    Result<QMap<QString, QMap<QString, QString>>> connectionsByProfile() const {
+    QMap<QString, QMap<QString, QString>> connectionsByProfile() const {
         QMap<QString, QMap<QString, QString>> connections;
         for (const auto& profile : m_profiles.mid(0, kProfilesMax))
-            if (const auto connection = connectionIn(TRY(readWith({profile}))); !connection.isEmpty())
+            if (const auto connection = connectionIn(readWith({profile})); !connection.isEmpty())
                 connections.insert(profile, connection);
         return connections;
     }
@@ -348,13 +429,13 @@ private:
     /// An active profile without any settings may be misspelled, or have a file that Samsa cannot see.
     Result<void> checkAreKnown(const QStringList& active, bool areAlike) const {
         for (const auto& profile : active)
-            if (m_profiles.contains(profile) || !TRY(documentsOf(profile)).isEmpty())
+            if (m_profiles.contains(profile) || load({profile}).otherFiles != load({}).otherFiles)
                 return {};
         if (!areAlike)
             return fail(ErrorCode::Invalid, kProfilesVariable,
                         Reason::tr("the file has no Kafka settings for %1, only for %2")
                             .arg(active.join(u", "), m_profiles.join(u", ")));
-        if (m_readProfileFiles || m_profiles.size() > 1)
+        if (!m_source.path.isEmpty() || m_profiles.size() > 1)
             return {};
         return fail(ErrorCode::Invalid, u"spring.profiles.active"_s,
                     Reason::tr("the profile %1 may have other settings in a file of its own; give Samsa the path of "
@@ -363,7 +444,7 @@ private:
     }
 
     const QProcessEnvironment& m_environment;
-    const ReadProfileFiles& m_readProfileFiles;
+    const SpringSource& m_source;
     QList<SettingsDocument> m_documents;
     QStringList m_profiles{u"default"_s}; ///< Those that conditions name, after the one that counts if none is active.
     SettingsDocument m_overrides;
@@ -401,12 +482,11 @@ Result<QList<SettingsDocument>> yamlDocuments(const QString& text) {
     return documents;
 }
 
-SettingsText readSpringYaml(const QString& text, const QProcessEnvironment& environment,
-                            const ReadProfileFiles& readProfileFiles) {
+SettingsText readSpringYaml(const QString& text, const QProcessEnvironment& environment, const SpringSource& source) {
     const auto documents = yamlDocuments(text);
     if (!documents)
         return {.problems = {documents.error()}};
-    SettingsText read = readSpring(*documents, environment, readProfileFiles);
+    SettingsText read = readSpring(*documents, environment, source);
     QStringList sections;
     read.settings.removeIf([&sections](const Setting& setting) {
         const bool isOther = setting.nameInFile.isEmpty() && !setting.name.startsWith(u"spring.kafka.");
@@ -419,8 +499,8 @@ SettingsText readSpringYaml(const QString& text, const QProcessEnvironment& envi
 }
 
 SettingsText readSpring(const QList<SettingsDocument>& documents, const QProcessEnvironment& environment,
-                        const ReadProfileFiles& readProfileFiles) {
-    const auto text = ApplicationFiles(documents, environment, readProfileFiles).read();
+                        const SpringSource& source) {
+    const auto text = ApplicationFiles(documents, environment, source).read();
     return text ? *text : SettingsText{.problems = {text.error()}};
 }
 

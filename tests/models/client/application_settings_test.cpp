@@ -2,6 +2,7 @@
 #include "models/client/properties_file.h"
 #include "tests/support/test_registry.h"
 
+#include <QDir>
 #include <QTemporaryDir>
 #include <QTemporaryFile>
 #include <QTest>
@@ -274,6 +275,34 @@ private slots:
                  u"json:1"_s);
         QCOMPARE(models::client::readProperties(u"bootstrap.servers=java:1"_s, environment).config.bootstrapServers,
                  u"java:1"_s);
+    }
+
+    void theOtherFilesOfAnApplicationCountInSpringsOrder() {
+        const QTemporaryDir folder;
+        const auto write = [&folder](const QString& name, const QByteArray& text) {
+            QFile file(folder.filePath(name));
+            QVERIFY(QDir().mkpath(QFileInfo(file).path()) && file.open(QIODevice::WriteOnly));
+            file.write(text);
+        };
+        const auto serversWith = [&folder](const QString& more = {}) {
+            const auto read = models::client::readProperties(u"spring:\n  kafka.bootstrap-servers: own:1\n"_s + more,
+                                                             {}, folder.filePath(u"application.yml"_s));
+            return read.problems.isEmpty() ? read.config.bootstrapServers : read.problems.first().why;
+        };
+        write(u"application.yml"_s, {});
+        write(u"more/kafka.yml"_s, "spring.config.import: [../application.yml, 'last[.properties]']");
+        write(u"more/last"_s, "spring.kafka.bootstrap-servers=imported:1");
+        QCOMPARE(serversWith(u"  config.import: optional:file:absent.yml"_s), u"own:1"_s);
+        QCOMPARE(serversWith(u"  config.import: file:./more/kafka.yml"_s), u"imported:1"_s);
+        QVERIFY(serversWith(u"  config.import: absent.yml"_s).endsWith(u"absent.yml does not exist"));
+        QVERIFY(serversWith(u"  config.import: 'optional:configserver:'"_s).contains(u"(configserver)"));
+
+        write(u"application.properties"_s, "spring.kafka.bootstrap-servers=beside:1");
+        QCOMPARE(serversWith(u"  config.import: more/kafka.yml"_s), u"beside:1"_s);
+        write(u"config/application.yml"_s, "spring.kafka.bootstrap-servers: config:1");
+        QCOMPARE(serversWith(), u"config:1"_s);
+        write(u"application-dev.yml"_s, "spring.kafka.bootstrap-servers: dev:1");
+        QCOMPARE(serversWith(u"  profiles.active: dev"_s), u"dev:1"_s);
     }
 
     void anotherProfileIsNeverTakenForTheNamedOne() {
