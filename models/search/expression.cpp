@@ -284,9 +284,13 @@ private:
     /// number.
     bool comparable(int place, int other, const Token& at) {
         auto& to = m_program->operands[static_cast<std::size_t>(other)];
-        if (!isNumber(place) || to.kind != Operand::Kind::Literal || to.literal.isNumber())
+        if (!isNumber(place) || to.kind != Operand::Kind::Literal)
             return true;
         const bool isTimestamp = operandAt(place).kind == Operand::Kind::Timestamp;
+        if (to.literal.isNumber()) {
+            to.literal.isTime = isTimestamp && to.literal.asNumber() >= kEpochNumberMin;
+            return true;
+        }
         if (!isTimestamp && to.constant && to.constant->number)
             return true;
         if (!isTimestamp || to.literal.kind != Scalar::Kind::Text)

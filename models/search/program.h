@@ -34,7 +34,7 @@ struct Scalar {
     bool truth = false;
     bool untyped = false;   ///< of Text: see serdes::Leaf
     bool hasNumber = false; ///< Of Text: it shows an enum or a time, whose number in the message is `integer`.
-    bool isTime = false;    ///< Of an Integer: it is the message's timestamp, and the other side is a field.
+    bool isTime = false;    ///< Of a number: both sides are times since 1970, whose sizes tell their units.
     const QuotedConstant* constant = nullptr; ///< Of a Text that is a literal.
     Whole integer = 0;
     double number = 0;

@@ -134,6 +134,9 @@ private slots:
         row("size > 100", true);
         row("size > 100000", false);
         row("timestamp == 1764165600000", true);
+        row("timestamp < 1764165601 && 1764165599.5 < timestamp", true);
+        row("timestamp > 1764165600", false);
+        row("timestamp in [1764165600] && timestamp == 1764165600000000", true);
         row("timestamp >= \"2025-11-26T14:00:00Z\"", true);
         row("timestamp < \"2025-11-26T14:00:00Z\"", false);
         row("timestamp in [\"2025-11-26T14:00:00Z\"]", true);
