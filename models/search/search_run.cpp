@@ -3,10 +3,10 @@
 #include "models/base/format.h"
 #include "models/base/reason.h"
 #include "models/base/time_as_offset.h"
+#include "models/search/settled_spans.h"
 
 #include <QCoreApplication>
 #include <algorithm>
-#include <thread>
 
 namespace models::search {
 
@@ -198,21 +198,6 @@ Result<QList<wire::ScanRange>> SearchRun::rangesIn(const Spans& spans, const QSt
     return ranges;
 }
 
-/// A busy topic always has some open transaction, and most end within moments. So this waits briefly for those that
-/// hold back any of the messages in `written`.
-Result<SearchRun::Spans> SearchRun::settledSpans(const QString& topic, const wire::TopicScan::SpanQuery& query,
-                                                 const Spans& written) {
-    constexpr std::chrono::milliseconds kWaitMax{1000}, kPause{100};
-    for (const auto deadline = Clock::now() + kWaitMax;; std::this_thread::sleep_for(kPause)) {
-        auto spans = TRY(m_scan->spans(topic, query));
-        bool isHeldBack = false;
-        for (const auto& [partition, span] : spans.asKeyValueRange())
-            isHeldBack = isHeldBack || (!span.error && span.end < written.value(partition).end);
-        if (!isHeldBack || Clock::now() >= deadline)
-            return spans;
-    }
-}
-
 Result<SearchEnd> SearchRun::readStored(const QString& topic, const SearchOptions& options) {
     if (m_times.fromMs && m_times.untilMs && *m_times.untilMs < *m_times.fromMs)
         return fail(ErrorCode::Invalid, topic,
@@ -225,7 +210,7 @@ Result<SearchEnd> SearchRun::readStored(const QString& topic, const SearchOption
         written = TRY(m_scan->spans(topic, {m_times.fromMs, options.partitions, false}));
     const bool findsLocalBegin = options.remote != RemoteData::Unchecked;
     const Spans spans = TRY(settledSpans(
-        topic, {m_times.fromMs, options.partitions, options.scan.readCommitted, findsLocalBegin}, written));
+        *m_scan, topic, {m_times.fromMs, options.partitions, options.scan.readCommitted, findsLocalBegin}, written));
     const auto wanted = TRY(rangesIn(spans, topic, options));
     auto ranges = wanted;
     const bool skipsRemote = options.remote == RemoteData::Skip || options.remote == RemoteData::LocalOnly;

@@ -82,7 +82,6 @@ private:
     void problem(const wire::ScanProblem& problem) override;
     using Spans = QMap<int, wire::TopicScan::Span>;
     Result<SearchEnd> readStored(const QString& topic, const SearchOptions& options);
-    Result<Spans> settledSpans(const QString& topic, const wire::TopicScan::SpanQuery& query, const Spans& written);
     Result<QList<wire::ScanRange>> rangesIn(const Spans& spans, const QString& topic, const SearchOptions& options);
     Result<SearchEnd> read(const QString& topic, const QList<wire::ScanRange>& ranges, const SearchOptions& options);
     void noteDeletedStarts(const QList<wire::ScanRange>& ranges, const Spans& spans);

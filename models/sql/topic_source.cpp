@@ -3,6 +3,7 @@
 #include "models/base/format.h"
 #include "models/masking/saved_masks.h"
 #include "models/registry/registry.h"
+#include "models/search/settled_spans.h"
 #include "models/sql/connection.h"
 #include "models/sql/text.h"
 
@@ -77,8 +78,10 @@ Result<std::unique_ptr<TopicSource>> TopicSource::open(Reads& reads, const QStri
     const auto scan = TRY(reads.openScan());
     // In this order, a message that arrives between the two requests does not look like one that is held back.
     source->m_written = TRY(scan->spans(topic, {}));
-    source->m_committed = TRY(scan->spans(
-        topic, {.fromMs = {}, .partitions = {}, .readCommitted = true, .findsLocalBegin = !reads.options.readsRemote}));
+    source->m_committed = TRY(search::settledSpans(
+        *scan, topic,
+        {.fromMs = {}, .partitions = {}, .readCommitted = true, .findsLocalBegin = !reads.options.readsRemote},
+        source->m_written));
     reads.keep(scan);
     const auto& spans = source->m_committed;
     if (!spans.isEmpty() && std::ranges::all_of(spans, [](const auto& span) { return span.error.has_value(); }))
