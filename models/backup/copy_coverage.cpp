@@ -1,11 +1,13 @@
 #include "models/backup/copy_coverage.h"
 
 #include "models/applications/reset_application.h"
+#include "models/backup/copy_prospect.h"
 #include "models/backup/save.h"
 #include "models/backup/text.h"
 #include "models/base/names.h"
 #include "models/changes/batch_change.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/topics/alter_config.h"
 #include "models/topics/delete_records.h"
 #include "models/topics/delete_topic.h"
@@ -198,6 +200,11 @@ Result<void> saveCopy(Context& context, const Doomed& doomed, const QString& pla
 
 Result<void> saveUnaskedCopy(Context& context, const Doomed& doomed, const QList<Gap>& foreseen, const QString& place,
                              Stopper& stopper) {
+    // A transaction may have begun since the plan was made.
+    if (!context.allowed().contains(operations::HarmKind::DataLoss)) {
+        const auto open = TRY(findOpenTransactions(context, TRY(findDoomedMessages(context, doomed))));
+        TRY(operations::checkAllowed(open.harms, context.allowed()));
+    }
     Archive archive = TRY(Archive::open({place}, true));
     const QStringList deleted = doomed.deletedAmong(doomed.topics);
     const auto ends = TRY(offsetsOfTopics(context, deleted, client::OffsetAt::Latest));
@@ -207,8 +214,8 @@ Result<void> saveUnaskedCopy(Context& context, const Doomed& doomed, const QList
     auto gaps = gapsThatMatter(doomed, point);
     gaps.removeIf([&foreseen](const Gap& gap) {
         const auto isSame = [&gap](const Gap& each) { return each.topic == gap.topic && each.kind == gap.kind; };
-        // Only producers that are still writing split a transaction, and the plan has not promised their last messages.
-        return gap.kind == u"split-transaction" || std::ranges::any_of(foreseen, isSame);
+        // Any other transaction is that of a producer that is still writing, whose last messages were not promised.
+        return gap.kind.endsWith(u"-transaction") || std::ranges::any_of(foreseen, isSame);
     });
     if (!gaps.isEmpty())
         return fail(ErrorCode::Refused, {}, gapsClause(gaps));

@@ -1,10 +1,17 @@
 #include "models/backup/copy_prospect.h"
 
+#include "models/backup/busy_cut.h"
+#include "models/backup/probes.h"
 #include "models/backup/text.h"
+#include "models/backup/transaction_cut.h"
 #include "models/changes/cluster_reads.h"
+#include "models/operations/harm.h"
 #include "models/topics/topic_contents.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/batch_writer.h"
+
+#include <QDeadlineTimer>
+#include <thread>
 
 namespace models::backup {
 
@@ -16,6 +23,10 @@ namespace {
 constexpr int kSampleBytes = 1 << 20;
 constexpr std::chrono::milliseconds kSamplePatience{5000};
 constexpr int kSettingsThreads = 16;
+constexpr std::chrono::milliseconds kTransactionWaitMax{2000};
+constexpr std::chrono::milliseconds kTransactionPause{100};
+/// A purge can end inside a transaction, whose marker is looked for in so many further offsets.
+constexpr qint64 kMarkerDistanceMax = 10'000;
 
 /// Counts the bytes and the offsets of the batches that a scan reads.
 class SizeSample final : public wire::ScanSink {
@@ -98,21 +109,57 @@ SettingFindings examineSettings(wire::AdminClient& admin, const QStringList& top
     return found;
 }
 
-/// The topics in which a transaction that is still open has written some of the doomed messages.
-Result<QStringList> topicsWithOpenTransaction(wire::AdminClient& admin, const DoomedMessages& messages) {
-    QMap<client::TopicPartition, qint64> ends;
+/// Waits briefly for the transactions that have written doomed messages. Returns the offsets from the start of those
+/// that stay open to the end of the doomed messages, by topic.
+Result<QMap<QString, QList<wire::ScanRange>>> awaitTransactions(wire::AdminClient& admin,
+                                                                const DoomedMessages& messages) {
+    QMap<client::TopicPartition, wire::ScanRange> doomed;
     QList<client::OffsetQuery> queries;
     for (const auto& part : messages.parts)
         for (const auto& range : part.ranges) {
-            ends.insert({part.topic, range.partition}, range.to);
+            doomed.insert({part.topic, range.partition}, range);
             queries.append({{part.topic, range.partition}, client::OffsetAt::Latest});
         }
-    QStringList open;
-    for (const auto& stable : TRY(admin.offsets(queries, true)))
-        if (stable.offset < ends.value(stable.partition))
-            open.append(stable.partition.topic);
-    open.removeDuplicates();
+    QMap<QString, QList<wire::ScanRange>> open;
+    for (const QDeadlineTimer deadline(kTransactionWaitMax); !queries.isEmpty();) {
+        open.clear();
+        for (const auto& stable : TRY(admin.offsets(queries, true)))
+            if (const auto range = doomed.value(stable.partition); stable.offset < range.to)
+                open[stable.partition.topic].append({range.partition, std::max(range.from, stable.offset), range.to});
+        if (open.isEmpty() || deadline.hasExpired())
+            break;
+        std::this_thread::sleep_for(kTransactionPause);
+    }
     return open;
+}
+
+/// Whether the ranges have a message that belongs to no transaction, or to one that has been committed.
+Result<bool> hasCommitted(Context& context, const QString& topic, const QList<wire::ScanRange>& ranges) {
+    const auto scan = TRY(wire::TopicScan::open(context.cluster().config));
+    const auto written = TRY(scan->spans(topic, {}));
+    Probe probe{.readCommitted = false, .takesMarkers = true};
+    QMap<int, qint64> ends;
+    for (const auto& range : ranges) {
+        ends.insert(range.partition, range.to);
+        const qint64 to = std::clamp(written.value(range.partition).end, range.to, range.to + kMarkerDistanceMax);
+        probe.ranges.append({range.partition, range.from, to});
+    }
+    bool isFound = false;
+    QSet<std::pair<int, qint64>> writers; // The partition and the producer of each transaction that has not ended.
+    probe.take = [&](const wire::ScanBatch& batch) -> Result<void> {
+        using enum TransactionCut::Batch::Kind;
+        const auto kind = kindOf(batch);
+        const std::pair<int, qint64> writer{batch.partition, batch.producerId};
+        if (kind == Commit || kind == Abort) {
+            isFound = (writers.remove(writer) && kind == Commit) || isFound;
+        } else if (batch.baseOffset < ends.value(batch.partition)) {
+            isFound = isFound || kind == Plain;
+            writers.insert(writer);
+        }
+        return {};
+    };
+    TRY(probe.run(*scan, topic));
+    return isFound;
 }
 
 } // namespace
@@ -148,6 +195,23 @@ Result<DoomedMessages> findDoomedMessages(Context& context, const Doomed& doomed
     return messages;
 }
 
+Result<OpenTransactions> findOpenTransactions(Context& context, const DoomedMessages& messages) {
+    const auto open = TRY(awaitTransactions(*TRY(context.backend<wire::AdminClient>()), messages));
+    QStringList holding;
+    for (const auto& [topic, ranges] : open.asKeyValueRange())
+        if (TRY(hasCommitted(context, topic, ranges)))
+            holding.append(topic);
+    OpenTransactions found{open.keys()};
+    if (!holding.isEmpty())
+        found.harms.append(
+            {operations::HarmKind::DataLoss,
+             Text::tr("An open transaction keeps committed messages of %1 out of the copy, so undo could "
+                      "not bring them back. Wait for the transaction, abort it, or decline the copy "
+                      "(--no-copy).")
+                 .arg(changes::someOf(holding))});
+    return found;
+}
+
 Result<CopyProspect> prospectOfCopy(Context& context, const Doomed& doomed, const DoomedMessages& messages) {
     if (!messages.whyUncounted.isEmpty())
         return fail(ErrorCode::Unreachable, {}, messages.whyUncounted);
@@ -179,10 +243,11 @@ Result<CopyProspect> prospectOfCopy(Context& context, const Doomed& doomed, cons
         for (const auto& topic : topics)
             prospect.lacks.append({topic, kind, sentence});
     };
-    const QStringList open = TRY(topicsWithOpenTransaction(admin, messages));
-    addLack(open, u"open-transaction"_s,
-            Text::tr("A transaction is open in %1, so the copy may lack the messages that follow its start.")
-                .arg(changes::someOf(open)));
+    const OpenTransactions open = TRY(findOpenTransactions(context, messages));
+    prospect.harms = open.harms;
+    addLack(
+        open.topics, u"open-transaction"_s,
+        Text::tr("A transaction is open in %1, so the copy ends where it began.").arg(changes::someOf(open.topics)));
     const QStringList withoutSettings = doomed.deletedAmong(settings.unreadable);
     addLack(
         withoutSettings, u"settings"_s,

@@ -27,9 +27,18 @@ struct DoomedMessages {
 
 Result<DoomedMessages> findDoomedMessages(operations::Context& context, const Doomed& doomed);
 
+struct OpenTransactions {
+    QStringList topics;                 ///< A transaction that is still open has written doomed messages to them.
+    QList<operations::Harm> harms = {}; ///< It has one if committed messages are held back, which no copy can save.
+};
+
+/// It first waits briefly for the transactions to end.
+Result<OpenTransactions> findOpenTransactions(operations::Context& context, const DoomedMessages& messages);
+
 struct CopyProspect {
     qint64 bytes = 0;      ///< If the brokers do not report it, it is estimated from the first messages.
     QList<Gap> lacks = {}; ///< What the copy, or an undo by this login, would not bring back.
+    QList<operations::Harm> harms = {};
 };
 
 /// Fails if the messages cannot be copied and restored. The error's `why` is a clause that can follow "because".

@@ -357,6 +357,8 @@ Result<void> KeepCopy::addTo(Plan& plan, Context& context) const {
     plan.undoText =
         (QStringList{plan.undoText} + lacks + undoLimits(context, doomed, plan, unasked.has_value())).join(u' ');
     describeLosses(doomed, plan);
+    if (unasked)
+        plan.harms += unasked->harms;
 
     const qint64 bytes = unasked ? unasked->bytes : TRY(findDoomedMessages(context, doomed)).bytes();
     const qint64 free = openPlace(copiesFolder())->freeBytes();

@@ -96,6 +96,11 @@ Result<Placement> placeGroup(const client::ApprovedPlan& approved, operations::C
 
 // restore_retention.cpp
 
+/// A topic that was created again and has messages keeps those of its own retention limits that are more generous than
+/// the saved ones.
+void keepOwnRetention(operations::Context& context, const RestoreBackup& request, TopicRestore& topic);
+/// Whether retention deletes any message, sooner or later, under these settings.
+bool expiresMessages(const QMap<QString, QString>& settings);
 /// The saved retention limits under which a new topic would lose restored messages. Those that the user has set stay.
 QStringList limitsToRemove(const TopicRestore& topic, const RestoreBackup& request);
 /// `settings` are those under which the restored messages will be kept.

@@ -159,6 +159,27 @@ void describeMixing(const TopicRestore& topic, const QMap<QString, QString>& set
     differences.append(replaces);
 }
 
+/// The harm if the saved settings remove messages from a topic that was created again. `losses` are those of the plan
+/// that gives it these settings.
+QList<operations::Harm> harmsToNewMessages(Context& context, const RestoreBackup& request, const TopicRestore& topic,
+                                           const QStringList& losses) {
+    const auto own = ownSettings(context, topic);
+    auto after = own;
+    after.insert(topic.settingsWith(request));
+    QMap<QString, QString> replaced;
+    for (const auto& name : {u"cleanup.policy"_s, u"retention.ms"_s, u"retention.bytes"_s})
+        if (own.value(name) != after.value(name) && !request.settings.contains(name) &&
+            !topic.removedLimits.contains(name))
+            replaced.insert(name, own.value(name));
+    const bool beginsToExpire = !expiresMessages(own) && expiresMessages(after);
+    if (topic.heldOffsets == 0 || replaced.isEmpty() || (losses.isEmpty() && !beginsToExpire))
+        return {};
+    return {{HarmKind::DataLoss,
+             Text::tr("The saved settings would delete messages that %1 has now. To prevent that, keep its present "
+                      "settings (--set %2).")
+                 .arg(topic.target, pairsOf(replaced).join(u" --set "))}};
+}
+
 /// A topic that exists may have other settings than the one that was saved.
 Result<void> describeSettings(Context& context, const RestoreBackup& request, const TopicRestore& topic, Plan& plan,
                               Differences& differences) {
@@ -186,7 +207,7 @@ Result<void> describeSettings(Context& context, const RestoreBackup& request, co
         plan.lines.append(line);
     }
     plan.losses += settings.losses;
-    plan.harms += settings.harms;
+    plan.harms += settings.harms + harmsToNewMessages(context, request, topic, settings.losses);
     plan.safety = std::max(plan.safety, settings.safety);
     return {};
 }

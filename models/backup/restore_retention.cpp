@@ -2,6 +2,7 @@
 #include "models/backup/restore.h"
 #include "models/backup/text.h"
 #include "models/base/format.h"
+#include "models/changes/cluster_reads.h"
 #include "models/operations/harm.h"
 
 #include <QDateTime>
@@ -48,6 +49,31 @@ QString limitText(const QString& name, const QString& value) {
 }
 
 } // namespace
+
+void keepOwnRetention(operations::Context& context, const RestoreBackup& request, TopicRestore& topic) {
+    if (topic.heldOffsets == 0)
+        return;
+    const auto saved = topic.settingsWith(request);
+    const auto entries = changes::settingsOf(context, {client::ResourceKind::Topic, topic.target});
+    for (const auto& entry : entries.value_or(QList<client::ConfigEntry>())) {
+        if ((entry.name != kRetentionTime && entry.name != kRetentionSize) || !entry.value ||
+            entry.source != client::ConfigSource::Topic || request.settings.contains(entry.name))
+            continue;
+        const qint64 own = entry.value->toLongLong(), old = saved.value(entry.name, u"-1"_s).toLongLong();
+        if (old < 0 || (own >= 0 && own <= old))
+            continue;
+        topic.chosen.topic.settings.insert(entry.name, *entry.value);
+        topic.chosen.differences.append(
+            {u"settings"_s,
+             Text::tr("%1 keeps its %2=%3, because the saved limit of %4 would delete its new messages.")
+                 .arg(topic.target, entry.name, *entry.value, limitText(entry.name, saved[entry.name]))});
+    }
+}
+
+bool expiresMessages(const QMap<QString, QString>& settings) {
+    return deletesOldMessages(settings) && (settings.value(kRetentionTime).toLongLong() >= 0 ||
+                                            settings.value(kRetentionSize, u"-1"_s).toLongLong() >= 0);
+}
 
 QStringList limitsToRemove(const TopicRestore& topic, const RestoreBackup& request) {
     const auto settings = topic.settingsWith(request);

@@ -410,8 +410,10 @@ Result<Restore> prepareRestore(operations::Context& context, const Archive& arch
             topic.bounds[i].wanted.first = topic.journal.partitions[i].next;
         }
         topic.takesSettings = topic.journal.createsTopic || (request.isUndo && !request.survivors.contains(saved.name));
-        if (topic.takesSettings && topic.journal.partitions.isEmpty()) // A later run finds the settings in place.
+        if (topic.takesSettings && topic.journal.partitions.isEmpty()) { // A later run finds the settings in place.
+            keepOwnRetention(context, request, topic);
             topic.removedLimits = limitsToRemove(topic, request);
+        }
         topic.journal.clusterKey = context.cluster().key;
         topic.journal.topic = topic.target;
         for (const auto& name : topic.lacksNothing() && !topic.isSameTopic ? topic.groupsLeft(request) : QStringList())

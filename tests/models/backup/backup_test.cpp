@@ -124,13 +124,25 @@ private slots:
             "dev backup restore he --rename held=held-part --append; same $(get held-part) $(seq -s, 0 100)\n");
     }
 
-    void aDeletionSaysWhatAnOpenTransactionKeepsOutOfItsCopy() {
+    void aDeletionIsRefusedIfAnOpenTransactionKeepsMessagesOutOfItsCopy() {
         VERIFY_SCRIPT("put stuck 1 2");
         beginTransaction(u"stuck"_s, u"stuck"_s);
         VERIFY_SCRIPT(
-            "put stuck 3 3; says 'A transaction is open in stuck' dev topic delete stuck\n"
-            "same $(grep -c 'You can undo' out) 0; partly 'open transaction' dev undo; same $(get stuck) 1,2\n"
-            "dev transaction abort stuck\n");
+            "says 'A transaction is open in stuck' dev topic delete stuck --plan; same $(grep -c data-loss out) 0\n"
+            "put stuck 3 3 -X transactional.id=brisk; fails '--allow data-loss' dev topic delete stuck\n"
+            "put stuck 4 4; fails '--allow data-loss' dev topic purge stuck; dev topic purge stuck --offset 0:1\n"
+            "dev topic delete stuck --allow data-loss >out 2>&1; same $(grep -c 'You can undo' out) 0\n"
+            "partly 'open transaction' dev undo; same $(get stuck) 2; dev transaction abort stuck\n");
+    }
+
+    void shortTransactionsHoldUpNeitherAQueryNorADeletion() {
+        VERIFY_SCRIPT(
+            "put lively 1 1; rm -f calm; trap 'touch calm' EXIT\n"
+            "write() { until [ -e calm ]; do { seq 9999; sleep 0.4; } | kcat -P -b $BOOTSTRAP_SERVERS -t lively -X "
+            "transactional.id=$1 -X linger.ms=1 || true; done >/dev/null 2>&1; }\n"
+            "write left & sleep 0.2; write right & sleep 1\n"
+            "for run in 1 2 3; do samsa sql 'select count(*) from lively' -c dev; done\n"
+            "dev topic purge lively --offset 0:5000; dev topic purge lively; touch calm; wait\n");
     }
 
     void aNamedTopicThatDoesNotExistIsLeftOut() {
