@@ -189,7 +189,7 @@ private slots:
         QVERIFY2(split.code == 2 && split.err.contains("key contains the separator"), split.err);
         const auto meant = command(produce + u" -Z --format text"_s, "cust:7:\n");
         QVERIFY2(meant.code == 0 && meant.err.contains("No tombstone was sent"), meant.err);
-        QCOMPARE(command(produce, "a:\nb:\n").err.count("add --tombstones"), 1);
+        QCOMPARE(command(produce + u" --allow overwriting"_s, "a:\nb:\n").err.count("(--tombstones)"), 1);
         QCOMPARE(stored(u"urns"_s, u"%k %S"_s), "cust 2\na 0\nb 0\n");
 
         tests::TerminalRun run(
@@ -360,7 +360,7 @@ private slots:
         QVERIFY2(sent.code == 3 && sent.err.contains("--allow overwriting"), sent.err);
         QCOMPARE(stored(u"blanked"_s), "a=1\n");
         QCOMPARE(command(u"produce blanked -K : --only-lines 2- --allow overwriting -c dev"_s, lines).code, 0);
-        QCOMPARE(stored(u"blanked"_s), "a=1\na=\nb=2\n");
+        QCOMPARE(stored(u"blanked"_s, u"%k %S"_s), "a 1\na 0\nb 1\n");
     }
 
     void wantedLinesBeyondTheInputAreNamed() {

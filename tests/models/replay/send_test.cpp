@@ -124,8 +124,9 @@ private slots:
             auto message = verbatimMessage(u"users"_s, partition, QByteArray("abc"), value);
             message.draft.partitioner = client::Partitioner::Murmur2;
             m_service->plan(message, this, [&](const Result<Plan>& made) { plan = made; });
-            return QTest::qWaitFor([&] { return plan.has_value(); }, kWaitMs) && *plan ? (*plan)->warnings.join(u'\n')
-                                                                                       : u"no plan"_qs;
+            if (!QTest::qWaitFor([&] { return plan.has_value(); }, kWaitMs) || !*plan)
+                return u"no plan"_qs;
+            return ((*plan)->warnings + operations::textsOf((*plan)->harms)).join(u'\n');
         };
         const QString both = warnings(-1, "{}");
         // The CRC32 of "abc" is 891568578, and its murmur2 hash is 479470107.
@@ -133,7 +134,7 @@ private slots:
         QVERIFY2(both.contains(u"written with a schema"), qPrintable(both));
         QCOMPARE(warnings(0, avro), QString());
         const auto following = m_rig->plan(u"topic send", {{"topic", "users"}, {"key", "abc"}, {"value", "v"}}).value();
-        QVERIFY(m_rig->apply(following).value().verified.startsWith(u"partition 0,"));
+        QVERIFY(m_rig->apply(withHarmsAllowed(following)).value().verified.startsWith(u"partition 0,"));
     }
 
     /// Its stored request is the digest alone, and its ranges end at the first message after Until.

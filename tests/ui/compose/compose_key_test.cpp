@@ -28,8 +28,7 @@ private slots:
     void initTestCase() {
         QVERIFY(m_stored != m_hashed);
         m_cluster = std::make_unique<tests::ComposeCluster>();
-        m_cluster->savedMasks = {{{u"people"_s, u"value.email"_s}, {u"users"_s, u"key"_s}}, "secret"};
-        QVERIFY(m_cluster->start({"orders", "people", "users"}, {"customers", "leavers"}));
+        QVERIFY(m_cluster->start({"orders", "people"}, {"customers", "leavers"}));
         for (const char* topic : {"customers", "leavers"})
             for (const char* value : {R"({"id":"C-1","tier":"BASIC"})", R"({"id":"C-1","tier":"GOLD"})"})
                 QVERIFY(!m_cluster->store(topic, "C-1", value).isEmpty());
@@ -176,7 +175,12 @@ private slots:
         QCOMPARE(tab.action(u"message"_s)->refusal(), u"Write a value to send."_s);
     }
 
+    /// It comes last and has its own cluster, because one with masking rules keeps no history of sent messages.
     void theValuesOfAKeyAreMasked() {
+        m_cluster.reset();
+        m_cluster = std::make_unique<tests::ComposeCluster>();
+        m_cluster->savedMasks = {{{u"people"_s, u"value.email"_s}, {u"users"_s, u"key"_s}}, "secret"};
+        QVERIFY(m_cluster->start({"people", "users"}, {}));
         ComposeTab tab(*m_cluster);
         for (const char* topic : {"people", "users"})
             QVERIFY(!m_cluster->store(topic, "ada", R"({"email":"ada@example.com","city":"Ghent"})").isEmpty());

@@ -167,7 +167,8 @@ class CopyPageTest : public QObject {
     }
 
     void createTopic(const QString& name, int partitions = 2, const QString& site = u"here"_s,
-                     const QHash<QString, QString>& settings = {}) {
+                     QHash<QString, QString> settings = {}) {
+        settings.insert(u"retention.ms"_s, u"-1"_s); // The messages have fixed timestamps.
         std::optional<Result<changes::Applied>> outcome;
         auto& at = *m_sites.at(site);
         at.changes->plan(models::topics::CreateTopic{{name, partitions, 1, settings}}, this,
