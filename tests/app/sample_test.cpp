@@ -193,8 +193,13 @@ private slots:
         QVERIFY(messageAt(desk, u"refunds"_s, stuckAt).endsWith(u";damaged\n"));
 
         // The window has not watched the past being written.
-        const auto& ends = desk.services->session(u"local:demo"_s)->timeline()->logOf({u"refunds"_s, 0})->ends;
-        QVERIFY(ends.points.first().offset > stuckAt);
+        const auto firstEnd = [&desk]() -> qint64 {
+            const auto timeline = desk.services->session(u"local:demo"_s)->timeline();
+            const auto* log = timeline ? timeline->logOf({u"refunds"_s, 0}) : nullptr;
+            return log == nullptr || log->ends.points.isEmpty() ? -1 : log->ends.points.first().offset;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(firstEnd() >= 0, kWaitMs);
+        QVERIFY(firstEnd() > stuckAt);
 
         // During a pause, nothing is written. Only accounting leaves, so that its message can be skipped.
         shownButton(desk.main(), u"Pause sample data"_s)->click();
