@@ -212,6 +212,9 @@ QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
                                                   "where a producer would put them.")});
     if (m_passedOn)
         m_facts.inherited = rulesToInherit(order, *m_passedOn, m_origins);
+    if (!m_facts.inherited.isEmpty())
+        findings.append({Level::Note, Text::tr("%1 inherits the masking rules %2.")
+                                          .arg(order.targetTopic, masking::rulesText(m_facts.inherited))});
     // The sample may have missed the one connector that has a password.
     const bool hasSecrets = m_hasConnectSecrets || (m_hasConnectSettings && m_facts.sampled < prepared.offsetsLeft());
     const bool staysHidden = prepared.withinCluster && masking::mayHoldConnectSecrets(order.targetTopic);

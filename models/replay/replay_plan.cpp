@@ -4,7 +4,6 @@
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
 #include "models/client/service_settings.h"
-#include "models/masking/inherited_rules.h"
 #include "models/masking/saved_masks.h"
 #include "models/masking/stored_content.h"
 #include "models/replay/copy_text.h"
@@ -231,9 +230,6 @@ void describePart(const Prepared& prepared, const QString& source, const QString
     plan.lines.append({Text::tr("partitions"), {}, describePlacement(order)});
     for (const auto& rule : order.decided.rules)
         plan.lines.append({Text::tr("mask %1").arg(rule.field), {}, masking::toTitle(rule.method)});
-    if (const auto& inherited = prepared.masking.inherited; !inherited.isEmpty())
-        plan.consequences.append(
-            Text::tr("%1 inherits the masking rules %2.").arg(order.targetTopic, masking::rulesText(inherited)));
     if (order.edits)
         describeEdits(*order.edits, *prepared.editPreview, plan);
     if (order.file.isEmpty() && order.options.allTopics.isEmpty())

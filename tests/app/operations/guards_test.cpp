@@ -292,7 +292,7 @@ private slots:
         for (const auto& line : {u"import masked.jsonl -c prod -t orders --yes --unlock prod"_s, copy}) {
             const qsizetype before = messagesIn(u"prod"_s, u"orders"_s);
             VERIFY_SAYS(line, 3, "(--allow masked)");
-            VERIFY_SAYS(line + u" --allow-masked"_s, 0, "substitutes");
+            VERIFY_SAYS(line + u" --allow-masked --allow unreadable"_s, 0, "substitutes");
             QCOMPARE(messagesIn(u"prod"_s, u"orders"_s), before + 1);
         }
         VERIFY_SAYS(copy + u" --allow-masked --mask value.email=show"_s, 3, "cannot leave a field visible");
