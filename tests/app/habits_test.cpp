@@ -164,11 +164,12 @@ private slots:
     }
 
     void deletingAClusterAsksAPersonButNoScript() {
-        tests::TerminalRun person({u"cluster"_s, u"down"_s, u"--delete"_s, u"-c"_s, u"dev"_s});
+        QCOMPARE(typed(u"cluster down dev --delete"_s).code, 3); // The connection prod locks it.
+        tests::TerminalRun person(u"cluster down --delete -c dev --unlock prod"_s.split(u' '));
         QVERIFY(person.answer("Delete? [y/N]", "n\n"));
         QCOMPARE(person.exitCode(), 3);
         QVERIFY(typed(u"cluster status dev"_s).out.startsWith("dev: running"));
-        QCOMPARE(typed(u"cluster down dev --delete"_s).code, 0);
+        QCOMPARE(typed(u"cluster down dev --delete --unlock prod"_s).code, 0);
     }
 };
 

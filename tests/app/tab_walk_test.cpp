@@ -7,6 +7,7 @@
 #include "tests/app/workspace_rig.h"
 #include "tests/support/test_registry.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QFileDialog>
 #include <QPlainTextEdit>
@@ -484,8 +485,11 @@ private:
     /// Approves the plan if one is shown, and waits until the change has ended.
     void waitForChange(qint64 newestBefore) {
         waitUntil(u"the change ends"_s, [&] {
-            if (auto* plan = qobject_cast<ui::widgets::PlanDialog*>(m_rig.desk().dialog()))
+            if (auto* plan = qobject_cast<ui::widgets::PlanDialog*>(m_rig.desk().dialog())) {
+                for (auto* consent : plan->findChildren<QCheckBox*>()) // A walk may copy the same messages twice.
+                    consent->setChecked(true);
                 QTest::keyClick(plan, Qt::Key_Return);
+            }
             const auto entry = newestAuditEntry();
             return entry.id != newestBefore && entry.outcome == models::audit::Outcome::Done;
         });
