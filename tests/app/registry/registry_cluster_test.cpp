@@ -3,6 +3,7 @@
 #include "models/client/cluster_handle.h"
 #include "models/compose/send_messages.h"
 #include "models/localcluster/local_cluster_service.h"
+#include "models/operations/harm.h"
 #include "models/registry/add_schema.h"
 #include "models/registry/delete_schemas.h"
 #include "models/registry/registry.h"
@@ -65,7 +66,7 @@ class RegistryClusterTest : public QObject {
         const auto plan = m_rig->plan(change);
         if (plan && undo != nullptr)
             *undo = plan->undo;
-        const auto applied = plan ? m_rig->apply(*plan) : std::unexpected(plan.error());
+        const auto applied = plan ? m_rig->apply(withHarmsAllowed(*plan)) : std::unexpected(plan.error());
         if (!applied)
             return u"error: "_s + applied.error().toString();
         return applied->verified + (applied->seen ? QString() : u", not seen"_s);

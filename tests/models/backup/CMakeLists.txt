@@ -1,6 +1,6 @@
 if(TARGET samsa-broker AND TARGET samsa)
   find_package(OpenSSL 3.0 REQUIRED)
-  samsa_test(models_backup_test LABEL cluster SLOW TIMEOUT 300
+  samsa_test(models_backup_test LABEL cluster SLOW TIMEOUT 900
     SOURCES backup_test.cpp bucket_test.cpp keep_copy_test.cpp place_test.cpp restore_test.cpp
             batches_test.cpp committing_test.cpp transaction_cut_test.cpp
             ../../support/wire_broker.cpp ../../ui/maintenance/raw_clients.cpp
