@@ -1451,8 +1451,8 @@
     <translation>%1 wird noch aufgeführt</translation></message>
   <message><source>%1 of %2 topics were deleted, and then %3 failed: %4. Reset the application again before you start it</source>
     <translation>%1 von %2 Topics wurden gelöscht, dann schlug %3 fehl: %4. Setzen Sie die Anwendung vor dem Start erneut zurück</translation></message>
-  <message><source>%1 will permanently lose its state, and start over.</source>
-    <translation>%1 verliert seinen Zustand endgültig und beginnt von vorn.</translation></message>
+  <message><source>%1 will lose its state, and start over.</source>
+    <translation>%1 verliert seinen Zustand und beginnt von vorn.</translation></message>
   <message><source>%1 will read its input from the beginning.</source>
     <translation>%1 liest seine Eingabe von Anfang an.</translation></message>
   <message numerus="yes"><source>%Ln producer(s)</source>
@@ -1533,6 +1533,8 @@
     <translation>Nächster Schritt</translation></message>
   <message><source>No application was found.</source>
     <translation>Es wurde keine Anwendung gefunden.</translation></message>
+  <message><source>Nothing but the name shows that the application owns %1, so this may delete a topic of your own. Keep a copy (--keep-copy), or confirm each topic (--include).</source>
+    <translation>Nur der Name deutet darauf hin, dass %1 der Anwendung gehört, daher wird womöglich eines Ihrer eigenen Topics gelöscht. Bewahren Sie eine Kopie auf (--keep-copy), oder bestätigen Sie jedes Topic (--include).</translation></message>
   <message><source>Offset</source>
     <translation>Offset</translation></message>
   <message><source>Open application</source>
@@ -1559,8 +1561,6 @@
     <translation>Spult ihre Eingaben zurück und löscht ihre internen Topics. Ein Topic, das zu einer anderen Anwendung gehören könnte, bleibt unberührt. Alle Instanzen müssen gestoppt sein; ihr lokaler Zustand bleibt erhalten.</translation></message>
   <message><source>Role</source>
     <translation>Rolle</translation></message>
-  <message><source>Samsa could not check whether another group reads the topics that it deletes, because %1. Make sure that each of them belongs to %2.</source>
-    <translation>Samsa konnte nicht prüfen, ob eine andere Gruppe die zu löschenden Topics liest. Grund: %1. Stellen Sie sicher, dass jedes davon zu %2 gehört.</translation></message>
   <message><source>Samsa masks fields of this topic. This source reads the original values.</source>
     <translation>Samsa maskiert Felder dieses Topics. Diese Source liest die Originalwerte.</translation></message>
   <message><source>Samsa reaches this cluster through a proxy or ssh. The job needs direct access.</source>
@@ -1719,6 +1719,8 @@
     <translation>%1 (Standardwert)</translation></message>
   <message><source>%1 as saved at %2</source>
     <translation>%1, Stand der Sicherung: %2</translation></message>
+  <message><source>%1 cannot be read (%2)</source>
+    <translation>%1 kann nicht gelesen werden (%2)</translation></message>
   <message><source>%1 cannot be written</source>
     <translation>%1 kann nicht geschrieben werden</translation></message>
   <message><source>%1 deleted messages that had arrived after %2, and they are in no backup.</source>
@@ -1729,6 +1731,10 @@
     <translation>%1 bezeichnet nicht genau einen Sicherungspunkt; „samsa backup list“ zeigt alle</translation></message>
   <message><source>%1 freed</source>
     <translation>%1 freigegeben</translation></message>
+  <message><source>%1 gets %2=-1, because its saved limit of %3 would delete restored messages. Set a limit again when you no longer need them.</source>
+    <translation>%1 erhält %2=-1, weil die gesicherte Grenze von %3 wiederhergestellte Nachrichten löschen würde. Setzen Sie wieder eine Grenze, wenn Sie diese nicht mehr brauchen.</translation></message>
+  <message><source>%1 gets %2=-1, because the backup lacks its retention.</source>
+    <translation>%1 erhält %2=-1, weil seine Retention in der Sicherung fehlt.</translation></message>
   <message numerus="yes"><source>%1 gets %n replica(s) instead of %2, because no more brokers are up.</source>
     <translation><numerusform>%1 erhält %n Replikat statt %2, weil nicht mehr Broker laufen.</numerusform><numerusform>%1 erhält %n Replikate statt %2, weil nicht mehr Broker laufen.</numerusform></translation></message>
   <message><source>%1 gets the originals of masked fields, which the history records.</source>
@@ -1757,18 +1763,24 @@
     <translation>%1 enthält bis zu %2. Die wiederhergestellten Nachrichten kommen dahinter, auch wenn sie älter sind.</translation></message>
   <message><source>%1 holds dead letters of masked topics. The backup has their originals, which the audit log records.</source>
     <translation>%1 enthält Dead Letters maskierter Topics. Die Sicherung enthält deren Originale, was im Audit-Log vermerkt wird.</translation></message>
-  <message><source>%1 is compacted, and an undo writes the old messages after the newer ones. An old value then replaces a newer one with the same key.</source>
-    <translation>%1 wird kompaktiert, und Rückgängigmachen schreibt die alten Nachrichten hinter die neueren. Ein alter Wert ersetzt dann einen neueren mit demselben Key.</translation></message>
-  <message><source>%1 is compacted, so a restored message replaces a newer one with the same key.</source>
-    <translation>%1 verwendet Compaction, daher ersetzt eine wiederhergestellte Nachricht eine neuere mit demselben Key.</translation></message>
+  <message><source>%1 inherits the masking rules %2.</source>
+    <translation>%1 erbt die Maskierungsregeln %2.</translation></message>
+  <message><source>%1 is compacted, so a restored message replaces the value that its key has there, even if that is newer.</source>
+    <translation>%1 verwendet Compaction, daher ersetzt eine wiederhergestellte Nachricht den dortigen Wert ihres Keys, auch wenn dieser neuer ist.</translation></message>
+  <message><source>%1 is compacted, so an undo may overwrite newer values, which you have to allow.</source>
+    <translation>%1 verwendet Compaction, daher kann das Rückgängigmachen neuere Werte überschreiben, was Sie erlauben müssen.</translation></message>
   <message><source>%1 is missing, and the points that an earlier version of Samsa has encrypted cannot be read without it; put it back, or choose a new place</source>
     <translation>%1 fehlt, und ohne diese Datei lassen sich die Sicherungspunkte nicht lesen, die eine frühere Version von Samsa verschlüsselt hat; legen Sie sie zurück, oder wählen Sie einen neuen Speicherort</translation></message>
   <message><source>%1 is not among the restored topics</source>
     <translation>%1 gehört nicht zu den Topics, die wiederhergestellt werden</translation></message>
+  <message><source>%1 is not fully restored (%2). To continue it, run: %3</source>
+    <translation>%1 ist nicht vollständig wiederhergestellt (%2). Führen Sie zum Fortsetzen aus: %3</translation></message>
   <message><source>%1 is not the name of a region, such as eu-west-1</source>
     <translation>%1 ist kein Name einer Region wie eu-west-1</translation></message>
   <message><source>%1 is saved from its start, because the last point has too few details to build on.</source>
     <translation>%1 wird von Anfang an gesichert, weil der letzte Sicherungspunkt zu wenige Angaben enthält, um darauf aufzubauen.</translation></message>
+  <message><source>%1 keeps its %2=%3, because the saved limit of %4 would delete its new messages.</source>
+    <translation>%1 behält %2=%3, weil die gesicherte Grenze von %4 seine neuen Nachrichten löschen würde.</translation></message>
   <message numerus="yes"><source>%1 keeps its %n replica(s). The saved topic had %2.</source>
     <translation><numerusform>%1 behält sein %n Replikat. Das gesicherte Topic hatte %2.</numerusform><numerusform>%1 behält seine %n Replikate. Das gesicherte Topic hatte %2.</numerusform></translation></message>
   <message><source>%1 keeps its own settings. The saved topic had %2.</source>
@@ -1827,6 +1839,8 @@
     <translation><numerusform>%n Topic wird in %1 gesichert.</numerusform><numerusform>%n Topics werden in %1 gesichert.</numerusform></translation></message>
   <message><source>'samsa backup status' does not list this place</source>
     <translation>„samsa backup status“ führt diesen Speicherort nicht auf</translation></message>
+  <message><source>A copy of the messages is kept on this computer first, unless you decline it (--no-copy).</source>
+    <translation>Vorher wird eine Kopie der Nachrichten auf diesem Computer aufbewahrt, sofern Sie nicht darauf verzichten (--no-copy).</translation></message>
   <message><source>A copy of the messages is kept on this computer first.</source>
     <translation>Vorher wird eine Kopie der Nachrichten auf diesem Computer aufbewahrt.</translation></message>
   <message><source>A file of %1 is damaged.</source>
@@ -1839,18 +1853,22 @@
     <translation>Stellt sich heraus, dass eine Partition eine Compaction durchlaufen hat oder zurückgespult wurde, wird sie erneut gesichert.</translation></message>
   <message><source>A partition was rewound or truncated between this backup and one that was restored to %1 earlier, so it may get its older messages twice.</source>
     <translation>Zwischen dieser Sicherung und einer, die früher in %1 wiederhergestellt wurde, wurde eine Partition zurückgespult oder gekürzt. Sie erhält ihre älteren Nachrichten daher möglicherweise doppelt.</translation></message>
+  <message><source>A topic could not be read (%1), so the point is unfinished. Run the backup again to finish it.</source>
+    <translation>Ein Topic konnte nicht gelesen werden (%1), daher ist der Sicherungspunkt unvollständig. Führen Sie die Sicherung erneut aus, um ihn abzuschließen.</translation></message>
   <message><source>A topic is deleted only if the copy is complete, and no message has arrived for a second.</source>
     <translation>Ein Topic wird nur gelöscht, wenn die Kopie vollständig ist und eine Sekunde lang keine Nachricht eingetroffen ist.</translation></message>
+  <message><source>A transaction is open in %1, so the copy ends where it began.</source>
+    <translation>In %1 ist eine Transaktion offen, daher endet die Kopie dort, wo die Transaktion begann.</translation></message>
   <message><source>ACLs</source>
     <translation>ACLs</translation></message>
   <message><source>Add to existing messages</source>
     <translation>An vorhandene Nachrichten anhängen</translation></message>
   <message><source>Add to the end of a topic that already has messages.</source>
     <translation>An das Ende eines Topics anhängen, das bereits Nachrichten enthält.</translation></message>
-  <message><source>Afterwards, only the copy has these messages.</source>
-    <translation>Danach gibt es diese Nachrichten nur noch in der Kopie.</translation></message>
-  <message><source>Allow masked messages</source>
-    <translation>Maskierte Nachrichten erlauben</translation></message>
+  <message><source>Always keep a copy</source>
+    <translation>Immer Kopie aufbewahren</translation></message>
+  <message><source>An open transaction keeps committed messages of %1 out of the copy, so undo could not bring them back. Wait for the transaction, abort it, or decline the copy (--no-copy).</source>
+    <translation>Wegen einer offenen Transaktion fehlen committete Nachrichten von %1 in der Kopie, daher könnte das Rückgängigmachen sie nicht zurückholen. Warten Sie auf die Transaktion, brechen Sie sie ab, oder verzichten Sie auf die Kopie (--no-copy).</translation></message>
   <message><source>An unfinished restore has changed settings of %1, and has yet to put back %2. Put them back yourself and delete the file %3, or finish the restore with: %4</source>
     <translation>Eine unvollendete Wiederherstellung hat Einstellungen von %1 geändert und muss noch %2 zurücksetzen. Setzen Sie sie selbst zurück und löschen Sie die Datei %3, oder schließen Sie die Wiederherstellung ab mit: %4</translation></message>
   <message><source>Apply the connection's masking rules to the saved messages.</source>
@@ -1881,10 +1899,8 @@
     <translation>Die Compaction hatte Nachrichten von %1 entfernt, bevor sie gesichert wurden. Daher erhalten manche Keys möglicherweise ältere Werte als zu jener Zeit, oder gar keine. Ein ganzer Sicherungspunkt (--point) hat dieses Problem nicht.</translation></message>
   <message><source>Content</source>
     <translation>Inhalt</translation></message>
-  <message><source>Copy, then apply</source>
-    <translation>Kopieren, dann anwenden</translation></message>
-  <message><source>Copy, then delete</source>
-    <translation>Kopieren, dann löschen</translation></message>
+  <message><source>Copy the messages that this deletes, so that undo can bring them back, even from a production or masked cluster, or if they take more than 100 MB.</source>
+    <translation>Die Nachrichten kopieren, die hierbei gelöscht werden, damit das Rückgängigmachen sie zurückholen kann, auch aus einem Produktionscluster oder maskierten Cluster oder wenn sie mehr als 100 MB belegen.</translation></message>
   <message><source>Damage</source>
     <translation>Schäden</translation></message>
   <message><source>Data files</source>
@@ -1927,6 +1943,8 @@
     <translation>Falls %1 eine gesicherte Nachricht wegen ihrer Größe oder eines fehlenden Keys ablehnen würde, wird diese Beschränkung bis zum Ende der Wiederherstellung aufgehoben.</translation></message>
   <message><source>If a transaction was writing to %1 at that time, only a part of it is restored. To avoid that, choose a whole point (--point).</source>
     <translation>Falls zu jener Zeit eine Transaktion in %1 schrieb, wird nur ein Teil davon wiederhergestellt. Um das zu vermeiden, wählen Sie einen ganzen Sicherungspunkt (--point).</translation></message>
+  <message><source>If you do not need the groups, ACLs or schemas, leave them out (--skip).</source>
+    <translation>Wenn Sie die Gruppen, ACLs oder Schemas nicht brauchen, lassen Sie sie aus (--skip).</translation></message>
   <message><source>If you keep a copy of the messages first (--keep-copy), undo can bring them back.</source>
     <translation>Wenn Sie vorher eine Kopie der Nachrichten aufbewahren (--keep-copy), kann „Rückgängig“ sie zurückholen.</translation></message>
   <message><source>It also removes the files that no other point needs. The newest point always stays.</source>
@@ -1957,10 +1975,12 @@
     <translation>Die Größe ist unbekannt.</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka speichert in diesem Topic seinen eigenen Zustand</translation></message>
-  <message><source>Keep a copy</source>
-    <translation>Kopie aufbewahren</translation></message>
   <message><source>Keep at least so many of the newest points.</source>
     <translation>Mindestens so viele der neuesten Sicherungspunkte behalten.</translation></message>
+  <message><source>Keep no copy</source>
+    <translation>Keine Kopie aufbewahren</translation></message>
+  <message><source>Keep no copy of the messages that this deletes.</source>
+    <translation>Keine Kopie der Nachrichten aufbewahren, die hierbei gelöscht werden.</translation></message>
   <message><source>Kept</source>
     <translation>Aufbewahrt seit</translation></message>
   <message><source>Kind</source>
@@ -1973,6 +1993,8 @@
     <translation>Zuletzt geprüft</translation></message>
   <message><source>Leave out</source>
     <translation>Auslassen</translation></message>
+  <message><source>Leave out groups, ACLs or schemas, for example because the login may not read them.</source>
+    <translation>Lässt Gruppen, ACLs oder Schemas aus, etwa weil die Anmeldung sie nicht lesen darf.</translation></message>
   <message><source>Leave out groups, ACLs or schemas. Without schemas, messages keep their schema IDs.</source>
     <translation>Lässt Gruppen, ACLs oder Schemas aus. Ohne Schemas behalten Nachrichten ihre Schema-IDs.</translation></message>
   <message><source>Leave out messages whose timestamp is after this time.</source>
@@ -1993,6 +2015,8 @@
     <translation><numerusform>Nachrichten von %n Topic werden gelöscht.</numerusform><numerusform>Nachrichten von %n Topics werden gelöscht.</numerusform></translation></message>
   <message><source>Messages up to</source>
     <translation>Nachrichten bis</translation></message>
+  <message><source>Name the topics instead of a pattern.</source>
+    <translation>Geben Sie die Namen der Topics statt eines Musters an.</translation></message>
   <message><source>New names</source>
     <translation>Neue Namen</translation></message>
   <message><source>No backup has been completed here yet.</source>
@@ -2001,6 +2025,8 @@
     <translation>Auf diesem Computer wurde keine Sicherung dieses Clusters erstellt.</translation></message>
   <message><source>No copy is kept, because no message is deleted.</source>
     <translation>Es wird keine Kopie aufbewahrt, weil keine Nachricht gelöscht wird.</translation></message>
+  <message><source>No copy of the messages is kept, because %1.</source>
+    <translation>Es wird keine Kopie der Nachrichten aufbewahrt. Grund: %1.</translation></message>
   <message><source>No message has been deleted yet.</source>
     <translation>Bisher wurde keine Nachricht gelöscht.</translation></message>
   <message><source>No point has a gap.</source>
@@ -2059,8 +2085,8 @@
     <translation>%1 bereinigt</translation></message>
   <message><source>Read</source>
     <translation>Gelesen</translation></message>
-  <message><source>Reads every file and names those that are damaged or missing. It also lists the gaps of each point.</source>
-    <translation>Liest jede Datei und nennt die beschädigten und fehlenden. Der Befehl listet auch die Lücken jedes Sicherungspunkts auf.</translation></message>
+  <message><source>Reads every file, names those that are damaged or missing, and lists the gaps of each point. It exits with 3 if a file is damaged or the newest point has a gap.</source>
+    <translation>Liest jede Datei, nennt die beschädigten und fehlenden und listet die Lücken jedes Sicherungspunkts auf. Der Befehl endet mit 3, wenn eine Datei beschädigt ist oder der neueste Sicherungspunkt eine Lücke hat.</translation></message>
   <message numerus="yes"><source>Remove %n point(s)</source>
     <translation><numerusform>%n Sicherungspunkt entfernen</numerusform><numerusform>%n Sicherungspunkte entfernen</numerusform></translation></message>
   <message><source>Remove old points from a backup</source>
@@ -2081,24 +2107,30 @@
     <translation>Sicherung wiederherstellen</translation></message>
   <message><source>Restore a topic under another name, as in orders=orders-restored.</source>
     <translation>Stellt ein Topic unter anderem Namen wieder her, etwa orders=orders-restored.</translation></message>
-  <message><source>Restore masked messages even if the cluster is marked production or read-only.</source>
-    <translation>Maskierte Nachrichten auch dann wiederherstellen, wenn der Cluster als Produktion oder schreibgeschützt markiert ist.</translation></message>
   <message><source>Restore the originals</source>
     <translation>Originale wiederherstellen</translation></message>
-  <message><source>Restore the originals of masked fields although no rule covers them here. The audit log records that.</source>
-    <translation>Die Originale maskierter Felder wiederherstellen, obwohl hier keine Regel für sie gilt. Das Audit-Log hält das fest.</translation></message>
+  <message><source>Restore the originals of masked fields into another cluster. The audit log records that.</source>
+    <translation>Die Originale maskierter Felder in einem anderen Cluster wiederherstellen. Das Audit-Log hält das fest.</translation></message>
   <message><source>Restore topics from a backup</source>
     <translation>Topics aus einer Sicherung wiederherstellen</translation></message>
   <message><source>Restored %1</source>
     <translation>%1 wiederhergestellt</translation></message>
   <message><source>Retention will delete restored messages of %1, because its %2 is %3.</source>
     <translation>Die Retention wird wiederhergestellte Nachrichten von %1 löschen, weil %2 dort auf %3 steht.</translation></message>
+  <message><source>Run the backup again later to complete it.</source>
+    <translation>Führen Sie die Sicherung später erneut aus, um sie zu vervollständigen.</translation></message>
+  <message><source>Samsa cannot restore messages with this kind of login</source>
+    <translation>Samsa kann mit dieser Art der Anmeldung keine Nachrichten wiederherstellen</translation></message>
+  <message><source>Samsa copies no more than %1 by itself.</source>
+    <translation>Von sich aus kopiert Samsa höchstens %1.</translation></message>
+  <message><source>Samsa copies nothing from a production or masked cluster by itself.</source>
+    <translation>Von sich aus kopiert Samsa nichts aus einem Produktionscluster oder maskierten Cluster.</translation></message>
+  <message><source>Samsa does not copy a topic by itself that may hold Kafka Connect's passwords.</source>
+    <translation>Von sich aus kopiert Samsa kein Topic, das Passwörter von Kafka Connect enthalten kann.</translation></message>
   <message><source>Samsa will stop watching this backup, and keep its files.</source>
     <translation>Samsa überwacht diese Sicherung nicht mehr und behält ihre Dateien.</translation></message>
   <message><source>Save everything again, and not only what is new.</source>
     <translation>Alles erneut sichern, nicht nur das Neue.</translation></message>
-  <message><source>Save the messages that this deletes on this computer first, so that undo can bring them back.</source>
-    <translation>Die Nachrichten, die dabei gelöscht werden, vorher auf diesem Computer sichern, damit „Rückgängig“ sie zurückholen kann.</translation></message>
   <message><source>Save the originals</source>
     <translation>Originale sichern</translation></message>
   <message><source>Save the originals of masked topics. The audit log records that.</source>
@@ -2155,10 +2187,20 @@
     <translation>Der Cluster hat diese Einstellungen von %1 nicht übernommen: %2.</translation></message>
   <message><source>The cluster has the saved offsets, groups and schema IDs, and takes %1.</source>
     <translation>Der Cluster hat die gesicherten Offsets, Gruppen und Schema-IDs und belegt %1.</translation></message>
+  <message><source>The cluster is only read.</source>
+    <translation>Der Cluster wird nur gelesen.</translation></message>
+  <message><source>The cluster refuses %1=-1 for %2, so retention may delete the restored messages.</source>
+    <translation>Der Cluster lehnt %1=-1 für %2 ab, daher kann die Retention die wiederhergestellten Nachrichten löschen.</translation></message>
+  <message><source>The copy has expired or was deleted, so no message comes back.</source>
+    <translation>Die Kopie ist abgelaufen oder wurde gelöscht, daher kommt keine Nachricht zurück.</translation></message>
   <message><source>The copy holds the messages that are in %1 now. If the new retention deletes later ones, undo cannot bring those back.</source>
     <translation>Die Kopie enthält die Nachrichten, die jetzt in %1 sind. Löscht die neue Retention spätere, bringt Rückgängigmachen diese nicht zurück.</translation></message>
   <message><source>The copy holds the originals of %1, which the history records.</source>
     <translation>Die Kopie enthält die Originale von %1. Das wird im Verlauf vermerkt.</translation></message>
+  <message><source>The copy lacks messages that arrive in the last moment before the deletion.</source>
+    <translation>In der Kopie fehlen Nachrichten, die im letzten Moment vor dem Löschen ankommen.</translation></message>
+  <message><source>The copy may lack the offsets of groups, because %1.</source>
+    <translation>In der Kopie fehlen möglicherweise die Offsets von Gruppen. Grund: %1.</translation></message>
   <message><source>The copy stays on this computer, and is not encrypted.</source>
     <translation>Die Kopie bleibt auf diesem Computer und ist nicht verschlüsselt.</translation></message>
   <message><source>The copy will be permanently deleted.</source>
@@ -2189,6 +2231,8 @@
     <translation>Der Name des neuen Clusters.</translation></message>
   <message><source>The new local cluster %1 will start with the content of the backup.</source>
     <translation>Der neue lokale Cluster %1 startet mit dem Inhalt der Sicherung.</translation></message>
+  <message><source>The newest point is incomplete.</source>
+    <translation>Der neueste Sicherungspunkt ist unvollständig.</translation></message>
   <message><source>The next backup on this computer saves the topics with damaged files again. On another computer, that needs a full backup (--full).</source>
     <translation>Die nächste Sicherung auf diesem Computer sichert die Topics mit beschädigten Dateien erneut. Auf einem anderen Computer braucht das eine vollständige Sicherung (--full).</translation></message>
   <message><source>The next backup to this place lists it again.</source>
@@ -2207,8 +2251,10 @@
     <translation>Die Position von %1 in %2 wurde nicht wiederhergestellt: %3. Stoppen Sie die Gruppe und führen Sie dies aus: %4</translation></message>
   <message><source>The retention of %1 is unknown, so it may delete the restored messages.</source>
     <translation>Die Retention von %1 ist unbekannt und könnte die wiederhergestellten Nachrichten löschen.</translation></message>
-  <message><source>The saved ACLs are not restored: %1</source>
-    <translation>Die gesicherten ACLs werden nicht wiederhergestellt: %1</translation></message>
+  <message><source>The saved settings would delete messages that %1 has now. To prevent that, keep its present settings (--set %2).</source>
+    <translation>Die gesicherten Einstellungen würden Nachrichten löschen, die %1 jetzt enthält. Um das zu verhindern, behalten Sie seine aktuellen Einstellungen bei (--set %2).</translation></message>
+  <message><source>The settings of %1 cannot be read, so the copy lacks them.</source>
+    <translation>Die Einstellungen von %1 können nicht gelesen werden und fehlen daher in der Kopie.</translation></message>
   <message><source>The settings of %1 could not be read, and are not in the backup.</source>
     <translation>Die Einstellungen von %1 konnten nicht gelesen werden und sind nicht in der Sicherung.</translation></message>
   <message><source>The topics to save, such as orders, pay*.</source>
@@ -2229,14 +2275,18 @@
     <translation>Diese Topics haben keine Maskierungsregeln, daher werden in der Sicherung nur die Dead Letters maskierter Topics maskiert.</translation></message>
   <message><source>These topics were deleted before this point, and are taken only if you name them: %1.</source>
     <translation>Diese Topics wurden vor diesem Sicherungspunkt gelöscht und werden nur übernommen, wenn Sie sie nennen: %1.</translation></message>
+  <message><source>These topics were not saved, because the cluster does not show them: %1.</source>
+    <translation>Diese Topics wurden nicht gesichert, weil der Cluster sie nicht anzeigt: %1.</translation></message>
+  <message><source>This cluster has no ACLs, so the saved ones do not protect the messages here.</source>
+    <translation>Dieser Cluster hat keine ACLs, daher schützen die gesicherten ACLs die Nachrichten hier nicht.</translation></message>
+  <message><source>This login may not write to %1, so it needs more rights for an undo.</source>
+    <translation>Diese Anmeldung darf nicht in %1 schreiben und braucht daher zum Rückgängigmachen mehr Rechte.</translation></message>
   <message><source>Time</source>
     <translation>Zeit</translation></message>
-  <message><source>To keep them, give the new topic the setting %1=-1 (--set).</source>
-    <translation>Um sie zu behalten, geben Sie dem neuen Topic die Einstellung %1=-1 (--set).</translation></message>
+  <message><source>To keep them, raise that setting (or add --set %1=-1).</source>
+    <translation>Um sie zu behalten, erhöhen Sie diese Einstellung (oder ergänzen Sie --set %1=-1).</translation></message>
   <message><source>To keep them, raise that setting first.</source>
     <translation>Um sie zu behalten, erhöhen Sie zuerst diese Einstellung.</translation></message>
-  <message><source>To keep them, run 'samsa undo' with --set %1=-1.</source>
-    <translation>Um sie zu behalten, führen Sie „samsa undo“ mit --set %1=-1 aus.</translation></message>
   <message><source>Topic</source>
     <translation>Topic</translation></message>
   <message><source>Topics</source>
@@ -2307,6 +2357,8 @@
     <translation>geben Sie an, wie viele Sicherungspunkte bleiben sollen, mindestens 1, oder eine Zeit (--before)</translation></message>
   <message><source>has gaps</source>
     <translation>hat Lücken</translation></message>
+  <message><source>in %1, %2</source>
+    <translation>in %1: %2</translation></message>
   <message><source>intact</source>
     <translation>intakt</translation></message>
   <message><source>intact; the newest point is not verified</source>
@@ -2317,6 +2369,8 @@
     <translation>es enthält bereits Nachrichten; stellen Sie es unter anderem Namen wieder her (--rename) oder hängen Sie am Ende an (--append)</translation></message>
   <message><source>it applies only to new topics, and %1 exists</source>
     <translation>das gilt nur für neue Topics, und %1 existiert bereits</translation></message>
+  <message><source>it cannot be combined with --keep-copy</source>
+    <translation>das lässt sich nicht mit --keep-copy kombinieren</translation></message>
   <message><source>it has %1, but the backup has %2; add partitions, or restore it from %3 under another name (--rename)</source>
     <translation>es hat %1, die Sicherung aber %2; fügen Sie Partitionen hinzu oder stellen Sie es aus %3 unter anderem Namen wieder her (--rename)</translation></message>
   <message><source>it has lost messages that were restored; delete it, and restore it again</source>
@@ -2325,6 +2379,8 @@
     <translation>der Speicherort enthält Sicherungen eines anderen Clusters, %1 mit der ID %2; wählen Sie einen neuen Speicherort</translation></message>
   <message><source>it holds dead letters of masked topics, whose originals cannot be saved here</source>
     <translation>es enthält Dead Letters maskierter Topics, deren Originale hier nicht gesichert werden können</translation></message>
+  <message><source>it holds dead letters of masked topics; choose a masked backup (--masked), or one with the original data (--show-originals)</source>
+    <translation>es enthält Dead Letters maskierter Topics; wählen Sie eine maskierte Sicherung (--masked) oder eine mit den Originaldaten (--show-originals)</translation></message>
   <message><source>it holds other files, such as %1; choose an empty place</source>
     <translation>der Speicherort enthält andere Dateien, etwa %1; wählen Sie einen leeren Speicherort</translation></message>
   <message><source>it is damaged, and 'samsa backup verify' shows which points need it</source>
@@ -2365,6 +2421,8 @@
     <translation>hier wurde noch keine Sicherung abgeschlossen</translation></message>
   <message><source>no copy could be kept: %1</source>
     <translation>es konnte keine Kopie aufbewahrt werden: %1</translation></message>
+  <message><source>no copy could be kept: %1. Try again, or decline the copy (--no-copy)</source>
+    <translation>es konnte keine Kopie aufbewahrt werden: %1. Versuchen Sie es erneut, oder verzichten Sie auf die Kopie (--no-copy)</translation></message>
   <message><source>no masking rule applies to these topics</source>
     <translation>für diese Topics gilt keine Maskierungsregel</translation></message>
   <message><source>no message was written, because the topic would refuse some, and its settings (%1) could not be changed: %2</source>
@@ -2391,8 +2449,6 @@
     <translation>Schemas lesen</translation></message>
   <message><source>restoring, %1</source>
     <translation>wird wiederhergestellt, %1</translation></message>
-  <message><source>retention would delete all restored messages of %1 at once, and an undo works only once; add --set retention.ms=-1 to keep them, or set another retention</source>
-    <translation>die Retention würde alle wiederhergestellten Nachrichten von %1 sofort löschen, und Rückgängigmachen ist nur einmal möglich; ergänzen Sie --set retention.ms=-1, um sie zu behalten, oder wählen Sie auf diesem Weg eine andere Retention</translation></message>
   <message><source>saving, %1</source>
     <translation>wird gesichert, %1</translation></message>
   <message><source>subject %1</source>
@@ -2429,12 +2485,16 @@
     <translation>die Passphrase ist falsch</translation></message>
   <message><source>the position of a restore cannot be read from %1</source>
     <translation>der Stand einer Wiederherstellung lässt sich nicht aus %1 lesen</translation></message>
+  <message><source>the saved ACLs cannot be restored: %1; use another login, or leave them out (--skip acls)</source>
+    <translation>die gesicherten ACLs können nicht wiederhergestellt werden: %1; verwenden Sie eine andere Anmeldung, oder lassen Sie die ACLs aus (--skip acls)</translation></message>
   <message><source>the topics have the messages of this point, or got them from an earlier restore. To restore them again, choose another name (--rename).</source>
     <translation>die Topics enthalten die Nachrichten dieses Sicherungspunkts oder haben sie aus einer früheren Wiederherstellung. Um sie erneut wiederherzustellen, wählen Sie einen anderen Namen (--rename).</translation></message>
   <message><source>there is no backup here: %1 is missing</source>
     <translation>hier gibt es keine Sicherung: %1 fehlt</translation></message>
   <message><source>there is no such copy; 'samsa backup copies' lists them</source>
     <translation>diese Kopie gibt es nicht; „samsa backup copies“ listet alle auf</translation></message>
+  <message><source>this computer's disk has only %1 free</source>
+    <translation>auf dem Datenträger dieses Computers sind nur %1 frei</translation></message>
   <message><source>this undo has no messages to bring back</source>
     <translation>bei diesem Rückgängigmachen gibt es keine Nachrichten wiederherzustellen</translation></message>
   <message><source>two topics would both be restored to %1</source>
@@ -2500,6 +2560,8 @@
     <translation>Hier wurde noch keine Sicherung abgeschlossen</translation></message>
   <message><source>No backup of this cluster was made on this computer</source>
     <translation>Auf diesem Computer wurde keine Sicherung dieses Clusters erstellt</translation></message>
+  <message><source>No file of %1 is damaged, but its newest point is incomplete.</source>
+    <translation>Keine Datei von %1 ist beschädigt, aber der neueste Sicherungspunkt ist unvollständig.</translation></message>
   <message><source>No file of %1 is damaged.</source>
     <translation>Keine Datei von %1 ist beschädigt.</translation></message>
   <message><source>Open a backup first</source>
@@ -2630,8 +2692,6 @@
     <translation>%1 (auf der Befehlszeile mit --registry angeben)</translation></message>
   <message><source>%1 This applies to each of %2.</source>
     <translation>%1 Das gilt jeweils für: %2.</translation></message>
-  <message><source>%1 gets masked messages. Its consumers will take their substitutes for real values.</source>
-    <translation>%1 erhält maskierte Nachrichten. Seine Consumer halten die Ersatzwerte für echte Werte.</translation></message>
   <message><source>%1 has changed</source>
     <translation>%1 hat sich geändert</translation></message>
   <message><source>%1 has changed since the plan was made</source>
@@ -2656,6 +2716,10 @@
     <translation>%1: %2</translation></message>
   <message><source>%1: accepted, but the cluster does not show it yet</source>
     <translation>%1: angenommen, aber der Cluster zeigt es noch nicht</translation></message>
+  <message><source>%1: incomplete (%2).</source>
+    <translation>%1: unvollständig (%2).</translation></message>
+  <message><source>%1: incomplete.</source>
+    <translation>%1: unvollständig.</translation></message>
   <message numerus="yes"><source>%n change(s) will be applied, and data will be lost.</source>
     <translation><numerusform>%n Änderung wird angewendet, und Daten gehen verloren.</numerusform><numerusform>%n Änderungen werden angewendet, und Daten gehen verloren.</numerusform></translation></message>
   <message numerus="yes"><source>%n change(s) will be applied.</source>
@@ -2750,8 +2814,6 @@
     <translation>Zeit</translation></message>
   <message><source>To repair messages and keep their real values, use samsa replay --set.</source>
     <translation>Um Nachrichten zu reparieren und ihre echten Werte zu behalten, verwenden Sie samsa replay --set.</translation></message>
-  <message><source>To send the substitutes anyway, allow masked messages (--allow-masked).</source>
-    <translation>Um die Ersatzwerte trotzdem zu senden, erlauben Sie maskierte Nachrichten (--allow-masked).</translation></message>
   <message><source>Undo</source>
     <translation>Rückgängig</translation></message>
   <message><source>Undo entry %1 of %2 instead.</source>
@@ -2776,6 +2838,8 @@
     <translation>Werte</translation></message>
   <message><source>What</source>
     <translation>Was</translation></message>
+  <message><source>What Samsa has stored about the cluster could not be erased from this computer: %1. Opening the window tries it again.</source>
+    <translation>Was Samsa über den Cluster gespeichert hat, konnte nicht von diesem Computer gelöscht werden: %1. Beim Öffnen des Fensters wird es erneut versucht.</translation></message>
   <message><source>accepted, but not visible yet: %1</source>
     <translation>angenommen, aber noch nicht sichtbar: %1</translation></message>
   <message><source>broker %1</source>
@@ -2790,6 +2854,8 @@
     <translation>es würde jetzt Clients betreffen</translation></message>
   <message><source>it would now delete data</source>
     <translation>es würde jetzt Daten löschen</translation></message>
+  <message><source>its harms were not allowed: %1</source>
+    <translation>die Schäden der Änderung wurden nicht erlaubt: %1</translation></message>
   <message><source>killed</source>
     <translation>hart beendet</translation></message>
   <message><source>name a cluster, or the ID of an audit entry</source>
@@ -2816,6 +2882,8 @@
     <translation>der Stapel enthält keine Änderungen</translation></message>
   <message><source>the change was made on %1, and can only be undone there</source>
     <translation>die Änderung wurde auf %1 vorgenommen und kann nur dort rückgängig gemacht werden</translation></message>
+  <message><source>the change would now do harm that its plan lacked</source>
+    <translation>die Änderung würde jetzt einen Schaden anrichten, der nicht in ihrem Plan stand</translation></message>
   <message><source>the cluster is not connected</source>
     <translation>der Cluster ist nicht verbunden</translation></message>
   <message><source>the connection no longer leads to %1</source>
@@ -2828,6 +2896,8 @@
     <translation>der Eintrag wurde von einem neueren Samsa geschrieben</translation></message>
   <message><source>the history cannot be written: %1</source>
     <translation>der Verlauf kann nicht geschrieben werden: %1</translation></message>
+  <message><source>the plan could not be made again</source>
+    <translation>der Plan konnte nicht erneut erstellt werden</translation></message>
   <message><source>there are older entries beyond the limit of %1</source>
     <translation>es gibt ältere Einträge jenseits der Grenze von %1</translation></message>
   <message><source>there is no history</source>
@@ -3573,8 +3643,6 @@
     <translation>Zeilen senden</translation></message>
   <message><source>Send lines to %1</source>
     <translation>Zeilen an %1 senden</translation></message>
-  <message><source>Send masked input even if the cluster is marked production or read-only.</source>
-    <translation>Maskierte Eingaben auch dann senden, wenn der Cluster als Produktion oder schreibgeschützt markiert ist.</translation></message>
   <message><source>Send message</source>
     <translation>Nachricht senden</translation></message>
   <message><source>Send message to %1</source>
@@ -3617,6 +3685,8 @@
     <translation>So viele zufällige Bytes, als Base64</translation></message>
   <message><source>The Protobuf message type, such as shop.Order.</source>
     <translation>Der Protobuf-Nachrichtentyp, etwa shop.Order.</translation></message>
+  <message><source>The bytes are sent without a check against the subject %1, so the topic's consumers may fail on them.</source>
+    <translation>Die Bytes werden ohne Prüfung gegen das Subject %1 gesendet, daher können die Consumer des Topics an ihnen scheitern.</translation></message>
   <message><source>The bytes differ from those of the original.</source>
     <translation>Die Bytes weichen von denen des Originals ab.</translation></message>
   <message><source>The count must be between 1 and %1.</source>
@@ -5045,8 +5115,6 @@
     <translation>IAM auf Port 9098, SCRAM auf 9096, Client-Zertifikate auf 9094; von außerhalb der VPC 9198, 9196 und 9194. Mit IAM gelten Kafka-ACLs nicht.</translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
-  <message><source>If the new servers are another cluster's, this connection's masking rules no longer cover the old one.</source>
-    <translation>Gehören die neuen Server zu einem anderen Cluster, gelten die Maskierungsregeln dieser Verbindung nicht mehr für den alten.</translation></message>
   <message><source>It answers.</source>
     <translation>Der Dienst antwortet.</translation></message>
   <message><source>It has no further settings.</source>
@@ -7969,6 +8037,8 @@
     <translation>das Metadaten-Log des Snapshots ist beschädigt</translation></message>
   <message><source>the state of broker %1 changed</source>
     <translation>der Zustand von Broker %1 hat sich geändert</translation></message>
+  <message><source>the tag '%1' is kept for the data that a reset removes; choose another</source>
+    <translation>das Tag „%1“ ist für die Daten reserviert, die beim Zurücksetzen entfernt werden; wählen Sie ein anderes</translation></message>
   <message><source>the tag '%1' is kept for the state that a rewind abandons; choose another</source>
     <translation>das Tag „%1“ ist für den Zustand vor dem Zurückspulen reserviert; wählen Sie ein anderes</translation></message>
   <message><source>the topic %1 does not exist</source>
@@ -8287,8 +8357,6 @@
     <translation><numerusform>(%n Byte, das nicht dekodiert werden konnte)</numerusform><numerusform>(%n Bytes, die nicht dekodiert werden konnten)</numerusform></translation></message>
   <message><source>(withheld)</source>
     <translation>(zurückgehalten)</translation></message>
-  <message><source>write %1</source>
-    <translation>%1 schreiben</translation></message>
 </context>
 <context>
   <name>ExportDialog</name>
@@ -8382,8 +8450,6 @@
     <translation>1 Nachricht wurde nur deshalb ausgelassen, weil %1 fehlt oder null ist.</translation></message>
   <message><source>1 value could not be read: it is not JSON, so it has no fields to compare.</source>
     <translation>1 Wert konnte nicht gelesen werden: Er ist kein JSON und hat daher keine Felder zum Vergleichen.</translation></message>
-  <message><source>A time without an offset is read as UTC when it is compared with a field. For another time zone, add its offset, such as +01:00.</source>
-    <translation>Eine Zeit ohne Zeitzonenangabe gilt beim Vergleich mit einem Feld als UTC. Ergänzen Sie für eine andere Zeitzone deren Abstand zu UTC, etwa +01:00.</translation></message>
   <message><source>In some messages, %1 is a string that could not be compared with a number.</source>
     <translation>In manchen Nachrichten ist %1 ein String, der sich nicht mit einer Zahl vergleichen ließ.</translation></message>
   <message><source>None of the messages that were read has the field %1. Check its spelling. If it may be missing from all of them, write value.%1.</source>
@@ -9314,8 +9380,8 @@
     <translation>Zeile %1 hat nicht dieselben Spalten wie die Zeilen davor</translation></message>
   <message><source>line %1 gives %2 a second offset</source>
     <translation>Zeile %1 gibt für %2 einen zweiten Offset an</translation></message>
-  <message><source>line %1 is not TOPIC,PARTITION,OFFSET, such as orders,0,42</source>
-    <translation>Zeile %1 hat nicht die Form TOPIC,PARTITION,OFFSET, etwa orders,0,42</translation></message>
+  <message><source>line %1 is not TOPIC,PARTITION,OFFSET with plain digits, such as orders,0,1200</source>
+    <translation>Zeile %1 hat nicht die Form TOPIC,PARTITION,OFFSET mit reinen Ziffern, etwa orders,0,1200</translation></message>
   <message><source>no offsets</source>
     <translation>keine Offsets</translation></message>
   <message><source>none of the offsets is in %1</source>
@@ -9664,6 +9730,8 @@
     <translation>Kein Pod hinter %1 ist bereit. Warten Sie, bis einer bereit ist, oder suchen Sie die Ursache mit „%2“.</translation></message>
   <message><source>No service or pod in the namespace %1 has the address %2:%3. Compare it with what “%4” lists. If it is an external listener's, connect without Kubernetes.</source>
     <translation>Kein Service und kein Pod im Namespace %1 hat die Adresse %2:%3. Vergleichen Sie sie mit der Ausgabe von „%4“. Gehört sie zu einem externen Listener, verbinden Sie sich ohne Kubernetes.</translation></message>
+  <message><source>Samsa ended the port-forward to the pod %1, because another user of this computer connected to it.</source>
+    <translation>Samsa hat den Port-Forward zum Pod %1 beendet, weil sich ein anderer Benutzer dieses Computers damit verbunden hat.</translation></message>
   <message><source>Several Strimzi clusters advertise %1: %2. Add ?cluster=NAME to the route.</source>
     <translation>Mehrere Strimzi-Cluster geben %1 bekannt: %2. Ergänzen Sie die Route um ?cluster=NAME.</translation></message>
   <message><source>Several brokers or listeners of %1 advertise %2. Use another listener.</source>
@@ -10553,6 +10621,8 @@
     <translation>%1 hat seine Daten noch</translation></message>
   <message><source>%1 was deleted or reset, and holds other data now</source>
     <translation>%1 wurde gelöscht oder zurückgesetzt und enthält jetzt andere Daten</translation></message>
+  <message><source>%1 will be emptied, and its data kept as a snapshot.</source>
+    <translation>%1 wird geleert, und seine Daten werden als Snapshot aufbewahrt.</translation></message>
   <message><source>%1 will restart with the new settings.</source>
     <translation>%1 startet mit den neuen Einstellungen neu.</translation></message>
   <message><source>%1 will use the new settings when it starts.</source>
@@ -10645,6 +10715,8 @@
     <translation>Der Cluster wird gestoppt und wieder gestartet.</translation></message>
   <message><source>They are disconnected until the cluster is back.</source>
     <translation>Sie sind getrennt, bis der Cluster wieder läuft.</translation></message>
+  <message><source>To undo it, rewind the cluster to the snapshot %1.</source>
+    <translation>Um das rückgängig zu machen, spulen Sie den Cluster zum Snapshot %1 zurück.</translation></message>
   <message><source>Updated the settings of %1</source>
     <translation>Einstellungen von %1 geändert</translation></message>
   <message><source>Upgrade cluster</source>
@@ -10688,6 +10760,10 @@
 </context>
 <context>
   <name>Main</name>
+  <message><source>Close</source>
+    <translation>Schließen</translation></message>
+  <message><source>Samsa has repaired its database</source>
+    <translation>Samsa hat seine Datenbank repariert</translation></message>
   <message><source>Samsa's database cannot be used, so nothing is saved: %1</source>
     <translation>Die Datenbank von Samsa ist nicht nutzbar, daher wird nichts gespeichert: %1</translation></message>
 </context>
@@ -11911,6 +11987,8 @@
     <translation>%1 (vermutet)</translation></message>
   <message><source>%1 has no such rule; samsa mask list shows its rules</source>
     <translation>%1 hat keine solche Regel; samsa mask list zeigt die Regeln</translation></message>
+  <message><source>%1 holds copies from an earlier replay, so it is masked too.</source>
+    <translation>%1 enthält Kopien aus einem früheren Replay und wird daher ebenfalls maskiert.</translation></message>
   <message><source>%1 in %2</source>
     <translation>%1 in %2</translation></message>
   <message><source>%1 in all</source>
@@ -11931,8 +12009,8 @@
     <translation>Maskierungsregeln hinzufügen</translation></message>
   <message><source>An error text may quote parts of the failed message.</source>
     <translation>Ein Fehlertext kann Teile der fehlgeschlagenen Nachricht zitieren.</translation></message>
-  <message><source>Dead-letter and retry topics that are named after the topic are masked, too, as is any dead letter whose headers name it. Other copies, and the keys of tombstones, need rules of their own.</source>
-    <translation>Dead-Letter- und Retry-Topics, die nach dem Topic benannt sind, werden ebenfalls maskiert, ebenso jeder Dead Letter, dessen Header es nennen. Andere Kopien und die Keys von Tombstones brauchen eigene Regeln.</translation></message>
+  <message><source>Dead-letter and retry topics that are named after the topic are masked, too, as is any dead letter whose headers name it.</source>
+    <translation>Dead-Letter- und Retry-Topics, die nach dem Topic benannt sind, werden ebenfalls maskiert, ebenso jeder Dead Letter, dessen Header es nennen.</translation></message>
   <message><source>Field</source>
     <translation>Feld</translation></message>
   <message><source>Find fields that look personal</source>
@@ -11997,12 +12075,14 @@
     <translation>In einem Wert, der als %1 gelesen wird, kann Samsa die maskierten Felder nicht sicher finden.</translation></message>
   <message><source>Samsa could not check that messages have %1, so check its spelling.</source>
     <translation>Samsa konnte nicht prüfen, ob Nachrichten %1 enthalten. Kontrollieren Sie daher die Schreibweise.</translation></message>
+  <message><source>Samsa does not know yet which cluster %1 leads to; connect to it first</source>
+    <translation>Samsa weiß noch nicht, zu welchem Cluster %1 führt; verbinden Sie sich zuerst damit</translation></message>
+  <message><source>Samsa has not learned the cluster's ID yet</source>
+    <translation>Samsa kennt die ID des Clusters noch nicht</translation></message>
   <message><source>Samsa will apply the new masking rules to %1.</source>
     <translation>Samsa wendet die neuen Maskierungsregeln auf %1 an.</translation></message>
   <message><source>Samsa will stop masking %1.</source>
     <translation>Samsa maskiert %1 danach nicht mehr.</translation></message>
-  <message><source>Saved with</source>
-    <translation>Gespeichert bei</translation></message>
   <message><source>Stop masking</source>
     <translation>Maskierung beenden</translation></message>
   <message><source>Stop masking %1</source>
@@ -12027,6 +12107,8 @@
     <translation>Der Key hat Felder, die sein Protobuf-Schema nicht beschreibt.</translation></message>
   <message><source>The key is damaged, so its fields cannot be found.</source>
     <translation>Der Key ist beschädigt, daher sind seine Felder nicht zu finden.</translation></message>
+  <message><source>The keys of %1 repeat a masked field, so all of them get pseudonyms.</source>
+    <translation>Die Keys von %1 wiederholen ein maskiertes Feld und erhalten daher alle Pseudonyme.</translation></message>
   <message><source>The masked key would not be valid for its schema. Choose another method.</source>
     <translation>Der maskierte Key wäre für sein Schema ungültig. Wählen Sie eine andere Methode.</translation></message>
   <message><source>The masked value would not be valid for its schema. Choose another method.</source>
@@ -12720,6 +12802,30 @@
     <translation>%1 hat diese Option nicht</translation></message>
   <message><source>%1 is out of range</source>
     <translation>%1 liegt außerhalb des Bereichs</translation></message>
+  <message><source>Allow duplicates</source>
+    <translation>Duplikate erlauben</translation></message>
+  <message><source>Allow keys to change their partition</source>
+    <translation>Erlauben, dass Keys die Partition wechseln</translation></message>
+  <message><source>Allow masked messages</source>
+    <translation>Maskierte Nachrichten erlauben</translation></message>
+  <message><source>Allow messages to be skipped</source>
+    <translation>Überspringen von Nachrichten erlauben</translation></message>
+  <message><source>Allow the disk to fill up</source>
+    <translation>Erlauben, dass der Datenträger voll wird</translation></message>
+  <message><source>Allow this data to be exposed</source>
+    <translation>Offenlegung dieser Daten erlauben</translation></message>
+  <message><source>Allow this login to lose its access</source>
+    <translation>Erlauben, dass diese Anmeldung ihren Zugriff verliert</translation></message>
+  <message><source>Allow this loss of data</source>
+    <translation>Diesen Datenverlust erlauben</translation></message>
+  <message><source>Allow unreadable messages</source>
+    <translation>Unlesbare Nachrichten erlauben</translation></message>
+  <message><source>Allow values to be overwritten</source>
+    <translation>Überschreiben von Werten erlauben</translation></message>
+  <message><source>Let retention delete these messages</source>
+    <translation>Erlauben, dass die Retention diese Nachrichten löscht</translation></message>
+  <message><source>Samsa does this only if you allow it (%1).</source>
+    <translation>Samsa tut das nur, wenn Sie es erlauben (%1).</translation></message>
   <message><source>a value is required</source>
     <translation>ein Wert ist erforderlich</translation></message>
   <message><source>it is not available on this connection</source>
@@ -14035,8 +14141,6 @@
     <translation>%1 von %2</translation></message>
   <message><source>%1 to %2</source><comment>a time range</comment>
     <translation>%1 bis %2</translation></message>
-  <message><source>Committed only</source>
-    <translation>Nur committete</translation></message>
   <message><source>Messages of %1</source>
     <translation>Nachrichten von %1</translation></message>
   <message><source>Messages of %1 that contain “%2”</source>
@@ -14047,10 +14151,10 @@
     <translation>Nachrichten von %1 mit %2</translation></message>
   <message><source>The time range ends (%1) before it begins (%2).</source>
     <translation>Der Zeitraum endet (%1), bevor er beginnt (%2).</translation></message>
+  <message><source>With uncommitted</source>
+    <translation>Auch nicht committete</translation></message>
   <message><source>all</source>
     <translation>alle</translation></message>
-  <message><source>committed messages only</source>
-    <translation>nur committete Nachrichten</translation></message>
   <message><source>offset %1</source>
     <translation>Offset %1</translation></message>
   <message><source>partition %1</source>
@@ -14071,6 +14175,8 @@
     <translation>heute</translation></message>
   <message><source>topics %1</source>
     <translation>Topics %1</translation></message>
+  <message><source>uncommitted messages too</source>
+    <translation>auch nicht committete Nachrichten</translation></message>
   <message><source>until %1</source>
     <translation>bis %1</translation></message>
   <message><source>yesterday</source>
@@ -14090,22 +14196,16 @@
     <translation>Frei durch Compaction</translation></message>
   <message><source>Freed by retention</source>
     <translation>Frei durch Retention</translation></message>
-  <message><source>Freed now</source>
-    <translation>Jetzt frei</translation></message>
   <message><source>Keys</source>
     <translation>Keys</translation></message>
   <message><source>Messages</source>
     <translation>Nachrichten</translation></message>
-  <message><source>Next cleanup</source>
-    <translation>Nächste Bereinigung</translation></message>
   <message><source>Next compaction</source>
     <translation>Nächste Compaction</translation></message>
   <message><source>Next deletion</source>
     <translation>Nächste Löschung</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
-  <message><source>Removable now</source>
-    <translation>Jetzt entfernbar</translation></message>
   <message><source>Size</source>
     <translation>Größe</translation></message>
   <message><source>Tombstones</source>
@@ -14722,12 +14822,12 @@
     <translation>%1 ändert in %2 der Nachrichten seinen Typ.</translation></message>
   <message><source>%1 changes its type in %2 of the messages. A value that is not JSON, such as 12,5, is written as text.</source>
     <translation>%1 ändert in %2 der Nachrichten seinen Typ. Ein Wert, der kein JSON ist, etwa 12,5, wird als Text geschrieben.</translation></message>
-  <message><source>%1 contains secrets of Kafka Connect. Samsa masks them on screen, but the copy has them in clear, so that it works.</source>
-    <translation>%1 enthält Secrets von Kafka Connect. Samsa maskiert sie auf dem Bildschirm, aber die Kopie enthält sie im Klartext, damit sie funktioniert.</translation></message>
+  <message><source>%1 contains secrets of Kafka Connect. The copy works only with their originals (--show-originals), which it stores in clear.</source>
+    <translation>%1 enthält Secrets von Kafka Connect. Das Kopieren funktioniert nur mit deren Originalen (--show-originals), die dabei im Klartext gespeichert werden.</translation></message>
   <message><source>%1 dead letters name the same partition and offset as another, but differ in content or time, as they do if their topic was created again. They are all sent.</source>
     <translation>%1 Dead Letters nennen dieselbe Partition und denselben Offset wie ein anderer, unterscheiden sich aber in Inhalt oder Zeit, etwa weil ihr Topic neu erstellt wurde. Sie werden alle gesendet.</translation></message>
-  <message><source>%1 deletes messages older than %2 (retention.ms): old messages are deleted soon after they arrive.</source>
-    <translation>%1 löscht Nachrichten, die älter sind als %2 (retention.ms): Alte Nachrichten werden bald nach ihrer Ankunft gelöscht.</translation></message>
+  <message><source>%1 deletes messages older than %2 (retention.ms), so old messages would be deleted soon after they arrive.</source>
+    <translation>%1 löscht Nachrichten, die älter sind als %2 (retention.ms), daher würden alte Nachrichten bald nach ihrer Ankunft gelöscht.</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
     <translation>%1 hat ein Schema (%2, Subject %3).</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
@@ -14738,16 +14838,18 @@
     <translation>%1 hat keine Partition %2.</translation></message>
   <message><source>%1 holds dead letters of masked topics. The copy masks them by the rules of those topics.</source>
     <translation>%1 enthält Dead Letters maskierter Topics. Beim Kopieren werden sie nach den Regeln dieser Topics maskiert.</translation></message>
+  <message><source>%1 inherits the masking rules %2.</source>
+    <translation>%1 erbt die Maskierungsregeln %2.</translation></message>
   <message><source>%1 is a number, which may count days from 1900 as spreadsheets do. Format the column as 2026-11-26 or 2026-11-26T14:05:00Z.</source>
     <translation>%1 ist eine Zahl, die wie in Tabellenkalkulationen Tage seit 1900 zählen könnte. Formatieren Sie die Spalte als 2026-11-26 oder 2026-11-26T14:05:00Z.</translation></message>
+  <message numerus="yes"><source>%1 is compacted, and these messages would replace the newer values of at least %n key(s).</source>
+    <translation><numerusform>%1 verwendet Compaction, und diese Nachrichten würden den neueren Wert von mindestens %n Key ersetzen.</numerusform><numerusform>%1 verwendet Compaction, und diese Nachrichten würden die neueren Werte von mindestens %n Keys ersetzen.</numerusform></translation></message>
   <message><source>%1 is compacted, so each message needs a key.</source>
     <translation>%1 verwendet Compaction, daher braucht jede Nachricht einen Key.</translation></message>
-  <message><source>%1 is compacted: only the newest message per key is kept, and a message without a key stops the sending.</source>
-    <translation>%1 wird kompaktiert: Nur die neueste Nachricht je Key bleibt, und eine Nachricht ohne Key beendet das Senden.</translation></message>
+  <message><source>%1 is compacted, so these messages replace the values of their keys, even newer ones.</source>
+    <translation>%1 verwendet Compaction, daher ersetzen diese Nachrichten die Werte ihrer Keys, auch neuere.</translation></message>
   <message><source>%1 is created through %2's API, with the settings that %2 allows.</source>
     <translation>%1 wird über die API von %2 erstellt, mit den Einstellungen, die %2 erlaubt.</translation></message>
-  <message><source>%1 is masked in %2 but not in %3, which gets the originals.</source>
-    <translation>%1 ist in %2 maskiert, aber nicht in %3, das die Originale erhält.</translation></message>
   <message><source>%1 is missing from %2 of the messages and will be added.</source>
     <translation>%1 fehlt in %2 der Nachrichten und wird hinzugefügt.</translation></message>
   <message><source>%1 is missing, null or empty in %2 of the messages. They are all sent.</source>
@@ -14756,6 +14858,8 @@
     <translation>%1 verwendet keine Compaction, daher löscht ein Tombstone nichts. Consumer erhalten ihn als Nullwert.</translation></message>
   <message><source>%1 is not named as a dead-letter topic, so only its newest messages were read</source>
     <translation>%1 ist dem Namen nach kein Dead-Letter-Topic, daher wurden nur seine neuesten Nachrichten gelesen</translation></message>
+  <message><source>%1 keeps only %2 in each partition (retention.bytes), so some of these messages would be deleted soon after they arrive. To keep them, raise its retention first.</source>
+    <translation>%1 behält in jeder Partition nur %2 (retention.bytes), daher würden einige dieser Nachrichten bald nach ihrer Ankunft gelöscht. Um sie zu behalten, erhöhen Sie zuerst seine Retention.</translation></message>
   <message><source>%1 left out, by %2</source>
     <translation>%1 ausgelassen, nach %2</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
@@ -14868,8 +14972,8 @@
     <translation>Ein Header in der Liste ist kein Objekt mit „key“ und „value“.</translation></message>
   <message><source>A header is not valid JSON.</source>
     <translation>Ein Header ist kein gültiges JSON.</translation></message>
-  <message><source>A line has an empty value, which %1 stores in place of its key's value. To delete the key instead, add --tombstones (-Z).</source>
-    <translation>Eine Zeile hat einen leeren Wert, den %1 anstelle des bisherigen Werts ihres Keys speichert. Um stattdessen den Key zu löschen, ergänzen Sie --tombstones (-Z).</translation></message>
+  <message><source>A line has an empty value, which %1 would store in place of its key's value. To delete the key instead, send a tombstone (--tombstones).</source>
+    <translation>Eine Zeile hat einen leeren Wert, den %1 anstelle des bisherigen Werts ihres Keys speichern würde. Um stattdessen den Key zu löschen, senden Sie einen Tombstone (--tombstones).</translation></message>
   <message><source>A long number was moved and rounded. Use a tool that keeps all digits.</source>
     <translation>Eine lange Zahl wurde verschoben und gerundet. Verwenden Sie ein Werkzeug, das alle Ziffern erhält.</translation></message>
   <message><source>A message can land in a different partition than earlier ones with its key.</source>
@@ -14884,8 +14988,8 @@
     <translation>Ein Tombstone löscht den Wert seines Keys in %1 (%2).</translation></message>
   <message><source>A tombstone is sent once for each place in which its key may have a value, so consumers receive some of them more than once.</source>
     <translation>Ein Tombstone wird für jede Stelle, an der sein Key einen Wert haben kann, einmal gesendet. Daher erhalten Consumer manche mehrfach.</translation></message>
-  <message><source>A transaction is open in %1. Sending ends where the transaction begins and leaves out everything written to the same partition since, by any producer (up to %2 in all).</source>
-    <translation>In %1 ist eine Transaktion offen. Das Senden endet, wo die Transaktion beginnt, und lässt alles aus, was seitdem von irgendeinem Producer in dieselbe Partition geschrieben wurde (insgesamt bis zu %2).</translation></message>
+  <message><source>A transaction is open in %1, and holds back everything that was written to its partitions since it began (up to %2 in all).</source>
+    <translation>In %1 ist eine Transaktion offen. Sie hält alles zurück, was seit ihrem Beginn in ihre Partitionen geschrieben wurde (insgesamt bis zu %2).</translation></message>
   <message><source>An apostrophe before a number or a formula, as in '01067, only keeps it as text in a spreadsheet. It is not sent.</source>
     <translation>Ein Apostroph vor einer Zahl oder Formel, wie in '01067, sorgt nur dafür, dass sie in einer Tabellenkalkulation Text bleibt. Er wird nicht gesendet.</translation></message>
   <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
@@ -14908,6 +15012,8 @@
     <translation>Zelle %1 steht in einer Spalte ohne Namen. Setzen Sie einen Wert, der das Trennzeichen enthält, in Anführungszeichen.</translation></message>
   <message><source>Checking timestamps: %1 of at most %2</source>
     <translation>Zeitstempel werden geprüft: %1 von höchstens %2</translation></message>
+  <message><source>Compaction would then keep both values. Choose the partition or the partitioner (--partitioner).</source>
+    <translation>Die Compaction würde dann beide Werte behalten. Wählen Sie die Partition oder den Partitioner (--partitioner).</translation></message>
   <message><source>Comparing dead letters: %1 of at most %2</source>
     <translation>Dead Letters werden verglichen: %1 von höchstens %2</translation></message>
   <message><source>Continues import %1, which was interrupted after %2.</source>
@@ -14958,8 +15064,8 @@
     <translation>Die Idempotenz war ausgeschaltet oder wurde vom Ziel abgelehnt. Ein erneuter Versuch kann daher Nachrichten verdoppelt haben.</translation></message>
   <message><source>If a message cannot be masked, the copy stops before sending it.</source>
     <translation>Lässt sich eine Nachricht nicht maskieren, stoppt die Kopie, bevor sie gesendet wird.</translation></message>
-  <message><source>If you are sure that you mean these keys, allow them (--allow-masked).</source>
-    <translation>Wenn Sie sicher sind, dass Sie diese Keys meinen, erlauben Sie sie (--allow-masked).</translation></message>
+  <message><source>If that name is mistyped, the field is copied to the other cluster.</source>
+    <translation>Wenn dieser Name falsch geschrieben ist, wird das Feld in den anderen Cluster kopiert.</translation></message>
   <message><source>If you choose a new name, all of this input is sent, including what has arrived before.</source>
     <translation>Wenn Sie einen neuen Namen wählen, wird die gesamte Eingabe gesendet, auch was bereits angekommen ist.</translation></message>
   <message><source>Import</source>
@@ -15038,8 +15144,6 @@
     <translation>Kafka oder einer seiner Dienste speichert in diesem Topic eigene Daten und kann an anderen Nachrichten scheitern.</translation></message>
   <message><source>Kafka's console consumer</source>
     <translation>Kafkas Console Consumer</translation></message>
-  <message><source>Keys that repeat a masked value get a pseudonym, but those of tombstones do not, so they would delete nothing. Add a masking rule for the key.</source>
-    <translation>Keys, die einen maskierten Wert wiederholen, erhalten ein Pseudonym, die von Tombstones aber nicht; diese würden also nichts löschen. Fügen Sie eine Maskierungsregel für den Key hinzu.</translation></message>
   <message><source>Keys will land in a different partition than its producers choose.</source>
     <translation>Keys landen in einer anderen Partition, als die Producer des Topics wählen.</translation></message>
   <message><source>Keys without a schema ID, such as plain text, would be sent as they are, and its consumers may fail on them.</source>
@@ -15066,14 +15170,22 @@
     <translation>Nachrichten</translation></message>
   <message><source>Messages in %1 that have no failure headers: %2.</source>
     <translation>Nachrichten in %1 ohne Fehler-Header: %2.</translation></message>
+  <message><source>Messages of %1 that the filter could not decode were not sent (%2).</source>
+    <translation>Nachrichten von %1, die der Filter nicht dekodieren konnte, wurden nicht gesendet (%2).</translation></message>
   <message><source>Messages of aborted transactions are left out (%1).</source>
     <translation>Nachrichten abgebrochener Transaktionen werden ausgelassen (%1).</translation></message>
   <message><source>Messages that arrived before that: %1.</source>
     <translation>Zuvor angekommene Nachrichten: %1.</translation></message>
   <message><source>Messages that arrived before that: at least %1.</source>
     <translation>Zuvor angekommene Nachrichten: mindestens %1.</translation></message>
+  <message><source>Messages that were still to be sent have been deleted from %1 (up to %2), so the copy will stay incomplete.</source>
+    <translation>Nachrichten, die noch zu senden waren, wurden aus %1 gelöscht (bis zu %2), daher bleibt die Kopie unvollständig.</translation></message>
+  <message><source>Messages were deleted from %1 before they could be sent (up to %2).</source>
+    <translation>Nachrichten wurden aus %1 gelöscht, bevor sie gesendet werden konnten (bis zu %2).</translation></message>
   <message><source>Messages whose transaction was still open during the export are left out, because it may have been aborted since (%1). Export them again when it has ended.</source>
     <translation>Nachrichten, deren Transaktion beim Export noch offen war, werden ausgelassen, weil sie inzwischen abgebrochen worden sein kann (%1). Exportieren Sie sie erneut, wenn die Transaktion beendet ist.</translation></message>
+  <message><source>Messages whose transaction was still open during the export were not sent (%1).</source>
+    <translation>Nachrichten, deren Transaktion beim Export noch offen war, wurden nicht gesendet (%1).</translation></message>
   <message><source>Messages without a value are sent as tombstones. %1 may also have left out empty values.</source>
     <translation>Nachrichten ohne Wert werden als Tombstones gesendet. %1 hat möglicherweise auch leere Werte ausgelassen.</translation></message>
   <message><source>Messages without failure headers are left out (%1).</source>
@@ -15136,8 +15248,10 @@
     <translation>Die Zeilen 1 bis %1 sind angekommen.</translation></message>
   <message><source>Samsa assumes murmur2, as in Java's producer. If you know the partitioner, choose it (--partitioner).</source>
     <translation>Samsa geht von murmur2 aus, wie beim Java-Producer. Wenn Sie den Partitioner kennen, wählen Sie ihn aus (--partitioner).</translation></message>
-  <message><source>Samsa can neither find the key of a tombstone in %1 nor tell which partitioner placed it. In the wrong partition, a tombstone deletes nothing, so give --partitioner or --partition if you know them.</source>
-    <translation>Samsa kann den Key eines Tombstones in %1 weder finden noch erkennen, welcher Partitioner ihn zugeordnet hat. In der falschen Partition löscht ein Tombstone nichts. Geben Sie daher --partitioner oder --partition an, wenn Sie sie kennen.</translation></message>
+  <message><source>Samsa can neither find the key of a tombstone in %1 nor tell which partitioner placed it, and in the wrong partition a tombstone deletes nothing. Choose the partitioner (--partitioner) or the partition.</source>
+    <translation>Samsa kann den Key eines Tombstones in %1 weder finden noch erkennen, welcher Partitioner ihn zugeordnet hat, und in der falschen Partition löscht ein Tombstone nichts. Wählen Sie den Partitioner (--partitioner) oder die Partition.</translation></message>
+  <message><source>Samsa cannot choose among these messages yet, so it sends none. Try again when the transaction has ended.</source>
+    <translation>Samsa kann unter diesen Nachrichten noch nicht auswählen und sendet daher keine. Versuchen Sie es erneut, wenn die Transaktion beendet ist.</translation></message>
   <message><source>Samsa cannot decode “key” or “value” with the target's schemas (%1). It sends them as they are, so an edit of “decodedKey” or “decodedValue” would be lost.</source>
     <translation>Samsa kann „key“ oder „value“ mit den Schemas des Ziels nicht dekodieren (%1). Sie werden unverändert gesendet, daher ginge eine Änderung an „decodedKey“ oder „decodedValue“ verloren.</translation></message>
   <message><source>Samsa cannot query the registries of AWS Glue and Azure, so it could not check the messages' schema IDs.</source>
@@ -15282,8 +15396,6 @@
     <translation>Der Import %1 von der Standardeingabe nach %2 ist seit %3 unvollständig.</translation></message>
   <message><source>The input ends in the middle of a line. If the program that wrote it was stopped early, the last message is cut and others are missing.</source>
     <translation>Die Eingabe endet mitten in einer Zeile. Wurde das Programm, das sie geschrieben hat, vorzeitig beendet, ist die letzte Nachricht abgeschnitten, und weitere fehlen.</translation></message>
-  <message><source>The key changes, but each message goes back to its original partition, where the new key may not belong.</source>
-    <translation>Der Schlüssel ändert sich, aber jede Nachricht geht in ihre ursprüngliche Partition zurück, in die der neue Schlüssel vielleicht nicht gehört.</translation></message>
   <message><source>The key does not fit %1: %2</source>
     <translation>Der Key passt nicht zu %1: %2</translation></message>
   <message><source>The key of a tombstone has a value in another partition or under another schema ID, which stays in %1 (%2).</source>
@@ -15344,8 +15456,10 @@
     <translation>Die Versionen von %1 in der Quelle sind untereinander nicht kompatibel. Sie wurden ohne Kompatibilitätsprüfung registriert.</translation></message>
   <message><source>The subject %1 exists on the target and gets a new latest version.</source>
     <translation>Das Subject %1 existiert auf dem Ziel und erhält eine neue letzte Version.</translation></message>
-  <message><source>The subject %1 has data contract rules, which Samsa does not run. Fields that they would encrypt are sent unencrypted.</source>
-    <translation>Das Subject %1 hat Data-Contract-Regeln, die Samsa nicht ausführt. Felder, die sie verschlüsseln würden, werden unverschlüsselt gesendet.</translation></message>
+  <message><source>The subject %1 has a rule that encrypts data. Samsa cannot run it, so what Samsa writes would be stored unencrypted.</source>
+    <translation>Das Subject %1 hat eine Regel, die Daten verschlüsselt. Samsa kann sie nicht ausführen, daher würde unverschlüsselt gespeichert, was Samsa schreibt.</translation></message>
+  <message><source>The subject %1 has data contract rules, which Samsa does not run.</source>
+    <translation>Das Subject %1 hat Data-Contract-Regeln, die Samsa nicht ausführt.</translation></message>
   <message><source>The table has other columns besides those of a message, so each whole row is sent as a JSON object.</source>
     <translation>Die Tabelle hat neben den Spalten einer Nachricht noch weitere, daher wird jede ganze Zeile als JSON-Objekt gesendet.</translation></message>
   <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</source>
@@ -15356,8 +15470,6 @@
     <translation>Das Ziel hat keine Schema Registry. Fügen Sie seiner Verbindung eine hinzu oder starten Sie den lokalen Cluster mit einer Registry (--registry).</translation></message>
   <message><source>The target's consumers will read schema ID %1 as %2. Samsa could not compare that with the registry that the messages were written with.</source>
     <translation>Die Consumer des Ziels werden die Schema-ID %1 als %2 lesen. Samsa konnte das nicht mit der Registry vergleichen, mit der die Nachrichten geschrieben wurden.</translation></message>
-  <message><source>The target's limits on the age of messages were checked on a sample. Timestamps can be in any order, so other messages may be older or newer.</source>
-    <translation>Die Grenzen des Ziels für das Alter von Nachrichten wurden an einer Stichprobe geprüft. Zeitstempel können beliebig geordnet sein, daher können andere Nachrichten älter oder neuer sein.</translation></message>
   <message><source>The target's subject %1 does not accept a schema of the source. Copy to another topic, or change the subject's compatibility level. The registry says: %2</source>
     <translation>Das Subject %1 des Ziels akzeptiert ein Schema der Quelle nicht. Kopieren Sie in ein anderes Topic, oder ändern Sie die Kompatibilitätsstufe des Subjects. Die Registry meldet: %2</translation></message>
   <message><source>The time range counts back from %1, when sending began, not from now.</source>
@@ -15386,6 +15498,8 @@
     <translation>Zeitstempel bleiben nicht erhalten: %1 schreibt eigene (message.timestamp.type=LogAppendTime).</translation></message>
   <message><source>To avoid that, copy the schemas too (--copy-schemas).</source>
     <translation>Um das zu vermeiden, kopieren Sie auch die Schemas (--copy-schemas).</translation></message>
+  <message><source>To avoid that, send only the open dead letters (--open).</source>
+    <translation>Um das zu vermeiden, senden Sie nur die offenen Dead Letters (--open).</translation></message>
   <message><source>To continue it, run samsa import with the file %1 instead of the pipe.</source>
     <translation>Um ihn fortzusetzen, führen Sie samsa import mit der Datei %1 statt der Pipe aus.</translation></message>
   <message><source>To delete a key wherever it is, use samsa send --tombstone without a partition.</source>
@@ -15396,8 +15510,10 @@
     <translation>Um dem zu folgen, wählen Sie diesen Partitioner (--partitioner %1) oder setzen Sie partitioner=%2 in den Client-Eigenschaften des Ziels.</translation></message>
   <message><source>To keep partitions, %1 needs %2; it has %3.</source>
     <translation>Um die Partitionen beizubehalten, braucht %1 %2; es hat %3.</translation></message>
-  <message><source>To send all of this input anyway, give it a new name (--id).</source>
-    <translation>Um trotzdem die gesamte Eingabe zu senden, geben Sie ihr einen neuen Namen (--id).</translation></message>
+  <message><source>To keep them, raise its retention first, or give them the time of sending (--drop-timestamps).</source>
+    <translation>Um sie zu behalten, erhöhen Sie zuerst die Retention des Topics, oder geben Sie ihnen den Zeitpunkt des Sendens (--drop-timestamps).</translation></message>
+  <message><source>To keep them, raise its retention first.</source>
+    <translation>Um sie zu behalten, erhöhen Sie zuerst die Retention des Topics.</translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>Um die Nachrichten trotzdem mit diesen IDs zu senden, behalten Sie die IDs bei (--keep-schema-ids).</translation></message>
   <message><source>To send the open ones again (--cause TEXT chooses one cause): %1</source>
@@ -15410,20 +15526,24 @@
     <translation>Topic</translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
     <translation>Unbekannte Kodierung „%1“ für „%2“. Verwenden Sie base64, oder lassen Sie sie weg.</translation></message>
+  <message><source>Unless it ends in time, these messages are left for a later run.</source>
+    <translation>Endet sie nicht rechtzeitig, bleiben diese Nachrichten für einen späteren Lauf übrig.</translation></message>
   <message><source>Up to %1 of these messages had already been sent again by %2 (replay %3): they will be duplicated.</source>
     <translation>Bis zu %1 dieser Nachrichten wurden bis %2 bereits erneut gesendet (Replay %3): Sie werden dupliziert.</translation></message>
   <message><source>Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.</source>
     <translation>Bis zu %1 dieser Nachrichten wurden bis %3 bereits an %2 gesendet (Replay %4): Sie werden dupliziert.</translation></message>
   <message><source>Values without a schema ID, such as plain text or JSON, would be sent as they are, and its consumers may fail on them.</source>
     <translation>Werte ohne Schema-ID, etwa reiner Text oder JSON, würden unverändert gesendet, und die Consumer können daran scheitern.</translation></message>
+  <message><source>When the transaction has ended, the same request sends the rest.</source>
+    <translation>Wenn die Transaktion beendet ist, sendet derselbe Auftrag den Rest.</translation></message>
   <message><source>With one partition, the partitioner makes no difference.</source>
     <translation>Bei einer Partition spielt der Partitioner keine Rolle.</translation></message>
   <message><source>Without transactions, as requested: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>Ohne Transaktionen, wie gewünscht: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren.</translation></message>
   <message><source>Wrong number of cells: found %1, expected %2.</source>
     <translation>Falsche Anzahl von Zellen: %1 gefunden, %2 erwartet.</translation></message>
-  <message><source>You can also keep each message's partition (--partition keep).</source>
-    <translation>Sie können auch die Partition jeder Nachricht beibehalten (--partition keep).</translation></message>
+  <message><source>You can also keep each message's partition (--keep-partitions).</source>
+    <translation>Sie können auch die Partition jeder Nachricht beibehalten (--keep-partitions).</translation></message>
   <message><source>a JSON list of messages</source>
     <translation>eine JSON-Liste von Nachrichten</translation></message>
   <message><source>a JSON list of values</source>
@@ -15444,6 +15564,8 @@
     <translation>eine Arbeitsmappe oder ein Archiv (ZIP): Speichern Sie das Blatt als CSV, oder entpacken Sie es</translation></message>
   <message><source>a target topic is needed</source>
     <translation>ein Ziel-Topic ist erforderlich</translation></message>
+  <message><source>a transaction is open in %1</source>
+    <translation>in %1 ist eine Transaktion offen</translation></message>
   <message><source>about %1, from a sample of %2</source>
     <translation>etwa %1 (Stichprobe: %2)</translation></message>
   <message><source>already encoded</source>
@@ -15472,6 +15594,8 @@
     <translation>höchstens %1</translation></message>
   <message><source>before %1</source>
     <translation>vor %1</translation></message>
+  <message><source>cannot write %1: %2</source>
+    <translation>%1 kann nicht geschrieben werden: %2</translation></message>
   <message><source>change</source>
     <translation>Änderung</translation></message>
   <message><source>changed fields</source>
@@ -15532,8 +15656,6 @@
     <translation>aus dem Feld %1; %2 Nachrichten haben keinen</translation></message>
   <message><source>headers</source>
     <translation>Header</translation></message>
-  <message><source>it began with another connection to the source, which gives other pseudonyms. Continue it with that connection, or forget it in Running tasks</source>
-    <translation>es begann mit einer anderen Verbindung zur Quelle, die andere Pseudonyme ergibt. Setzen Sie es mit dieser Verbindung fort, oder verwerfen Sie es unter „Laufende Aufgaben“</translation></message>
   <message><source>it can be read only with print.timestamp=true and the default separators</source>
     <translation>sie ist nur mit print.timestamp=true und den Standard-Trennzeichen lesbar</translation></message>
   <message><source>it ends in the middle of its %1</source>
@@ -15550,8 +15672,6 @@
     <translation>es ist zu groß, um vollständig gelesen zu werden</translation></message>
   <message><source>it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)</source>
     <translation>sie belegt %1 Bytes, und %2 akzeptiert höchstens %3 (max.message.bytes)</translation></message>
-  <message><source>it was not confirmed</source>
-    <translation>der Vorgang wurde nicht bestätigt</translation></message>
   <message><source>it was started for another cluster or with other settings: start a new one</source>
     <translation>es wurde für einen anderen Cluster oder mit anderen Einstellungen gestartet: Starten Sie ein neues</translation></message>
   <message><source>it was started with different options. Leave yours out to continue with the original ones</source>
@@ -15560,6 +15680,8 @@
     <translation>es wurde gestoppt, bevor etwas gesendet wurde</translation></message>
   <message><source>its %1 is damaged</source>
     <translation>ihr Inhalt (%1) ist beschädigt</translation></message>
+  <message><source>its changes to the messages were not stored. Repeat it with the same changes to continue it</source>
+    <translation>die Änderungen an den Nachrichten wurden nicht gespeichert. Wiederholen Sie den Vorgang mit denselben Änderungen, um ihn fortzusetzen</translation></message>
   <message><source>its headers, keys and values cannot be told apart</source>
     <translation>ihre Header, Keys und Werte lassen sich nicht unterscheiden</translation></message>
   <message><source>its lines look like keys followed by JSON values, as kcat -K, kafkactl and Kafka's console consumer print them. %1</source>
@@ -15576,8 +15698,6 @@
     <translation>kaf --output json schreibt JSON um: Es sortiert Felder und rundet große Zahlen. Für die exakten Bytes verwenden Sie --output json-each-row.</translation></message>
   <message><source>kcat could not decode it and left it out. Export with kcat -J without -s.</source>
     <translation>kcat konnte sie nicht dekodieren und hat sie ausgelassen. Exportieren Sie mit kcat -J ohne -s.</translation></message>
-  <message><source>keep the input in %1</source>
-    <translation>die Eingabe in %1 aufbewahren</translation></message>
   <message><source>kept</source>
     <translation>beibehalten</translation></message>
   <message><source>kept, because the keys do not show which partitioner placed them</source>
@@ -15606,8 +15726,8 @@
     <translation>Bedingung</translation></message>
   <message><source>messages</source>
     <translation>Nachrichten</translation></message>
-  <message><source>messages %1 to %2 of partition %3 do not exist, or are held back by an open transaction</source>
-    <translation>die Nachrichten %1 bis %2 der Partition %3 existieren nicht oder werden von einer offenen Transaktion zurückgehalten</translation></message>
+  <message><source>messages %1 to %2 of partition %3 do not exist</source>
+    <translation>die Nachrichten %1 bis %2 der Partition %3 existieren nicht</translation></message>
   <message><source>messages from another tool</source>
     <translation>Nachrichten aus einem anderen Werkzeug</translation></message>
   <message><source>min.insync.replicas is %1, but the number of running brokers is %2: nothing can be written until more are up.</source>
@@ -15648,8 +15768,8 @@
     <translation>nur die ersten %1 Dead Letters von %2 wurden mit den erneut gesendeten verglichen</translation></message>
   <message><source>original</source>
     <translation>Original</translation></message>
-  <message><source>partition %1 at offset %2: %3. Messages that the source has since deleted cannot be sent.</source>
-    <translation>Partition %1 bei Offset %2: %3. Nachrichten, die die Quelle inzwischen gelöscht hat, können nicht gesendet werden.</translation></message>
+  <message><source>partition %1 at offset %2: %3</source>
+    <translation>Partition %1 bei Offset %2: %3</translation></message>
   <message><source>partition %1 of %2 was not read to its end (%3)</source>
     <translation>Partition %1 von %2 wurde nicht bis zum Ende gelesen (%3)</translation></message>
   <message><source>partition %1, offset %2</source>
@@ -15742,6 +15862,8 @@
     <translation>die ursprünglichen</translation></message>
   <message><source>the schema registry has no subject %1, so choose a subject</source>
     <translation>die Schema Registry hat kein Subject %1, wählen Sie daher ein Subject</translation></message>
+  <message><source>the source has other pseudonyms than when it began. Forget it in Running tasks, and copy again</source>
+    <translation>die Quelle hat andere Pseudonyme als zu Beginn. Verwerfen Sie den Vorgang unter „Laufende Aufgaben“, und kopieren Sie erneut</translation></message>
   <message><source>the source returned no messages for two minutes, although more are expected</source>
     <translation>die Quelle hat zwei Minuten lang keine Nachrichten geliefert, obwohl weitere erwartet werden</translation></message>
   <message><source>the source returns no messages, although more are expected</source>
@@ -15849,6 +15971,8 @@
 </context>
 <context>
   <name>ReplayCard</name>
+  <message><source>%1 inherits the masking rules %2.</source>
+    <translation>%1 erbt die Maskierungsregeln %2.</translation></message>
   <message numerus="yes"><source>%Ln duplicate(s) by %1 will be left out.</source>
     <translation><numerusform>%Ln Duplikat nach %1 wird ausgelassen.</numerusform><numerusform>%Ln Duplikate nach %1 werden ausgelassen.</numerusform></translation></message>
   <message><source>About %1 match, judging by the first ones.</source>
@@ -15997,6 +16121,8 @@
     <translation><numerusform>Nach %1 Nachricht gestoppt. Sie können das Senden fortsetzen.</numerusform><numerusform>Nach %1 Nachrichten gestoppt. Sie können das Senden fortsetzen.</numerusform></translation></message>
   <message><source>Stopped. Nothing was sent.</source>
     <translation>Gestoppt. Es wurde nichts gesendet.</translation></message>
+  <message><source>Up to %1 may have arrived twice.</source>
+    <translation>Bis zu %1 können doppelt angekommen sein.</translation></message>
   <message><source>Waiting to retry: %1</source>
     <translation>Wartet auf neuen Versuch: %1</translation></message>
   <message><source>Waiting to retry: %1. Nothing has been sent yet.</source>
@@ -16198,6 +16324,8 @@
     <translation>Eine Bedingung, etwa: value.total &gt; 100 and key == "o-17".</translation></message>
   <message><source>A text in the key, the value or a header.</source>
     <translation>Ein Text im Key, im Wert oder in einem Header.</translation></message>
+  <message><source>Also read the messages of aborted and open transactions.</source>
+    <translation>Auch die Nachrichten abgebrochener und offener Transaktionen lesen.</translation></message>
   <message><source>Bytes that could not be decoded are shown as base64.</source>
     <translation>Bytes, die sich nicht dekodieren ließen, werden als Base64 angezeigt.</translation></message>
   <message><source>Headers</source>
@@ -16206,8 +16334,6 @@
     <translation>Die Suche tritt keiner Consumer-Gruppe bei und stoppt nach einer Anzahl von Treffern oder Sekunden. `samsa search` gibt alle Treffer aus.</translation></message>
   <message><source>Key</source>
     <translation>Key</translation></message>
-  <message><source>Leave out aborted and open transactions.</source>
-    <translation>Abgebrochene und offene Transaktionen auslassen.</translation></message>
   <message><source>Long texts are shortened; `samsa search` prints them in full.</source>
     <translation>Lange Texte sind gekürzt; `samsa search` gibt sie vollständig aus.</translation></message>
   <message><source>Masked</source>
@@ -16226,6 +16352,8 @@
     <translation>Partition</translation></message>
   <message><source>Problem</source>
     <translation>Problem</translation></message>
+  <message><source>Read only committed messages. This is the default.</source>
+    <translation>Nur committete Nachrichten lesen. Das ist der Standard.</translation></message>
   <message><source>Read only this many of the topic's newest messages.</source>
     <translation>Nur die angegebene Anzahl der neuesten Nachrichten des Topics lesen.</translation></message>
   <message><source>Read only this partition.</source>
@@ -17537,8 +17665,6 @@
     <translation>Der Wert eines :Parameters als NAME=VALUE.</translation></message>
   <message><source>USING compares %1 exactly as it is written. To compare it by value, write ON a.%1 = b.%1.</source>
     <translation>USING vergleicht %1 genau nach der Schreibweise. Um nach Wert zu vergleichen, schreiben Sie ON a.%1 = b.%1.</translation></message>
-  <message><source>When compared with timestamp, %1 is read in your time zone, as %2. Fields and date functions use UTC.</source>
-    <translation>Im Vergleich mit timestamp wird %1 in Ihrer Zeitzone gelesen, also als %2. Felder und Datumsfunktionen verwenden UTC.</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
     <translation>Bei Tiered Storage auch lesen, was nur im Remote-Speicher liegt.</translation></message>
   <message><source>a closing bracket is missing</source>
@@ -17745,8 +17871,8 @@
     <translation>%1 erlauben</translation></message>
   <message><source>Applied the state: %1</source>
     <translation>Zustand angewendet: %1</translation></message>
-  <message><source>Apply exactly the plan that state plan --out has saved, instead of FILE. It is refused if the cluster has changed since.</source>
-    <translation>Genau den Plan anwenden, den state plan --out gespeichert hat, statt FILE. Er wird abgelehnt, wenn sich der Cluster seitdem geändert hat.</translation></message>
+  <message><source>Apply exactly the plan that state plan --output has saved, instead of FILE. It is refused if the cluster has changed since.</source>
+    <translation>Genau den Plan anwenden, den state plan --output gespeichert hat, statt FILE. Er wird abgelehnt, wenn sich der Cluster seitdem geändert hat.</translation></message>
   <message><source>Apply state</source>
     <translation>Zustand anwenden</translation></message>
   <message><source>Broker settings</source>
@@ -18043,8 +18169,8 @@
     <translation>der Schritt „%1“ trifft nicht mehr zu</translation></message>
   <message><source>there is no such kind</source>
     <translation>diese Art gibt es nicht</translation></message>
-  <message><source>this is not a file that state plan --out has written</source>
-    <translation>diese Datei wurde nicht von state plan --out geschrieben</translation></message>
+  <message><source>this is not a file that state plan --output has written</source>
+    <translation>diese Datei wurde nicht von state plan --output geschrieben</translation></message>
   <message><source>version %1</source>
     <translation>Version %1</translation></message>
 </context>
@@ -18747,6 +18873,8 @@
     <translation>einige Schritte lassen sich nur schätzen</translation></message>
   <message><source>the broker does not answer</source>
     <translation>der Broker antwortet nicht</translation></message>
+  <message><source>the cluster does not say which one it is: %1</source>
+    <translation>der Cluster nennt seine Identität nicht: %1</translation></message>
   <message><source>the connection is read-only</source>
     <translation>die Verbindung ist schreibgeschützt</translation></message>
   <message><source>the connection was removed</source>
@@ -18851,6 +18979,8 @@
     <translation>%1 in %2</translation></message>
   <message><source>%1 is compacted, so each key without a newer message loses its current value.</source>
     <translation>%1 wird kompaktiert, daher verliert jeder Key ohne neuere Nachricht seinen aktuellen Wert.</translation></message>
+  <message><source>%1 is compacted. A key that moves keeps its old value in the old partition, and no tombstone will reach it. Copy the messages to a larger topic instead.</source>
+    <translation>%1 verwendet Compaction. Ein Key, der die Partition wechselt, behält seinen alten Wert in der alten Partition, und kein Tombstone erreicht ihn dort. Kopieren Sie die Nachrichten stattdessen in ein größeres Topic.</translation></message>
   <message><source>%1 is gone</source>
     <translation>%1 ist entfernt</translation></message>
   <message><source>%1 is not listed yet</source>
@@ -19021,8 +19151,8 @@
     <translation>Kafka leert kein Topic, das nur kompaktiert wird. Samsa ändert daher vorübergehend dessen Policy und stellt sie dann wieder her. Die Retention löscht währenddessen nichts.</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka speichert in diesem Topic seinen eigenen Zustand</translation></message>
-  <message><source>Kafka keeps its own state in this topic.</source>
-    <translation>Kafka speichert in diesem Topic seinen eigenen Zustand.</translation></message>
+  <message><source>Kafka keeps its own state in this topic, such as the offsets of all groups.</source>
+    <translation>Kafka speichert in diesem Topic seinen eigenen Zustand, etwa die Offsets aller Gruppen.</translation></message>
   <message><source>Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot safely change that temporarily on %1</source>
     <translation>Kafka leert nur Topics, deren cleanup.policy delete enthält, und Samsa kann das auf %1 nicht gefahrlos vorübergehend ändern</translation></message>
   <message><source>Kafka refuses this unless remote.log.delete.on.disable is true, which deletes the remote messages. To keep them, set remote.log.copy.disable instead.</source>
@@ -19797,6 +19927,10 @@
 </context>
 <context>
   <name>Workbench</name>
+  <message><source>Samsa erases %1, which may hold messages of this cluster.</source>
+    <translation>Samsa löscht %1, worin Nachrichten dieses Clusters enthalten sein können.</translation></message>
+  <message><source>Samsa erases the messages that it has kept from this cluster by itself, so earlier deletions and resets can no longer be undone.</source>
+    <translation>Samsa löscht die Nachrichten, die es von sich aus aus diesem Cluster aufbewahrt hat. Früheres Löschen und Zurücksetzen lässt sich daher nicht mehr rückgängig machen.</translation></message>
   <message><source>To change it, open %1 and unlock it.</source>
     <translation>Um ihn zu ändern, öffnen und entsperren Sie %1.</translation></message>
   <message><source>Warning: the saved connections cannot be read (%1), so %2 is taken to be the local cluster.</source>
@@ -19817,6 +19951,10 @@
     <translation>für einen Befehl auf %1</translation></message>
   <message><source>name the cluster with either -c or -b, not both</source>
     <translation>nennen Sie den Cluster entweder mit -c oder mit -b, nicht mit beidem</translation></message>
+  <message><source>no cluster is available under this name, nor under any other</source>
+    <translation>weder unter diesem noch unter einem anderen Namen ist ein Cluster verfügbar</translation></message>
+  <message><source>no cluster is available under this name; choose one of %1</source>
+    <translation>unter diesem Namen ist kein Cluster verfügbar; zur Wahl stehen %1</translation></message>
   <message><source>no connection has a Connect cluster of this name; give a URL such as http://localhost:8083</source>
     <translation>keine Verbindung hat einen Connect-Cluster dieses Namens; geben Sie eine URL wie http://localhost:8083 an</translation></message>
   <message><source>no saved connection or local cluster has this name; choose one of %1</source>
@@ -19827,8 +19965,6 @@
     <translation>geben Sie mit -b HOST:PORT einen Broker an</translation></message>
   <message><source>the client settings of this secure cluster are missing</source>
     <translation>die Client-Einstellungen dieses gesicherten Clusters fehlen</translation></message>
-  <message><source>the cluster does not say which one it is: %1</source>
-    <translation>der Cluster nennt seine Identität nicht: %1</translation></message>
   <message><source>the cluster is not connected</source>
     <translation>der Cluster ist nicht verbunden</translation></message>
   <message><source>the cluster was closed</source>
@@ -19843,6 +19979,10 @@
     <translation>dies ist „%1“, als Produktion markiert: Nichts wurde geändert. Um trotzdem zu ändern, ergänzen Sie --unlock %2</translation></message>
   <message><source>this is '%1', which is marked read-only: nothing was changed. To change it anyway, add --unlock %2</source>
     <translation>dies ist „%1“, als schreibgeschützt markiert: Nichts wurde geändert. Um trotzdem zu ändern, ergänzen Sie --unlock %2</translation></message>
+  <message><source>this is a production cluster, which is offered only if the user names its connection (-c)</source>
+    <translation>dies ist ein Produktionscluster, der nur angeboten wird, wenn der Benutzer seine Verbindung nennt (-c)</translation></message>
+  <message><source>this is the name of a cluster, so use -c %1; if you mean a host, add its port</source>
+    <translation>dies ist der Name eines Clusters, verwenden Sie also -c %1; wenn Sie einen Host meinen, ergänzen Sie seinen Port</translation></message>
   <message><source>this local cluster is stopped; start it with samsa cluster up %1</source>
     <translation>dieser lokale Cluster ist gestoppt; starten Sie ihn mit samsa cluster up %1</translation></message>
 </context>
@@ -19985,6 +20125,8 @@
     <translation>Verwerfen</translation></message>
   <message><source>Import %1 into %2</source>
     <translation>%1 in %2 importieren</translation></message>
+  <message><source>Its changes were not stored. To continue, repeat it with the same changes.</source>
+    <translation>Die Änderungen wurden nicht gespeichert. Wiederholen Sie den Vorgang mit denselben Änderungen, um ihn fortzusetzen.</translation></message>
   <message><source>Send messages from %1 again</source>
     <translation>Nachrichten aus %1 erneut senden</translation></message>
   <message><source>Send messages from %1 again, to %2</source>
@@ -20020,6 +20162,8 @@
     <translation>%1 ist gestoppt; die Daten bleiben erhalten</translation></message>
   <message><source>%1 now has a schema registry. Its connection is already set up to use it.</source>
     <translation>%1 hat jetzt eine Schema Registry. Die Verbindung ist bereits dafür eingerichtet.</translation></message>
+  <message><source>%1 refused a client of the user %2. To let in every user of this computer, add 127.0.0.1 under “Also listen on”.</source>
+    <translation>%1 hat einen Client des Benutzers %2 abgewiesen. Um alle Benutzer dieses Computers zuzulassen, fügen Sie 127.0.0.1 unter „Weitere Adresse“ hinzu.</translation></message>
   <message><source>%1 runs Apache Kafka, or has its own settings for listeners or security. Set authorizer.class.name in its cluster settings.</source>
     <translation>%1 läuft mit Apache Kafka oder hat eigene Einstellungen für Listener oder Sicherheit. Setzen Sie authorizer.class.name in seinen Cluster-Einstellungen.</translation></message>
   <message><source>%1 will keep running after Samsa closes</source>
@@ -20030,8 +20174,8 @@
     <translation>Broker hinzufügen</translation></message>
   <message><source>Added a broker to %1</source>
     <translation>Broker zu %1 hinzugefügt</translation></message>
-  <message><source>Adds an address for logins, where ACLs are enforced. The usual address stays open to everyone</source>
-    <translation>Fügt eine Adresse für Anmeldungen hinzu, an der ACLs gelten. Die übliche Adresse bleibt für alle offen</translation></message>
+  <message><source>Adds an address for logins, where ACLs are enforced. The usual address still needs no login</source>
+    <translation>Fügt eine Adresse für Anmeldungen hinzu, an der ACLs gelten. Die übliche Adresse erfordert weiterhin keine Anmeldung</translation></message>
   <message><source>Also deletes all its data</source>
     <translation>Löscht auch alle seine Daten</translation></message>
   <message><source>Ask before stopping a cluster</source>
@@ -20265,8 +20409,10 @@
     <translation>Die Drosselung auf %1 konnte nicht entfernt werden: %2</translation></message>
   <message><source>Disconnect</source>
     <translation>Trennen</translation></message>
-  <message><source>Forgets them now instead of when the window closes</source>
-    <translation>Verwirft sie jetzt statt beim Schließen des Fensters</translation></message>
+  <message><source>Forgets what you have searched for in all clusters</source>
+    <translation>Vergisst, wonach Sie in allen Clustern gesucht haben</translation></message>
+  <message><source>If you quit, it is lost, because Samsa saves no drafts of a production or masked cluster.</source>
+    <translation>Wenn Sie Samsa beenden, geht er verloren, weil Samsa keine Entwürfe für Produktionscluster oder maskierte Cluster speichert.</translation></message>
   <message><source>If you quit, replication stays throttled until Samsa runs again and can remove the throttle.</source>
     <translation>Wenn Sie beenden, bleibt die Replikation gedrosselt, bis Samsa wieder läuft und die Drosselung entfernen kann.</translation></message>
   <message><source>It is connected</source>
@@ -20279,8 +20425,17 @@
     <translation>Trotzdem beenden</translation></message>
   <message><source>Quit while a throttle is set?</source>
     <translation>Trotz gesetzter Drosselung beenden?</translation></message>
+  <message><source>Quit with an unsent draft?</source>
+    <translation>Trotz ungesendetem Entwurf beenden?</translation></message>
   <message><source>Show</source>
     <translation>Anzeigen</translation></message>
+  <message><source>“%1” has an unsent draft.</source>
+    <translation>„%1“ hat einen ungesendeten Entwurf.</translation></message>
+</context>
+<context>
+  <name>masking</name>
+  <message><source>the cluster has not identified itself yet</source>
+    <translation>der Cluster hat sich noch nicht identifiziert</translation></message>
 </context>
 <context>
   <name>models</name>
@@ -20417,8 +20572,6 @@
     <translation>Metadaten</translation></message>
   <message><source>metadata of %1</source>
     <translation>Metadaten von %1</translation></message>
-  <message><source>migrate %1 to schema %2</source>
-    <translation>%1 auf Schema %2 migrieren</translation></message>
   <message><source>move replicas</source>
     <translation>Replikate verschieben</translation></message>
   <message><source>offsets of %1</source>
@@ -20497,6 +20650,8 @@
     <translation>Broker austragen</translation></message>
   <message><source>vault</source>
     <translation>Tresor</translation></message>
+  <message><source>write %1</source>
+    <translation>%1 schreiben</translation></message>
 </context>
 <context>
   <name>models::Certainty</name>
@@ -20531,12 +20686,16 @@
     <translation>%1 (bei Byte %2 von %3)</translation></message>
   <message><source>%1 (close the program that holds it, or check its permissions)</source>
     <translation>%1 (schließen Sie das Programm, das die Datei geöffnet hält, oder prüfen Sie ihre Berechtigungen)</translation></message>
+  <message><source>%1 (give a time with %2)</source>
+    <translation>%1 (geben Sie eine Zeit mit %2 an)</translation></message>
   <message><source>%1 (librdkafka %2 cannot log in with Kerberos to Kafka 4.0.0 or Confluent Platform 8.0.0; if the brokers run these, upgrade them, or build Samsa with librdkafka 2.11 or later)</source>
     <translation>%1 (librdkafka %2 kann sich bei Kafka 4.0.0 und Confluent Platform 8.0.0 nicht mit Kerberos anmelden; wenn die Broker eine dieser Versionen verwenden, aktualisieren Sie sie, oder bauen Sie Samsa mit librdkafka 2.11 oder neuer)</translation></message>
   <message><source>%1 (raise the limit with 'ulimit -n' before starting the cluster)</source>
     <translation>%1 (erhöhen Sie die Grenze mit „ulimit -n“, bevor Sie den Cluster starten)</translation></message>
   <message><source>%1 (reported by %2)</source>
     <translation>%1 (Quelle der Meldung: %2)</translation></message>
+  <message><source>%1 and %2 differ, and the application may use both; keep only one of them</source>
+    <translation>%1 und %2 unterscheiden sich, und die Anwendung verwendet womöglich beide; behalten Sie nur eines davon</translation></message>
   <message><source>%1 and %2 differ; keep only one of them</source>
     <translation>%1 und %2 unterscheiden sich; behalten Sie nur eines davon</translation></message>
   <message><source>%1 and %2 may be the same account of Confluent Cloud. Name all accounts by their IDs, as samsa acl list shows them</source>
@@ -20573,6 +20732,8 @@
     <translation>%1 hat die Version %2, aber dieses Programm unterstützt die Version %3</translation></message>
   <message><source>%1 is a key store that only Java reads. Convert it to PKCS#12 and use that file: keytool -importkeystore -srckeystore %2 -destkeystore %3 -deststoretype PKCS12</source>
     <translation>%1 ist ein Keystore, den nur Java liest. Konvertieren Sie ihn in PKCS#12, und verwenden Sie diese Datei: keytool -importkeystore -srckeystore %2 -destkeystore %3 -deststoretype PKCS12</translation></message>
+  <message><source>%1 is beyond the last offset, and looks like the time %2</source>
+    <translation>%1 liegt hinter dem letzten Offset und sieht aus wie der Zeitpunkt %2</translation></message>
   <message><source>%1 is invalid; remove the cluster's directory to start over</source>
     <translation>%1 ist ungültig; entfernen Sie das Verzeichnis des Clusters, um neu zu beginnen</translation></message>
   <message><source>%1 is locked by another process</source>
@@ -20671,6 +20832,10 @@
     <translation>Apache Kafka braucht Java, das nicht gefunden wurde: Installieren Sie eine JRE (17 oder neuer), oder setzen Sie JAVA_HOME</translation></message>
   <message><source>Apache Kafka stored %1 at its first start and ignores a new value in its properties file. Start the cluster and run 'kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2'</source>
     <translation>Apache Kafka hat %1 beim ersten Start gespeichert und ignoriert einen neuen Wert in seiner Properties-Datei. Starten Sie den Cluster, und führen Sie „kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2“ aus</translation></message>
+  <message><source>As in the application, these files count too: %1.</source>
+    <translation>Wie in der Anwendung zählen auch diese Dateien: %1.</translation></message>
+  <message><source>As in the application, these variables override the file: %1.</source>
+    <translation>Wie in der Anwendung haben diese Variablen Vorrang vor der Datei: %1.</translation></message>
   <message><source>Configuration '%1' must not be empty.</source>
     <translation>Die Einstellung „%1“ darf nicht leer sein.</translation></message>
   <message><source>Configuration '%1' values must not be empty.</source>
@@ -20699,6 +20864,10 @@
     <translation>Record %1 des Batches an Offset %2 ist beschädigt.</translation></message>
   <message><source>Samsa and the broker have no version of this request in common</source>
     <translation>Samsa und der Broker haben keine gemeinsame Version dieser Anfrage</translation></message>
+  <message><source>Samsa cannot read this import (%1), which may override the Kafka settings; use a copy of the file that has those settings instead of the import</source>
+    <translation>Samsa kann diesen Import nicht lesen (%1), der die Kafka-Einstellungen überschreiben könnte; verwenden Sie eine Kopie der Datei, die statt des Imports diese Einstellungen enthält</translation></message>
+  <message><source>Samsa does not follow this variable; unset it, and name the file that has the Kafka settings</source>
+    <translation>Samsa wertet diese Variable nicht aus; entfernen Sie sie, und geben Sie die Datei mit den Kafka-Einstellungen an</translation></message>
   <message><source>String must be non-empty</source>
     <translation>Der Text darf nicht leer sein</translation></message>
   <message><source>String must be one of: %1</source>
@@ -20863,6 +21032,8 @@
     <translation>eine Option hat nicht die Form name="Wert"</translation></message>
   <message><source>an unexpected response</source>
     <translation>eine unerwartete Antwort</translation></message>
+  <message><source>another Samsa is repairing it</source>
+    <translation>ein anderes Samsa repariert sie gerade</translation></message>
   <message><source>another password is being checked</source>
     <translation>ein anderes Passwort wird gerade geprüft</translation></message>
   <message><source>another supervisor still holds %1; see %2</source>
@@ -20959,6 +21130,12 @@
     <translation>der Wert enthält mehr als ein Login-Modul</translation></message>
   <message><source>it has no nodes, or too many</source>
     <translation>die Datei nennt keine oder zu viele Knoten</translation></message>
+  <message><source>it is damaged or empty, and its connections, locks and masks have no intact spare copy. Restore it from a backup, or move all files named samsa.db* elsewhere to start without them</source>
+    <translation>sie ist beschädigt oder leer, und von ihren Verbindungen, Sperren und Maskierungen gibt es keine intakte Reservekopie. Stellen Sie sie aus einer Sicherung wieder her, oder verschieben Sie alle Dateien namens samsa.db* an einen anderen Ort, um ohne sie zu starten</translation></message>
+  <message><source>it is damaged or empty, and only the newer Samsa that wrote it can recover it</source>
+    <translation>sie ist beschädigt oder leer, und nur das neuere Samsa, das sie geschrieben hat, kann sie wiederherstellen</translation></message>
+  <message><source>it is empty</source>
+    <translation>der Inhalt ist leer</translation></message>
   <message><source>it is not a JSON object</source>
     <translation>es ist kein JSON-Objekt</translation></message>
   <message><source>it is not connected yet</source>
@@ -21283,6 +21460,10 @@
     <translation>die Header einer Nachricht sind beschädigt</translation></message>
   <message><source>the host name lookup timed out</source>
     <translation>die Auflösung des Hostnamens hat zu lange gedauert</translation></message>
+  <message><source>the import may override the Kafka settings; give Samsa the path of the application's file, or put those settings in the place of the import</source>
+    <translation>der Import könnte die Kafka-Einstellungen überschreiben; geben Sie Samsa den Pfad zur Datei der Anwendung, oder setzen Sie diese Einstellungen an die Stelle des Imports</translation></message>
+  <message><source>the imported file %1 does not exist</source>
+    <translation>die importierte Datei %1 existiert nicht</translation></message>
   <message><source>the key store cannot be opened: %1</source>
     <translation>der Keystore kann nicht geöffnet werden: %1</translation></message>
   <message><source>the key store has no certificate with a private key</source>
@@ -21317,6 +21498,8 @@
     <translation>der Principal eines Zertifikats ist sein vollständiger Name</translation></message>
   <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
     <translation>das Profil %1 hat keine eigenen Schlüssel, und das AWS-Befehlszeilenprogramm, das sie holen könnte, ist nicht installiert</translation></message>
+  <message><source>the profile %1 may have other settings in a file of its own; give Samsa the path of the application's file, or use that profile's settings without activating it</source>
+    <translation>das Profil %1 hat womöglich andere Einstellungen in einer eigenen Datei; geben Sie Samsa den Pfad zur Datei der Anwendung, oder verwenden Sie die Einstellungen dieses Profils, ohne es zu aktivieren</translation></message>
   <message><source>the profiles %1 have different connection settings; set this variable to one of them, or remove the others from the text</source>
     <translation>die Profile %1 verbinden sich unterschiedlich; nennen Sie eines für den Befehl in dieser Variablen, oder entfernen Sie die anderen aus dem Text</translation></message>
   <message><source>the provider returned %1</source>
@@ -21395,6 +21578,8 @@
     <translation>es gibt kein Tiered Storage</translation></message>
   <message><source>there is no vault</source>
     <translation>es gibt keinen Tresor</translation></message>
+  <message><source>there is not enough memory</source>
+    <translation>der Arbeitsspeicher reicht nicht aus</translation></message>
   <message><source>these belong to different clusters; keep only the variables of one</source>
     <translation>diese Variablen gehören zu verschiedenen Clustern; behalten Sie nur die eines Clusters</translation></message>
   <message><source>these messages have been deleted</source>
@@ -21594,6 +21779,8 @@
     <translation>erledigt</translation></message>
   <message><source>failed</source>
     <translation>fehlgeschlagen</translation></message>
+  <message><source>incomplete</source>
+    <translation>unvollständig</translation></message>
   <message><source>outcome unknown</source>
     <translation>Ergebnis unbekannt</translation></message>
   <message><source>refused</source>
@@ -21833,6 +22020,25 @@
     <translation>Ereignis</translation></message>
 </context>
 <context>
+  <name>models::store::Recovery</name>
+  <message><source>The database samsa.db was damaged. Samsa has recovered all connections, locks and masks, and everything else. The damaged file is now %1.</source>
+    <translation>Die Datenbank samsa.db war beschädigt. Samsa hat alle Verbindungen, Sperren und Maskierungen sowie alles Übrige wiederhergestellt. Die beschädigte Datei heißt jetzt %1.</translation></message>
+  <message><source>The database samsa.db was damaged. Samsa has recovered all connections, locks and masks, and what else it could read. Some or all of this is lost: %1. The damaged file is now %2.</source>
+    <translation>Die Datenbank samsa.db war beschädigt. Samsa hat alle Verbindungen, Sperren und Maskierungen wiederhergestellt sowie alles, was sonst noch lesbar war. Ganz oder teilweise verloren: %1. Die beschädigte Datei heißt jetzt %2.</translation></message>
+  <message><source>The database samsa.db was missing or empty. Samsa has recovered all connections, locks and masks from its spare copy. The rest is lost: %1.</source>
+    <translation>Die Datenbank samsa.db fehlte oder war leer. Samsa hat alle Verbindungen, Sperren und Maskierungen aus der Reservekopie wiederhergestellt. Der Rest ist verloren: %1.</translation></message>
+  <message><source>alerts and their rules</source>
+    <translation>Alarme und ihre Regeln</translation></message>
+  <message><source>other saved data</source>
+    <translation>andere gespeicherte Daten</translation></message>
+  <message><source>templates and sent messages</source>
+    <translation>Vorlagen und gesendete Nachrichten</translation></message>
+  <message><source>the audit log</source>
+    <translation>das Audit-Log</translation></message>
+  <message><source>the progress and results of replays and imports</source>
+    <translation>Fortschritt und Ergebnisse von Replays und Importen</translation></message>
+</context>
+<context>
   <name>models::topics::PartitionTableModel</name>
   <message><source>%1 local</source>
     <translation>%1 lokal</translation></message>
@@ -21949,8 +22155,6 @@
     <translation>sein Prozess ist eingefroren, seine Verbindungen bleiben offen</translation></message>
   <message><source>read the masking rules</source>
     <translation>Maskierungsregeln lesen</translation></message>
-  <message><source>the rules of other connections may apply, and the cluster has not identified itself yet</source>
-    <translation>möglicherweise gelten die Regeln anderer Verbindungen, und der Cluster hat sich noch nicht identifiziert</translation></message>
 </context>
 <context>
   <name>models::workbench::SessionLock</name>
@@ -22825,6 +23029,8 @@
     <translation><numerusform>%Ln Änderung ist fehlgeschlagen.</numerusform><numerusform>%Ln Änderungen sind fehlgeschlagen.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) have not finished.</source>
     <translation><numerusform>%Ln Änderung ist nicht abgeschlossen.</numerusform><numerusform>%Ln Änderungen sind nicht abgeschlossen.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln change(s) left something out.</source>
+    <translation><numerusform>%Ln Änderung hat etwas ausgelassen.</numerusform><numerusform>%Ln Änderungen haben etwas ausgelassen.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) were applied</source>
     <translation><numerusform>%Ln Änderung angewendet</numerusform><numerusform>%Ln Änderungen angewendet</numerusform></translation></message>
   <message numerus="yes"><source>%Ln entry(s) record an unlock or a read of messages.</source>
@@ -22889,6 +23095,8 @@
     <translation>Der Vorgang ist fehlgeschlagen: %1</translation></message>
   <message><source>It has not finished yet.</source>
     <translation>Der Vorgang ist noch nicht abgeschlossen.</translation></message>
+  <message><source>It is incomplete: %1</source>
+    <translation>Der Vorgang ist unvollständig: %1</translation></message>
   <message><source>It is not known whether the cluster applied it.</source>
     <translation>Ob der Cluster die Änderung angewendet hat, ist unbekannt.</translation></message>
   <message><source>It succeeded.</source>
@@ -23035,8 +23243,6 @@
     <translation><numerusform>%1 Nachricht, %2.</numerusform><numerusform>%1 Nachrichten, %2.</numerusform></translation></message>
   <message><source>ACLs</source>
     <translation>ACLs</translation></message>
-  <message><source>An existing topic keeps its retention.</source>
-    <translation>Ein vorhandenes Topic behält seine Retention.</translation></message>
   <message><source>Choose a connected cluster</source>
     <translation>Wählen Sie einen verbundenen Cluster</translation></message>
   <message><source>Enter a time such as “yesterday 14:00”, or leave the field empty.</source>
@@ -23053,22 +23259,18 @@
     <translation>Fehlende werden registriert.</translation></message>
   <message><source>No existing topic is changed.</source>
     <translation>Kein vorhandenes Topic wird geändert.</translation></message>
-  <message><source>No time limit on new topics</source>
-    <translation>Neue Topics ohne Zeitlimit</translation></message>
   <message><source>None were saved with these topics.</source>
     <translation>Mit diesen Topics wurden keine gesichert.</translation></message>
   <message><source>Offsets of groups</source>
     <translation>Offsets der Gruppen</translation></message>
-  <message><source>Otherwise Kafka deletes old messages at once.</source>
-    <translation>Sonst löscht Kafka alte Nachrichten sofort.</translation></message>
-  <message><source>Otherwise they get the saved retention.</source>
-    <translation>Sonst erhalten sie die gesicherte Retention.</translation></message>
   <message><source>Restore</source>
     <translation>Wiederherstellen</translation></message>
   <message numerus="yes"><source>Restore %Ln topic(s)</source>
     <translation><numerusform>%Ln Topic wiederherstellen</numerusform><numerusform>%Ln Topics wiederherstellen</numerusform></translation></message>
   <message><source>Restored</source>
     <translation>Wiederhergestellt</translation></message>
+  <message><source>Restored in part</source>
+    <translation>Teilweise wiederhergestellt</translation></message>
   <message><source>Schemas</source>
     <translation>Schemas</translation></message>
   <message><source>Stopped groups continue where they were.</source>
@@ -23404,6 +23606,8 @@
     <translation>Den Entwurf verwerfen und neu beginnen</translation></message>
   <message><source>Draft saved at %1. It stays when you quit.</source>
     <translation>Entwurf um %1 gespeichert. Er bleibt beim Beenden erhalten.</translation></message>
+  <message><source>Drafts of a production or masked cluster are not saved when you quit.</source>
+    <translation>Entwürfe für Produktionscluster oder maskierte Cluster werden beim Beenden nicht gespeichert.</translation></message>
   <message><source>Fill from the schema</source>
     <translation>Aus Schema füllen</translation></message>
   <message><source>Fill the key from its schema</source>
@@ -23809,8 +24013,8 @@
     <translation>Zuletzt gesendet</translation></message>
   <message><source>Message</source>
     <translation>Nachricht</translation></message>
-  <message><source>Messages with masked fields are not saved here.</source>
-    <translation>Nachrichten mit maskierten Feldern werden hier nicht gespeichert.</translation></message>
+  <message><source>Messages for a production or masked cluster are not saved here.</source>
+    <translation>Nachrichten für Produktionscluster oder maskierte Cluster werden hier nicht gespeichert.</translation></message>
   <message><source>Offset</source>
     <translation>Offset</translation></message>
   <message><source>Open</source>
@@ -25351,8 +25555,6 @@
     <translation>Verkleinern</translation></message>
   <message><source>the name</source>
     <translation>Name</translation></message>
-  <message><source>there is not enough memory</source>
-    <translation>der Arbeitsspeicher reicht nicht aus</translation></message>
 </context>
 <context>
   <name>ui::flow::MapView</name>
@@ -27046,8 +27248,8 @@
     <translation>Erster Port</translation></message>
   <message><source>For Avro, Protobuf and JSON Schema. It has a Confluent-compatible API and stores its schemas in the cluster.</source>
     <translation>Für Avro, Protobuf und JSON Schema. Sie hat eine Confluent-kompatible API und speichert ihre Schemas im Cluster.</translation></message>
-  <message><source>For containers, virtual machines and other machines. On each line, enter an address of this machine, a space, and the host name that clients connect to.</source>
-    <translation>Für Container, virtuelle Maschinen und andere Rechner. Geben Sie pro Zeile eine Adresse dieses Rechners, ein Leerzeichen und den Hostnamen ein, mit dem sich Clients verbinden.</translation></message>
+  <message><source>For containers, virtual machines and other machines. On each line, enter an address of this machine, a space, and the host name that clients connect to. A line with only 127.0.0.1 lets in the other users of this machine.</source>
+    <translation>Für Container, virtuelle Maschinen und andere Rechner. Geben Sie pro Zeile eine Adresse dieses Rechners, ein Leerzeichen und den Hostnamen ein, mit dem sich Clients verbinden. Eine Zeile nur mit 127.0.0.1 lässt die anderen Benutzer dieses Rechners zu.</translation></message>
   <message><source>Kafka directory</source>
     <translation>Kafka-Verzeichnis</translation></message>
   <message><source>Keep running when Samsa is closed</source>
@@ -27667,8 +27869,6 @@
   <name>ui::messages::MessagesPage</name>
   <message><source>%1 (masked)</source>
     <translation>%1 (maskiert)</translation></message>
-  <message><source>%1 behind an open transaction.</source>
-    <translation>%1 hinter einer offenen Transaktion.</translation></message>
   <message><source>%1 has no messages within these limits: %2.</source>
     <translation>%1 enthält in diesen Grenzen keine Nachrichten: %2.</translation></message>
   <message><source>%1 has no messages. Turn on Live to see new ones as they arrive.</source>
@@ -27789,6 +27989,8 @@
     <translation>Wenn das Topic neu erstellt wird, erscheinen seine Nachrichten hier.</translation></message>
   <message><source>Ignore case</source>
     <translation>Groß/klein ignorieren</translation></message>
+  <message><source>Incomplete: an open transaction holds back up to %1 more.</source>
+    <translation>Unvollständig: Eine offene Transaktion hält bis zu %1 weitere zurück.</translation></message>
   <message><source>Key history</source>
     <translation>Key-Verlauf</translation></message>
   <message><source>Key history in %1</source>
@@ -27823,6 +28025,8 @@
     <translation>Verspätet geschriebene Nachrichten stehen weiter unten.</translation></message>
   <message><source>Newest message</source>
     <translation>Neueste Nachricht</translation></message>
+  <message><source>No committed messages yet</source>
+    <translation>Noch keine committeten Nachrichten</translation></message>
   <message><source>No field of this topic is masked</source>
     <translation>Kein Feld dieses Topics ist maskiert</translation></message>
   <message><source>No messages</source>
@@ -27849,8 +28053,8 @@
     <translation>Originale sichtbar</translation></message>
   <message><source>Partition %1 could not be read: %2</source>
     <translation>Partition %1 konnte nicht gelesen werden: %2</translation></message>
-  <message><source>Partition %1 has no committed message at offset %2. The list starts at the next one.</source>
-    <translation>Partition %1 hat bei Offset %2 keine committete Nachricht. Die Liste beginnt mit der nächsten.</translation></message>
+  <message><source>Partition %1 has no committed message at offset %2: it was deleted, compacted or not committed. The list starts at the next one.</source>
+    <translation>Partition %1 hat bei Offset %2 keine committete Nachricht: Sie wurde gelöscht, durch Compaction entfernt oder nicht committet. Die Liste beginnt mit der nächsten.</translation></message>
   <message><source>Partition %1 has no message at offset %2: it was deleted or compacted. The list starts at the next one.</source>
     <translation>Partition %1 hat bei Offset %2 keine Nachricht: Sie wurde gelöscht oder durch Compaction entfernt. Die Liste beginnt mit der nächsten.</translation></message>
   <message><source>Prepare a tombstone for the key of the selected message</source>
@@ -27983,6 +28187,8 @@
     <translation>Die Liste hat Platz für %1 Felder. Entfernen Sie zuerst eines unter „Spalten“.</translation></message>
   <message><source>The list is sorted when the search ends.</source>
     <translation>Die Liste wird sortiert, wenn die Suche endet.</translation></message>
+  <message><source>The messages appear when the open transaction ends.</source>
+    <translation>Die Nachrichten erscheinen, wenn die offene Transaktion endet.</translation></message>
   <message><source>The search failed</source>
     <translation>Die Suche ist fehlgeschlagen</translation></message>
   <message><source>The search is running</source>
@@ -28803,8 +29009,6 @@
     <translation>Eine Auswahl von Nachrichten lässt sich nicht speichern</translation></message>
   <message><source>Changes</source>
     <translation>Änderungen</translation></message>
-  <message><source>Changes to production or masked messages are not kept for another target. Enter them again.</source>
-    <translation>Änderungen an Produktionsnachrichten oder maskierten Nachrichten werden nicht für ein anderes Ziel übernommen. Geben Sie sie erneut ein.</translation></message>
   <message><source>Choose a topic first</source>
     <translation>Wählen Sie zuerst ein Topic</translation></message>
   <message><source>Enter the target topic, or choose another cluster.</source>
@@ -28849,8 +29053,6 @@
     <translation>Ziel</translation></message>
   <message><source>Templates…</source>
     <translation>Vorlagen…</translation></message>
-  <message><source>The condition and the changes are left out, because they may contain production or masked values.</source>
-    <translation>Die Bedingung und die Änderungen werden ausgelassen, weil sie Produktionswerte oder maskierte Werte enthalten können.</translation></message>
   <message><source>This template is damaged and cannot be opened.</source>
     <translation>Diese Vorlage ist beschädigt und kann nicht geöffnet werden.</translation></message>
   <message><source>To cluster</source>
@@ -30171,6 +30373,8 @@
     <translation>Geschlossenen Tab wieder öffnen</translation></message>
   <message><source>Running tasks</source>
     <translation>Laufende Aufgaben</translation></message>
+  <message><source>Samsa cannot save your tabs, drafts and preferences (%1). If you close the window now, their latest changes are lost.</source>
+    <translation>Samsa kann Ihre Tabs, Entwürfe und Einstellungen nicht speichern (%1). Wenn Sie das Fenster jetzt schließen, gehen die letzten Änderungen daran verloren.</translation></message>
   <message><source>Samsa menu</source>
     <translation>Samsa-Menü</translation></message>
   <message><source>Show tab %1</source>

@@ -673,6 +673,8 @@
   <name>Replay</name>
   <message numerus="yes"><source>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</source>
     <translation><numerusform>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</numerusform><numerusform>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 is compacted, and these messages would replace the newer values of at least %n key(s).</source>
+    <translation><numerusform>%1 is compacted, and these messages would replace the newer values of at least %n key.</numerusform><numerusform>%1 is compacted, and these messages would replace the newer values of at least %n keys.</numerusform></translation></message>
   <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</source>
     <translation><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</numerusform><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</numerusform></translation></message>
   <message numerus="yes"><source>masking withholds %Ln dead letter(s) of %1</source>
@@ -863,6 +865,8 @@
     <translation><numerusform>%Ln change failed.</numerusform><numerusform>%Ln changes failed.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) have not finished.</source>
     <translation><numerusform>%Ln change has not finished.</numerusform><numerusform>%Ln changes have not finished.</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln change(s) left something out.</source>
+    <translation><numerusform>%Ln change left something out.</numerusform><numerusform>%Ln changes left something out.</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) were applied</source>
     <translation><numerusform>%Ln change was applied</numerusform><numerusform>%Ln changes were applied</numerusform></translation></message>
   <message numerus="yes"><source>%Ln entry(s) record an unlock or a read of messages.</source>

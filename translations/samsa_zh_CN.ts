@@ -1451,8 +1451,8 @@
     <translation>%1 仍在列表中</translation></message>
   <message><source>%1 of %2 topics were deleted, and then %3 failed: %4. Reset the application again before you start it</source>
     <translation>%2 个主题中已删除 %1 个，随后 %3 失败：%4。请在启动前再次重置应用</translation></message>
-  <message><source>%1 will permanently lose its state, and start over.</source>
-    <translation>%1 将永久丢失其状态，并从头开始。</translation></message>
+  <message><source>%1 will lose its state, and start over.</source>
+    <translation>%1 将丢失其状态，并从头开始。</translation></message>
   <message><source>%1 will read its input from the beginning.</source>
     <translation>%1 将从头读取其输入。</translation></message>
   <message numerus="yes"><source>%Ln producer(s)</source>
@@ -1533,6 +1533,8 @@
     <translation>下一步</translation></message>
   <message><source>No application was found.</source>
     <translation>未找到应用。</translation></message>
+  <message><source>Nothing but the name shows that the application owns %1, so this may delete a topic of your own. Keep a copy (--keep-copy), or confirm each topic (--include).</source>
+    <translation>只有名称表明 %1 属于该应用，因此可能会删除您自己的主题。请保留数据拷贝（--keep-copy），或逐个确认主题（--include）。</translation></message>
   <message><source>Offset</source>
     <translation>偏移量</translation></message>
   <message><source>Open application</source>
@@ -1559,8 +1561,6 @@
     <translation>回退其输入并删除其内部主题。可能属于其他应用的主题不会改动。所有实例都必须已停止，其本地状态会保留。</translation></message>
   <message><source>Role</source>
     <translation>角色</translation></message>
-  <message><source>Samsa could not check whether another group reads the topics that it deletes, because %1. Make sure that each of them belongs to %2.</source>
-    <translation>Samsa 无法检查是否有其他组在读取要删除的主题。原因：%1。请确认每个主题都属于 %2。</translation></message>
   <message><source>Samsa masks fields of this topic. This source reads the original values.</source>
     <translation>Samsa 会对此主题的字段脱敏。此 Source 读取的是原始值。</translation></message>
   <message><source>Samsa reaches this cluster through a proxy or ssh. The job needs direct access.</source>
@@ -1719,6 +1719,8 @@
     <translation>%1（默认值）</translation></message>
   <message><source>%1 as saved at %2</source>
     <translation>%1（备份于 %2）</translation></message>
+  <message><source>%1 cannot be read (%2)</source>
+    <translation>无法读取 %1（%2）</translation></message>
   <message><source>%1 cannot be written</source>
     <translation>无法写入 %1</translation></message>
   <message><source>%1 deleted messages that had arrived after %2, and they are in no backup.</source>
@@ -1729,6 +1731,10 @@
     <translation>%1 无法唯一确定一个备份点；可用“samsa backup list”查看备份点</translation></message>
   <message><source>%1 freed</source>
     <translation>已释放 %1</translation></message>
+  <message><source>%1 gets %2=-1, because its saved limit of %3 would delete restored messages. Set a limit again when you no longer need them.</source>
+    <translation>%1 将设为 %2=-1，因为备份中的上限 %3 会删除恢复的消息。不再需要这些消息时，请重新设置上限。</translation></message>
+  <message><source>%1 gets %2=-1, because the backup lacks its retention.</source>
+    <translation>%1 将设为 %2=-1，因为备份中缺少其保留策略。</translation></message>
   <message numerus="yes"><source>%1 gets %n replica(s) instead of %2, because no more brokers are up.</source>
     <translation><numerusform>由于没有更多在线的 Broker，%1 将有 %n 个副本，而不是 %2 个。</numerusform></translation></message>
   <message><source>%1 gets the originals of masked fields, which the history records.</source>
@@ -1757,18 +1763,24 @@
     <translation>%1 中最多已有 %2。恢复的消息即使更早，也会排在其后。</translation></message>
   <message><source>%1 holds dead letters of masked topics. The backup has their originals, which the audit log records.</source>
     <translation>%1 含有已脱敏主题的死信。备份中保存的是其原始内容，此事会记入审计日志。</translation></message>
-  <message><source>%1 is compacted, and an undo writes the old messages after the newer ones. An old value then replaces a newer one with the same key.</source>
-    <translation>%1 是压实主题，而撤销会把旧消息写在较新的消息之后。旧值因此会取代键相同的较新值。</translation></message>
-  <message><source>%1 is compacted, so a restored message replaces a newer one with the same key.</source>
-    <translation>%1 启用了压实，因此恢复的消息会取代键相同的较新消息。</translation></message>
+  <message><source>%1 inherits the masking rules %2.</source>
+    <translation>%1 将继承脱敏规则 %2。</translation></message>
+  <message><source>%1 is compacted, so a restored message replaces the value that its key has there, even if that is newer.</source>
+    <translation>%1 启用了压实，因此恢复的消息会取代其键在该主题中的现有值，即使现有值更新。</translation></message>
+  <message><source>%1 is compacted, so an undo may overwrite newer values, which you have to allow.</source>
+    <translation>%1 启用了压实，因此撤销可能覆盖较新的值，这需要您的允许。</translation></message>
   <message><source>%1 is missing, and the points that an earlier version of Samsa has encrypted cannot be read without it; put it back, or choose a new place</source>
     <translation>%1 缺失，没有它就无法读取由早期版本的 Samsa 加密的备份点；请将其放回，或选择新的位置</translation></message>
   <message><source>%1 is not among the restored topics</source>
     <translation>%1 不在要恢复的主题之中</translation></message>
+  <message><source>%1 is not fully restored (%2). To continue it, run: %3</source>
+    <translation>%1 未完全恢复（%2）。如需继续，请运行：%3</translation></message>
   <message><source>%1 is not the name of a region, such as eu-west-1</source>
     <translation>%1 不是区域名称（例如 eu-west-1）</translation></message>
   <message><source>%1 is saved from its start, because the last point has too few details to build on.</source>
     <translation>上一个备份点的信息不足以作为增量基础，因此 %1 将从头备份。</translation></message>
+  <message><source>%1 keeps its %2=%3, because the saved limit of %4 would delete its new messages.</source>
+    <translation>%1 将保持 %2=%3，因为备份中的上限 %4 会删除其新消息。</translation></message>
   <message numerus="yes"><source>%1 keeps its %n replica(s). The saved topic had %2.</source>
     <translation><numerusform>%1 保持现有的 %n 个副本。备份的主题有 %2 个。</numerusform></translation></message>
   <message><source>%1 keeps its own settings. The saved topic had %2.</source>
@@ -1827,6 +1839,8 @@
     <translation><numerusform>将把 %n 个主题保存到 %1。</numerusform></translation></message>
   <message><source>'samsa backup status' does not list this place</source>
     <translation>“samsa backup status”未列出此位置</translation></message>
+  <message><source>A copy of the messages is kept on this computer first, unless you decline it (--no-copy).</source>
+    <translation>会先在此计算机上保留这些消息的数据拷贝，除非您选择不保留（--no-copy）。</translation></message>
   <message><source>A copy of the messages is kept on this computer first.</source>
     <translation>会先在此计算机上保留这些消息的数据拷贝。</translation></message>
   <message><source>A file of %1 is damaged.</source>
@@ -1839,18 +1853,22 @@
     <translation>如果发现分区已被压实或回退，将重新备份该分区。</translation></message>
   <message><source>A partition was rewound or truncated between this backup and one that was restored to %1 earlier, so it may get its older messages twice.</source>
     <translation>在此备份与之前恢复到 %1 的备份之间，有分区被回退或截断，因此其较早的消息可能会重复。</translation></message>
+  <message><source>A topic could not be read (%1), so the point is unfinished. Run the backup again to finish it.</source>
+    <translation>有一个主题无法读取（%1），因此备份点未完成。请再次运行备份以完成该备份点。</translation></message>
   <message><source>A topic is deleted only if the copy is complete, and no message has arrived for a second.</source>
     <translation>只有数据拷贝完整且一秒内没有新消息到达，才会删除主题。</translation></message>
+  <message><source>A transaction is open in %1, so the copy ends where it began.</source>
+    <translation>%1 中有未结束的事务，因此数据拷贝止于该事务开始处。</translation></message>
   <message><source>ACLs</source>
     <translation>ACL</translation></message>
   <message><source>Add to existing messages</source>
     <translation>追加到现有消息之后</translation></message>
   <message><source>Add to the end of a topic that already has messages.</source>
     <translation>追加到已有消息的主题末尾。</translation></message>
-  <message><source>Afterwards, only the copy has these messages.</source>
-    <translation>此后，这些消息只存在于数据拷贝中。</translation></message>
-  <message><source>Allow masked messages</source>
-    <translation>允许脱敏消息</translation></message>
+  <message><source>Always keep a copy</source>
+    <translation>始终保留数据拷贝</translation></message>
+  <message><source>An open transaction keeps committed messages of %1 out of the copy, so undo could not bring them back. Wait for the transaction, abort it, or decline the copy (--no-copy).</source>
+    <translation>未结束的事务使 %1 中已提交的消息无法进入数据拷贝，因此撤销时无法找回这些消息。请等待事务结束、中止事务，或选择不保留数据拷贝（--no-copy）。</translation></message>
   <message><source>An unfinished restore has changed settings of %1, and has yet to put back %2. Put them back yourself and delete the file %3, or finish the restore with: %4</source>
     <translation>一次未完成的恢复更改了 %1 的配置，尚未还原 %2。请自行还原并删除文件 %3，或使用以下参数完成恢复：%4</translation></message>
   <message><source>Apply the connection's masking rules to the saved messages.</source>
@@ -1881,10 +1899,8 @@
     <translation>%1 的部分消息在备份前已被压实移除，因此某些键得到的值可能比当时的更旧，或者没有值。完整的备份点（--point）没有此问题。</translation></message>
   <message><source>Content</source>
     <translation>内容</translation></message>
-  <message><source>Copy, then apply</source>
-    <translation>先复制再应用</translation></message>
-  <message><source>Copy, then delete</source>
-    <translation>先复制再删除</translation></message>
+  <message><source>Copy the messages that this deletes, so that undo can bring them back, even from a production or masked cluster, or if they take more than 100 MB.</source>
+    <translation>复制此操作将删除的消息，以便撤销时找回，即使消息来自生产环境集群或脱敏集群，或超过 100 MB。</translation></message>
   <message><source>Damage</source>
     <translation>损坏情况</translation></message>
   <message><source>Data files</source>
@@ -1927,6 +1943,8 @@
     <translation>如果 %1 会因大小或缺少键而拒绝备份的消息，该限制将暂时解除，直到恢复结束。</translation></message>
   <message><source>If a transaction was writing to %1 at that time, only a part of it is restored. To avoid that, choose a whole point (--point).</source>
     <translation>如果当时有事务正在写入 %1，则只会恢复该事务的一部分。要避免这种情况，请选择完整的备份点（--point）。</translation></message>
+  <message><source>If you do not need the groups, ACLs or schemas, leave them out (--skip).</source>
+    <translation>如果不需要组、ACL 或 Schema，请将其排除（--skip）。</translation></message>
   <message><source>If you keep a copy of the messages first (--keep-copy), undo can bring them back.</source>
     <translation>如果先保留消息的数据拷贝（--keep-copy），即可通过撤销找回这些消息。</translation></message>
   <message><source>It also removes the files that no other point needs. The newest point always stays.</source>
@@ -1957,10 +1975,12 @@
     <translation>大小未知。</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka 在此主题中保存自身的状态</translation></message>
-  <message><source>Keep a copy</source>
-    <translation>保留数据拷贝</translation></message>
   <message><source>Keep at least so many of the newest points.</source>
     <translation>至少保留这么多个最新的备份点。</translation></message>
+  <message><source>Keep no copy</source>
+    <translation>不保留数据拷贝</translation></message>
+  <message><source>Keep no copy of the messages that this deletes.</source>
+    <translation>不为此操作删除的消息保留数据拷贝。</translation></message>
   <message><source>Kept</source>
     <translation>创建时间</translation></message>
   <message><source>Kind</source>
@@ -1973,6 +1993,8 @@
     <translation>上次校验</translation></message>
   <message><source>Leave out</source>
     <translation>排除</translation></message>
+  <message><source>Leave out groups, ACLs or schemas, for example because the login may not read them.</source>
+    <translation>排除组、ACL 或 Schema，例如在登录身份无权读取时。</translation></message>
   <message><source>Leave out groups, ACLs or schemas. Without schemas, messages keep their schema IDs.</source>
     <translation>排除组、ACL 或 Schema。排除 Schema 时，消息保留原有的 Schema ID。</translation></message>
   <message><source>Leave out messages whose timestamp is after this time.</source>
@@ -1993,6 +2015,8 @@
     <translation><numerusform>将删除 %n 个主题的消息。</numerusform></translation></message>
   <message><source>Messages up to</source>
     <translation>消息截止时间</translation></message>
+  <message><source>Name the topics instead of a pattern.</source>
+    <translation>请指定主题名称，而不是模式。</translation></message>
   <message><source>New names</source>
     <translation>新名称</translation></message>
   <message><source>No backup has been completed here yet.</source>
@@ -2001,6 +2025,8 @@
     <translation>此计算机上尚未备份过此集群。</translation></message>
   <message><source>No copy is kept, because no message is deleted.</source>
     <translation>不会删除任何消息，因此不保留数据拷贝。</translation></message>
+  <message><source>No copy of the messages is kept, because %1.</source>
+    <translation>不会保留消息的数据拷贝，因为%1。</translation></message>
   <message><source>No message has been deleted yet.</source>
     <translation>尚未删除任何消息。</translation></message>
   <message><source>No point has a gap.</source>
@@ -2059,8 +2085,8 @@
     <translation>已清理 %1</translation></message>
   <message><source>Read</source>
     <translation>已读取</translation></message>
-  <message><source>Reads every file and names those that are damaged or missing. It also lists the gaps of each point.</source>
-    <translation>读取每个文件，并列出损坏或缺失的文件，以及每个备份点的缺漏。</translation></message>
+  <message><source>Reads every file, names those that are damaged or missing, and lists the gaps of each point. It exits with 3 if a file is damaged or the newest point has a gap.</source>
+    <translation>读取每个文件，列出损坏或缺失的文件，以及每个备份点的缺漏。如果有文件损坏或最新的备份点有缺漏，则以退出码 3 结束。</translation></message>
   <message numerus="yes"><source>Remove %n point(s)</source>
     <translation><numerusform>移除 %n 个备份点</numerusform></translation></message>
   <message><source>Remove old points from a backup</source>
@@ -2081,24 +2107,30 @@
     <translation>恢复备份</translation></message>
   <message><source>Restore a topic under another name, as in orders=orders-restored.</source>
     <translation>以其他名称恢复主题，例如 orders=orders-restored。</translation></message>
-  <message><source>Restore masked messages even if the cluster is marked production or read-only.</source>
-    <translation>即使集群被标记为生产环境或只读，也恢复脱敏消息。</translation></message>
   <message><source>Restore the originals</source>
     <translation>恢复原始数据</translation></message>
-  <message><source>Restore the originals of masked fields although no rule covers them here. The audit log records that.</source>
-    <translation>即使此处没有适用的规则，也恢复脱敏字段的原始值。审计日志会记录此操作。</translation></message>
+  <message><source>Restore the originals of masked fields into another cluster. The audit log records that.</source>
+    <translation>将脱敏字段的原始值恢复到另一个集群。审计日志会记录此操作。</translation></message>
   <message><source>Restore topics from a backup</source>
     <translation>从备份恢复主题</translation></message>
   <message><source>Restored %1</source>
     <translation>已恢复 %1</translation></message>
   <message><source>Retention will delete restored messages of %1, because its %2 is %3.</source>
     <translation>保留策略将删除 %1 中恢复的消息，因为其 %2 为 %3。</translation></message>
+  <message><source>Run the backup again later to complete it.</source>
+    <translation>请稍后再次运行备份以将其补全。</translation></message>
+  <message><source>Samsa cannot restore messages with this kind of login</source>
+    <translation>Samsa 无法使用此类登录身份恢复消息</translation></message>
+  <message><source>Samsa copies no more than %1 by itself.</source>
+    <translation>Samsa 最多自动复制 %1。</translation></message>
+  <message><source>Samsa copies nothing from a production or masked cluster by itself.</source>
+    <translation>Samsa 不会自动复制生产环境集群或脱敏集群中的任何内容。</translation></message>
+  <message><source>Samsa does not copy a topic by itself that may hold Kafka Connect's passwords.</source>
+    <translation>Samsa 不会自动复制可能含有 Kafka Connect 密码的主题。</translation></message>
   <message><source>Samsa will stop watching this backup, and keep its files.</source>
     <translation>Samsa 将不再监视此备份，但会保留其文件。</translation></message>
   <message><source>Save everything again, and not only what is new.</source>
     <translation>重新备份全部内容，而不只是新增内容。</translation></message>
-  <message><source>Save the messages that this deletes on this computer first, so that undo can bring them back.</source>
-    <translation>先将要删除的消息保存到此计算机，以便通过撤销找回。</translation></message>
   <message><source>Save the originals</source>
     <translation>保存原始数据</translation></message>
   <message><source>Save the originals of masked topics. The audit log records that.</source>
@@ -2155,10 +2187,20 @@
     <translation>集群未接受 %1 的这些配置：%2。</translation></message>
   <message><source>The cluster has the saved offsets, groups and schema IDs, and takes %1.</source>
     <translation>该集群具有备份中的偏移量、组和 Schema ID，占用 %1。</translation></message>
+  <message><source>The cluster is only read.</source>
+    <translation>只会读取集群。</translation></message>
+  <message><source>The cluster refuses %1=-1 for %2, so retention may delete the restored messages.</source>
+    <translation>集群拒绝为 %2 设置 %1=-1，因此保留策略可能删除恢复的消息。</translation></message>
+  <message><source>The copy has expired or was deleted, so no message comes back.</source>
+    <translation>数据拷贝已过期或已被删除，因此不会找回任何消息。</translation></message>
   <message><source>The copy holds the messages that are in %1 now. If the new retention deletes later ones, undo cannot bring those back.</source>
     <translation>数据拷贝包含 %1 中现有的消息。如果新的保留策略删除了之后的消息，撤销无法将其找回。</translation></message>
   <message><source>The copy holds the originals of %1, which the history records.</source>
     <translation>数据拷贝包含 %1 的原始值，此操作会记入历史。</translation></message>
+  <message><source>The copy lacks messages that arrive in the last moment before the deletion.</source>
+    <translation>数据拷贝不含删除前最后一刻到达的消息。</translation></message>
+  <message><source>The copy may lack the offsets of groups, because %1.</source>
+    <translation>数据拷贝可能缺少组的偏移量，因为%1。</translation></message>
   <message><source>The copy stays on this computer, and is not encrypted.</source>
     <translation>数据拷贝保存在本机，且未加密。</translation></message>
   <message><source>The copy will be permanently deleted.</source>
@@ -2189,6 +2231,8 @@
     <translation>新集群的名称。</translation></message>
   <message><source>The new local cluster %1 will start with the content of the backup.</source>
     <translation>新的本地集群 %1 将以备份的内容启动。</translation></message>
+  <message><source>The newest point is incomplete.</source>
+    <translation>最新的备份点不完整。</translation></message>
   <message><source>The next backup on this computer saves the topics with damaged files again. On another computer, that needs a full backup (--full).</source>
     <translation>本机的下一次备份会重新保存文件已损坏的主题。在其他计算机上则需要完整备份（--full）。</translation></message>
   <message><source>The next backup to this place lists it again.</source>
@@ -2207,8 +2251,10 @@
     <translation>未能恢复 %1 在 %2 中的消费位置：%3。请停止该组，然后运行：%4</translation></message>
   <message><source>The retention of %1 is unknown, so it may delete the restored messages.</source>
     <translation>%1 的保留策略未知，因此恢复的消息可能被删除。</translation></message>
-  <message><source>The saved ACLs are not restored: %1</source>
-    <translation>不会恢复备份的 ACL：%1</translation></message>
+  <message><source>The saved settings would delete messages that %1 has now. To prevent that, keep its present settings (--set %2).</source>
+    <translation>备份中的配置会删除 %1 现有的消息。为避免这种情况，请保留其当前配置（--set %2）。</translation></message>
+  <message><source>The settings of %1 cannot be read, so the copy lacks them.</source>
+    <translation>无法读取 %1 的配置，因此数据拷贝中不含这些配置。</translation></message>
   <message><source>The settings of %1 could not be read, and are not in the backup.</source>
     <translation>无法读取 %1 的配置，因此备份中不含这些配置。</translation></message>
   <message><source>The topics to save, such as orders, pay*.</source>
@@ -2229,14 +2275,18 @@
     <translation>这些主题没有脱敏规则，因此备份中只有来自已脱敏主题的死信会被脱敏。</translation></message>
   <message><source>These topics were deleted before this point, and are taken only if you name them: %1.</source>
     <translation>这些主题在此备份点之前已被删除，只有明确指定名称才会选取：%1。</translation></message>
+  <message><source>These topics were not saved, because the cluster does not show them: %1.</source>
+    <translation>以下主题未备份，因为集群未显示这些主题：%1。</translation></message>
+  <message><source>This cluster has no ACLs, so the saved ones do not protect the messages here.</source>
+    <translation>此集群没有 ACL，因此备份中的 ACL 无法在此保护这些消息。</translation></message>
+  <message><source>This login may not write to %1, so it needs more rights for an undo.</source>
+    <translation>此登录身份无权写入 %1，因此需要更多权限才能撤销。</translation></message>
   <message><source>Time</source>
     <translation>时间</translation></message>
-  <message><source>To keep them, give the new topic the setting %1=-1 (--set).</source>
-    <translation>要保留它们，请为新主题设置 %1=-1（--set）。</translation></message>
+  <message><source>To keep them, raise that setting (or add --set %1=-1).</source>
+    <translation>要保留这些消息，请调高该配置（或加上 --set %1=-1）。</translation></message>
   <message><source>To keep them, raise that setting first.</source>
     <translation>要保留这些消息，请先调高该配置。</translation></message>
-  <message><source>To keep them, run 'samsa undo' with --set %1=-1.</source>
-    <translation>如需保留，请运行“samsa undo”并加上 --set %1=-1。</translation></message>
   <message><source>Topic</source>
     <translation>主题</translation></message>
   <message><source>Topics</source>
@@ -2307,6 +2357,8 @@
     <translation>请指定要保留的备份点数（至少 1 个）或时间（--before）</translation></message>
   <message><source>has gaps</source>
     <translation>有缺漏</translation></message>
+  <message><source>in %1, %2</source>
+    <translation>在 %1 中，%2</translation></message>
   <message><source>intact</source>
     <translation>完好</translation></message>
   <message><source>intact; the newest point is not verified</source>
@@ -2317,6 +2369,8 @@
     <translation>其中已有消息；请以其他名称恢复（--rename），或追加到末尾（--append）</translation></message>
   <message><source>it applies only to new topics, and %1 exists</source>
     <translation>仅适用于新主题，而 %1 已存在</translation></message>
+  <message><source>it cannot be combined with --keep-copy</source>
+    <translation>不能与 --keep-copy 同时使用</translation></message>
   <message><source>it has %1, but the backup has %2; add partitions, or restore it from %3 under another name (--rename)</source>
     <translation>它有 %1，而备份有 %2；请添加分区，或从 %3 以其他名称恢复（--rename）</translation></message>
   <message><source>it has lost messages that were restored; delete it, and restore it again</source>
@@ -2325,6 +2379,8 @@
     <translation>此位置存有另一个集群 %1（ID 为 %2）的备份；请选择新的位置</translation></message>
   <message><source>it holds dead letters of masked topics, whose originals cannot be saved here</source>
     <translation>其中含有已脱敏主题的死信，无法在此处保存其原始内容</translation></message>
+  <message><source>it holds dead letters of masked topics; choose a masked backup (--masked), or one with the original data (--show-originals)</source>
+    <translation>其中含有已脱敏主题的死信；请选择脱敏备份（--masked）或含原始数据的备份（--show-originals）</translation></message>
   <message><source>it holds other files, such as %1; choose an empty place</source>
     <translation>此位置存有其他文件，例如 %1；请选择空的位置</translation></message>
   <message><source>it is damaged, and 'samsa backup verify' shows which points need it</source>
@@ -2365,6 +2421,8 @@
     <translation>此处尚无已完成的备份</translation></message>
   <message><source>no copy could be kept: %1</source>
     <translation>无法保留数据拷贝：%1</translation></message>
+  <message><source>no copy could be kept: %1. Try again, or decline the copy (--no-copy)</source>
+    <translation>无法保留数据拷贝：%1。请重试，或选择不保留数据拷贝（--no-copy）</translation></message>
   <message><source>no masking rule applies to these topics</source>
     <translation>没有适用于这些主题的脱敏规则</translation></message>
   <message><source>no message was written, because the topic would refuse some, and its settings (%1) could not be changed: %2</source>
@@ -2391,8 +2449,6 @@
     <translation>读取 Schema</translation></message>
   <message><source>restoring, %1</source>
     <translation>正在恢复，%1</translation></message>
-  <message><source>retention would delete all restored messages of %1 at once, and an undo works only once; add --set retention.ms=-1 to keep them, or set another retention</source>
-    <translation>保留策略会立即删除 %1 中恢复的所有消息，而撤销只能执行一次；请加上 --set retention.ms=-1 以保留这些消息，或用同样的方式指定其他保留时间</translation></message>
   <message><source>saving, %1</source>
     <translation>正在备份，%1</translation></message>
   <message><source>subject %1</source>
@@ -2429,12 +2485,16 @@
     <translation>口令错误</translation></message>
   <message><source>the position of a restore cannot be read from %1</source>
     <translation>无法从 %1 读取恢复进度</translation></message>
+  <message><source>the saved ACLs cannot be restored: %1; use another login, or leave them out (--skip acls)</source>
+    <translation>无法恢复备份中的 ACL：%1；请使用其他登录身份，或排除这些 ACL（--skip acls）</translation></message>
   <message><source>the topics have the messages of this point, or got them from an earlier restore. To restore them again, choose another name (--rename).</source>
     <translation>这些主题已有此备份点的消息，或已通过先前的恢复获得。要再次恢复，请选择其他名称（--rename）。</translation></message>
   <message><source>there is no backup here: %1 is missing</source>
     <translation>此处没有备份：缺少 %1</translation></message>
   <message><source>there is no such copy; 'samsa backup copies' lists them</source>
     <translation>该数据拷贝不存在；可用“samsa backup copies”列出所有数据拷贝</translation></message>
+  <message><source>this computer's disk has only %1 free</source>
+    <translation>此计算机的磁盘仅剩 %1 可用空间</translation></message>
   <message><source>this undo has no messages to bring back</source>
     <translation>此次撤销没有可恢复的消息</translation></message>
   <message><source>two topics would both be restored to %1</source>
@@ -2500,6 +2560,8 @@
     <translation>此处尚无已完成的备份</translation></message>
   <message><source>No backup of this cluster was made on this computer</source>
     <translation>此计算机上尚未备份过此集群</translation></message>
+  <message><source>No file of %1 is damaged, but its newest point is incomplete.</source>
+    <translation>%1 没有损坏的文件，但其最新的备份点不完整。</translation></message>
   <message><source>No file of %1 is damaged.</source>
     <translation>%1 中没有损坏的文件。</translation></message>
   <message><source>Open a backup first</source>
@@ -2630,8 +2692,6 @@
     <translation>%1（在命令行中用 --registry 指定）</translation></message>
   <message><source>%1 This applies to each of %2.</source>
     <translation>%1 这适用于 %2 中的每一项。</translation></message>
-  <message><source>%1 gets masked messages. Its consumers will take their substitutes for real values.</source>
-    <translation>%1 将收到已脱敏的消息，其消费者会把替代值当作真实值。</translation></message>
   <message><source>%1 has changed</source>
     <translation>%1 已更改</translation></message>
   <message><source>%1 has changed since the plan was made</source>
@@ -2656,6 +2716,10 @@
     <translation>%1：%2</translation></message>
   <message><source>%1: accepted, but the cluster does not show it yet</source>
     <translation>%1：已接受，但集群尚未显示</translation></message>
+  <message><source>%1: incomplete (%2).</source>
+    <translation>%1：不完整（%2）。</translation></message>
+  <message><source>%1: incomplete.</source>
+    <translation>%1：不完整。</translation></message>
   <message numerus="yes"><source>%n change(s) will be applied, and data will be lost.</source>
     <translation><numerusform>将应用 %n 项更改，并会丢失数据。</numerusform></translation></message>
   <message numerus="yes"><source>%n change(s) will be applied.</source>
@@ -2750,8 +2814,6 @@
     <translation>时间</translation></message>
   <message><source>To repair messages and keep their real values, use samsa replay --set.</source>
     <translation>如需修复消息并保留其真实值，请使用 samsa replay --set。</translation></message>
-  <message><source>To send the substitutes anyway, allow masked messages (--allow-masked).</source>
-    <translation>如仍要发送替代值，请允许已脱敏的消息（--allow-masked）。</translation></message>
   <message><source>Undo</source>
     <translation>撤销</translation></message>
   <message><source>Undo entry %1 of %2 instead.</source>
@@ -2776,6 +2838,8 @@
     <translation>值</translation></message>
   <message><source>What</source>
     <translation>项目</translation></message>
+  <message><source>What Samsa has stored about the cluster could not be erased from this computer: %1. Opening the window tries it again.</source>
+    <translation>无法从此计算机上清除 Samsa 存储的该集群数据：%1。打开窗口时会重试。</translation></message>
   <message><source>accepted, but not visible yet: %1</source>
     <translation>已接受，但尚不可见：%1</translation></message>
   <message><source>broker %1</source>
@@ -2790,6 +2854,8 @@
     <translation>现在会影响客户端</translation></message>
   <message><source>it would now delete data</source>
     <translation>现在会删除数据</translation></message>
+  <message><source>its harms were not allowed: %1</source>
+    <translation>其损害未获允许：%1</translation></message>
   <message><source>killed</source>
     <translation>已强制终止</translation></message>
   <message><source>name a cluster, or the ID of an audit entry</source>
@@ -2816,6 +2882,8 @@
     <translation>该批次不包含任何更改</translation></message>
   <message><source>the change was made on %1, and can only be undone there</source>
     <translation>该更改是在 %1 上进行的，只能在那里撤销</translation></message>
+  <message><source>the change would now do harm that its plan lacked</source>
+    <translation>该变更现在会造成其计划中没有的损害</translation></message>
   <message><source>the cluster is not connected</source>
     <translation>集群未连接</translation></message>
   <message><source>the connection no longer leads to %1</source>
@@ -2828,6 +2896,8 @@
     <translation>该条目由更新版本的 Samsa 写入</translation></message>
   <message><source>the history cannot be written: %1</source>
     <translation>无法写入历史：%1</translation></message>
+  <message><source>the plan could not be made again</source>
+    <translation>无法重新生成计划</translation></message>
   <message><source>there are older entries beyond the limit of %1</source>
     <translation>在 %1 条的上限之外还有更早的条目</translation></message>
   <message><source>there is no history</source>
@@ -3573,8 +3643,6 @@
     <translation>逐行发送</translation></message>
   <message><source>Send lines to %1</source>
     <translation>逐行发送到 %1</translation></message>
-  <message><source>Send masked input even if the cluster is marked production or read-only.</source>
-    <translation>即使集群被标记为生产环境或只读，也发送脱敏的输入。</translation></message>
   <message><source>Send message</source>
     <translation>发送消息</translation></message>
   <message><source>Send message to %1</source>
@@ -3617,6 +3685,8 @@
     <translation>指定数量的随机字节，以 base64 表示</translation></message>
   <message><source>The Protobuf message type, such as shop.Order.</source>
     <translation>Protobuf 消息类型，例如 shop.Order。</translation></message>
+  <message><source>The bytes are sent without a check against the subject %1, so the topic's consumers may fail on them.</source>
+    <translation>这些字节未经 Subject %1 校验就会发送，因此该主题的消费者处理时可能出错。</translation></message>
   <message><source>The bytes differ from those of the original.</source>
     <translation>字节与原消息不同。</translation></message>
   <message><source>The count must be between 1 and %1.</source>
@@ -5045,8 +5115,6 @@
     <translation>IAM 使用端口 9098，SCRAM 使用 9096，客户端证书使用 9094；从 VPC 外部则为 9198、9196 和 9194。使用 IAM 时，Kafka ACL 不生效。</translation></message>
   <message><source>ID</source>
     <translation>ID</translation></message>
-  <message><source>If the new servers are another cluster's, this connection's masking rules no longer cover the old one.</source>
-    <translation>如果新服务器属于另一个集群，此连接的脱敏规则将不再适用于旧集群。</translation></message>
   <message><source>It answers.</source>
     <translation>有响应。</translation></message>
   <message><source>It has no further settings.</source>
@@ -7969,6 +8037,8 @@
     <translation>快照的元数据日志已损坏</translation></message>
   <message><source>the state of broker %1 changed</source>
     <translation>Broker %1 的状态发生了变化</translation></message>
+  <message><source>the tag '%1' is kept for the data that a reset removes; choose another</source>
+    <translation>标签“%1”保留给重置时移除的数据；请另选一个</translation></message>
   <message><source>the tag '%1' is kept for the state that a rewind abandons; choose another</source>
     <translation>标签“%1”保留给回退之前的状态；请另选一个</translation></message>
   <message><source>the topic %1 does not exist</source>
@@ -8287,8 +8357,6 @@
     <translation><numerusform>（%n 字节无法解码）</numerusform></translation></message>
   <message><source>(withheld)</source>
     <translation>（不予显示）</translation></message>
-  <message><source>write %1</source>
-    <translation>写入 %1</translation></message>
 </context>
 <context>
   <name>ExportDialog</name>
@@ -8382,8 +8450,6 @@
     <translation>有 1 条消息仅因 %1 缺失或为 null 而被排除。</translation></message>
   <message><source>1 value could not be read: it is not JSON, so it has no fields to compare.</source>
     <translation>有 1 个值无法读取：它不是 JSON，因此没有可比较的字段。</translation></message>
-  <message><source>A time without an offset is read as UTC when it is compared with a field. For another time zone, add its offset, such as +01:00.</source>
-    <translation>不带时区偏移的时间在与字段比较时按 UTC 解析。如需其他时区，请加上其偏移，如 +01:00。</translation></message>
   <message><source>In some messages, %1 is a string that could not be compared with a number.</source>
     <translation>在部分消息中，%1 是字符串，无法与数字比较。</translation></message>
   <message><source>None of the messages that were read has the field %1. Check its spelling. If it may be missing from all of them, write value.%1.</source>
@@ -9314,8 +9380,8 @@
     <translation>第 %1 行的列与前面各行不一致</translation></message>
   <message><source>line %1 gives %2 a second offset</source>
     <translation>第 %1 行为 %2 重复指定了偏移量</translation></message>
-  <message><source>line %1 is not TOPIC,PARTITION,OFFSET, such as orders,0,42</source>
-    <translation>第 %1 行不符合 TOPIC,PARTITION,OFFSET 格式，例如 orders,0,42</translation></message>
+  <message><source>line %1 is not TOPIC,PARTITION,OFFSET with plain digits, such as orders,0,1200</source>
+    <translation>第 %1 行不符合使用纯数字的 TOPIC,PARTITION,OFFSET 格式，例如 orders,0,1200</translation></message>
   <message><source>no offsets</source>
     <translation>无偏移量</translation></message>
   <message><source>none of the offsets is in %1</source>
@@ -9664,6 +9730,8 @@
     <translation>%1 背后没有就绪的 Pod。请等待其就绪，或用“%2”查明原因。</translation></message>
   <message><source>No service or pod in the namespace %1 has the address %2:%3. Compare it with what “%4” lists. If it is an external listener's, connect without Kubernetes.</source>
     <translation>命名空间 %1 中没有地址为 %2:%3 的服务或 Pod。请与“%4”列出的内容对照。如果这是外部监听器的地址，请不通过 Kubernetes 连接。</translation></message>
+  <message><source>Samsa ended the port-forward to the pod %1, because another user of this computer connected to it.</source>
+    <translation>Samsa 已结束到 Pod %1 的端口转发，因为此计算机的另一个用户连接了该端口。</translation></message>
   <message><source>Several Strimzi clusters advertise %1: %2. Add ?cluster=NAME to the route.</source>
     <translation>有多个 Strimzi 集群公布了 %1：%2。请在路由中添加 ?cluster=NAME。</translation></message>
   <message><source>Several brokers or listeners of %1 advertise %2. Use another listener.</source>
@@ -10553,6 +10621,8 @@
     <translation>%1 的数据仍然存在</translation></message>
   <message><source>%1 was deleted or reset, and holds other data now</source>
     <translation>%1 已被删除或重置，现在包含的是其他数据</translation></message>
+  <message><source>%1 will be emptied, and its data kept as a snapshot.</source>
+    <translation>%1 将被清空，其数据将保留为快照。</translation></message>
   <message><source>%1 will restart with the new settings.</source>
     <translation>%1 将使用新配置重启。</translation></message>
   <message><source>%1 will use the new settings when it starts.</source>
@@ -10645,6 +10715,8 @@
     <translation>集群将停止并重新启动。</translation></message>
   <message><source>They are disconnected until the cluster is back.</source>
     <translation>集群恢复之前，它们将断开连接。</translation></message>
+  <message><source>To undo it, rewind the cluster to the snapshot %1.</source>
+    <translation>如需撤销，请将集群回退到快照 %1。</translation></message>
   <message><source>Updated the settings of %1</source>
     <translation>已更新 %1 的配置</translation></message>
   <message><source>Upgrade cluster</source>
@@ -10688,6 +10760,10 @@
 </context>
 <context>
   <name>Main</name>
+  <message><source>Close</source>
+    <translation>关闭</translation></message>
+  <message><source>Samsa has repaired its database</source>
+    <translation>Samsa 已修复其数据库</translation></message>
   <message><source>Samsa's database cannot be used, so nothing is saved: %1</source>
     <translation>Samsa 的数据库无法使用，因此不会保存任何内容：%1</translation></message>
 </context>
@@ -11911,6 +11987,8 @@
     <translation>%1（推测）</translation></message>
   <message><source>%1 has no such rule; samsa mask list shows its rules</source>
     <translation>%1 没有这样的规则；samsa mask list 可显示其规则</translation></message>
+  <message><source>%1 holds copies from an earlier replay, so it is masked too.</source>
+    <translation>%1 含有之前重放产生的数据拷贝，因此也会脱敏。</translation></message>
   <message><source>%1 in %2</source>
     <translation>%2 中的 %1</translation></message>
   <message><source>%1 in all</source>
@@ -11931,8 +12009,8 @@
     <translation>添加脱敏规则</translation></message>
   <message><source>An error text may quote parts of the failed message.</source>
     <translation>错误文本可能引用失败消息的部分内容。</translation></message>
-  <message><source>Dead-letter and retry topics that are named after the topic are masked, too, as is any dead letter whose headers name it. Other copies, and the keys of tombstones, need rules of their own.</source>
-    <translation>以该主题命名的死信主题和重试主题也会脱敏，消息头中标明该主题的死信同样如此。其他数据拷贝以及墓碑消息的键需要单独的规则。</translation></message>
+  <message><source>Dead-letter and retry topics that are named after the topic are masked, too, as is any dead letter whose headers name it.</source>
+    <translation>以该主题命名的死信主题和重试主题也会脱敏，消息头中标明该主题的死信同样如此。</translation></message>
   <message><source>Field</source>
     <translation>字段</translation></message>
   <message><source>Find fields that look personal</source>
@@ -11997,12 +12075,14 @@
     <translation>在按 %1 读取的值中，Samsa 无法确切找到要脱敏的字段。</translation></message>
   <message><source>Samsa could not check that messages have %1, so check its spelling.</source>
     <translation>Samsa 无法确认消息中是否含有 %1，请检查拼写。</translation></message>
+  <message><source>Samsa does not know yet which cluster %1 leads to; connect to it first</source>
+    <translation>Samsa 尚不知道 %1 指向哪个集群；请先连接</translation></message>
+  <message><source>Samsa has not learned the cluster's ID yet</source>
+    <translation>Samsa 尚未获知集群的 ID</translation></message>
   <message><source>Samsa will apply the new masking rules to %1.</source>
     <translation>Samsa 将对 %1 应用新的脱敏规则。</translation></message>
   <message><source>Samsa will stop masking %1.</source>
     <translation>Samsa 将不再对 %1 脱敏。</translation></message>
-  <message><source>Saved with</source>
-    <translation>保存于</translation></message>
   <message><source>Stop masking</source>
     <translation>停止脱敏</translation></message>
   <message><source>Stop masking %1</source>
@@ -12027,6 +12107,8 @@
     <translation>键中有其 Protobuf Schema 未描述的字段。</translation></message>
   <message><source>The key is damaged, so its fields cannot be found.</source>
     <translation>键已损坏，无法找到其字段。</translation></message>
+  <message><source>The keys of %1 repeat a masked field, so all of them get pseudonyms.</source>
+    <translation>%1 的键与某个脱敏字段内容重复，因此所有键都将使用假名。</translation></message>
   <message><source>The masked key would not be valid for its schema. Choose another method.</source>
     <translation>脱敏后的键将不符合其 Schema。请选择其他方法。</translation></message>
   <message><source>The masked value would not be valid for its schema. Choose another method.</source>
@@ -12720,6 +12802,30 @@
     <translation>%1 没有此选项</translation></message>
   <message><source>%1 is out of range</source>
     <translation>%1 超出范围</translation></message>
+  <message><source>Allow duplicates</source>
+    <translation>允许重复消息</translation></message>
+  <message><source>Allow keys to change their partition</source>
+    <translation>允许键改变所在分区</translation></message>
+  <message><source>Allow masked messages</source>
+    <translation>允许脱敏消息</translation></message>
+  <message><source>Allow messages to be skipped</source>
+    <translation>允许跳过消息</translation></message>
+  <message><source>Allow the disk to fill up</source>
+    <translation>允许磁盘被写满</translation></message>
+  <message><source>Allow this data to be exposed</source>
+    <translation>允许暴露这些数据</translation></message>
+  <message><source>Allow this login to lose its access</source>
+    <translation>允许此登录身份失去访问权限</translation></message>
+  <message><source>Allow this loss of data</source>
+    <translation>允许丢失这些数据</translation></message>
+  <message><source>Allow unreadable messages</source>
+    <translation>允许无法读取的消息</translation></message>
+  <message><source>Allow values to be overwritten</source>
+    <translation>允许覆盖值</translation></message>
+  <message><source>Let retention delete these messages</source>
+    <translation>允许保留策略删除这些消息</translation></message>
+  <message><source>Samsa does this only if you allow it (%1).</source>
+    <translation>只有在您允许后，Samsa 才会执行此操作（%1）。</translation></message>
   <message><source>a value is required</source>
     <translation>必须提供一个值</translation></message>
   <message><source>it is not available on this connection</source>
@@ -14035,8 +14141,6 @@
     <translation>%2 的%1</translation></message>
   <message><source>%1 to %2</source><comment>a time range</comment>
     <translation>%1 至 %2</translation></message>
-  <message><source>Committed only</source>
-    <translation>仅已提交</translation></message>
   <message><source>Messages of %1</source>
     <translation>%1 的消息</translation></message>
   <message><source>Messages of %1 that contain “%2”</source>
@@ -14047,10 +14151,10 @@
     <translation>%1 中满足 %2 的消息</translation></message>
   <message><source>The time range ends (%1) before it begins (%2).</source>
     <translation>时间范围的终点（%1）早于起点（%2）。</translation></message>
+  <message><source>With uncommitted</source>
+    <translation>含未提交</translation></message>
   <message><source>all</source>
     <translation>全部</translation></message>
-  <message><source>committed messages only</source>
-    <translation>仅已提交的消息</translation></message>
   <message><source>offset %1</source>
     <translation>偏移量 %1</translation></message>
   <message><source>partition %1</source>
@@ -14071,6 +14175,8 @@
     <translation>今天</translation></message>
   <message><source>topics %1</source>
     <translation>主题 %1</translation></message>
+  <message><source>uncommitted messages too</source>
+    <translation>包括未提交的消息</translation></message>
   <message><source>until %1</source>
     <translation>截至 %1</translation></message>
   <message><source>yesterday</source>
@@ -14090,22 +14196,16 @@
     <translation>压实释放</translation></message>
   <message><source>Freed by retention</source>
     <translation>保留策略释放</translation></message>
-  <message><source>Freed now</source>
-    <translation>现可释放</translation></message>
   <message><source>Keys</source>
     <translation>键</translation></message>
   <message><source>Messages</source>
     <translation>消息</translation></message>
-  <message><source>Next cleanup</source>
-    <translation>下次清理</translation></message>
   <message><source>Next compaction</source>
     <translation>下次压实</translation></message>
   <message><source>Next deletion</source>
     <translation>下次删除</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
-  <message><source>Removable now</source>
-    <translation>现可移除</translation></message>
   <message><source>Size</source>
     <translation>大小</translation></message>
   <message><source>Tombstones</source>
@@ -14722,12 +14822,12 @@
     <translation>%1 在 %2 条消息中改变了类型。</translation></message>
   <message><source>%1 changes its type in %2 of the messages. A value that is not JSON, such as 12,5, is written as text.</source>
     <translation>%1 在 %2 条消息中改变了类型。不是 JSON 的值（例如 12,5）会写为文本。</translation></message>
-  <message><source>%1 contains secrets of Kafka Connect. Samsa masks them on screen, but the copy has them in clear, so that it works.</source>
-    <translation>%1 包含 Kafka Connect 的机密信息。Samsa 在屏幕上会对其脱敏，但为保证可用，复制出的数据中是明文。</translation></message>
+  <message><source>%1 contains secrets of Kafka Connect. The copy works only with their originals (--show-originals), which it stores in clear.</source>
+    <translation>%1 含有 Kafka Connect 的机密。只有使用其原始值（--show-originals）才能复制，且原始值将以明文存储。</translation></message>
   <message><source>%1 dead letters name the same partition and offset as another, but differ in content or time, as they do if their topic was created again. They are all sent.</source>
     <translation>%1 条死信标明的分区和偏移量与其他死信相同，但内容或时间不同，主题被重新创建后就会如此。这些死信将全部发送。</translation></message>
-  <message><source>%1 deletes messages older than %2 (retention.ms): old messages are deleted soon after they arrive.</source>
-    <translation>%1 会删除超过 %2 的消息（retention.ms）：旧消息到达后很快就会被删除。</translation></message>
+  <message><source>%1 deletes messages older than %2 (retention.ms), so old messages would be deleted soon after they arrive.</source>
+    <translation>%1 会删除超过 %2 的消息（retention.ms），因此旧消息到达后很快就会被删除。</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
     <translation>%1 有 Schema（%2，Subject %3）。</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
@@ -14738,16 +14838,18 @@
     <translation>%1 没有分区 %2。</translation></message>
   <message><source>%1 holds dead letters of masked topics. The copy masks them by the rules of those topics.</source>
     <translation>%1 含有已脱敏主题的死信。复制时会按这些主题的规则脱敏。</translation></message>
+  <message><source>%1 inherits the masking rules %2.</source>
+    <translation>%1 将继承脱敏规则 %2。</translation></message>
   <message><source>%1 is a number, which may count days from 1900 as spreadsheets do. Format the column as 2026-11-26 or 2026-11-26T14:05:00Z.</source>
     <translation>%1 是数字，可能像电子表格那样表示自 1900 年起的天数。请将该列格式设为 2026-11-26 或 2026-11-26T14:05:00Z。</translation></message>
+  <message numerus="yes"><source>%1 is compacted, and these messages would replace the newer values of at least %n key(s).</source>
+    <translation><numerusform>%1 启用了压实，这些消息会取代至少 %n 个键的较新值。</numerusform></translation></message>
   <message><source>%1 is compacted, so each message needs a key.</source>
     <translation>%1 启用了压实，因此每条消息都需要键。</translation></message>
-  <message><source>%1 is compacted: only the newest message per key is kept, and a message without a key stops the sending.</source>
-    <translation>%1 是压实主题：每个键只保留最新的消息，遇到没有键的消息时发送会停止。</translation></message>
+  <message><source>%1 is compacted, so these messages replace the values of their keys, even newer ones.</source>
+    <translation>%1 启用了压实，因此这些消息会取代其键的值，包括较新的值。</translation></message>
   <message><source>%1 is created through %2's API, with the settings that %2 allows.</source>
     <translation>%1 将通过 %2 的 API 创建，并使用 %2 允许的配置。</translation></message>
-  <message><source>%1 is masked in %2 but not in %3, which gets the originals.</source>
-    <translation>%1 在 %2 中已脱敏，但在 %3 中没有，后者将收到原始值。</translation></message>
   <message><source>%1 is missing from %2 of the messages and will be added.</source>
     <translation>有 %2 条消息缺少 %1，将予以添加。</translation></message>
   <message><source>%1 is missing, null or empty in %2 of the messages. They are all sent.</source>
@@ -14756,6 +14858,8 @@
     <translation>%1 未启用压实，因此墓碑消息不会删除任何内容。消费者会收到一个 null 值。</translation></message>
   <message><source>%1 is not named as a dead-letter topic, so only its newest messages were read</source>
     <translation>从名称看 %1 不是死信主题，因此只读取了其最新的消息</translation></message>
+  <message><source>%1 keeps only %2 in each partition (retention.bytes), so some of these messages would be deleted soon after they arrive. To keep them, raise its retention first.</source>
+    <translation>%1 的每个分区只保留 %2（retention.bytes），因此其中部分消息到达后很快就会被删除。要保留这些消息，请先调高其保留上限。</translation></message>
   <message><source>%1 left out, by %2</source>
     <translation>按 %2 略过 %1 条</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
@@ -14868,8 +14972,8 @@
     <translation>列表中有消息头不是包含“key”和“value”的对象。</translation></message>
   <message><source>A header is not valid JSON.</source>
     <translation>有消息头不是有效的 JSON。</translation></message>
-  <message><source>A line has an empty value, which %1 stores in place of its key's value. To delete the key instead, add --tombstones (-Z).</source>
-    <translation>有一行的值为空，%1 会用该空值取代其键原有的值。如需改为删除该键，请加上 --tombstones（-Z）。</translation></message>
+  <message><source>A line has an empty value, which %1 would store in place of its key's value. To delete the key instead, send a tombstone (--tombstones).</source>
+    <translation>有一行的值为空，%1 会用该空值取代其键原有的值。如需改为删除该键，请发送墓碑消息（--tombstones）。</translation></message>
   <message><source>A long number was moved and rounded. Use a tool that keeps all digits.</source>
     <translation>有一个长数字被移动并舍入。请使用能保留所有数位的工具。</translation></message>
   <message><source>A message can land in a different partition than earlier ones with its key.</source>
@@ -14884,8 +14988,8 @@
     <translation>一条墓碑消息将删除其键在 %1 中的值（%2）。</translation></message>
   <message><source>A tombstone is sent once for each place in which its key may have a value, so consumers receive some of them more than once.</source>
     <translation>墓碑消息会向其键可能有值的每个位置各发送一次，因此消费者会多次收到其中一些。</translation></message>
-  <message><source>A transaction is open in %1. Sending ends where the transaction begins and leaves out everything written to the same partition since, by any producer (up to %2 in all).</source>
-    <translation>%1 中有未完成的事务。发送将在该事务开始处结束，此后任何生产者写入同一分区的内容都不会发送（总计最多 %2）。</translation></message>
+  <message><source>A transaction is open in %1, and holds back everything that was written to its partitions since it began (up to %2 in all).</source>
+    <translation>%1 中有未结束的事务，该事务开始后写入其分区的所有内容都被阻挡（总计最多 %2）。</translation></message>
   <message><source>An apostrophe before a number or a formula, as in '01067, only keeps it as text in a spreadsheet. It is not sent.</source>
     <translation>数字或公式前的撇号（如 '01067）仅用于使其在电子表格中保持为文本，不会被发送。</translation></message>
   <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
@@ -14908,6 +15012,8 @@
     <translation>第 %1 个单元格所在的列没有名称。包含分隔符的值请加引号。</translation></message>
   <message><source>Checking timestamps: %1 of at most %2</source>
     <translation>正在检查时间戳：%1 / 最多 %2</translation></message>
+  <message><source>Compaction would then keep both values. Choose the partition or the partitioner (--partitioner).</source>
+    <translation>这样压实会同时保留两个值。请选择分区或分区器（--partitioner）。</translation></message>
   <message><source>Comparing dead letters: %1 of at most %2</source>
     <translation>正在比较死信：已比较 %1 条，最多 %2 条</translation></message>
   <message><source>Continues import %1, which was interrupted after %2.</source>
@@ -14958,8 +15064,8 @@
     <translation>幂等性已关闭或被目标拒绝，因此重试可能已造成消息重复。</translation></message>
   <message><source>If a message cannot be masked, the copy stops before sending it.</source>
     <translation>如果某条消息无法脱敏，复制会在发送该消息之前停止。</translation></message>
-  <message><source>If you are sure that you mean these keys, allow them (--allow-masked).</source>
-    <translation>如果您确定要使用这些键，请明确允许（--allow-masked）。</translation></message>
+  <message><source>If that name is mistyped, the field is copied to the other cluster.</source>
+    <translation>如果该名称拼写有误，该字段会被复制到另一个集群。</translation></message>
   <message><source>If you choose a new name, all of this input is sent, including what has arrived before.</source>
     <translation>如果选择新名称，将发送此输入的全部内容，包括此前已送达的部分。</translation></message>
   <message><source>Import</source>
@@ -15038,8 +15144,6 @@
     <translation>Kafka 或其某个服务在此主题中保存自身数据，遇到其他消息可能会出错。</translation></message>
   <message><source>Kafka's console consumer</source>
     <translation>Kafka 控制台消费者</translation></message>
-  <message><source>Keys that repeat a masked value get a pseudonym, but those of tombstones do not, so they would delete nothing. Add a masking rule for the key.</source>
-    <translation>与已脱敏值重复的键会得到假名，但墓碑消息的键不会，因此它们不会删除任何内容。请为键添加脱敏规则。</translation></message>
   <message><source>Keys will land in a different partition than its producers choose.</source>
     <translation>键落入的分区将与该主题的生产者所选的不同。</translation></message>
   <message><source>Keys without a schema ID, such as plain text, would be sent as they are, and its consumers may fail on them.</source>
@@ -15066,14 +15170,22 @@
     <translation>消息</translation></message>
   <message><source>Messages in %1 that have no failure headers: %2.</source>
     <translation>%1 中没有失败信息消息头的消息：%2 条。</translation></message>
+  <message><source>Messages of %1 that the filter could not decode were not sent (%2).</source>
+    <translation>%1 中筛选条件无法解码的消息未发送（%2）。</translation></message>
   <message><source>Messages of aborted transactions are left out (%1).</source>
     <translation>已排除已中止事务的消息（%1）。</translation></message>
   <message><source>Messages that arrived before that: %1.</source>
     <translation>此前已送达的消息：%1。</translation></message>
   <message><source>Messages that arrived before that: at least %1.</source>
     <translation>此前已送达的消息：至少 %1。</translation></message>
+  <message><source>Messages that were still to be sent have been deleted from %1 (up to %2), so the copy will stay incomplete.</source>
+    <translation>尚待发送的消息已从 %1 中删除（最多 %2 条），因此数据拷贝将始终不完整。</translation></message>
+  <message><source>Messages were deleted from %1 before they could be sent (up to %2).</source>
+    <translation>有消息在发送前已从 %1 中删除（最多 %2 条）。</translation></message>
   <message><source>Messages whose transaction was still open during the export are left out, because it may have been aborted since (%1). Export them again when it has ended.</source>
     <translation>已排除导出时事务尚未结束的消息，因为该事务此后可能已中止（%1）。请在事务结束后重新导出。</translation></message>
+  <message><source>Messages whose transaction was still open during the export were not sent (%1).</source>
+    <translation>导出时事务尚未结束的消息未发送（%1）。</translation></message>
   <message><source>Messages without a value are sent as tombstones. %1 may also have left out empty values.</source>
     <translation>没有值的消息将作为墓碑消息发送。%1 也可能略去了空值。</translation></message>
   <message><source>Messages without failure headers are left out (%1).</source>
@@ -15136,8 +15248,10 @@
     <translation>第 1 至 %1 行已送达。</translation></message>
   <message><source>Samsa assumes murmur2, as in Java's producer. If you know the partitioner, choose it (--partitioner).</source>
     <translation>Samsa 假定使用 murmur2，与 Java 生产者相同。如果您知道所用的分区器，请选择该分区器（--partitioner）。</translation></message>
-  <message><source>Samsa can neither find the key of a tombstone in %1 nor tell which partitioner placed it. In the wrong partition, a tombstone deletes nothing, so give --partitioner or --partition if you know them.</source>
-    <translation>Samsa 既无法在 %1 中找到某条墓碑消息的键，也无法判断该键由哪个分区器分配。墓碑消息落入错误的分区时不会删除任何内容，因此如果您知道，请指定 --partitioner 或 --partition。</translation></message>
+  <message><source>Samsa can neither find the key of a tombstone in %1 nor tell which partitioner placed it, and in the wrong partition a tombstone deletes nothing. Choose the partitioner (--partitioner) or the partition.</source>
+    <translation>Samsa 既无法在 %1 中找到某条墓碑消息的键，也无法判断该键由哪个分区器分配，而墓碑消息落入错误的分区时不会删除任何内容。请选择分区器（--partitioner）或分区。</translation></message>
+  <message><source>Samsa cannot choose among these messages yet, so it sends none. Try again when the transaction has ended.</source>
+    <translation>Samsa 暂时无法从这些消息中进行选择，因此不会发送任何消息。请在事务结束后重试。</translation></message>
   <message><source>Samsa cannot decode “key” or “value” with the target's schemas (%1). It sends them as they are, so an edit of “decodedKey” or “decodedValue” would be lost.</source>
     <translation>Samsa 无法用目标的 Schema 解码“key”或“value”（%1）。二者将原样发送，因此对“decodedKey”或“decodedValue”的修改会丢失。</translation></message>
   <message><source>Samsa cannot query the registries of AWS Glue and Azure, so it could not check the messages' schema IDs.</source>
@@ -15282,8 +15396,6 @@
     <translation>从标准输入到 %2 的导入 %1 自 %3 起一直未完成。</translation></message>
   <message><source>The input ends in the middle of a line. If the program that wrote it was stopped early, the last message is cut and others are missing.</source>
     <translation>输入在一行的中间结束。如果写出该输入的程序被提前停止，则最后一条消息不完整，且还有消息缺失。</translation></message>
-  <message><source>The key changes, but each message goes back to its original partition, where the new key may not belong.</source>
-    <translation>键会改变，但每条消息仍会回到原分区，新键可能不属于该分区。</translation></message>
   <message><source>The key does not fit %1: %2</source>
     <translation>键不符合 %1：%2</translation></message>
   <message><source>The key of a tombstone has a value in another partition or under another schema ID, which stays in %1 (%2).</source>
@@ -15344,8 +15456,10 @@
     <translation>源端 %1 的各版本互不兼容。注册时未进行兼容性检查。</translation></message>
   <message><source>The subject %1 exists on the target and gets a new latest version.</source>
     <translation>Subject %1 已存在于目标上，并将获得新的最新版本。</translation></message>
-  <message><source>The subject %1 has data contract rules, which Samsa does not run. Fields that they would encrypt are sent unencrypted.</source>
-    <translation>Subject %1 有数据契约规则，Samsa 不会执行这些规则。本应由其加密的字段将以未加密形式发送。</translation></message>
+  <message><source>The subject %1 has a rule that encrypts data. Samsa cannot run it, so what Samsa writes would be stored unencrypted.</source>
+    <translation>Subject %1 有一条加密数据的规则。Samsa 无法执行该规则，因此 Samsa 写入的内容将以未加密形式存储。</translation></message>
+  <message><source>The subject %1 has data contract rules, which Samsa does not run.</source>
+    <translation>Subject %1 有数据契约规则，Samsa 不会执行这些规则。</translation></message>
   <message><source>The table has other columns besides those of a message, so each whole row is sent as a JSON object.</source>
     <translation>表格中除消息的列之外还有其他列，因此每一整行都作为 JSON 对象发送。</translation></message>
   <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</source>
@@ -15356,8 +15470,6 @@
     <translation>目标没有 Schema Registry。请为其连接添加一个，或在启动本地集群时启用 Registry（--registry）。</translation></message>
   <message><source>The target's consumers will read schema ID %1 as %2. Samsa could not compare that with the registry that the messages were written with.</source>
     <translation>目标的消费者会将 Schema ID %1 读作 %2。Samsa 无法将其与写入这些消息时所用的 Registry 进行比较。</translation></message>
-  <message><source>The target's limits on the age of messages were checked on a sample. Timestamps can be in any order, so other messages may be older or newer.</source>
-    <translation>目标对消息时间的限制只在样本上检查过。时间戳的顺序不定，因此其他消息可能更旧或更新。</translation></message>
   <message><source>The target's subject %1 does not accept a schema of the source. Copy to another topic, or change the subject's compatibility level. The registry says: %2</source>
     <translation>目标的 Subject %1 不接受源端的某个 Schema。请复制到其他主题，或更改该 Subject 的兼容性级别。Registry 返回：%2</translation></message>
   <message><source>The time range counts back from %1, when sending began, not from now.</source>
@@ -15386,6 +15498,8 @@
     <translation>时间戳不会保留：%1 会写入自己的时间戳（message.timestamp.type=LogAppendTime）。</translation></message>
   <message><source>To avoid that, copy the schemas too (--copy-schemas).</source>
     <translation>为避免这种情况，请同时复制 Schema（--copy-schemas）。</translation></message>
+  <message><source>To avoid that, send only the open dead letters (--open).</source>
+    <translation>为避免这种情况，请只发送待处理的死信（--open）。</translation></message>
   <message><source>To continue it, run samsa import with the file %1 instead of the pipe.</source>
     <translation>如需继续，请用文件 %1 代替管道来运行 samsa import。</translation></message>
   <message><source>To delete a key wherever it is, use samsa send --tombstone without a partition.</source>
@@ -15396,8 +15510,10 @@
     <translation>要与之保持一致，请选择该分区器（--partitioner %1），或在目标的客户端属性中设置 partitioner=%2。</translation></message>
   <message><source>To keep partitions, %1 needs %2; it has %3.</source>
     <translation>要保留分区，%1 需要 %2；现有 %3。</translation></message>
-  <message><source>To send all of this input anyway, give it a new name (--id).</source>
-    <translation>如仍要发送此输入的全部内容，请为其指定新名称（--id）。</translation></message>
+  <message><source>To keep them, raise its retention first, or give them the time of sending (--drop-timestamps).</source>
+    <translation>要保留这些消息，请先调高该主题的保留上限，或改用发送时间作为其时间戳（--drop-timestamps）。</translation></message>
+  <message><source>To keep them, raise its retention first.</source>
+    <translation>要保留这些消息，请先调高该主题的保留上限。</translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>如仍要使用这些 ID 发送消息，请保留 ID（--keep-schema-ids）。</translation></message>
   <message><source>To send the open ones again (--cause TEXT chooses one cause): %1</source>
@@ -15410,20 +15526,24 @@
     <translation>主题</translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
     <translation>“%2”的编码“%1”未知。请使用 base64，或省略此项。</translation></message>
+  <message><source>Unless it ends in time, these messages are left for a later run.</source>
+    <translation>如果事务未及时结束，这些消息将留待以后运行时发送。</translation></message>
   <message><source>Up to %1 of these messages had already been sent again by %2 (replay %3): they will be duplicated.</source>
     <translation>截至 %2，这些消息中最多 %1 条已重新发送过（重放 %3）：它们将会重复。</translation></message>
   <message><source>Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.</source>
     <translation>这些消息中最多有 %1 条已在 %3 之前发送到 %2（重放 %4）：它们将重复。</translation></message>
   <message><source>Values without a schema ID, such as plain text or JSON, would be sent as they are, and its consumers may fail on them.</source>
     <translation>没有 Schema ID 的值（如纯文本或 JSON）将按原样发送，消费者可能因此出错。</translation></message>
+  <message><source>When the transaction has ended, the same request sends the rest.</source>
+    <translation>事务结束后，再次执行相同的请求即可发送其余消息。</translation></message>
   <message><source>With one partition, the partitioner makes no difference.</source>
     <translation>只有一个分区时，分区器没有影响。</translation></message>
   <message><source>Without transactions, as requested: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>按要求不使用事务：崩溃后最多可能有 %1 条消息重复到达，但不会丢失。</translation></message>
   <message><source>Wrong number of cells: found %1, expected %2.</source>
     <translation>单元格数量不对：实际 %1 个，应为 %2 个。</translation></message>
-  <message><source>You can also keep each message's partition (--partition keep).</source>
-    <translation>也可以保留每条消息的分区（--partition keep）。</translation></message>
+  <message><source>You can also keep each message's partition (--keep-partitions).</source>
+    <translation>也可以保留每条消息的分区（--keep-partitions）。</translation></message>
   <message><source>a JSON list of messages</source>
     <translation>消息的 JSON 列表</translation></message>
   <message><source>a JSON list of values</source>
@@ -15444,6 +15564,8 @@
     <translation>电子表格或压缩包（ZIP）：请将工作表另存为 CSV，或将其解压</translation></message>
   <message><source>a target topic is needed</source>
     <translation>需要目标主题</translation></message>
+  <message><source>a transaction is open in %1</source>
+    <translation>%1 中有未结束的事务</translation></message>
   <message><source>about %1, from a sample of %2</source>
     <translation>约 %1（样本：%2）</translation></message>
   <message><source>already encoded</source>
@@ -15472,6 +15594,8 @@
     <translation>最多 %1</translation></message>
   <message><source>before %1</source>
     <translation>%1 之前</translation></message>
+  <message><source>cannot write %1: %2</source>
+    <translation>无法写入 %1：%2</translation></message>
   <message><source>change</source>
     <translation>更改</translation></message>
   <message><source>changed fields</source>
@@ -15532,8 +15656,6 @@
     <translation>取自字段 %1；%2 条消息没有键</translation></message>
   <message><source>headers</source>
     <translation>消息头</translation></message>
-  <message><source>it began with another connection to the source, which gives other pseudonyms. Continue it with that connection, or forget it in Running tasks</source>
-    <translation>它是通过另一个源连接开始的，该连接生成的假名不同。请用那个连接继续，或在“运行中的任务”中将其放弃</translation></message>
   <message><source>it can be read only with print.timestamp=true and the default separators</source>
     <translation>只有使用 print.timestamp=true 和默认分隔符时才能读取</translation></message>
   <message><source>it ends in the middle of its %1</source>
@@ -15550,8 +15672,6 @@
     <translation>数据量太大，无法完整读取</translation></message>
   <message><source>it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)</source>
     <translation>该消息有 %1 字节，而 %2 最多接受 %3 字节（max.message.bytes）</translation></message>
-  <message><source>it was not confirmed</source>
-    <translation>操作未获确认</translation></message>
   <message><source>it was started for another cluster or with other settings: start a new one</source>
     <translation>它是针对其他集群或使用其他配置启动的：请重新开始</translation></message>
   <message><source>it was started with different options. Leave yours out to continue with the original ones</source>
@@ -15560,6 +15680,8 @@
     <translation>在发送任何内容之前已停止</translation></message>
   <message><source>its %1 is damaged</source>
     <translation>其 %1 已损坏</translation></message>
+  <message><source>its changes to the messages were not stored. Repeat it with the same changes to continue it</source>
+    <translation>其对消息的修改未保存。如需继续，请使用相同的修改再次执行</translation></message>
   <message><source>its headers, keys and values cannot be told apart</source>
     <translation>无法区分其消息头、键和值</translation></message>
   <message><source>its lines look like keys followed by JSON values, as kcat -K, kafkactl and Kafka's console consumer print them. %1</source>
@@ -15576,8 +15698,6 @@
     <translation>kaf --output json 会改写 JSON：对字段排序并对大数舍入。如需精确的字节，请使用 --output json-each-row。</translation></message>
   <message><source>kcat could not decode it and left it out. Export with kcat -J without -s.</source>
     <translation>kcat 无法解码，已将其略去。请用不带 -s 的 kcat -J 导出。</translation></message>
-  <message><source>keep the input in %1</source>
-    <translation>将输入保存到 %1</translation></message>
   <message><source>kept</source>
     <translation>保留</translation></message>
   <message><source>kept, because the keys do not show which partitioner placed them</source>
@@ -15606,8 +15726,8 @@
     <translation>匹配条件</translation></message>
   <message><source>messages</source>
     <translation>消息</translation></message>
-  <message><source>messages %1 to %2 of partition %3 do not exist, or are held back by an open transaction</source>
-    <translation>分区 %3 的消息 %1 至 %2 不存在，或被未结束的事务阻挡</translation></message>
+  <message><source>messages %1 to %2 of partition %3 do not exist</source>
+    <translation>分区 %3 的消息 %1 至 %2 不存在</translation></message>
   <message><source>messages from another tool</source>
     <translation>来自其他工具的消息</translation></message>
   <message><source>min.insync.replicas is %1, but the number of running brokers is %2: nothing can be written until more are up.</source>
@@ -15648,8 +15768,8 @@
     <translation>只将 %2 的前 %1 条死信与已重新发送的消息作了比较</translation></message>
   <message><source>original</source>
     <translation>原始消息</translation></message>
-  <message><source>partition %1 at offset %2: %3. Messages that the source has since deleted cannot be sent.</source>
-    <translation>分区 %1，偏移量 %2：%3。源端此后已删除的消息无法发送。</translation></message>
+  <message><source>partition %1 at offset %2: %3</source>
+    <translation>分区 %1 的偏移量 %2 处：%3</translation></message>
   <message><source>partition %1 of %2 was not read to its end (%3)</source>
     <translation>%2 的分区 %1 未读到末尾（%3）</translation></message>
   <message><source>partition %1, offset %2</source>
@@ -15742,6 +15862,8 @@
     <translation>保持原样</translation></message>
   <message><source>the schema registry has no subject %1, so choose a subject</source>
     <translation>Schema Registry 中没有 Subject %1，请选择一个 Subject</translation></message>
+  <message><source>the source has other pseudonyms than when it began. Forget it in Running tasks, and copy again</source>
+    <translation>源的假名与开始时不同。请在“运行中的任务”中放弃该任务，然后重新复制</translation></message>
   <message><source>the source returned no messages for two minutes, although more are expected</source>
     <translation>预期还有更多消息，但源端两分钟内未返回任何消息</translation></message>
   <message><source>the source returns no messages, although more are expected</source>
@@ -15849,6 +15971,8 @@
 </context>
 <context>
   <name>ReplayCard</name>
+  <message><source>%1 inherits the masking rules %2.</source>
+    <translation>%1 将继承脱敏规则 %2。</translation></message>
   <message numerus="yes"><source>%Ln duplicate(s) by %1 will be left out.</source>
     <translation><numerusform>将排除按 %1 判定的 %Ln 条重复消息。</numerusform></translation></message>
   <message><source>About %1 match, judging by the first ones.</source>
@@ -15997,6 +16121,8 @@
     <translation><numerusform>已在 %1 条消息后停止，可以继续。</numerusform></translation></message>
   <message><source>Stopped. Nothing was sent.</source>
     <translation>已停止。未发送任何内容。</translation></message>
+  <message><source>Up to %1 may have arrived twice.</source>
+    <translation>最多 %1 条可能送达了两次。</translation></message>
   <message><source>Waiting to retry: %1</source>
     <translation>等待重试：%1</translation></message>
   <message><source>Waiting to retry: %1. Nothing has been sent yet.</source>
@@ -16198,6 +16324,8 @@
     <translation>条件，例如：value.total &gt; 100 and key == "o-17"。</translation></message>
   <message><source>A text in the key, the value or a header.</source>
     <translation>键、值或消息头中的文本。</translation></message>
+  <message><source>Also read the messages of aborted and open transactions.</source>
+    <translation>同时读取已中止和未结束事务的消息。</translation></message>
   <message><source>Bytes that could not be decoded are shown as base64.</source>
     <translation>无法解码的字节以 base64 显示。</translation></message>
   <message><source>Headers</source>
@@ -16206,8 +16334,6 @@
     <translation>不加入任何消费者组，达到一定的匹配数或秒数后停止。`samsa search` 可输出所有匹配项。</translation></message>
   <message><source>Key</source>
     <translation>键</translation></message>
-  <message><source>Leave out aborted and open transactions.</source>
-    <translation>略过已中止和未结束的事务。</translation></message>
   <message><source>Long texts are shortened; `samsa search` prints them in full.</source>
     <translation>长文本已截短；`samsa search` 会输出全文。</translation></message>
   <message><source>Masked</source>
@@ -16226,6 +16352,8 @@
     <translation>分区</translation></message>
   <message><source>Problem</source>
     <translation>问题</translation></message>
+  <message><source>Read only committed messages. This is the default.</source>
+    <translation>仅读取已提交的消息。这是默认行为。</translation></message>
   <message><source>Read only this many of the topic's newest messages.</source>
     <translation>只读取主题中最新的这么多条消息。</translation></message>
   <message><source>Read only this partition.</source>
@@ -17537,8 +17665,6 @@
     <translation>:参数 的值，格式为 NAME=VALUE。</translation></message>
   <message><source>USING compares %1 exactly as it is written. To compare it by value, write ON a.%1 = b.%1.</source>
     <translation>USING 严格按字面写法比较 %1。要按值比较，请写成 ON a.%1 = b.%1。</translation></message>
-  <message><source>When compared with timestamp, %1 is read in your time zone, as %2. Fields and date functions use UTC.</source>
-    <translation>与 timestamp 比较时，%1 按您的时区解析为 %2。字段和日期函数使用 UTC。</translation></message>
   <message><source>With tiered storage, also read what is only in remote storage.</source>
     <translation>使用分层存储时，也读取仅位于远程存储中的内容。</translation></message>
   <message><source>a closing bracket is missing</source>
@@ -17745,8 +17871,8 @@
     <translation>允许 %1</translation></message>
   <message><source>Applied the state: %1</source>
     <translation>已应用状态：%1</translation></message>
-  <message><source>Apply exactly the plan that state plan --out has saved, instead of FILE. It is refused if the cluster has changed since.</source>
-    <translation>严格应用 state plan --out 保存的计划，而不是 FILE。如果集群此后有变化，则拒绝应用。</translation></message>
+  <message><source>Apply exactly the plan that state plan --output has saved, instead of FILE. It is refused if the cluster has changed since.</source>
+    <translation>严格应用 state plan --output 保存的计划，而不是 FILE。如果集群此后有变化，则拒绝应用。</translation></message>
   <message><source>Apply state</source>
     <translation>应用状态</translation></message>
   <message><source>Broker settings</source>
@@ -18043,8 +18169,8 @@
     <translation>步骤“%1”不再适用</translation></message>
   <message><source>there is no such kind</source>
     <translation>没有此类别</translation></message>
-  <message><source>this is not a file that state plan --out has written</source>
-    <translation>这不是 state plan --out 写入的文件</translation></message>
+  <message><source>this is not a file that state plan --output has written</source>
+    <translation>这不是 state plan --output 写入的文件</translation></message>
   <message><source>version %1</source>
     <translation>版本 %1</translation></message>
 </context>
@@ -18747,6 +18873,8 @@
     <translation>部分区间只能估算</translation></message>
   <message><source>the broker does not answer</source>
     <translation>Broker 没有响应</translation></message>
+  <message><source>the cluster does not say which one it is: %1</source>
+    <translation>集群未表明其身份：%1</translation></message>
   <message><source>the connection is read-only</source>
     <translation>连接为只读</translation></message>
   <message><source>the connection was removed</source>
@@ -18851,6 +18979,8 @@
     <translation>%2 中的 %1</translation></message>
   <message><source>%1 is compacted, so each key without a newer message loses its current value.</source>
     <translation>%1 是压实主题，因此没有较新消息的键都将失去当前值。</translation></message>
+  <message><source>%1 is compacted. A key that moves keeps its old value in the old partition, and no tombstone will reach it. Copy the messages to a larger topic instead.</source>
+    <translation>%1 启用了压实。改变分区的键会在原分区中留下旧值，任何墓碑消息都无法将其删除。请改为将消息复制到更大的主题。</translation></message>
   <message><source>%1 is gone</source>
     <translation>%1 已不存在</translation></message>
   <message><source>%1 is not listed yet</source>
@@ -19021,8 +19151,8 @@
     <translation>Kafka 不能清除仅启用压实的主题中的消息，因此 Samsa 会临时更改其策略，随后恢复。在此期间，保留策略不会删除任何消息。</translation></message>
   <message><source>Kafka keeps its own state in this topic</source>
     <translation>Kafka 在此主题中保存自身的状态</translation></message>
-  <message><source>Kafka keeps its own state in this topic.</source>
-    <translation>Kafka 在此主题中保存自身的状态。</translation></message>
+  <message><source>Kafka keeps its own state in this topic, such as the offsets of all groups.</source>
+    <translation>Kafka 在此主题中保存自身的状态，例如所有组的偏移量。</translation></message>
   <message><source>Kafka only purges topics whose cleanup.policy includes delete, and Samsa cannot safely change that temporarily on %1</source>
     <translation>Kafka 只能清除 cleanup.policy 包含 delete 的主题中的消息，而 Samsa 无法安全地临时更改 %1 的这项配置</translation></message>
   <message><source>Kafka refuses this unless remote.log.delete.on.disable is true, which deletes the remote messages. To keep them, set remote.log.copy.disable instead.</source>
@@ -19797,6 +19927,10 @@
 </context>
 <context>
   <name>Workbench</name>
+  <message><source>Samsa erases %1, which may hold messages of this cluster.</source>
+    <translation>Samsa 将清除 %1，其中可能含有此集群的消息。</translation></message>
+  <message><source>Samsa erases the messages that it has kept from this cluster by itself, so earlier deletions and resets can no longer be undone.</source>
+    <translation>Samsa 将清除自动保留的此集群消息，因此之前的删除和重置将无法再撤销。</translation></message>
   <message><source>To change it, open %1 and unlock it.</source>
     <translation>如需更改，请打开 %1 并解锁。</translation></message>
   <message><source>Warning: the saved connections cannot be read (%1), so %2 is taken to be the local cluster.</source>
@@ -19817,6 +19951,10 @@
     <translation>用于 %1 上的一条命令</translation></message>
   <message><source>name the cluster with either -c or -b, not both</source>
     <translation>请用 -c 或 -b 之一指定集群，不要同时使用</translation></message>
+  <message><source>no cluster is available under this name, nor under any other</source>
+    <translation>此名称下没有可用的集群，其他名称下也没有</translation></message>
+  <message><source>no cluster is available under this name; choose one of %1</source>
+    <translation>此名称下没有可用的集群；请从 %1 中选择</translation></message>
   <message><source>no connection has a Connect cluster of this name; give a URL such as http://localhost:8083</source>
     <translation>没有连接包含此名称的 Connect 集群；请给出 URL，例如 http://localhost:8083</translation></message>
   <message><source>no saved connection or local cluster has this name; choose one of %1</source>
@@ -19827,8 +19965,6 @@
     <translation>请用 -b HOST:PORT 指定 Broker</translation></message>
   <message><source>the client settings of this secure cluster are missing</source>
     <translation>缺少此安全集群的客户端配置</translation></message>
-  <message><source>the cluster does not say which one it is: %1</source>
-    <translation>集群未表明其身份：%1</translation></message>
   <message><source>the cluster is not connected</source>
     <translation>集群未连接</translation></message>
   <message><source>the cluster was closed</source>
@@ -19843,6 +19979,10 @@
     <translation>这是标记为生产环境的“%1”：未做任何更改。如仍要更改，请添加 --unlock %2</translation></message>
   <message><source>this is '%1', which is marked read-only: nothing was changed. To change it anyway, add --unlock %2</source>
     <translation>这是标记为只读的“%1”：未做任何更改。如仍要更改，请添加 --unlock %2</translation></message>
+  <message><source>this is a production cluster, which is offered only if the user names its connection (-c)</source>
+    <translation>这是生产环境集群，仅在用户指定其连接（-c）时才会提供</translation></message>
+  <message><source>this is the name of a cluster, so use -c %1; if you mean a host, add its port</source>
+    <translation>这是集群的名称，请使用 -c %1；如果指的是主机，请加上端口</translation></message>
   <message><source>this local cluster is stopped; start it with samsa cluster up %1</source>
     <translation>此本地集群已停止；请用 samsa cluster up %1 启动</translation></message>
 </context>
@@ -19985,6 +20125,8 @@
     <translation>放弃</translation></message>
   <message><source>Import %1 into %2</source>
     <translation>将 %1 导入 %2</translation></message>
+  <message><source>Its changes were not stored. To continue, repeat it with the same changes.</source>
+    <translation>其修改未保存。如需继续，请使用相同的修改再次执行。</translation></message>
   <message><source>Send messages from %1 again</source>
     <translation>重新发送 %1 中的消息</translation></message>
   <message><source>Send messages from %1 again, to %2</source>
@@ -20020,6 +20162,8 @@
     <translation>%1 已停止；数据已保留</translation></message>
   <message><source>%1 now has a schema registry. Its connection is already set up to use it.</source>
     <translation>%1 现在有了 Schema Registry。其连接已配置为使用它。</translation></message>
+  <message><source>%1 refused a client of the user %2. To let in every user of this computer, add 127.0.0.1 under “Also listen on”.</source>
+    <translation>%1 拒绝了用户 %2 的客户端。要允许此计算机的所有用户连接，请在“同时监听”中添加 127.0.0.1。</translation></message>
   <message><source>%1 runs Apache Kafka, or has its own settings for listeners or security. Set authorizer.class.name in its cluster settings.</source>
     <translation>%1 运行的是 Apache Kafka，或有自己的监听器或安全配置。请在其集群配置中设置 authorizer.class.name。</translation></message>
   <message><source>%1 will keep running after Samsa closes</source>
@@ -20030,8 +20174,8 @@
     <translation>添加 Broker</translation></message>
   <message><source>Added a broker to %1</source>
     <translation>已为 %1 添加一个 Broker</translation></message>
-  <message><source>Adds an address for logins, where ACLs are enforced. The usual address stays open to everyone</source>
-    <translation>添加一个需要登录并强制执行 ACL 的地址。原有地址仍对所有人开放</translation></message>
+  <message><source>Adds an address for logins, where ACLs are enforced. The usual address still needs no login</source>
+    <translation>添加一个需要登录并强制执行 ACL 的地址。原有地址仍无需登录</translation></message>
   <message><source>Also deletes all its data</source>
     <translation>同时删除其所有数据</translation></message>
   <message><source>Ask before stopping a cluster</source>
@@ -20265,8 +20409,10 @@
     <translation>无法移除 %1 上的限流：%2</translation></message>
   <message><source>Disconnect</source>
     <translation>断开连接</translation></message>
-  <message><source>Forgets them now instead of when the window closes</source>
-    <translation>立即清除，而不是等到窗口关闭</translation></message>
+  <message><source>Forgets what you have searched for in all clusters</source>
+    <translation>清除所有集群中的搜索记录</translation></message>
+  <message><source>If you quit, it is lost, because Samsa saves no drafts of a production or masked cluster.</source>
+    <translation>退出后草稿将丢失，因为 Samsa 不保存生产环境集群或脱敏集群的草稿。</translation></message>
   <message><source>If you quit, replication stays throttled until Samsa runs again and can remove the throttle.</source>
     <translation>如果退出，副本复制将保持限流，直到 Samsa 再次运行并能移除限流。</translation></message>
   <message><source>It is connected</source>
@@ -20279,8 +20425,17 @@
     <translation>仍然退出</translation></message>
   <message><source>Quit while a throttle is set?</source>
     <translation>仍有限流，是否退出？</translation></message>
+  <message><source>Quit with an unsent draft?</source>
+    <translation>有未发送的草稿，仍要退出吗？</translation></message>
   <message><source>Show</source>
     <translation>显示</translation></message>
+  <message><source>“%1” has an unsent draft.</source>
+    <translation>“%1”有未发送的草稿。</translation></message>
+</context>
+<context>
+  <name>masking</name>
+  <message><source>the cluster has not identified itself yet</source>
+    <translation>集群尚未表明其身份</translation></message>
 </context>
 <context>
   <name>models</name>
@@ -20417,8 +20572,6 @@
     <translation>元数据</translation></message>
   <message><source>metadata of %1</source>
     <translation>%1 的元数据</translation></message>
-  <message><source>migrate %1 to schema %2</source>
-    <translation>将 %1 迁移到 Schema %2</translation></message>
   <message><source>move replicas</source>
     <translation>迁移副本</translation></message>
   <message><source>offsets of %1</source>
@@ -20497,6 +20650,8 @@
     <translation>注销 Broker</translation></message>
   <message><source>vault</source>
     <translation>保险库</translation></message>
+  <message><source>write %1</source>
+    <translation>写入 %1</translation></message>
 </context>
 <context>
   <name>models::Certainty</name>
@@ -20531,12 +20686,16 @@
     <translation>%1（位于第 %2 字节，共 %3 字节）</translation></message>
   <message><source>%1 (close the program that holds it, or check its permissions)</source>
     <translation>%1（请关闭占用该文件的程序，或检查其权限）</translation></message>
+  <message><source>%1 (give a time with %2)</source>
+    <translation>%1（请用 %2 指定时间）</translation></message>
   <message><source>%1 (librdkafka %2 cannot log in with Kerberos to Kafka 4.0.0 or Confluent Platform 8.0.0; if the brokers run these, upgrade them, or build Samsa with librdkafka 2.11 or later)</source>
     <translation>%1（librdkafka %2 无法通过 Kerberos 登录 Kafka 4.0.0 或 Confluent Platform 8.0.0；如果 Broker 运行的是这些版本，请升级 Broker，或使用 librdkafka 2.11 或更高版本构建 Samsa）</translation></message>
   <message><source>%1 (raise the limit with 'ulimit -n' before starting the cluster)</source>
     <translation>%1（请在启动集群前用“ulimit -n”提高上限）</translation></message>
   <message><source>%1 (reported by %2)</source>
     <translation>%1（报告方：%2）</translation></message>
+  <message><source>%1 and %2 differ, and the application may use both; keep only one of them</source>
+    <translation>%1 与 %2 不一致，而应用可能两者都使用；请只保留其中一个</translation></message>
   <message><source>%1 and %2 differ; keep only one of them</source>
     <translation>%1 与 %2 不一致；请只保留其中一个</translation></message>
   <message><source>%1 and %2 may be the same account of Confluent Cloud. Name all accounts by their IDs, as samsa acl list shows them</source>
@@ -20573,6 +20732,8 @@
     <translation>%1 的版本为 %2，但本程序支持的版本为 %3</translation></message>
   <message><source>%1 is a key store that only Java reads. Convert it to PKCS#12 and use that file: keytool -importkeystore -srckeystore %2 -destkeystore %3 -deststoretype PKCS12</source>
     <translation>%1 是只有 Java 能读取的密钥库。请将其转换为 PKCS#12 并使用转换后的文件：keytool -importkeystore -srckeystore %2 -destkeystore %3 -deststoretype PKCS12</translation></message>
+  <message><source>%1 is beyond the last offset, and looks like the time %2</source>
+    <translation>%1 超出了最后一个偏移量，看起来像是时间 %2</translation></message>
   <message><source>%1 is invalid; remove the cluster's directory to start over</source>
     <translation>%1 无效；请删除该集群的目录后重新开始</translation></message>
   <message><source>%1 is locked by another process</source>
@@ -20671,6 +20832,10 @@
     <translation>Apache Kafka 需要 Java，但未找到：请安装 JRE（17 或更高版本）或设置 JAVA_HOME</translation></message>
   <message><source>Apache Kafka stored %1 at its first start and ignores a new value in its properties file. Start the cluster and run 'kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2'</source>
     <translation>Apache Kafka 在首次启动时已保存 %1，会忽略属性文件中的新值。请启动集群并运行“kafka-configs.sh --alter --entity-type brokers --entity-default --add-config %1=%2”</translation></message>
+  <message><source>As in the application, these files count too: %1.</source>
+    <translation>与应用中一样，以下文件也会生效：%1。</translation></message>
+  <message><source>As in the application, these variables override the file: %1.</source>
+    <translation>与应用中一样，以下变量会覆盖文件中的配置：%1。</translation></message>
   <message><source>Configuration '%1' must not be empty.</source>
     <translation>配置“%1”不能为空。</translation></message>
   <message><source>Configuration '%1' values must not be empty.</source>
@@ -20699,6 +20864,10 @@
     <translation>偏移量 %2 处批次中的记录 %1 已损坏。</translation></message>
   <message><source>Samsa and the broker have no version of this request in common</source>
     <translation>Samsa 与 Broker 没有共同支持的此请求版本</translation></message>
+  <message><source>Samsa cannot read this import (%1), which may override the Kafka settings; use a copy of the file that has those settings instead of the import</source>
+    <translation>Samsa 无法读取此导入项（%1），而其可能覆盖 Kafka 配置；请另存一份文件，在其中用这些配置代替导入项</translation></message>
+  <message><source>Samsa does not follow this variable; unset it, and name the file that has the Kafka settings</source>
+    <translation>Samsa 不会解析此变量；请取消设置该变量，并指定含有 Kafka 配置的文件</translation></message>
   <message><source>String must be non-empty</source>
     <translation>文本不能为空</translation></message>
   <message><source>String must be one of: %1</source>
@@ -20863,6 +21032,8 @@
     <translation>有一个选项不符合 name="value" 的格式</translation></message>
   <message><source>an unexpected response</source>
     <translation>意外的响应</translation></message>
+  <message><source>another Samsa is repairing it</source>
+    <translation>另一个 Samsa 正在修复该数据库</translation></message>
   <message><source>another password is being checked</source>
     <translation>正在检查另一个密码</translation></message>
   <message><source>another supervisor still holds %1; see %2</source>
@@ -20959,6 +21130,12 @@
     <translation>它包含多个登录模块</translation></message>
   <message><source>it has no nodes, or too many</source>
     <translation>其中没有节点，或节点过多</translation></message>
+  <message><source>it is damaged or empty, and its connections, locks and masks have no intact spare copy. Restore it from a backup, or move all files named samsa.db* elsewhere to start without them</source>
+    <translation>该数据库已损坏或为空，且其中的连接、锁定和脱敏规则没有完好的备用拷贝。请从备份恢复，或将所有名为 samsa.db* 的文件移到别处，以便在没有这些数据的情况下启动</translation></message>
+  <message><source>it is damaged or empty, and only the newer Samsa that wrote it can recover it</source>
+    <translation>该数据库已损坏或为空，只有写入该数据库的较新版本 Samsa 才能恢复</translation></message>
+  <message><source>it is empty</source>
+    <translation>内容为空</translation></message>
   <message><source>it is not a JSON object</source>
     <translation>它不是 JSON 对象</translation></message>
   <message><source>it is not connected yet</source>
@@ -21283,6 +21460,10 @@
     <translation>某条消息的消息头已损坏</translation></message>
   <message><source>the host name lookup timed out</source>
     <translation>主机名解析超时</translation></message>
+  <message><source>the import may override the Kafka settings; give Samsa the path of the application's file, or put those settings in the place of the import</source>
+    <translation>导入项可能覆盖 Kafka 配置；请向 Samsa 提供应用的文件路径，或用这些配置代替导入项</translation></message>
+  <message><source>the imported file %1 does not exist</source>
+    <translation>导入的文件 %1 不存在</translation></message>
   <message><source>the key store cannot be opened: %1</source>
     <translation>无法打开密钥库：%1</translation></message>
   <message><source>the key store has no certificate with a private key</source>
@@ -21317,6 +21498,8 @@
     <translation>证书的主体是其完整名称</translation></message>
   <message><source>the profile %1 has no keys of its own, and the AWS command line tool, which could fetch them, is not installed</source>
     <translation>配置文件 %1 没有自己的密钥，而可用于获取密钥的 AWS 命令行工具未安装</translation></message>
+  <message><source>the profile %1 may have other settings in a file of its own; give Samsa the path of the application's file, or use that profile's settings without activating it</source>
+    <translation>Profile %1 可能在单独的文件中有其他配置；请向 Samsa 提供应用的文件路径，或直接使用该 Profile 的配置而不将其激活</translation></message>
   <message><source>the profiles %1 have different connection settings; set this variable to one of them, or remove the others from the text</source>
     <translation>Profile %1 的连接方式各不相同；请在运行命令时通过此变量指定其中一个，或从文本中移除其余的</translation></message>
   <message><source>the provider returned %1</source>
@@ -21395,6 +21578,8 @@
     <translation>没有分层存储</translation></message>
   <message><source>there is no vault</source>
     <translation>没有保险库</translation></message>
+  <message><source>there is not enough memory</source>
+    <translation>内存不足</translation></message>
   <message><source>these belong to different clusters; keep only the variables of one</source>
     <translation>这些变量属于不同的集群；请只保留一个集群的变量</translation></message>
   <message><source>these messages have been deleted</source>
@@ -21594,6 +21779,8 @@
     <translation>已完成</translation></message>
   <message><source>failed</source>
     <translation>失败</translation></message>
+  <message><source>incomplete</source>
+    <translation>不完整</translation></message>
   <message><source>outcome unknown</source>
     <translation>结果未知</translation></message>
   <message><source>refused</source>
@@ -21833,6 +22020,25 @@
     <translation>事件</translation></message>
 </context>
 <context>
+  <name>models::store::Recovery</name>
+  <message><source>The database samsa.db was damaged. Samsa has recovered all connections, locks and masks, and everything else. The damaged file is now %1.</source>
+    <translation>数据库 samsa.db 已损坏。Samsa 已恢复所有连接、锁定和脱敏规则，以及其他全部内容。损坏的文件现为 %1。</translation></message>
+  <message><source>The database samsa.db was damaged. Samsa has recovered all connections, locks and masks, and what else it could read. Some or all of this is lost: %1. The damaged file is now %2.</source>
+    <translation>数据库 samsa.db 已损坏。Samsa 已恢复所有连接、锁定和脱敏规则，以及其他可读取的内容。以下内容部分或全部丢失：%1。损坏的文件现为 %2。</translation></message>
+  <message><source>The database samsa.db was missing or empty. Samsa has recovered all connections, locks and masks from its spare copy. The rest is lost: %1.</source>
+    <translation>数据库 samsa.db 缺失或为空。Samsa 已从备用拷贝恢复所有连接、锁定和脱敏规则。其余内容已丢失：%1。</translation></message>
+  <message><source>alerts and their rules</source>
+    <translation>告警及其规则</translation></message>
+  <message><source>other saved data</source>
+    <translation>其他已保存的数据</translation></message>
+  <message><source>templates and sent messages</source>
+    <translation>模板和已发送的消息</translation></message>
+  <message><source>the audit log</source>
+    <translation>审计日志</translation></message>
+  <message><source>the progress and results of replays and imports</source>
+    <translation>重放和导入的进度与结果</translation></message>
+</context>
+<context>
   <name>models::topics::PartitionTableModel</name>
   <message><source>%1 local</source>
     <translation>本地 %1</translation></message>
@@ -21949,8 +22155,6 @@
     <translation>其进程已冻结，连接保持打开</translation></message>
   <message><source>read the masking rules</source>
     <translation>读取脱敏规则</translation></message>
-  <message><source>the rules of other connections may apply, and the cluster has not identified itself yet</source>
-    <translation>其他连接的规则可能适用，而集群尚未表明其身份</translation></message>
 </context>
 <context>
   <name>models::workbench::SessionLock</name>
@@ -22825,6 +23029,8 @@
     <translation><numerusform>%Ln 项变更失败。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) have not finished.</source>
     <translation><numerusform>%Ln 项变更尚未完成。</numerusform></translation></message>
+  <message numerus="yes"><source>%Ln change(s) left something out.</source>
+    <translation><numerusform>%Ln 项变更有遗漏。</numerusform></translation></message>
   <message numerus="yes"><source>%Ln change(s) were applied</source>
     <translation><numerusform>已应用 %Ln 项变更</numerusform></translation></message>
   <message numerus="yes"><source>%Ln entry(s) record an unlock or a read of messages.</source>
@@ -22889,6 +23095,8 @@
     <translation>执行失败：%1</translation></message>
   <message><source>It has not finished yet.</source>
     <translation>尚未完成。</translation></message>
+  <message><source>It is incomplete: %1</source>
+    <translation>执行不完整：%1</translation></message>
   <message><source>It is not known whether the cluster applied it.</source>
     <translation>无法确定集群是否已应用此变更。</translation></message>
   <message><source>It succeeded.</source>
@@ -23035,8 +23243,6 @@
     <translation><numerusform>%1 条消息，%2。</numerusform></translation></message>
   <message><source>ACLs</source>
     <translation>ACL</translation></message>
-  <message><source>An existing topic keeps its retention.</source>
-    <translation>现有主题的保留策略不变。</translation></message>
   <message><source>Choose a connected cluster</source>
     <translation>请选择已连接的集群</translation></message>
   <message><source>Enter a time such as “yesterday 14:00”, or leave the field empty.</source>
@@ -23053,22 +23259,18 @@
     <translation>注册缺少的项。</translation></message>
   <message><source>No existing topic is changed.</source>
     <translation>不会更改任何现有主题。</translation></message>
-  <message><source>No time limit on new topics</source>
-    <translation>新主题不限保留时间</translation></message>
   <message><source>None were saved with these topics.</source>
     <translation>未随这些主题一起备份。</translation></message>
   <message><source>Offsets of groups</source>
     <translation>组的偏移量</translation></message>
-  <message><source>Otherwise Kafka deletes old messages at once.</source>
-    <translation>否则 Kafka 会立即删除旧消息。</translation></message>
-  <message><source>Otherwise they get the saved retention.</source>
-    <translation>否则将使用备份中的保留策略。</translation></message>
   <message><source>Restore</source>
     <translation>恢复</translation></message>
   <message numerus="yes"><source>Restore %Ln topic(s)</source>
     <translation><numerusform>恢复 %Ln 个主题</numerusform></translation></message>
   <message><source>Restored</source>
     <translation>已恢复</translation></message>
+  <message><source>Restored in part</source>
+    <translation>已部分恢复</translation></message>
   <message><source>Schemas</source>
     <translation>Schema</translation></message>
   <message><source>Stopped groups continue where they were.</source>
@@ -23404,6 +23606,8 @@
     <translation>丢弃草稿并重新开始</translation></message>
   <message><source>Draft saved at %1. It stays when you quit.</source>
     <translation>草稿已于 %1 保存，退出后仍会保留。</translation></message>
+  <message><source>Drafts of a production or masked cluster are not saved when you quit.</source>
+    <translation>退出时不会保存生产环境集群或脱敏集群的草稿。</translation></message>
   <message><source>Fill from the schema</source>
     <translation>按 Schema 填充</translation></message>
   <message><source>Fill the key from its schema</source>
@@ -23809,8 +24013,8 @@
     <translation>最近发送</translation></message>
   <message><source>Message</source>
     <translation>消息</translation></message>
-  <message><source>Messages with masked fields are not saved here.</source>
-    <translation>含脱敏字段的消息不会保存在这里。</translation></message>
+  <message><source>Messages for a production or masked cluster are not saved here.</source>
+    <translation>发往生产环境集群或脱敏集群的消息不会保存在这里。</translation></message>
   <message><source>Offset</source>
     <translation>偏移量</translation></message>
   <message><source>Open</source>
@@ -25351,8 +25555,6 @@
     <translation>缩小</translation></message>
   <message><source>the name</source>
     <translation>名称</translation></message>
-  <message><source>there is not enough memory</source>
-    <translation>内存不足</translation></message>
 </context>
 <context>
   <name>ui::flow::MapView</name>
@@ -27046,8 +27248,8 @@
     <translation>起始端口</translation></message>
   <message><source>For Avro, Protobuf and JSON Schema. It has a Confluent-compatible API and stores its schemas in the cluster.</source>
     <translation>用于 Avro、Protobuf 和 JSON Schema。其 API 与 Confluent 兼容，Schema 存储在集群中。</translation></message>
-  <message><source>For containers, virtual machines and other machines. On each line, enter an address of this machine, a space, and the host name that clients connect to.</source>
-    <translation>供容器、虚拟机和其他机器使用。每行输入本机的一个地址、一个空格，以及客户端连接所用的主机名。</translation></message>
+  <message><source>For containers, virtual machines and other machines. On each line, enter an address of this machine, a space, and the host name that clients connect to. A line with only 127.0.0.1 lets in the other users of this machine.</source>
+    <translation>供容器、虚拟机和其他机器使用。每行输入本机的一个地址、一个空格，以及客户端连接所用的主机名。若某行只有 127.0.0.1，则允许本机的其他用户连接。</translation></message>
   <message><source>Kafka directory</source>
     <translation>Kafka 目录</translation></message>
   <message><source>Keep running when Samsa is closed</source>
@@ -27667,8 +27869,6 @@
   <name>ui::messages::MessagesPage</name>
   <message><source>%1 (masked)</source>
     <translation>%1（已脱敏）</translation></message>
-  <message><source>%1 behind an open transaction.</source>
-    <translation>另有 %1 条消息被未结束的事务阻塞。</translation></message>
   <message><source>%1 has no messages within these limits: %2.</source>
     <translation>%1 在以下范围内没有消息：%2。</translation></message>
   <message><source>%1 has no messages. Turn on Live to see new ones as they arrive.</source>
@@ -27789,6 +27989,8 @@
     <translation>如果重新创建该主题，其消息会显示在此处。</translation></message>
   <message><source>Ignore case</source>
     <translation>忽略大小写</translation></message>
+  <message><source>Incomplete: an open transaction holds back up to %1 more.</source>
+    <translation>不完整：未结束的事务还阻挡了最多 %1 条消息。</translation></message>
   <message><source>Key history</source>
     <translation>键历史</translation></message>
   <message><source>Key history in %1</source>
@@ -27823,6 +28025,8 @@
     <translation>较晚写入的消息位于更下方。</translation></message>
   <message><source>Newest message</source>
     <translation>最新消息</translation></message>
+  <message><source>No committed messages yet</source>
+    <translation>尚无已提交的消息</translation></message>
   <message><source>No field of this topic is masked</source>
     <translation>此主题没有脱敏字段</translation></message>
   <message><source>No messages</source>
@@ -27849,8 +28053,8 @@
     <translation>正显示原始值</translation></message>
   <message><source>Partition %1 could not be read: %2</source>
     <translation>无法读取分区 %1：%2</translation></message>
-  <message><source>Partition %1 has no committed message at offset %2. The list starts at the next one.</source>
-    <translation>分区 %1 在偏移量 %2 处没有已提交的消息。列表从下一条开始。</translation></message>
+  <message><source>Partition %1 has no committed message at offset %2: it was deleted, compacted or not committed. The list starts at the next one.</source>
+    <translation>分区 %1 在偏移量 %2 处没有已提交的消息：该消息已被删除、压实或未提交。列表从下一条开始。</translation></message>
   <message><source>Partition %1 has no message at offset %2: it was deleted or compacted. The list starts at the next one.</source>
     <translation>分区 %1 在偏移量 %2 处没有消息：它已被删除或压实。列表从下一条开始。</translation></message>
   <message><source>Prepare a tombstone for the key of the selected message</source>
@@ -27983,6 +28187,8 @@
     <translation>列表最多容纳 %1 个字段。请先在“列”中移除一个。</translation></message>
   <message><source>The list is sorted when the search ends.</source>
     <translation>搜索结束后对列表排序。</translation></message>
+  <message><source>The messages appear when the open transaction ends.</source>
+    <translation>消息将在当前事务结束后显示。</translation></message>
   <message><source>The search failed</source>
     <translation>搜索失败</translation></message>
   <message><source>The search is running</source>
@@ -28803,8 +29009,6 @@
     <translation>无法保存对消息的选择</translation></message>
   <message><source>Changes</source>
     <translation>修改</translation></message>
-  <message><source>Changes to production or masked messages are not kept for another target. Enter them again.</source>
-    <translation>对生产环境消息或脱敏消息的修改不会保留到其他目标。请重新输入。</translation></message>
   <message><source>Choose a topic first</source>
     <translation>请先选择主题</translation></message>
   <message><source>Enter the target topic, or choose another cluster.</source>
@@ -28849,8 +29053,6 @@
     <translation>目标</translation></message>
   <message><source>Templates…</source>
     <translation>模板…</translation></message>
-  <message><source>The condition and the changes are left out, because they may contain production or masked values.</source>
-    <translation>条件和修改可能含有生产环境的值或需脱敏的值，因此未包含在内。</translation></message>
   <message><source>This template is damaged and cannot be opened.</source>
     <translation>此模板已损坏，无法打开。</translation></message>
   <message><source>To cluster</source>
@@ -30171,6 +30373,8 @@
     <translation>重新打开关闭的标签页</translation></message>
   <message><source>Running tasks</source>
     <translation>运行中的任务</translation></message>
+  <message><source>Samsa cannot save your tabs, drafts and preferences (%1). If you close the window now, their latest changes are lost.</source>
+    <translation>Samsa 无法保存您的标签页、草稿和首选项（%1）。如果现在关闭窗口，其最近的更改将丢失。</translation></message>
   <message><source>Samsa menu</source>
     <translation>Samsa 菜单</translation></message>
   <message><source>Show tab %1</source>
