@@ -293,7 +293,7 @@ private slots:
                                 .value()
                                 ->run<void>(fill)
                                 .result();
-        QVERIFY2(filled, qPrintable(filled.error().toString()));
+        QVERIFY(filled.has_value());
         QCOMPARE(marksIn(home.path()).keys(), QStringList{u"sent"_s});
         QVERIFY(attempt(u"connection list"_s).out.contains("shop"));
         QVERIFY(QFile::exists(u"%1.before-%2"_s.arg(path).arg(store::migrations().last().version)));
