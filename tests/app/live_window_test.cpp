@@ -234,7 +234,9 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(m_desk->services->local.cluster(u"live"_s)->serving() &&
                                      cluster()->state() == session::SessionState::Connected,
                                  kWaitMs);
-        const auto planned = plan(models::localcluster::DeleteCluster{u"live"_s, true});
+        const auto reset = plan(models::localcluster::DeleteCluster{u"live"_s, true});
+        QVERIFY(reset && reset->losses.isEmpty() && reset->undoText.contains(u"before-reset"));
+        const auto planned = plan(models::localcluster::DeleteCluster{u"live"_s, false});
         QVERIFY(planned);
         QCOMPARE(planned->typeToConfirm, u"live"_s);
         for (const auto& word : {u"messages: up to"_s, u"users"_s, u"ACLs"_s, u"schemas"_s})

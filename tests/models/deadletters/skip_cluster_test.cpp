@@ -140,7 +140,7 @@ private slots:
         VERIFY_OK(m_rig->undo());
         QCOMPARE(committed(u"billing"_s), kBroken);
         const auto again = m_rig->plan(skip).value();
-        QVERIFY(again.warnings.join(u' ').contains(u"not copied again"));
+        QVERIFY(again.consequences.join(u' ').contains(u"not copied again"));
         VERIFY_OK(m_rig->apply(again));
         QCOMPARE(committed(u"billing"_s), kBroken + 1);
         QCOMPARE(messagesOf(u"orders.DLT"_s).size(), 1);
