@@ -21,10 +21,14 @@ struct TabFilter {
         return !hasMasks && keeps(cluster, piece) && (source.isEmpty() || keeps(source, piece));
     }
 
+    [[nodiscard]] bool staysAt(const QJsonValue& piece, const QJsonObject& view) const {
+        return stays(piece, view.value(u"source").toString(), view.contains(u"mask"));
+    }
+
     [[nodiscard]] QJsonObject filterPlace(QJsonObject place) const {
         QJsonObject view = place.value(u"view").toObject();
         for (const auto& key : {u"text"_s, u"regex"_s, u"where"_s, u"sql"_s, u"parameters"_s})
-            if (view.contains(key) && !stays(view.value(key), view.value(u"source").toString(), view.contains(u"mask")))
+            if (view.contains(key) && !staysAt(view.value(key), view))
                 view.remove(key);
         place.insert(u"view", view);
         return place;
@@ -52,7 +56,8 @@ QJsonObject tabWithoutContent(QJsonObject tab, const KeepsContent& keeps) {
     tab.insert(u"history", history);
     tab.insert(u"state", filter.filterState(tab.value(u"state").toObject()));
     tab.insert(u"work", filter.filterState(tab.value(u"work").toObject()));
-    if (tab.contains(u"title") && !filter.stays(tab.value(u"title")))
+    const QJsonObject shown = history.at(tab.value(u"at").toInt())[u"view"].toObject();
+    if (tab.contains(u"title") && !filter.staysAt(tab.value(u"title"), shown))
         tab.remove(u"title");
     return tab;
 }

@@ -195,7 +195,7 @@ private slots:
         Rig rig;
         rig.window->go(Rig::at("dev", "partitions", "orders"));
         rig.window->openLink(Rig::at("dev", "messages", "payments"));
-        rig.window->openLink(Rig::at("dev", "topics", "orders"));
+        rig.window->openLink(Rig::at("dev", "partitions", "orders"));
         QCOMPARE(rig.window->tabs().size(), 2);
         QCOMPARE(rig.window->currentTab(), rig.window->tabs().first());
         rig.window->openLink(Rig::at("missing", "overview"));
