@@ -79,8 +79,6 @@ Result<void> decideMasks(Prepared& prepared) {
     const bool passesRulesOn = prepared.withinCluster && !staysWithItsRules(order);
     if (!source.problem.isEmpty() && (!prepared.withinCluster || passesRulesOn || !rules.isEmpty()))
         return fail(ErrorCode::Storage, Text::tr("read the source's masking rules"), source.problem);
-    if (!order.planned && !prepared.earlier)
-        rules = TRY(withRulesForKeys(order, rules, !prepared.withinCluster));
     using MaskedLetters = Order::MaskedLetters;
     if (prepared.withinCluster)
         order.maskedLetters = MaskedLetters::Original;
@@ -114,7 +112,10 @@ bool masksKeys(const Order& order) {
 
 Result<std::unique_ptr<MaskTrial>> MaskTrial::open(const Prepared& prepared) {
     auto trial = std::make_unique<MaskTrial>();
-    trial->m_masks = appliedMasks(prepared.order);
+    Order masked = prepared.order;
+    if (!masked.planned && !prepared.earlier)
+        masked.decided.rules = TRY(withRulesForKeys(masked, masked.decided.rules, !prepared.withinCluster));
+    trial->m_masks = appliedMasks(masked);
     trial->m_suggests = !prepared.withinCluster && !prepared.earlier;
     if (const auto make = TRY(maskersFor(prepared.order, trial->m_masks)))
         trial->m_masker = make();
@@ -191,8 +192,11 @@ QList<Finding> MaskTrial::finish(Prepared& prepared, bool isCertain) {
             if (rules[i].method != masking::Method::Show &&
                 std::ranges::count(given, rules[i].field, &masking::Rule::field) > 0)
                 m_facts.hits.insert(rules[i].field, hits.value(i));
-        prepared.order.decided.rules =
-            masking::withKeyRules(order.decided.rules, m_masker->repeatingKeyFields(), u"*"_s);
+        QStringList keyFields = m_masker->repeatingKeyFields();
+        for (const auto& rule : rules)
+            if (isAtOrBelow(rule.field, u"key"_s))
+                keyFields.append(rule.field);
+        prepared.order.decided.rules = masking::withKeyRules(order.decided.rules, keyFields, u"*"_s);
     }
     if (m_suggests)
         m_facts.suggestions =

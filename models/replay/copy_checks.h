@@ -7,7 +7,7 @@
 namespace models::replay {
 
 /// Decides which rules apply: the order's own, the source's if the messages leave its cluster, and those that a resumed
-/// copy began with. If keys repeat a masked field, it adds a rule for them. It fails if the source's rules are unknown.
+/// copy began with. It fails if the source's rules are unknown.
 Result<void> decideMasks(Prepared& prepared);
 /// Whether a rule changes the keys.
 bool masksKeys(const Order& order);
@@ -18,7 +18,8 @@ public:
     static Result<std::unique_ptr<MaskTrial>> open(const Prepared& prepared);
     /// Returns nothing if the message cannot be masked.
     std::optional<client::Record> mask(const client::Record& record);
-    /// Sets `prepared.masking`. With `isCertain`, the sampled messages are among those that will be sent.
+    /// Sets `prepared.masking`, and adds a rule to the order if the keys repeat a masked field.
+    /// With `isCertain`, the sampled messages are among those that will be sent.
     QList<Finding> finish(Prepared& prepared, bool isCertain);
 
 private:
