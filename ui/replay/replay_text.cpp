@@ -3,7 +3,6 @@
 #include "models/base/flag_hints.h"
 #include "models/base/format.h"
 #include "models/changes/cluster_reads.h"
-#include "models/masking/inherited_rules.h"
 #include "models/replay/copy_text.h"
 #include "models/replay/edit_preview.h"
 #include "ui/changes/plan_view.h"
@@ -92,10 +91,6 @@ QStringList specialSteps(const QList<Prepared>& parts) {
                      .arg(field);
     if (const auto added = models::replay::describeNewSchemas(models::replay::schemaStepsOf(parts)); !added.isEmpty())
         steps << CardText::tr("These schemas will be registered: %1.").arg(added.join(u"; "));
-    for (const auto& part : parts)
-        if (const auto& inherited = part.masking.inherited; !inherited.isEmpty())
-            steps << CardText::tr("%1 inherits the masking rules %2.")
-                         .arg(part.order.targetTopic, models::masking::rulesText(inherited));
     for (const auto& edit : order.edits ? order.edits->list : QList<models::replay::Edit>())
         steps << CardText::tr("Every message will be changed: %1").arg(models::replay::toText(edit));
     if (const auto& file = first.source.file; file.encoder)
