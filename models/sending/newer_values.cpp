@@ -2,6 +2,7 @@
 
 #include "models/sending/key_index.h"
 #include "models/sending/text.h"
+#include "models/sending/tombstones.h"
 
 #include <algorithm>
 
@@ -37,8 +38,16 @@ QList<Finding> NewerValues::findings() const {
         index.read();
         isComplete = isComplete && index.gap().isEmpty();
         int outdated = 0;
+        Tombstones tombstones(m_transfer);
         for (auto sent = m_newestMs.cbegin(); sent != m_newestMs.cend(); ++sent) {
-            const auto isNewer = [&sent](const StoredKey& stored) { return stored.timestampMs > sent.value(); };
+            // The same key under another schema ID is replaced only if a tombstone is routed to its bytes.
+            const auto isReached = [&](const StoredKey& stored) {
+                return stored.bytes == sent.key() ||
+                       std::ranges::count(tombstones.place(sent.key(), -1), stored.bytes, &TombstonePlace::key) > 0;
+            };
+            const auto isNewer = [&](const StoredKey& stored) {
+                return stored.timestampMs > sent.value() && isReached(stored);
+            };
             outdated += std::ranges::any_of(index.find(sent.key()), isNewer) ? 1 : 0;
         }
         if (outdated > 0)
