@@ -288,11 +288,9 @@ private slots:
             return connection.execute("INSERT INTO send_history VALUES (1, 'c-abcdefgh', '', 'orders', ?, 0, 1, 1, '')",
                                       {mark(u"sent"_s)});
         };
-        constexpr int kVersionBeforeTheRule = 13;
-        const auto filled = store::Database::open(path, store::migrations().first(kVersionBeforeTheRule))
-                                .value()
-                                ->run<void>(fill)
-                                .result();
+        auto earlierSchema = store::migrations();
+        earlierSchema.removeLast();
+        const auto filled = store::Database::open(path, earlierSchema).value()->run<void>(fill).result();
         QVERIFY(filled.has_value());
         QCOMPARE(marksIn(home.path()).keys(), QStringList{u"sent"_s});
         QVERIFY(attempt(u"connection list"_s).out.contains("shop"));
