@@ -125,8 +125,8 @@ private slots:
             "renew() { put $1 1 2; dev topic set $1 retention.ms=1h\n"
             "id=$(dev topic delete $1 --json | grep -o '\"auditId\": *[0-9]*' | tr -dc 0-9)\n"
             "dev topic create $1 --partitions 1; dev topic set $1 $2; put $1 9 9 -k new; }\n"
-            "renew lasting retention.ms=-1; says 'keeps its retention.ms=-1' dev undo $id; same $(get lasting) 9,1,2\n"
-            "says 'from no limit' dev topic set lasting retention.ms=1h --plan\n"
+            "renew eternal retention.ms=-1; says 'keeps its retention.ms=-1' dev undo $id; same $(get eternal) 9,1,2\n"
+            "says 'from no limit' dev topic set eternal retention.ms=1h --plan\n"
             "renew latest cleanup.policy=compact; fails '--allow data-loss' dev undo $id; same $(get latest) 9\n"
             "grep -q 'set cleanup.policy=compact' out; dev undo $id --set retention.ms=-1; same $(get latest) 9,1,2\n");
     }
