@@ -128,7 +128,8 @@ private slots:
             "renew eternal retention.ms=-1; says 'keeps its retention.ms=-1' dev undo $id; same $(get eternal) 9,1,2\n"
             "says 'from no limit' dev topic set eternal retention.ms=1h --plan\n"
             "renew latest cleanup.policy=compact; fails '--allow data-loss' dev undo $id; same $(get latest) 9\n"
-            "grep -q 'set cleanup.policy=compact' out; dev undo $id --set retention.ms=-1; same $(get latest) 9,1,2\n");
+            "grep -q 'set cleanup.policy=compact' out; dev undo $id --set retention.ms=-1; same $(get latest) 9,1,2\n"
+            "dev topic delete eternal latest --no-copy\n");
     }
 
     void purgedMessagesComeAfterNewerOnes() {
