@@ -140,7 +140,7 @@ private slots:
         QVERIFY(judge.createTopic(u"small"_s, 1, {{"retention.bytes", "1000"}, {"segment.bytes", "1048576"}}));
         QFile file(u"large.jsonl"_s);
         QVERIFY(file.open(QIODevice::WriteOnly));
-        file.write(QByteArray(R"({"value":")" + QByteArray(1000, 'x') + "\"}\n").repeated(3000));
+        file.write(QByteArray("{\"value\":\"" + QByteArray(1000, 'x') + "\"}\n").repeated(3000));
         file.close();
         const auto refused = samsa(u"import large.jsonl -t small"_s);
         QVERIFY2(refused.code == 3 && refused.err.contains("--allow expiry"), refused.err.constData());
