@@ -609,7 +609,8 @@ private slots:
             QVERIFY2(!line.before.contains(u"DE0012"), qPrintable(line.before));
         VERIFY_ON(at, at->start() && at->ends());
         QVERIFY(contentOf(u"people-again"_s, 1).first().value->contains("DE99000000000000009999"));
-        QCOMPARE(masking::rulesOf(*m_database, u"here"_s).value().size(), m_sites.at(u"here"_s)->rules->rules.size());
+        const auto inherited = masking::rulesOf(*m_database, u"here"_s).value();
+        QVERIFY(inherited.contains(masking::Rule{u"people-again"_s, u"value.iban"_s, masking::Method::LastFour}));
         const auto entry = m_audit->newest(u"here"_s, 2).result().value().last(); // The newest has the inherited rule.
         const QString logged = entry.after + entry.samsaCommand + entry.detail;
         QVERIFY2(logged.contains(u"value.iban") && !logged.contains(u"DE99") && !logged.contains(u"777123"),
