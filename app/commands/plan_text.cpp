@@ -79,7 +79,8 @@ QString planText(const models::operations::Plan& plan, const models::operations:
         warnings.append(Text::tr("HARM (--allow %1): %2").arg(nameOf(harm.kind), harm.text));
     for (const auto& loss : plan.losses)
         warnings.append(Text::tr("DATA LOSS: %1").arg(loss));
-    const QString blocks = affectedText(plan) + (withDetails ? assumptionsText(plan) : QString()) + paragraphOf(warnings);
+    const QString blocks =
+        affectedText(plan) + (withDetails ? assumptionsText(plan) : QString()) + paragraphOf(warnings);
     if (blocks.isEmpty())
         text += paragraphOf(sentences << plan.undoText);
     else

@@ -40,7 +40,11 @@ Location placeOfAlert(const QString& key, const alerts::Rule& rule) {
 } // namespace
 
 Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::Appearance& appearance, QObject* parent)
-    : QObject(parent), m_services(services), m_appearance(appearance), m_content(services, state), m_sidebarTimer(new QTimer(this)) {
+    : QObject(parent)
+    , m_services(services)
+    , m_appearance(appearance)
+    , m_content(services, state)
+    , m_sidebarTimer(new QTimer(this)) {
     WelcomeChoices choices{{},
                            [this](const auto& options) { m_clusters->create(options); },
                            [this](const auto& proposal) { m_clusters->promptForNewCluster(proposal); }};
@@ -196,7 +200,8 @@ bool Window::mayClose() {
     const QStringList reasons = throttles + lostDrafts();
     if (reasons.isEmpty())
         return m_clusters->mayClose();
-    const QString question = throttles.isEmpty() ? tr("Quit with an unsent draft?") : tr("Quit while a throttle is set?");
+    const QString question =
+        throttles.isEmpty() ? tr("Quit with an unsent draft?") : tr("Quit while a throttle is set?");
     auto* dialog = new ui::widgets::Dialog(question, reasons.join(u'\n'), m_main.get());
     m_quitQuestion = dialog;
     dialog->addChoice(tr("Quit anyway"), ui::theme::ButtonKind::Normal, [this, dialog] {

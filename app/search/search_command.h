@@ -26,8 +26,8 @@ struct Request {
     std::uint64_t bytesMax = 0;
     std::uint64_t bytesPerSecond = 0;
     bool uncommitted = false; ///< The messages of aborted and open transactions can match, too.
-    bool latest = false;    ///< Only the newest message of each key can match.
-    bool localOnly = false; ///< Messages that are only in remote storage are skipped.
+    bool latest = false;      ///< Only the newest message of each key can match.
+    bool localOnly = false;   ///< Messages that are only in remote storage are skipped.
     bool checkCrc = false;
     bool quiet = false;
     bool showOriginals = false; ///< Masked fields are printed as they are, and the audit log records that.

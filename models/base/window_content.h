@@ -1,6 +1,6 @@
 #pragma once
-// Where window.json holds the content of clusters: queries, drafts, edits and the titles that may quote them. The window
-// leaves it out when it saves, and commands remove it while the window is closed. See masking/stored_content.h.
+// Where window.json holds the content of clusters: queries, drafts, edits and the titles that may quote them. The
+// window leaves it out when it saves, and commands remove it while the window is closed. See masking/stored_content.h.
 
 #include <QJsonObject>
 #include <functional>

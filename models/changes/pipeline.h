@@ -12,8 +12,8 @@ namespace models::changes {
 
 struct Applied {
     qint64 auditRow = 0;
-    QString verified;  ///< What was seen afterwards: "6 partitions, 3 replicas".
-    bool seen = false; ///< Whether the cluster shows the change yet.
+    QString verified;         ///< What was seen afterwards: "6 partitions, 3 replicas".
+    bool seen = false;        ///< Whether the cluster shows the change yet.
     QStringList leftOut = {}; ///< If the change is incomplete, these sentences say what is missing.
 };
 
@@ -51,7 +51,8 @@ public:
     /// Refused if the plan does a harm that it does not allow. The audit log records that. apply() checks it, too.
     [[nodiscard]] Result<void> checkHarms(const operations::Plan& plan) const;
     /// ReadOnly if the cluster is locked, Refused if a harm is not allowed, and ChangedMeanwhile if an assumption no
-    /// longer holds or a new harm has appeared. The audit log records each refusal. When the call returns, the audit entry is complete.
+    /// longer holds or a new harm has appeared. The audit log records each refusal. When the call returns, the audit
+    /// entry is complete.
     [[nodiscard]] Result<Applied> apply(const operations::Plan& plan) const;
 
     /// Records that the user unlocked the cluster. `duration` is a phrase such as "for 15 minutes".

@@ -27,8 +27,8 @@ struct PropertiesRead {
 };
 
 /// Nothing in a file of settings is a reason to refuse the others. `environment` fills in placeholders and chooses a
-/// profile. Leave it empty for text that may be a stranger's, which could send any variable to its own server. If the text
-/// is that of a file, `path` lets it find the files of Spring's profiles.
+/// profile. Leave it empty for text that may be a stranger's, which could send any variable to its own server. If the
+/// text is that of a file, `path` lets it find the files of Spring's profiles.
 PropertiesRead readProperties(const QString& text, const QProcessEnvironment& environment = {},
                               const QString& path = {});
 

@@ -16,7 +16,8 @@ const SpringSetting* settingOfClient(const QList<SpringSetting>& namesakes, cons
     const auto rank = [](const SpringSetting& each) { return std::pair(!each.client.isEmpty(), each.isProperty); };
     const SpringSetting* chosen = nullptr;
     for (const auto& each : namesakes) {
-        const bool applies = (each.client.isEmpty() || each.client == client) && !(ignoresProperties && each.isProperty);
+        const bool applies =
+            (each.client.isEmpty() || each.client == client) && !(ignoresProperties && each.isProperty);
         if (applies && (chosen == nullptr || rank(each) >= rank(*chosen)))
             chosen = &each;
     }

@@ -10,7 +10,7 @@ using serdes::OutlineType;
 
 constexpr int kLeanDepth = 5;
 constexpr int kLeanValues = 300;
-constexpr int kGeneratedValuesMax = 100'000; ///< Beyond it, values are null, and the encoder reports that.
+constexpr int kGeneratedValuesMax = 100'000;            ///< Beyond it, values are null, and the encoder reports that.
 constexpr std::size_t kGeneratedTextBytesMax = 8 << 20; ///< Beyond it, too.
 constexpr int kGeneratedDepthMax = 100;
 
@@ -202,10 +202,10 @@ void ValueGenerator::fillItems(const Node& node, Filling& filling, JsonValue& va
     qint64 wanted = std::ssize(node.children);
     if (wanted == 0 && !isLean(filling, depth) && typeOf(node.items).height < OutlineType::kEndless)
         wanted = filling.random.between(1, 3);
-    wanted = std::min({std::max(wanted, attemptedLength(type, kItemsMax)), type.lengthMax.value_or(INT32_MAX), kItemsMax});
+    wanted =
+        std::min({std::max(wanted, attemptedLength(type, kItemsMax)), type.lengthMax.value_or(INT32_MAX), kItemsMax});
     std::size_t count = 0;
-    for (int duplicates = 0;
-         std::cmp_less(count, wanted) && duplicates < kDuplicatesMax && !isExhausted();) {
+    for (int duplicates = 0; std::cmp_less(count, wanted) && duplicates < kDuplicatesMax && !isExhausted();) {
         auto& item = childNumber(value, count);
         item.name.clear();
         if (isMap) {

@@ -29,7 +29,8 @@ Result<PastedConnection> readSettings(const operations::Arguments& arguments) {
         const auto environment = QProcessEnvironment::systemEnvironment();
         const QString path = arguments.text(u"@file"_s);
         // The form lets the user repair these afterwards; a command would save a connection that cannot work.
-        if (const auto problem = client::readProperties(text, environment, path).firstProblem(!arguments.has(u"servers"_s)))
+        if (const auto problem =
+                client::readProperties(text, environment, path).firstProblem(!arguments.has(u"servers"_s)))
             return std::unexpected(*problem);
         const auto read = parsePasted(text, environment, path);
         if (!read)

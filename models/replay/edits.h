@@ -34,7 +34,7 @@ struct Edits {
         false; ///< each back to the topic and partition where it failed, without the headers of the failure
     serdes::Choice key, value; ///< how they are read
     QString registry;          ///< where the connection names none; never with a password
-    QString withheld = {};     ///< If it is not empty, `list` was left out, and this is the digest() of the whole edits.
+    QString withheld = {}; ///< If it is not empty, `list` was left out, and this is the digest() of the whole edits.
     [[nodiscard]] bool isEmpty() const { return list.isEmpty() && !toOriginal && withheld.isEmpty(); }
     /// Identifies the edits without revealing their values. withoutValues() does not change it.
     [[nodiscard]] QString digest() const;

@@ -84,8 +84,9 @@ Time timeOfUnits(std::int64_t units, std::int64_t perSecond) {
 
 /// Whether a text that parseMoment() reads means the same instant in every time zone.
 bool needsNoZone(const QString& typed) {
-    static const QRegularExpression zoneAtEnd(QStringLiteral(R"((?:z|utc|gmt|\]|(?::\d\d|[mtc]|\.\d+)\s*[+-][\d:]+)\s*$)"),
-                                              QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression zoneAtEnd(
+        QStringLiteral(R"((?:z|utc|gmt|\]|(?::\d\d|[mtc]|\.\d+)\s*[+-][\d:]+)\s*$)"),
+        QRegularExpression::CaseInsensitiveOption);
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     const bool isRelative = parseMoment(typed, nowMs + 1).value_or(0) == parseMoment(typed, nowMs).value_or(0) + 1;
     return isRelative || typed.contains(zoneAtEnd);

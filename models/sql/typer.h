@@ -17,13 +17,13 @@ struct Meaning {
     const Field* shape = nullptr; ///< The sample, if they come unchanged from a message.
     bool isPlain = false;         ///< Every value has the type, in a form that SQLite orders and calculates rightly.
     bool isNull = false;
-    bool isJson = false;     ///< It comes from ->, so a text has its quotes.
-    bool isSeconds = false;  ///< It counts seconds since 1970.
-    bool isDays = false;     ///< It is the difference of two dates.
-    bool isByDigits = false; ///< It was calculated from the digits of a constant such as 19.99, not from its double.
+    bool isJson = false;       ///< It comes from ->, so a text has its quotes.
+    bool isSeconds = false;    ///< It counts seconds since 1970.
+    bool isDays = false;       ///< It is the difference of two dates.
+    bool isByDigits = false;   ///< It was calculated from the digits of a constant such as 19.99, not from its double.
     bool isTypedClock = false; ///< It comes from a time that was typed without an offset, as in DATE '2026-11-26'.
     bool isCalendar = false;   ///< It stands for a day or a longer period, which date_trunc() counts in UTC.
-    int scale = 0;           ///< The digits after the point of a decimal or a constant.
+    int scale = 0;             ///< The digits after the point of a decimal or a constant.
 
     static Meaning plain(ColumnType type) { return {.type = type, .isPlain = true}; }
     static Meaning of(const Field* shape) {

@@ -186,8 +186,9 @@ private slots:
         QVERIFY(onDev("consume payments --tail 1 --uncommitted").err.contains("from aborted transactions"));
         QCOMPARE(printedBy("search payments --text aborted --count"), "0\n");
         QCOMPARE(onDev("search payments --tail 1 --uncommitted").json().value(u"transaction"), u"aborted"_s);
-        QCOMPARE(onDev("topic search payments --tail 1 --uncommitted --json").json().value(u"messages")[0][u"transaction"],
-                 u"aborted"_s);
+        QCOMPARE(
+            onDev("topic search payments --tail 1 --uncommitted --json").json().value(u"messages")[0][u"transaction"],
+            u"aborted"_s);
         const auto newest = onDev("topic search payments --tail 1 --json");
         QCOMPARE(newest.code, 0);
         QCOMPARE(newest.json().value(u"messages").toArray().size(), 1);

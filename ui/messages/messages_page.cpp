@@ -33,8 +33,10 @@ constexpr int kInspectorWidth = 368, kInspectorNarrow = 312, kWidePage = 1100, k
 
 /// The part of a query that decides what is read while browsing.
 Query browsedPart(const Query& query) {
-    return {
-        .topics = {query.topic()}, .partitions = query.partitions, .start = query.start, .uncommitted = query.uncommitted};
+    return {.topics = {query.topic()},
+            .partitions = query.partitions,
+            .start = query.start,
+            .uncommitted = query.uncommitted};
 }
 
 /// Tells a tab's restored search from a link that opens in it. It has too few bits to give the text away.

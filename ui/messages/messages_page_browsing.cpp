@@ -193,7 +193,8 @@ ResultText MessagesPage::showBrowsing() {
     if (m_query.start.kind == query::Start::Kind::Time && rows > 0)
         text.notes << tr("Messages that were written late are further down.");
     if (m_window->heldBack() > 0)
-        text.notes << tr("Incomplete: an open transaction holds back up to %1 more.").arg(format::count(m_window->heldBack()));
+        text.notes
+            << tr("Incomplete: an open transaction holds back up to %1 more.").arg(format::count(m_window->heldBack()));
     if (!m_linkProblem.isEmpty())
         text.notes << m_linkProblem;
     if (rows > 0 && m_window->state() == MessageWindow::State::Failed)

@@ -41,7 +41,7 @@ public:
     QList<int> partitions = {}; ///< In ascending order. Empty means all.
     Start start = {};
     bool uncommitted = false; ///< The messages of aborted and open transactions are read, too.
-    qint64 bytesMax = 0; ///< 0 means no limit.
+    qint64 bytesMax = 0;      ///< 0 means no limit.
     qint64 bytesPerSecond = 0;
 
     /// Reads `text`, `regex` or `where`; `also` (topics with commas); `since` and `until`; `partitions` ("0,1,2",

@@ -367,10 +367,12 @@ void QueryBar::addTool(QWidget* tool) {
 void QueryBar::showFilterMenu() {
     Private* d = m_private.get();
     auto* menu = d->newMenu();
-    const std::pair<Limit, QString> entries[] = {
-        {Limit::Time, tr("Time range…")},         {Limit::Partitions, tr("Partitions…")},
-        {Limit::Topics, tr("More topics…")},      {Limit::Start, tr("Start position…")},
-        {Limit::Committed, tr("Include open and aborted transactions")}, {Limit::Read, tr("Read limits…")}};
+    const std::pair<Limit, QString> entries[] = {{Limit::Time, tr("Time range…")},
+                                                 {Limit::Partitions, tr("Partitions…")},
+                                                 {Limit::Topics, tr("More topics…")},
+                                                 {Limit::Start, tr("Start position…")},
+                                                 {Limit::Committed, tr("Include open and aborted transactions")},
+                                                 {Limit::Read, tr("Read limits…")}};
     for (const auto& [limit, text] : entries) {
         if (!d->offered.testFlag(limit))
             continue;

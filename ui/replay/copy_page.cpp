@@ -227,8 +227,7 @@ void CopyPage::restore(const QJsonObject& json) {
 
 void CopyPage::saveTemplate() {
     askToSaveTemplate(
-        {tools().database, cluster()}, {.name = tabTitle(), .topic = m_topic->topic(), .form = saved(true)},
-        this,
+        {tools().database, cluster()}, {.name = tabTitle(), .topic = m_topic->topic(), .form = saved(true)}, this,
         [this](const QString& name) { context().notify({tr("Saved the template %1").arg(name), theme::Tone::Good}); });
 }
 

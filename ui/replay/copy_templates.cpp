@@ -42,9 +42,8 @@ void fillTemplates(const TemplateShelf& shelf, widgets::Dialog* dialog, QListWid
 
 void askToSaveTemplate(const TemplateShelf& shelf, const SavedTemplate& draft, QWidget* near,
                        const std::function<void(const QString&)>& saved) {
-    auto* dialog = new widgets::Dialog(
-        TemplateText::tr("Save template"),
-        TemplateText::tr("It replaces a template of the same name."), near);
+    auto* dialog = new widgets::Dialog(TemplateText::tr("Save template"),
+                                       TemplateText::tr("It replaces a template of the same name."), near);
     auto* name = new QLineEdit(draft.name, dialog);
     name->setAccessibleName(TemplateText::tr("Name"));
     dialog->body()->addWidget(name);

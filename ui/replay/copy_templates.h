@@ -15,8 +15,8 @@ struct TemplateShelf {
 };
 
 /// `saved` gets the name.
-void askToSaveTemplate(const TemplateShelf& shelf, const models::compose::SavedTemplate& draft,
-                       QWidget* near, const std::function<void(const QString&)>& saved);
+void askToSaveTemplate(const TemplateShelf& shelf, const models::compose::SavedTemplate& draft, QWidget* near,
+                       const std::function<void(const QString&)>& saved);
 /// Lists the templates, to open or delete one.
 void chooseTemplate(const TemplateShelf& shelf, QWidget* near, const std::function<void(const QJsonObject&)>& opened);
 

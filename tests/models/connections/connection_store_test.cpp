@@ -212,7 +212,7 @@ private slots:
                         .has_value());
         }
         QVERIFY(QFile::copy(m_path, m_path + u".before-2"_qs));
-        QCOMPARE(filesWith("planted-secret-7261").size(), 2);
+        QCOMPARE(filesWith("planted-secret-7261").size(), 3); // The third is the spare copy.
         {
             ConnectionStore store(store::Database::open(m_path).value());
             QSignalSpy found(&store, &ConnectionStore::secretsFound);
