@@ -17,8 +17,7 @@ using Values = QList<QJsonObject>;
 struct ExpectedDraft {
     QJsonObject value;
     bool holdsOriginals = false; ///< It was made from a masked message, so it must not reach the disk.
-    bool hasOrigin = false;
-    bool wasMaskedLater = false; ///< It is dropped from the disk once its tab has been shown.
+    bool wasMaskedLater = false; ///< Its cluster got a rule, which has erased it from the disk.
 };
 
 struct ExpectedTab {
@@ -45,8 +44,15 @@ struct ExpectedTab {
 struct ExpectedWorld {
     using Topic = std::pair<QString, QString>; ///< A cluster and a name.
     QMap<Topic, QMap<Position, QJsonObject>> messages;
-    QSet<Topic> masked; ///< A rule hides value.email.
+    QSet<Topic> masked;             ///< A rule hides value.email.
+    QMultiMap<Topic, Topic> copies; ///< The targets of the copies within a cluster, by their source.
 
+    /// The copies of a masked topic inherit its rule.
+    void passMasksOn(const Topic& source) {
+        if (masked.contains(source))
+            for (const auto& target : copies.values(source))
+                masked.insert(target);
+    }
     [[nodiscard]] bool hasRules(const QString& cluster) const {
         return std::ranges::any_of(masked, [&cluster](const Topic& topic) { return topic.first == cluster; });
     }

@@ -144,9 +144,10 @@ private:
         } else {
             m_rig.apply(topic.first, models::masking::AddMasks{rules});
             m_world.masked.insert(topic);
+            m_world.passMasksOn(topic);
             for (auto& each : m_tabs)
-                if (each.cluster == topic.first && each.drafts.value(topic.second).hasOrigin)
-                    each.drafts[topic.second].wasMaskedLater = true;
+                for (auto& draft : each.drafts)
+                    draft.wasMaskedLater = draft.wasMaskedLater || each.cluster == topic.first;
         }
         UNTIL(m_rig.services().masks(topic.first)->current().appliesTo(topic.second) == m_world.masked.contains(topic));
         for (auto& each : m_tabs)
@@ -165,7 +166,7 @@ private:
         for (qsizetype i = 0; i < kept.size(); ++i) {
             ExpectedTab& each = m_tabs[tabs[i]] = kept[i];
             const bool isSensitive = m_world.hasRules(each.cluster) || m_world.hasRules(each.source) || each.hidesName;
-            each.drafts.removeIf([](const auto& draft) { return draft.value().holdsOriginals; });
+            each.drafts.removeIf([&](const auto& draft) { return isSensitive || draft.value().holdsOriginals; });
             each.isBlocked =
                 each.kind == u"copy" && (each.isBlocked || each.selected || (isSensitive && !each.query.isEmpty()));
             each.mayLoseEdit = each.wasRestored = true;
@@ -245,7 +246,7 @@ private:
     void editAsDraft() {
         ExpectedTab opened{tab().cluster, u"send"_s, tab().topic};
         const bool isMasked = m_world.masked.contains(here());
-        opened.drafts[opened.topic] = {m_world.messages[here()][inspected()], isMasked, true};
+        opened.drafts[opened.topic] = {m_world.messages[here()][inspected()], isMasked};
         m_rig.trigger(u"messages.edit"_s);
         adopt(opened);
         if (isMasked)
@@ -349,6 +350,10 @@ private:
         waitForChange(before);
         UNTIL(m_rig.find<QLineEdit>(u"To topic"_s)->isEnabled());
         expectArrived(here(), expected);
+        if (tab().source == tab().cluster) {
+            m_world.copies.insert({tab().source, tab().sourceTopic}, here());
+            m_world.passMasksOn({tab().source, tab().sourceTopic});
+        }
     }
 
     // Checks

@@ -21,7 +21,9 @@ def check_backup(place: Path) -> None:
 
 
 def check_copies() -> None:
-    copies = fields(ask("backup copies")["copies"], "topics", "messages")
+    # Earlier checks have deleted messages of other topics, and each such deletion has kept a copy too.
+    copies = [(topics, messages) for topics, messages in fields(ask("backup copies")["copies"], "topics", "messages")
+              if topics in (["drafts"], ["events"])]
     assert copies == [(["drafts"], 10), (["events"], 6)], copies
     entries = {entry["target"]: entry["id"] for entry in ask("audit list", "depot")["entries"]
                if entry["kind"] in ("DeleteTopic", "DeleteRecords")}
