@@ -445,7 +445,7 @@ Result<void> checkSourceIsSame(const Prepared& resumed, const client::TopicState
 /// Returns what is left of an interrupted replay and can be read now.
 Result<QList<Range>> findReadableRest(Prepared& resumed, client::RecordReader& reader) {
     const QString& topic = resumed.order.sourceTopic;
-    const auto rest = leftOf(resumed.order.ranges, resumed.positions);
+    auto rest = leftOf(resumed.order.ranges, resumed.positions);
     if (resumed.done())
         return rest;
     const auto unavailable = TRY(findUnavailable(reader, topic, rest));

@@ -175,7 +175,7 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
         const QString text = Text::tr("The input ends in the middle of a line. If the program that wrote it was "
                                       "stopped early, the last message is cut and others are missing.");
         if (facts.sizeBytes % kPipeBufferBytes == 0)
-            facts.schemaFindings.append(sending::Finding::harm(operations::HarmKind::DataLoss, text));
+            facts.findings.append(sending::Finding::harm(operations::HarmKind::DataLoss, text));
         else
             facts.caveats.append(text);
     }

@@ -48,8 +48,8 @@ struct FileFacts {
     QList<std::pair<qint64, QString>> problems; ///< line, sentence; at most kProblemsMax
     qint64 problemCount = 0;
     QStringList caveats; ///< what the file leaves open, and how it is read; each becomes a warning of the plan
-    QList<sending::Finding> schemaFindings; ///< About the schemas that its messages are encoded with.
-    bool isMasked = false;                  ///< Some of its messages say that they were exported with masks.
+    QList<sending::Finding> findings; ///< About its end, and the schemas that its messages are encoded with.
+    bool isMasked = false;            ///< Some of its messages say that they were exported with masks.
     /// Null unless messages are encoded. Sizes are then those of the encoded messages, but `first` stays readable.
     std::shared_ptr<const ImportEncoder> encoder;
     QString valueEncoding, keyEncoding; ///< LoadedSchema::description(); empty for a part that is sent as it is

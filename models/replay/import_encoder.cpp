@@ -109,11 +109,11 @@ ImportEncoder::open(const ImportTarget& target, const ImportOptions& options, co
 void ImportEncoder::describe(FileFacts& facts) const {
     if (m_key) {
         facts.keyEncoding = m_key->description();
-        facts.schemaFindings += m_key->findings;
+        facts.findings += m_key->findings;
     }
     if (m_value) {
         facts.valueEncoding = m_value->description();
-        facts.schemaFindings += m_value->findings;
+        facts.findings += m_value->findings;
     }
 }
 

@@ -12,7 +12,7 @@ namespace models::replay {
 
 QList<Finding> judge(const Order& order, const SourceFacts& source, const TargetFacts& target, bool transactional) {
     using Level = Finding::Level;
-    QList<Finding> all = source.file.schemaFindings;
+    QList<Finding> all = source.file.findings;
     const auto add = [&all](Level level, const QString& text) { all.append({level, text}); };
     for (const auto& caveat : source.file.caveats)
         add(Level::Warning, caveat);

@@ -195,6 +195,9 @@ Result<void> sweepIfChanged(store::Database& database, const Result<Protections>
         return std::ranges::count(now->connections, each.id, &ConnectionProfile::id) > 0;
     });
     TRY(sweepContent(database, removed));
+    // Only a change sweeps this file. After an upgrade, the window opens its drafts once more, and then drops them.
+    SweptClusters clusters(database, now->connections, removed);
+    TRY(sweepWindowFile(QFileInfo(database.path()).dir().filePath(u"window.json"_s), clusters));
     const auto isNewlyProduction = [&before](const ConnectionProfile& each) {
         return each.access() == connections::Access::Production &&
                std::ranges::none_of(before->connections, [&each](const ConnectionProfile& old) {
@@ -271,7 +274,6 @@ Result<void> sweepContent(store::Database& database, const QList<ConnectionProfi
     TRY(sweepSentMessages({database, {}}, clusters));
     TRY(sweepEdits({database, {}}, clusters));
     TRY(sweepPipedInputs(database, clusters));
-    TRY(sweepWindowFile(own.dir().filePath(u"window.json"_s), clusters));
     for (const auto& undo : storedUndos())
         if (clusters.hasKey(undo.clusterKey))
             TRY(undo.erase());

@@ -88,7 +88,7 @@ class GrammarTest(unittest.TestCase):
             listed = spellings(command)
             with self.subTest(command=name):
                 self.assertTrue(command.examples)
-                self.assertFalse(listed & {"--dry-run", "--brokers"}, "The help lists an alias.")
+                self.assertFalse(listed & {"--dry-run", "--execute"}, "The help lists an alias.")
                 self.assertFalse({"--since", "--until"} <= listed, "A range of time begins with --from.")
             options = ["--json"]
             if "-b" in listed:
@@ -176,7 +176,6 @@ class GrammarTest(unittest.TestCase):
             "replay a --to-topic b --text --plan": "--text needs a value",
             "replay a --to-topic b --text=": "--text needs a value",
             "replay a --offsets 0:1 --partition 0": "cannot be combined",
-            "import 1 -t a --partition 0": "one of keep, key",
             "watch --once --for 1s": "--once cannot be combined with --for",
             "watch --no-alerts": "--no-alerts needs --metrics",
             "topic list -X a=b": "name it with -F",
@@ -290,7 +289,7 @@ class OnAClusterTest(unittest.TestCase):
             self.assertIn("Avro", self.out(f"topic profile texts --schema {schema}"))
 
     def test_replay_and_import_print_their_outcome(self):
-        planned = json.loads(self.out("replay orders --to-topic copy --create-topics --partition keep --dry-run --json"))
+        planned = json.loads(self.out("replay orders --to-topic copy --create-topics --keep-partitions --dry-run --json"))
         self.assertEqual((planned["applied"], "orders" in planned["plan"]["title"]), (False, True))
         sent = json.loads(self.out("replay -t orders --to-topic copy --create-topics -p 1,2 --replace value -q z --json"))
         self.assertEqual((sent["applied"], sent["finished"], sent["sent"]), (True, True, 2))

@@ -48,7 +48,8 @@ for command in ["acl list", "user list", "quota list", "broker disks", "broker q
 print("ok   Java's cipher suites cost no command")
 
 weak = login("weak", "sasl.username=weak", "sasl.password=weak-password")
-for command in ["acl add eve --topic orders,payments --operation Read", "acl remove weak --all", "user delete weak",
+for command in ["acl add eve --topic orders,payments --operation Read", "acl remove weak --all",
+                "user delete weak --allow lockout",
                 "topic delete orders,payments", "topic set orders,payments retention.ms=1000000",
                 "group reset shop --set orders:0=0 --set payments=none", "partition set-replicas orders --replicas 2",
                 "partition set-replicas orders --replicas 2 --throttle 1MB/s",

@@ -1,5 +1,6 @@
 // What a topic refuses or alters, whichever command the messages come from.
 #include "models/sending/checks.h"
+#include "models/sending/newer_values.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
@@ -67,9 +68,10 @@ private slots:
 
     void compactionMattersOnlyWhereThereAreValues() {
         auto transfer = copyTo({{u"cleanup.policy"_s, u"compact"_s}});
-        QVERIFY(checkLimits(transfer, kNowMs).isEmpty());
+        QVERIFY(!NewerValues::appliesTo(transfer));
         transfer.target.newest.messages = transfer.messages;
-        QVERIFY(said(transfer, Level::Warning).contains(u"even newer ones"));
+        QVERIFY(NewerValues::appliesTo(transfer));
+        QVERIFY(NewerValues(transfer).findings().value(0).text.contains(u"even newer ones"));
     }
 
     /// The batch has 61 bytes of header, and the record has 2 + 3 + (1 + 1) + (2 + 79) + 1.
