@@ -15971,8 +15971,6 @@
 </context>
 <context>
   <name>ReplayCard</name>
-  <message><source>%1 inherits the masking rules %2.</source>
-    <translation>%1 erbt die Maskierungsregeln %2.</translation></message>
   <message numerus="yes"><source>%Ln duplicate(s) by %1 will be left out.</source>
     <translation><numerusform>%Ln Duplikat nach %1 wird ausgelassen.</numerusform><numerusform>%Ln Duplikate nach %1 werden ausgelassen.</numerusform></translation></message>
   <message><source>About %1 match, judging by the first ones.</source>

@@ -15971,8 +15971,6 @@
 </context>
 <context>
   <name>ReplayCard</name>
-  <message><source>%1 inherits the masking rules %2.</source>
-    <translation>%1 将继承脱敏规则 %2。</translation></message>
   <message numerus="yes"><source>%Ln duplicate(s) by %1 will be left out.</source>
     <translation><numerusform>将排除按 %1 判定的 %Ln 条重复消息。</numerusform></translation></message>
   <message><source>About %1 match, judging by the first ones.</source>
