@@ -179,7 +179,7 @@ class StoryTest : public QObject, tests::StoryHands {
         act(u"pause broker"_s, {});
         EXPECT(u"it hangs"_s, brokerLine(sight, broker.toInt()).value(1).contains(u"paused"_s), 30'000);
         for (const auto& place : {u"topics"_s, u"groups"_s, u"messages"_s, u"overview"_s}) {
-            goTo(place, place);
+            goTo(place == u"messages" ? u"topic orders"_s : place, place); // The page of an idle topic would not move.
             const QJsonObject before = m_desktop->look().all;
             EXPECT(u"the window goes on: "_s + place, sight.all != before, 30'000);
         }
