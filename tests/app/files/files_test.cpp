@@ -306,8 +306,11 @@ private slots:
             return socket.isOpen() ? socket.readLine() : QByteArray();
         };
         QByteArray state;
-        QTRY_VERIFY2_WITH_TIMEOUT((state = shown()).contains("Samsa has repaired its database"),
-                                  (state + window.readAllStandardError()).constData(), 30'000);
+        const auto showsRepair = [&] {
+            state = shown();
+            return state.contains("Samsa has repaired its database");
+        };
+        QTRY_VERIFY2_WITH_TIMEOUT(showsRepair(), (state + window.readAllStandardError()).constData(), 30'000);
         QVERIFY2(state.contains("recovered all connections, locks and masks"), state.constData());
         QVERIFY(!QFile::exists(home + u"/samsa.db.report-window"_s));
         window.kill();

@@ -17,7 +17,7 @@ using tests::Judge;
 
 #define VERIFY_EXITS(call, wantedCode, words)                                                                          \
     do {                                                                                                               \
-        const auto ended = (call);                                                                                     \
+        const auto& ended = (call);                                                                                    \
         const QByteArray said = (ended.out + ' ' + ended.err).simplified();                                            \
         QVERIFY2(ended.code == (wantedCode) && said.contains(words), QByteArray::number(ended.code) + ' ' + said);     \
         QVERIFY2(ended.code == 0 || !(said.contains("exactly once") || said.contains("is done")), said);               \
