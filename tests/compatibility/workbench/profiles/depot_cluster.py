@@ -21,10 +21,10 @@ def check_backup(place: Path) -> None:
 
 
 def check_copies() -> None:
-    # Earlier checks have deleted messages of other topics, and each such deletion has kept a copy too.
-    copies = [(topics, messages) for topics, messages in fields(ask("backup copies")["copies"], "topics", "messages")
-              if topics in (["drafts"], ["events"])]
-    assert copies == [(["drafts"], 10), (["events"], 6)], copies
+    copies = fields(ask("backup copies")["copies"], "topics", "messages")
+    # An earlier check has changed `orders`, and that has kept a copy too.
+    assert sorted(topics for topics, _ in copies) == [["drafts"], ["events"], ["orders"]], copies
+    assert [each for each in copies if each[0] != ["orders"]] == [(["drafts"], 10), (["events"], 6)], copies
     entries = {entry["target"]: entry["id"] for entry in ask("audit list", "depot")["entries"]
                if entry["kind"] in ("DeleteTopic", "DeleteRecords")}
     for topic in ("drafts", "events"):
