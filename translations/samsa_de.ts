@@ -2882,7 +2882,7 @@
     <translation>der Stapel enthält keine Änderungen</translation></message>
   <message><source>the change was made on %1, and can only be undone there</source>
     <translation>die Änderung wurde auf %1 vorgenommen und kann nur dort rückgängig gemacht werden</translation></message>
-  <message><source>the change would now do harm that its plan lacked</source>
+  <message><source>it would now do harm that the plan did not show</source>
     <translation>die Änderung würde jetzt einen Schaden anrichten, der nicht in ihrem Plan stand</translation></message>
   <message><source>the cluster is not connected</source>
     <translation>der Cluster ist nicht verbunden</translation></message>

@@ -2882,7 +2882,7 @@
     <translation>该批次不包含任何更改</translation></message>
   <message><source>the change was made on %1, and can only be undone there</source>
     <translation>该更改是在 %1 上进行的，只能在那里撤销</translation></message>
-  <message><source>the change would now do harm that its plan lacked</source>
+  <message><source>it would now do harm that the plan did not show</source>
     <translation>该变更现在会造成其计划中没有的损害</translation></message>
   <message><source>the cluster is not connected</source>
     <translation>集群未连接</translation></message>

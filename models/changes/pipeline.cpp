@@ -295,7 +295,7 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
         return refuse(m_setup, recorded, {ErrorCode::ChangedMeanwhile, {}, difference});
     if (!operations::checkAllowed(again->harms, plan.allowed))
         return refuse(m_setup, recorded,
-                      {ErrorCode::ChangedMeanwhile, {}, Text::tr("the change would now do harm that its plan lacked")});
+                      {ErrorCode::ChangedMeanwhile, {}, Text::tr("it would now do harm that the plan did not show")});
 
     const Protection protection = protectionFor(m_setup, *again);
     if (protection.refusal)

@@ -48,7 +48,7 @@ public:
             std::this_thread::sleep_for(std::chrono::milliseconds(5));
         }
     }
-    /// A program that has waited too long goes on without the lock.
+    /// Whether the wait timed out. The caller may then open the file, but must not recover it.
     [[nodiscard]] bool isOutOfTurn() const { return m_isOutOfTurn; }
 
 private:
