@@ -13,7 +13,7 @@ samsa_qt_library(models_replay
           schema_copy.cpp selection.cpp target_topic.cpp
           topic_source.cpp same_topic.cpp plan_readers.cpp shown_messages.cpp waiting_letters.cpp
           mask_mark.cpp arrival_log.cpp edited_original.cpp import_header.cpp
-  LINKS models_base models_changes models_client models_masking models_messages models_operations models_sending
+  LINKS models_base models_changes models_client models_deadletters models_masking models_messages models_operations models_sending
         models_serdes models_store Qt6::Core
-  PRIVATE_LINKS models_audit models_topics models_deadletters models_registry models_search models_session models_sql models_wire
+  PRIVATE_LINKS models_audit models_topics models_registry models_search models_session models_sql models_wire
                 simdjson::simdjson PkgConfig::ZSTD ZLIB::ZLIB)

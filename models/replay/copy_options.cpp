@@ -61,6 +61,8 @@ QString CopyOptions::identity() const {
         json.insert(u"cause"_s, cause);
     if (onlyOpen)
         json.insert(u"open"_s, true);
+    if (overwritesNewer)
+        json.insert(u"overwriteNewer"_s, true);
     if (!masks.isEmpty() || !filter.text.isEmpty() || !distinct.isEmpty())
         addChoices(*this, json);
     return compactText(json);

@@ -21,10 +21,11 @@ struct CopyOptions {
     // These six are turned into offsets before a replay is stored, so samsa.db never holds the text of a filter.
     QList<int> partitions = {}; ///< Sorted. If it is empty, all partitions are read.
     MessageFilter filter = {};
-    QString distinct = {}; ///< A field. Of the messages with the same value in it, only the oldest is sent.
-    qint64 limit = 0;      ///< The most messages to send, or 0 for all.
-    QString cause = {};    ///< Of dead letters that go back: their exception, or a part of its name.
-    bool onlyOpen = false; ///< Of dead letters that go back: only those whose original was not sent back before.
+    QString distinct = {};        ///< A field. Of the messages with the same value in it, only the oldest is sent.
+    qint64 limit = 0;             ///< The most messages to send, or 0 for all.
+    QString cause = {};           ///< Of dead letters that go back: their exception, or a part of its name.
+    bool onlyOpen = false;        ///< Of dead letters that go back: only those whose original was not sent back before.
+    bool overwritesNewer = false; ///< Of dead letters that go back: also those whose keys have newer values.
 
     bool createTopic = false; ///< A missing target topic is created like the source.
     SchemaIds schemaIds = SchemaIds::Check;

@@ -3,6 +3,7 @@
 // is pure.
 
 #include "models/client/kafka_types.h"
+#include "models/deadletters/letter_plan.h"
 #include "models/masking/suggestions.h"
 #include "models/providers/provider_admin_types.h"
 #include "models/replay/file_source.h"
@@ -108,6 +109,7 @@ struct Prepared {
     MaskingFacts masking;
     bool hasSchemaIds = false;            ///< Sampled messages name schemas.
     QMap<QString, TargetFacts> originals; ///< The topics that dead letters go back to.
+    deadletters::LetterPlan letters;      ///< Of dead letters that go back: which are sent, and which are not.
 
     [[nodiscard]] bool done() const {
         return earlier && earlier->state == ReplayState::Done;
