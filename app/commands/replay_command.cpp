@@ -42,12 +42,12 @@ void printLines(const QString& text) {
 }
 
 /// `prefix` is empty for the values and "key-" for the keys.
-std::optional<replay::SchemaChoice> schemaChoiceOf(const Arguments& given, const QString& prefix) {
+std::optional<sending::SchemaChoice> schemaChoiceOf(const Arguments& given, const QString& prefix) {
     const QString subject = prefix + u"subject"_s, version = prefix + u"version"_s, message = prefix + u"message"_s,
                   framing = prefix + u"framing"_s;
     if (!given.has(subject) && !given.has(version) && !given.has(message) && !given.has(framing))
         return std::nullopt;
-    replay::SchemaChoice choice;
+    sending::SchemaChoice choice;
     choice.subject = given.text(subject);
     choice.message = given.text(message);
     if (given.has(version)) // A version that is too large must not come to mean the latest.

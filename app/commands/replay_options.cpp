@@ -1,7 +1,7 @@
 // The options of `samsa replay` and `samsa import`, which replay_command.cpp reads.
 #include "app/commands/commands.h"
 #include "app/commands/option_groups.h"
-#include "models/replay/import_options.h"
+#include "models/formats/import_options.h"
 
 namespace app::commands {
 namespace {

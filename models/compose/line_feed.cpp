@@ -3,9 +3,9 @@
 #include "embedded-broker/platform/thread.h"
 #include "models/base/format.h"
 #include "models/compose/text.h"
+#include "models/formats/import_tools.h"
+#include "models/formats/mask_mark.h"
 #include "models/masking/mask_column.h"
-#include "models/replay/import_tools.h"
-#include "models/replay/mask_mark.h"
 #include "models/serdes/json_reader.h"
 
 #include <QDateTime>
@@ -165,9 +165,9 @@ Result<bool> LineFeed::next(client::Record& record, std::chrono::milliseconds wa
         m_scanned = std::min(m_buffer.find('\n', m_scanned), m_buffer.size());
         m_lineStart = m_at;
         const bool isWhole = m_scanned < m_buffer.size();
-        if (m_scanned - m_at > static_cast<std::size_t>(replay::kLineBytesMax)) {
+        if (m_scanned - m_at > static_cast<std::size_t>(formats::kLineBytesMax)) {
             ++m_line;
-            return refuse(Text::tr("it is longer than %1").arg(format::bytes(replay::kLineBytesMax)));
+            return refuse(Text::tr("it is longer than %1").arg(format::bytes(formats::kLineBytesMax)));
         }
         if (!isWhole && !m_isClosed) {
             if (control.stopping() || !TRY(fill(wait)))
@@ -206,7 +206,7 @@ Result<void> LineFeed::checkFirstLine(std::string_view line) {
     if (line.starts_with("\xFF\xFE") || line.starts_with("\xFE\xFF") || line.starts_with("\x1F\x8B") ||
         line.starts_with("\x28\xB5\x2F\xFD"))
         return refuse(Text::tr("the input is compressed or in UTF-16, which samsa import reads"));
-    if (line.contains("\"offset\"") && replay::isJson(line) && replay::shapeOf(line) != replay::JsonShape::Value)
+    if (line.contains("\"offset\"") && formats::isJson(line) && formats::shapeOf(line) != formats::JsonShape::Value)
         return refuse(Text::tr("it is a whole exported message. To send such messages with their keys and headers, "
                                "use 'samsa import -'. To send each line as a value, add --format text"));
     return {};
@@ -223,7 +223,7 @@ Result<void> LineFeed::checkWholeJson(std::string_view line) {
         return {};
     }
     const auto rest = std::string_view(m_buffer).substr(m_at);
-    const auto separator = replay::viewOfBytes(m_options.keySeparator);
+    const auto separator = formats::viewOfBytes(m_options.keySeparator);
     const auto at = separator.empty() ? std::string_view::npos : line.find(separator);
     const bool valueBegins = at != std::string_view::npos && beginsLongerJson(line.substr(at + separator.size()), rest);
     if (!valueBegins && !beginsLongerJson(line, rest))
@@ -242,19 +242,19 @@ Result<void> LineFeed::store(std::string_view text, bool isBase64, std::optional
     bytes->resize(std::ssize(text));
     text.copy(bytes->data(), text.size());
     if (isBase64)
-        bytes = replay::bytesOfBase64(*bytes);
+        bytes = formats::bytesOfBase64(*bytes);
     return bytes ? Result<void>() : refuse(Text::tr("it is not base64"));
 }
 
 Result<void> LineFeed::parse(std::string_view line, client::Record& record) {
     record.headers = m_options.headers;
     record.timestampMs = QDateTime::currentMSecsSinceEpoch();
-    if (const auto separator = replay::viewOfBytes(m_options.keySeparator); !separator.empty()) {
+    if (const auto separator = formats::viewOfBytes(m_options.keySeparator); !separator.empty()) {
         const auto at = line.find(separator);
         if (at == std::string_view::npos)
             return refuse(Text::tr("it does not have the key separator"));
         const auto endsLine = [&](const QByteArray& marker) {
-            return endsWithNull(line.substr(at + separator.size()), separator, replay::viewOfBytes(marker));
+            return endsWithNull(line.substr(at + separator.size()), separator, formats::viewOfBytes(marker));
         };
         if (!m_options.takesAnyText && std::ranges::any_of(m_options.nullMarkers, endsLine))
             return refuse(Text::tr("it looks like a tombstone whose key contains the separator, and would overwrite "
@@ -263,10 +263,10 @@ Result<void> LineFeed::parse(std::string_view line, client::Record& record) {
         TRY(store(line.substr(0, at), m_isKeyBase64, record.key));
         line.remove_prefix(at + separator.size());
     } else if (m_options.key) {
-        TRY(store(replay::viewOfBytes(*m_options.key), m_isKeyBase64, record.key));
+        TRY(store(formats::viewOfBytes(*m_options.key), m_isKeyBase64, record.key));
     }
     TRY(store(line, m_isValueBase64, record.value));
-    if (record.value && !replay::takeMaskMark(*record.value).isEmpty())
+    if (record.value && !formats::takeMaskMark(*record.value).isEmpty())
         m_hasMasks = true;
     if (!m_encoder)
         return {};

@@ -4,7 +4,7 @@
 
 #include "models/compose/destination.h"
 #include "models/compose/number_ranges.h"
-#include "models/replay/import_encoder.h"
+#include "models/formats/import_encoder.h"
 #include "models/sending/sender.h"
 
 namespace models::compose {
@@ -77,7 +77,7 @@ private:
     const Options m_options;
     Read m_read;
     const bool m_isKeyBase64, m_isValueBase64;
-    std::optional<replay::ImportEncoder> m_encoder;
+    std::optional<formats::ImportEncoder> m_encoder;
     std::shared_ptr<Inbox> m_inbox;
     std::string m_buffer;
     std::size_t m_confirmed = 0, m_lineStart = 0;

@@ -4,9 +4,9 @@
 #include "models/compose/library.h"
 #include "models/compose/send_run.h"
 #include "models/compose/text.h"
+#include "models/formats/mask_mark.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
-#include "models/replay/mask_mark.h"
 #include "models/serdes/json_reader.h"
 #include "models/store/database.h"
 
@@ -142,7 +142,7 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
             return badOptions(Text::tr("--skip passes over all of the input, so there is nothing to send"));
         change.values.remove(0, draft.skip);
         for (auto& each : change.values)
-            change.areValuesMasked = !replay::takeMaskMark(each).isEmpty() || change.areValuesMasked;
+            change.areValuesMasked = !formats::takeMaskMark(each).isEmpty() || change.areValuesMasked;
         value = escapePlaceholders(QString::fromUtf8(change.values.first()));
     }
     const bool isTombstone = arguments.flag(u"tombstone"_s);

@@ -1,19 +1,15 @@
-find_package(ZLIB REQUIRED)
-pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
-find_package(simdjson REQUIRED)
 samsa_qt_library(models_replay
   OPERATIONS list_dead_letters.cpp replay_messages.cpp
-  SOURCES decoded_edits.cpp export_findings.cpp letter_selection.cpp piped_input.cpp
+  SOURCES export_findings.cpp letter_selection.cpp piped_input.cpp
           computed_value.cpp duplicates.cpp copy_checks.cpp copy_options.cpp copy_text.cpp edit_preview.cpp
           edits.cpp facts.cpp
-          file_source.cpp import_console.cpp import_encoder.cpp import_format.cpp import_table.cpp import_text.cpp
-          import_tools.cpp import_units.cpp json_message.cpp judge.cpp message_fetch.cpp message_selection.cpp order.cpp
+          file_source.cpp
+          judge.cpp message_fetch.cpp message_selection.cpp order.cpp
           replay_admission.cpp replay_command.cpp replay_control.cpp replay_history.cpp replay_parts.cpp
           replay_plan.cpp replay_position.cpp replay_ranges.cpp replay_run.cpp replay_store.cpp resume.cpp rewriter.cpp
           schema_copy.cpp selection.cpp target_topic.cpp
           topic_source.cpp same_topic.cpp plan_readers.cpp shown_messages.cpp waiting_letters.cpp
-          mask_mark.cpp arrival_log.cpp edited_original.cpp import_header.cpp
-  LINKS models_base models_changes models_client models_deadletters models_masking models_messages models_operations models_sending
-        models_serdes models_store Qt6::Core
-  PRIVATE_LINKS models_audit models_topics models_registry models_search models_session models_sql models_wire
-                simdjson::simdjson PkgConfig::ZSTD ZLIB::ZLIB)
+          arrival_log.cpp edited_original.cpp
+  LINKS models_base models_changes models_client models_deadletters models_formats models_masking models_messages
+        models_operations models_sending models_serdes models_store Qt6::Core
+  PRIVATE_LINKS models_audit models_topics models_registry models_search models_session models_sql models_wire)

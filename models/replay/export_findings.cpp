@@ -8,9 +8,9 @@ namespace models::replay {
 QList<Finding> exportFindings(const Prepared& prepared) {
     using Level = Finding::Level;
     const auto& file = prepared.source.file;
-    const ExportCounts& counts = file.exported;
+    const formats::ExportCounts& counts = file.exported;
     QList<Finding> all;
-    const auto add = [&all](Level level, const LineCount& count, const QString& text) {
+    const auto add = [&all](Level level, const formats::LineCount& count, const QString& text) {
         if (count.lines == 0)
             return;
         const QString where = count.lines == 1 ? Text::tr("line %1").arg(format::count(count.first))

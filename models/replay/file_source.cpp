@@ -3,9 +3,9 @@
 #include "models/base/format.h"
 #include "models/base/task.h"
 #include "models/client/bulk_producer.h"
+#include "models/formats/decoded_edits.h"
+#include "models/formats/import_encoder.h"
 #include "models/registry/registry.h"
-#include "models/replay/decoded_edits.h"
-#include "models/replay/import_encoder.h"
 #include "models/replay/piped_input.h"
 #include "models/replay/text.h"
 #include "models/serdes/decode.h"
@@ -58,25 +58,25 @@ public:
     }
 
     /// It returns no message for one whose transaction was not committed.
-    MessageRead read(const ImportUnit& unit, ExportCounts& counts, QStringList& caveats) {
-        ExportNotes notes;
+    formats::MessageRead read(const formats::ImportUnit& unit, formats::ExportCounts& counts, QStringList& caveats) {
+        formats::ExportNotes notes;
         auto message = messageOf(unit, m_format, caveats, notes);
         if (!message || !*message)
             return message;
-        if (notes.transaction != TransactionState::Committed) {
-            (notes.transaction == TransactionState::Aborted ? counts.aborted : counts.open).add(unit.line);
+        if (notes.transaction != formats::TransactionState::Committed) {
+            (notes.transaction == formats::TransactionState::Aborted ? counts.aborted : counts.open).add(unit.line);
             return std::nullopt;
         }
         if (m_decoded)
             TRY(m_decoded->apply(**message, notes, unit.line, counts, caveats));
-        takeKeyFromValue(**message, m_options, caveats);
+        formats::takeKeyFromValue(**message, m_options, caveats);
         return message;
     }
 
 private:
-    const ImportFormat m_format;
-    const ImportOptions m_options;
-    std::optional<DecodedEdits> m_decoded;
+    const formats::ImportFormat m_format;
+    const formats::ImportOptions m_options;
+    std::optional<formats::DecodedEdits> m_decoded;
 };
 
 /// A program that is killed leaves whole buffers of its output behind.
@@ -84,8 +84,8 @@ constexpr qint64 kPipeBufferBytes = 4096;
 
 /// Unlike JSON, text does not show where it was cut.
 bool mayBeCutShort(const FileFacts& facts, char lastByte) {
-    using Content = ImportFormat::Content;
-    const bool isText = facts.format.framing == Framing::Rows || facts.format.content == Content::Text ||
+    using Content = formats::ImportFormat::Content;
+    const bool isText = facts.format.framing == formats::Framing::Rows || facts.format.content == Content::Text ||
                         facts.format.content == Content::Console;
     return isText && lastByte != '\n' && facts.sizeBytes >= kPipeBufferBytes;
 }
@@ -97,7 +97,7 @@ bool holdsSubstitutes(const client::Record& record) {
 }
 
 /// Empty = the unit is a message that can be sent, or nothing at all.
-QString judge(const ImportUnit& unit, UnitReader& reader, FileFacts& facts, std::set<QString>& maskedFields) {
+QString judge(const formats::ImportUnit& unit, UnitReader& reader, FileFacts& facts, std::set<QString>& maskedFields) {
     auto message = reader.read(unit, facts.exported, facts.caveats);
     if (!message)
         return message.error();
@@ -123,9 +123,9 @@ QString judge(const ImportUnit& unit, UnitReader& reader, FileFacts& facts, std:
 
 } // namespace
 
-Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const ImportOptions& options,
-                              const ImportTarget& target) {
-    auto format = recognise(path, options);
+Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const formats::ImportOptions& options,
+                              const formats::ImportTarget& target) {
+    auto format = formats::recognise(path, options);
     if (!format)
         return std::unexpected(format.error());
     const QFileInfo info(path);
@@ -134,12 +134,17 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     facts.options = options;
     facts.target = target;
     if (options.encodes()) {
-        facts.encoder = TRY(ImportEncoder::open(target, options, facts.format));
-        facts.encoder->describe(facts);
+        facts.encoder = TRY(formats::ImportEncoder::open(target, options, facts.format));
+        for (const bool ofKey : {true, false}) {
+            if (const auto& schema = facts.encoder->schema(ofKey)) {
+                (ofKey ? facts.keyEncoding : facts.valueEncoding) = schema->description();
+                facts.findings += schema->findings;
+            }
+        }
     }
     facts.sizeBytes = info.size();
     facts.modifiedMs = info.lastModified().toMSecsSinceEpoch();
-    ImportUnits units(path, facts.format.framing, facts.format.separator);
+    formats::ImportUnits units(path, facts.format.framing, facts.format.separator);
     if (!units.open())
         return unreadable(path, units.error());
     QCryptographicHash hash(QCryptographicHash::Sha256);
@@ -150,7 +155,7 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     };
     UnitReader reader(facts, !target.topic.isEmpty());
     std::set<QString> maskedFields;
-    ImportUnit unit;
+    formats::ImportUnit unit;
     while (units.next(unit)) {
         if (unit.number % kProgressInterval == 0) {
             if (control.stopping())
@@ -193,8 +198,9 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     return facts;
 }
 
-QFuture<Result<FileFacts>> inspectFileAsync(const QString& path, const ImportOptions& options,
-                                            std::shared_ptr<ReplayControl> control, const ImportTarget& target) {
+QFuture<Result<FileFacts>> inspectFileAsync(const QString& path, const formats::ImportOptions& options,
+                                            std::shared_ptr<ReplayControl> control,
+                                            const formats::ImportTarget& target) {
     auto promise = std::make_shared<QPromise<Result<FileFacts>>>();
     promise->start();
     task::start([path, options, target, promise, control = std::move(control)] {
@@ -223,11 +229,11 @@ QString describe(const client::Record& record) {
 
 struct FileSource::Private {
     QString path;
-    ImportFormat format;
+    formats::ImportFormat format;
     std::optional<UnitReader> reader;
-    std::shared_ptr<const ImportEncoder> encoder;
+    std::shared_ptr<const formats::ImportEncoder> encoder;
     qint64 last = 0;
-    std::unique_ptr<ImportUnits> units;
+    std::unique_ptr<formats::ImportUnits> units;
     qint64 skipBefore = 0;
     QHash<qint64, int> places; ///< of the last poll's messages, by number
 };
@@ -251,7 +257,7 @@ Result<std::unique_ptr<Source>> FileSource::open(const QString& path, const File
 }
 
 Result<void> FileSource::assign(const QList<Start>& starts) {
-    d->units = std::make_unique<ImportUnits>(d->path, d->format.framing, d->format.separator);
+    d->units = std::make_unique<formats::ImportUnits>(d->path, d->format.framing, d->format.separator);
     d->places.clear();
     if (!d->units->open())
         return unreadable(d->path, d->units->error());
@@ -263,9 +269,9 @@ Result<Source::Batch> FileSource::poll(int recordsMax, qint64 bytesMax, std::chr
     Batch batch;
     d->places.clear();
     qint64 bytes = 0;
-    ImportUnit unit;
+    formats::ImportUnit unit;
     QStringList caveats; // the plan has shown them
-    ExportCounts counts;
+    formats::ExportCounts counts;
     while (batch.records.size() < recordsMax && bytes < bytesMax) {
         if (!d->units->next(unit)) {
             if (!d->units->error().isEmpty())

@@ -2,8 +2,7 @@
 // The messages of a file, whatever wrote it (import_format.h). It is looked through once before anything is sent: all
 // of it must be messages. Memory is a message, whatever the file holds. Workers only.
 
-#include "models/client/client_config.h"
-#include "models/replay/import_format.h"
+#include "models/formats/import_format.h"
 #include "models/replay/replay_control.h"
 #include "models/replay/source.h"
 #include "models/sending/finding.h"
@@ -14,23 +13,19 @@
 #include <memory>
 #include <utility>
 
-namespace models::replay {
-
+namespace models::formats {
 class ImportEncoder;
+}
 
-/// The topic whose schemas encode and decode the messages. Without it, decoded keys and values are not looked at.
-struct ImportTarget {
-    client::ClientConfig config = {};
-    QString topic = {};
-};
+namespace models::replay {
 
 /// What was seen of a file. A message's offset is the number of its line, from 1 on; where a message goes over several
 /// lines, its own number.
 struct FileFacts {
-    ImportFormat format;
-    ImportOptions options;
-    ImportTarget target;
-    ExportCounts exported;
+    formats::ImportFormat format;
+    formats::ImportOptions options;
+    formats::ImportTarget target;
+    formats::ExportCounts exported;
     QList<client::Record> first; ///< at most kFirstMax
     qint64 lines = 0;            ///< number of the last line, or message
     qint64 messages = 0;
@@ -51,7 +46,7 @@ struct FileFacts {
     QList<sending::Finding> findings; ///< About its end, and the schemas that its messages are encoded with.
     bool isMasked = false;            ///< Some of its messages say that they were exported with masks.
     /// Null unless messages are encoded. Sizes are then those of the encoded messages, but `first` stays readable.
-    std::shared_ptr<const ImportEncoder> encoder;
+    std::shared_ptr<const formats::ImportEncoder> encoder;
     QString valueEncoding, keyEncoding; ///< LoadedSchema::description(); empty for a part that is sent as it is
     qint64 alreadyEncoded = 0;          ///< messages that name a schema already, and so pass unchanged
     static constexpr int kProblemsMax = 10;
@@ -60,12 +55,13 @@ struct FileFacts {
 
 /// Storage: it cannot be read. Unsupported: it holds something else. Cancelled: `control` was stopped. A line that is
 /// no message, or that does not fit the schema, is a problem among the facts.
-Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const ImportOptions& options = {},
-                              const ImportTarget& target = {});
+Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const formats::ImportOptions& options = {},
+                              const formats::ImportTarget& target = {});
 
 /// The same on another thread, for the window.
-QFuture<Result<FileFacts>> inspectFileAsync(const QString& path, const ImportOptions& options,
-                                            std::shared_ptr<ReplayControl> control, const ImportTarget& target = {});
+QFuture<Result<FileFacts>> inspectFileAsync(const QString& path, const formats::ImportOptions& options,
+                                            std::shared_ptr<ReplayControl> control,
+                                            const formats::ImportTarget& target = {});
 
 /// "kcat -J, 1,200 messages", translated.
 QString describe(const FileFacts& facts);

@@ -2,8 +2,8 @@
 // What is to be copied, where to, and how. Values, any thread.
 
 #include "models/client/client_config.h"
+#include "models/formats/import_options.h"
 #include "models/replay/copy_options.h"
-#include "models/replay/import_options.h"
 #include "models/sending/offset_range.h"
 
 #include <QList>
@@ -48,7 +48,7 @@ struct Order {
     bool chosen = false;           ///< The user chose the ranges.
     QString file; ///< not empty: its messages instead of a topic's; `sourceTopic` is its name then, and they are
                   ///< partition 0
-    ImportOptions reading;              ///< of the file
+    formats::ImportOptions reading;     ///< of the file
     std::shared_ptr<const Edits> edits; ///< what is changed in each message on its way (edits.h); null: nothing
     QString sourceCluster;              ///< its id; empty until it is planned
     qint64 messagesPerSecond = 0;  ///< 0 = no limit

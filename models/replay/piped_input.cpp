@@ -35,8 +35,9 @@ bool hasExpired(const StoredReplay& stored) {
 }
 
 /// It is empty if the input is gone.
-std::optional<ImportFormat> formatOfKept(const StoredReplay& stored, const ReplayStore& store) {
-    const auto format = recognise(store.inputPath(stored.id), readingOf(stored).value_or(ImportOptions()));
+std::optional<formats::ImportFormat> formatOfKept(const StoredReplay& stored, const ReplayStore& store) {
+    const auto format =
+        formats::recognise(store.inputPath(stored.id), readingOf(stored).value_or(formats::ImportOptions()));
     return format ? std::optional(*format) : std::nullopt;
 }
 
@@ -51,12 +52,12 @@ quint64 digestOfLine(std::string_view text) {
     return qFromLittleEndian<quint64>(hash.constData());
 }
 
-Result<void> writeDigests(const QString& input, const ImportFormat& format, const QString& path) {
-    ImportUnits units(input, format.framing, format.separator);
+Result<void> writeDigests(const QString& input, const formats::ImportFormat& format, const QString& path) {
+    formats::ImportUnits units(input, format.framing, format.separator);
     if (!units.open())
         return fail(ErrorCode::Storage, input, units.error());
     QByteArray bytes;
-    for (ImportUnit unit; units.next(unit);) {
+    for (formats::ImportUnit unit; units.next(unit);) {
         const LineDigest line{unit.number, digestOfLine(unit.text)};
         bytes.append(reinterpret_cast<const char*>(&line), sizeof line);
     }
@@ -68,9 +69,9 @@ Result<void> writeDigests(const QString& input, const ImportFormat& format, cons
 std::unordered_set<quint64> digestsOfFirstLines(const StoredReplay& stored, qint64 count, const ReplayStore& store) {
     std::unordered_set<quint64> digests;
     if (const auto format = formatOfKept(stored, store)) {
-        ImportUnits units(store.inputPath(stored.id), format->framing, format->separator);
+        formats::ImportUnits units(store.inputPath(stored.id), format->framing, format->separator);
         if (units.open())
-            for (ImportUnit unit; units.next(unit) && unit.number <= count;)
+            for (formats::ImportUnit unit; units.next(unit) && unit.number <= count;)
                 digests.insert(digestOfLine(unit.text));
     } else if (QFile file(store.digestsPath(stored.id)); file.open(QIODevice::ReadOnly)) {
         LineDigest line;
@@ -84,17 +85,17 @@ std::unordered_set<quint64> digestsOfFirstLines(const StoredReplay& stored, qint
 qint64 countRepeated(const Prepared& prepared, const StoredReplay& earlier, qint64 linesSent,
                      const ReplayStore& store) {
     const auto sent = digestsOfFirstLines(earlier, linesSent, store);
-    const ImportFormat& format = prepared.source.file.format;
-    const auto isSentMessage = [&](const ImportUnit& each) {
+    const formats::ImportFormat& format = prepared.source.file.format;
+    const auto isSentMessage = [&](const formats::ImportUnit& each) {
         QStringList caveats;
-        ExportNotes notes;
+        formats::ExportNotes notes;
         return sent.contains(digestOfLine(each.text)) &&
                messageOf(each, format, caveats, notes).value_or(std::nullopt) &&
-               notes.transaction == TransactionState::Committed;
+               notes.transaction == formats::TransactionState::Committed;
     };
     qint64 repeated = 0;
-    ImportUnit unit;
-    ImportUnits now(prepared.order.file, format.framing, format.separator);
+    formats::ImportUnit unit;
+    formats::ImportUnits now(prepared.order.file, format.framing, format.separator);
     if (now.open())
         while (now.next(unit))
             repeated += isSentMessage(unit) ? 1 : 0;
@@ -173,7 +174,7 @@ Result<void> continueKeptInput(Order& order, ReplayStore& store) {
     if (order.named && order.id != id)
         return {};
     const Order begun = orderToResume(*stored);
-    const bool changesReading = order.reading != ImportOptions() && order.reading != begun.reading;
+    const bool changesReading = order.reading != formats::ImportOptions() && order.reading != begun.reading;
     const bool changesPlacement = order.placement == Placement::Keep && begun.placement != Placement::Keep;
     if (changesReading || changesPlacement)
         return fail(
@@ -207,13 +208,13 @@ ArrivedLines arrivedLines(const StoredReplay& stored, const client::ClientConfig
     return noted;
 }
 
-QString describe(const ArrivedLines& arrived, Framing framing) {
+QString describe(const ArrivedLines& arrived, formats::Framing framing) {
     if (arrived.count == 0)
         return arrived.isExact ? Text::tr("Nothing arrived.") : Text::tr("The first messages may have arrived.");
     QString first = Text::tr("JSON values 1 to %1 arrived.");
-    if (framing == Framing::Lines)
+    if (framing == formats::Framing::Lines)
         first = Text::tr("Lines 1 to %1 arrived.");
-    else if (framing == Framing::Rows)
+    else if (framing == formats::Framing::Rows)
         first = Text::tr("Rows 1 to %1 arrived.");
     return first.arg(format::count(arrived.count)) + u' ' +
            (arrived.isExact ? Text::tr("The others did not.") : Text::tr("Some later ones may also have arrived."));
@@ -230,7 +231,7 @@ QString adviceForPiped(const StoredReplay& stored, const ArrivedLines& arrived, 
     const auto kept = formatOfKept(stored, store);
     const QStringList sentences{Text::tr("The import %1 from standard input into %2 has been unfinished since %3.")
                                     .arg(stored.id, stored.targetTopic, format::dateTime(stored.updatedMs)),
-                                describe(arrived, kept ? kept->framing : Framing::Lines),
+                                describe(arrived, kept ? kept->framing : formats::Framing::Lines),
                                 howToContinuePiped(stored, store)};
     return sentences.join(u' ');
 }

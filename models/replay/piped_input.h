@@ -36,7 +36,7 @@ ArrivedLines arrivedLines(const StoredReplay& stored);
 /// Asks the target, which knows exactly how far a transactional import has come.
 ArrivedLines arrivedLines(const StoredReplay& stored, const client::ClientConfig& target);
 /// "Lines 1 to 212 arrived. The others did not."
-QString describe(const ArrivedLines& arrived, Framing framing);
+QString describe(const ArrivedLines& arrived, formats::Framing framing);
 
 /// One sentence on how to continue an unfinished import from a pipe.
 QString howToContinuePiped(const StoredReplay& stored, const ReplayStore& store);

@@ -108,7 +108,7 @@ QStringList replayWords(const Order& order, Literals literals) {
             words << (order.reading.lines ? u"--lines"_s : u"--values"_s);
         if (order.reading.hasHeader)
             words << u"--header-row"_s;
-        words += encodingOptions(order.reading);
+        words += formats::encodingOptions(order.reading);
     }
     if (options.createTopic)
         words << u"--create-topics"_s;

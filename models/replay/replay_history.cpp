@@ -94,7 +94,7 @@ Result<void> forget(ReplayStore& store, const QString& id) {
     return store.setState(id, ReplayState::Done, kForgotten);
 }
 
-std::optional<ImportOptions> readingOf(const StoredReplay& replay) {
+std::optional<formats::ImportOptions> readingOf(const StoredReplay& replay) {
     const auto request = readImportRequest(replay.request);
     return request ? std::optional(request->reading) : std::nullopt;
 }

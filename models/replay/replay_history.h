@@ -17,7 +17,7 @@ QString copyOf(const StoredReplay& replay);
 Result<void> forget(ReplayStore& store, const QString& id);
 
 /// How the file of an import was read. Nothing: its request does not say (request_text.h).
-std::optional<ImportOptions> readingOf(const StoredReplay& replay);
+std::optional<formats::ImportOptions> readingOf(const StoredReplay& replay);
 
 /// Messages of an order that an earlier replay brought to the same topic.
 struct SentBefore {

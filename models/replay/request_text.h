@@ -6,15 +6,16 @@
 // "lines" can replace "values". The key's field runs to the end of the text. The requests of topics, and older ones of
 // files, are the digest alone.
 
-#include "models/replay/import_options.h"
+#include "models/formats/import_options.h"
 
 #include <QStringList>
 #include <optional>
 
 namespace models::replay {
 
-inline QString importRequest(const QString& digest, const QByteArray& fingerprint, const ImportOptions& reading) {
-    const QString encoding = encodingWord(reading);
+inline QString importRequest(const QString& digest, const QByteArray& fingerprint,
+                             const formats::ImportOptions& reading) {
+    const QString encoding = formats::encodingWord(reading);
     return QStringLiteral("%1 file=%2%3%4%5%6")
         .arg(digest, QString::fromLatin1(fingerprint),
              reading.lines        ? QStringLiteral(" lines")
@@ -31,7 +32,7 @@ inline QString digestOf(const QString& request) {
 
 struct ImportRequest {
     QByteArray fingerprint;
-    ImportOptions reading;
+    formats::ImportOptions reading;
 };
 /// Nothing: it does not say.
 inline std::optional<ImportRequest> readImportRequest(const QString& request) {
@@ -45,7 +46,7 @@ inline std::optional<ImportRequest> readImportRequest(const QString& request) {
         rest.truncate(key);
     }
     if (const auto encoding = rest.indexOf(QLatin1String(" encode=")); encoding >= 0)
-        readEncodingWord(rest.mid(encoding + 8), found.reading);
+        formats::readEncodingWord(rest.mid(encoding + 8), found.reading);
     found.fingerprint = rest.section(u' ', 0, 0).toLatin1();
     found.reading.valuesOnly = rest.section(u' ', 1, 1) == QLatin1String("values");
     found.reading.lines = rest.section(u' ', 1, 1) == QLatin1String("lines");

@@ -35,7 +35,7 @@ QString requestOf(const Order& order, const QString& sourceCluster, const QStrin
         parts.append(QStringLiteral("lines"));
     if (order.reading.hasHeader)
         parts.append(QStringLiteral("header"));
-    if (const QString word = encodingWord(order.reading); !word.isEmpty())
+    if (const QString word = formats::encodingWord(order.reading); !word.isEmpty())
         parts.append(word);
     if (const QString options = order.options.identity(); !options.isEmpty())
         parts.append(options);
@@ -226,7 +226,7 @@ Order orderToResume(const StoredReplay& replay) {
     Order order;
     order.id = replay.id;
     order.file = ofFile ? replay.sourceServers : QString();
-    order.reading = readingOf(replay).value_or(ImportOptions());
+    order.reading = readingOf(replay).value_or(formats::ImportOptions());
     order.sourceTopic = replay.sourceTopic;
     order.targetTopic = replay.targetTopic;
     order.placement = replay.keepPartition ? Placement::Keep : Placement::ByKey;

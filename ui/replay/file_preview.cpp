@@ -29,7 +29,7 @@ void FilePreview::stop() {
     m_control.reset();
 }
 
-void FilePreview::look(const QString& path, const models::replay::ImportOptions& options) {
+void FilePreview::look(const QString& path, const models::formats::ImportOptions& options) {
     stop();
     const quint64 number = ++m_request;
     setText({});

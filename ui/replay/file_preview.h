@@ -13,7 +13,7 @@ public:
     explicit FilePreview(QWidget* parent = nullptr);
     ~FilePreview() override;
     /// Another path ends the look at the one before; empty or no file: nothing is shown.
-    void look(const QString& path, const models::replay::ImportOptions& options);
+    void look(const QString& path, const models::formats::ImportOptions& options);
 
 private:
     void tell(const models::Result<models::replay::FileFacts>& facts);

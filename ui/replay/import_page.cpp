@@ -82,7 +82,7 @@ ImportPage::ImportPage(shell::PageContext& context, const ReplayTools& tools, co
             if (m_restored.contains(name))
                 kept.insert(name, m_restored[name]);
             else if (m_subjectsShown == m_subjectsWanted && !m_subjectsShown.isEmpty())
-                kept.insert(name, toJson(choiceOf(encoding).value_or(models::replay::SchemaChoice())).toVariantMap());
+                kept.insert(name, toJson(choiceOf(encoding).value_or(models::sending::SchemaChoice())).toVariantMap());
         this->context().setTabState(kImportFormKey, kept);
     });
     finishForm(m_rate);
@@ -202,17 +202,17 @@ void ImportPage::edited() {
     formEdited();
 }
 
-models::replay::ImportOptions ImportPage::reading() const {
+models::formats::ImportOptions ImportPage::reading() const {
     return {.keyField = m_keyField->text().trimmed(),
             .valuesOnly = m_readAs->currentIndex() == 1,
             .lines = m_readAs->currentIndex() == 2,
             .hasHeader = m_readAs->currentIndex() == 3};
 }
 
-std::optional<models::replay::SchemaChoice> ImportPage::choiceOf(const Encoding& encoding) {
+std::optional<models::sending::SchemaChoice> ImportPage::choiceOf(const Encoding& encoding) {
     if (encoding.subject->currentIndex() <= 0)
         return std::nullopt;
-    return models::replay::SchemaChoice{encoding.subject->currentText(),
+    return models::sending::SchemaChoice{encoding.subject->currentText(),
                                         encoding.version->value() > 0 ? encoding.version->value() : -1,
                                         encoding.message->text().trimmed()};
 }
@@ -261,7 +261,7 @@ void ImportPage::loadSubjects() {
             const auto choice =
                 m_restored.contains(name)
                     ? models::sending::schemaChoiceFromJson(QJsonObject::fromVariantMap(m_restored[name].toMap()))
-                    : models::replay::SchemaChoice{own};
+                    : models::sending::SchemaChoice{own};
             QStringList choices = QStringList(encoding.subject->itemText(0)) + found.all;
             if (!choice.subject.isEmpty() && !choices.contains(choice.subject))
                 choices << choice.subject;

@@ -42,8 +42,8 @@ private:
     };
     void makeFileSection();
     Encoding addEncoding(QVBoxLayout* section, bool ofKey);
-    [[nodiscard]] static std::optional<models::replay::SchemaChoice> choiceOf(const Encoding& encoding);
-    [[nodiscard]] models::replay::ImportOptions reading() const;
+    [[nodiscard]] static std::optional<models::sending::SchemaChoice> choiceOf(const Encoding& encoding);
+    [[nodiscard]] models::formats::ImportOptions reading() const;
     void loadSubjects();
     void edited();
 

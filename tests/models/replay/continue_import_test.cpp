@@ -10,6 +10,7 @@
 #include <QTest>
 
 using namespace models;
+using namespace models::formats;
 using namespace models::replay;
 using namespace Qt::StringLiterals;
 

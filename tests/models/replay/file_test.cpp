@@ -1,7 +1,7 @@
 // Messages as lines: what search prints comes back byte for byte, what people write is understood, and what is wrong is told with its line.
+#include "models/formats/json_message.h"
 #include "models/messages/json_lines.h"
 #include "models/replay/file_source.h"
-#include "models/replay/json_message.h"
 #include "models/replay/selection.h"
 #include "tests/support/test_registry.h"
 
@@ -10,6 +10,7 @@
 #include <QTest>
 
 using namespace models;
+using namespace models::formats;
 using namespace models::replay;
 
 namespace {

@@ -7,6 +7,7 @@
 #include <QTest>
 
 using namespace models;
+using namespace models::formats;
 using namespace models::replay;
 using namespace Qt::StringLiterals;
 

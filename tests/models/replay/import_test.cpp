@@ -1,7 +1,7 @@
 // Files as people have them: each form gives the same messages, and says what it was taken for.
+#include "models/formats/import_encoder.h"
 #include "models/messages/message_export.h"
 #include "models/replay/file_source.h"
-#include "models/replay/import_encoder.h"
 #include "models/serdes/encoder.h"
 #include "tests/support/test_registry.h"
 
@@ -13,6 +13,7 @@
 #include <zstd.h>
 
 using namespace models;
+using namespace models::formats;
 using namespace models::replay;
 using namespace Qt::StringLiterals;
 

@@ -12,13 +12,13 @@
 // import_tools.h reads the JSON of other tools.
 
 #include "models/client/kafka_types.h"
-#include "models/replay/export_notes.h"
+#include "models/formats/export_notes.h"
 
 #include <expected>
 #include <optional>
 #include <string_view>
 
-namespace models::replay {
+namespace models::formats {
 
 struct JsonMessage {
     client::Record record; ///< partition as wished; -1 = none
@@ -66,4 +66,4 @@ std::optional<QByteArray> fieldOfJson(std::string_view json, const QString& path
 /// "2026-11-26T14:00:00Z", or a number since 1970. An error is a sentence.
 std::expected<qint64, QString> timestampOf(const QString& text);
 
-} // namespace models::replay
+} // namespace models::formats

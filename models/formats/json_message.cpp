@@ -1,8 +1,8 @@
-#include "models/replay/json_message.h"
+#include "models/formats/json_message.h"
 
 #include "models/base/moment.h"
+#include "models/formats/text.h"
 #include "models/masking/mask_column.h"
-#include "models/replay/text.h"
 #include "models/serdes/json_reader.h"
 
 #include <QHash>
@@ -15,7 +15,7 @@
 #include <simdjson.h>
 #include <utility>
 
-namespace models::replay {
+namespace models::formats {
 
 namespace {
 
@@ -28,8 +28,12 @@ QString notATimestamp() {
     return Text::tr("“timestamp” must be a number of milliseconds since 1970, or a time like 2026-01-31T14:05:00Z.");
 }
 
-QByteArray bytesOf(std::string_view text) { return {text.data(), static_cast<qsizetype>(text.size())}; }
-QString shown(std::string_view text) { return QString::fromUtf8(text.substr(0, 60).data(), static_cast<qsizetype>(std::min<std::size_t>(text.size(), 60))); }
+QByteArray bytesOf(std::string_view text) {
+    return {text.data(), static_cast<qsizetype>(text.size())};
+}
+QString shown(std::string_view text) {
+    return QString::fromUtf8(text.substr(0, 60).data(), static_cast<qsizetype>(std::min<std::size_t>(text.size(), 60)));
+}
 
 /// What is no text, as it stands in the line.
 bool written(simdjson::ondemand::value& value, json_type type, std::string_view& text) {
@@ -333,7 +337,9 @@ QString take(JsonMessage& message, QString& keyEncoding, QString& valueEncoding,
     case Role::Unknown:
         break;
     }
-    return Text::tr("“%1” is not a field of a message. Fields are key, value, headers, timestamp, partition, keyEncoding and valueEncoding.").arg(name);
+    return Text::tr("“%1” is not a field of a message. Fields are key, value, headers, timestamp, partition, "
+                    "keyEncoding and valueEncoding.")
+        .arg(name);
 }
 
 bool appendField(JsonFields& fields, QByteArray name, simdjson::ondemand::value value) {
@@ -474,8 +480,10 @@ std::optional<QByteArray> fieldOfJson(std::string_view json, const QString& path
 
 std::expected<JsonMessage, QString> parseJsonMessage(std::string_view line) {
     // The whole line strictly first: the quick reader looks only where it is asked to.
-    if (QString problem; !serdes::checkJson(QByteArray::fromRawData(line.data(), static_cast<qsizetype>(line.size())), &problem))
-        return std::unexpected(problem.isEmpty() ? Text::tr("It is not valid JSON.") : Text::tr("It is not valid JSON: %1.").arg(problem));
+    if (QString problem;
+        !serdes::checkJson(QByteArray::fromRawData(line.data(), static_cast<qsizetype>(line.size())), &problem))
+        return std::unexpected(problem.isEmpty() ? Text::tr("It is not valid JSON.")
+                                                 : Text::tr("It is not valid JSON: %1.").arg(problem));
     thread_local simdjson::ondemand::parser parser;
     const simdjson::padded_string padded(line);
     simdjson::ondemand::document document;
@@ -513,4 +521,4 @@ std::expected<JsonMessage, QString> parseJsonMessage(std::string_view line) {
     return message;
 }
 
-} // namespace models::replay
+} // namespace models::formats

@@ -1,5 +1,5 @@
 #pragma once
-// Inside models/replay: messages in the JSON of other Kafka tools. Pure; any thread.
+// Inside models/formats: messages in the JSON of other Kafka tools. Pure; any thread.
 //
 // | tool | value | tombstone | headers | bytes that are not UTF-8 |
 // |---|---|---|---|---|
@@ -11,9 +11,9 @@
 // | kaf | "payload" | "" | [{Key, Value}] in base64, or [{key, value}] | lost |
 // | kafkactl | "Value" | null | name: value | lost |
 
-#include "models/replay/import_format.h"
+#include "models/formats/import_format.h"
 
-namespace models::replay {
+namespace models::formats {
 
 /// `json` must be valid. An object with a partition, an offset and a key or value counts as a message even if it has
 /// unknown fields, which parseToolMessage() then reports.
@@ -34,4 +34,4 @@ std::expected<QList<client::Header>, QString> parseToolHeaders(std::string_view 
 /// Fails if the key, the value or a header contains U+FFFD, which tools write in place of bytes that are not text.
 std::expected<void, QString> checkNothingReplaced(const client::Record& record);
 
-} // namespace models::replay
+} // namespace models::formats

@@ -1,9 +1,9 @@
 #pragma once
-// Inside models/replay: tells the header of a table from a row of data. Pure; any thread.
+// Inside models/formats: tells the header of a table from a row of data. Pure; any thread.
 
 #include <QStringList>
 
-namespace models::replay {
+namespace models::formats {
 
 /// "name,1,2,3": a label, and then columns that are counted.
 bool countsColumns(const QStringList& cells);
@@ -16,4 +16,4 @@ bool mayBeHeader(const QStringList& cells, const QStringList* next);
 /// and values look the same.
 bool differsFromData(const QStringList& cells, const QList<QStringList>& below, bool named);
 
-} // namespace models::replay
+} // namespace models::formats

@@ -2,11 +2,11 @@
 // Cuts a file into its messages: lines, JSON values that may go over several lines, the elements of a JSON list, or the
 // rows of a table. Memory is the longest of them. One worker.
 
-#include "models/replay/import_text.h"
+#include "models/formats/import_text.h"
 
 #include <string_view>
 
-namespace models::replay {
+namespace models::formats {
 
 inline constexpr qint64 kLineBytesMax = 64LL << 20;
 
@@ -61,4 +61,4 @@ private:
     bool m_keep = false; ///< the character that ends it belongs to it
 };
 
-} // namespace models::replay
+} // namespace models::formats

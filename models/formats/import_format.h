@@ -4,13 +4,13 @@
 // recognise() reads the beginning of the file.
 
 #include "models/client/kafka_types.h"
-#include "models/replay/import_options.h"
-#include "models/replay/import_units.h"
-#include "models/replay/json_message.h"
+#include "models/formats/import_options.h"
+#include "models/formats/import_units.h"
+#include "models/formats/json_message.h"
 
 #include <QStringList>
 
-namespace models::replay {
+namespace models::formats {
 
 /// Who wrote a JSON value, judging by its fields.
 enum class JsonShape {
@@ -75,4 +75,4 @@ MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, QStrin
 /// Gives a message without a key the one in ImportOptions::keyField.
 void takeKeyFromValue(client::Record& record, const ImportOptions& options, QStringList& caveats);
 
-} // namespace models::replay
+} // namespace models::formats

@@ -1,14 +1,14 @@
-#include "models/replay/import_tools.h"
+#include "models/formats/import_tools.h"
 
 #include "models/base/moment.h"
-#include "models/replay/text.h"
+#include "models/formats/text.h"
 #include "models/serdes/json_text.h"
 
 #include <QHash>
 #include <QSet>
 #include <algorithm>
 
-namespace models::replay {
+namespace models::formats {
 
 namespace {
 
@@ -431,4 +431,4 @@ std::expected<client::Record, QString> parseToolMessage(std::string_view json, J
     return record;
 }
 
-} // namespace models::replay
+} // namespace models::formats

@@ -1,8 +1,8 @@
-#include "models/replay/import_text.h"
+#include "models/formats/import_text.h"
 
 #include "embedded-broker/platform/desktop.h"
 #include "embedded-broker/platform/files.h"
-#include "models/replay/text.h"
+#include "models/formats/text.h"
 
 #include <QFile>
 #include <QStringDecoder>
@@ -12,7 +12,7 @@
 #include <zlib.h>
 #include <zstd.h>
 
-namespace models::replay {
+namespace models::formats {
 
 namespace {
 
@@ -204,4 +204,4 @@ QString ImportText::form() const {
     return m_private->form.join(QStringLiteral(", "));
 }
 
-} // namespace models::replay
+} // namespace models::formats

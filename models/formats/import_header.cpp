@@ -1,9 +1,9 @@
-#include "models/replay/import_header.h"
+#include "models/formats/import_header.h"
 
 #include <QRegularExpression>
 #include <algorithm>
 
-namespace models::replay {
+namespace models::formats {
 namespace {
 
 /// From the most to the least likely as the name of a column.
@@ -109,4 +109,4 @@ bool differsFromData(const QStringList& cells, const QList<QStringList>& below, 
     return weight >= (names == 2 && !named ? 2 : 1);
 }
 
-} // namespace models::replay
+} // namespace models::formats

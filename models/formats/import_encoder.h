@@ -1,10 +1,10 @@
 #pragma once
 // Encodes the messages of a file with the target's schemas. Immutable; any thread.
 
-#include "models/replay/file_source.h"
+#include "models/formats/import_format.h"
 #include "models/sending/topic_profile.h"
 
-namespace models::replay {
+namespace models::formats {
 
 class ImportEncoder {
 public:
@@ -16,8 +16,10 @@ public:
         , m_value(std::move(value))
         , m_hasCells(hasCells) {}
 
-    /// Adds the schemas, and the warnings about them.
-    void describe(FileFacts& facts) const;
+    /// None if that part is sent as it is.
+    [[nodiscard]] const std::optional<sending::LoadedSchema>& schema(bool ofKey) const {
+        return ofKey ? m_key : m_value;
+    }
     /// Encodes the key and the value in place. Null parts, and parts that name a schema already, stay as they are; it
     /// returns whether there was one of the latter. An error is a sentence without the number of the line.
     std::expected<bool, QString> encode(client::Record& record, QStringList& caveats) const;
@@ -29,4 +31,4 @@ private:
     bool m_hasCells; ///< The values are rows of a table, in which every cell is text.
 };
 
-} // namespace models::replay
+} // namespace models::formats

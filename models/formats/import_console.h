@@ -1,12 +1,12 @@
 #pragma once
-// Inside models/replay: the text that command-line consumers print. Kafka's console consumer is read where its lines
+// Inside models/formats: the text that command-line consumers print. Kafka's console consumer is read where its lines
 // have labels. Other output does not say which part of a line is the key, so it is refused. Pure; any thread.
 
-#include "models/replay/import_format.h"
+#include "models/formats/import_format.h"
 
 #include <vector>
 
-namespace models::replay {
+namespace models::formats {
 
 /// The first lines of a file without their line breaks. Blank lines are empty.
 using SampleLines = std::vector<std::string_view>;
@@ -22,4 +22,4 @@ QString whyKeyedJson(const SampleLines& lines);
 /// The reason to refuse text that is a tool's output, or JSON with something in front of it. Empty for other text.
 QString whyNotPlainText(const SampleLines& lines);
 
-} // namespace models::replay
+} // namespace models::formats

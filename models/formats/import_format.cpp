@@ -1,18 +1,18 @@
-#include "models/replay/import_format.h"
+#include "models/formats/import_format.h"
 
 #include "models/base/format.h"
-#include "models/replay/import_console.h"
-#include "models/replay/import_table.h"
-#include "models/replay/import_tools.h"
-#include "models/replay/mask_mark.h"
-#include "models/replay/text.h"
+#include "models/formats/import_console.h"
+#include "models/formats/import_table.h"
+#include "models/formats/import_tools.h"
+#include "models/formats/mask_mark.h"
+#include "models/formats/text.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <algorithm>
 
-namespace models::replay {
+namespace models::formats {
 
 namespace {
 
@@ -279,4 +279,4 @@ void takeKeyFromValue(client::Record& record, const ImportOptions& options, QStr
     caveats.removeDuplicates();
 }
 
-} // namespace models::replay
+} // namespace models::formats

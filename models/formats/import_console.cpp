@@ -1,11 +1,11 @@
-#include "models/replay/import_console.h"
+#include "models/formats/import_console.h"
 
-#include "models/replay/text.h"
+#include "models/formats/text.h"
 
 #include <QRegularExpression>
 #include <algorithm>
 
-namespace models::replay {
+namespace models::formats {
 
 namespace {
 
@@ -226,4 +226,4 @@ QString whyNotPlainText(const SampleLines& lines) {
     return {};
 }
 
-} // namespace models::replay
+} // namespace models::formats

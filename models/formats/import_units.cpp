@@ -1,8 +1,8 @@
-#include "models/replay/import_units.h"
+#include "models/formats/import_units.h"
 
 #include <algorithm>
 
-namespace models::replay {
+namespace models::formats {
 
 namespace {
 bool isBlank(char c) {
@@ -129,4 +129,4 @@ bool ImportUnits::next(ImportUnit& unit) {
     }
 }
 
-} // namespace models::replay
+} // namespace models::formats

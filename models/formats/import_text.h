@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-namespace models::replay {
+namespace models::formats {
 
 class ImportText {
 public:
@@ -27,4 +27,4 @@ private:
     std::unique_ptr<Private> m_private;
 };
 
-} // namespace models::replay
+} // namespace models::formats

@@ -1,7 +1,7 @@
-#include "models/replay/import_encoder.h"
+#include "models/formats/import_encoder.h"
 
+#include "models/formats/text.h"
 #include "models/messages/topic_decoding.h"
-#include "models/replay/text.h"
 #include "models/serdes/encoder.h"
 #include "models/serdes/json_reader.h"
 
@@ -10,7 +10,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace models::replay {
+namespace models::formats {
 namespace {
 
 constexpr auto kEncodingWordAlphabet = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
@@ -106,17 +106,6 @@ ImportEncoder::open(const ImportTarget& target, const ImportOptions& options, co
                                                  format.content == ImportFormat::Content::Cells);
 }
 
-void ImportEncoder::describe(FileFacts& facts) const {
-    if (m_key) {
-        facts.keyEncoding = m_key->description();
-        facts.findings += m_key->findings;
-    }
-    if (m_value) {
-        facts.valueEncoding = m_value->description();
-        facts.findings += m_value->findings;
-    }
-}
-
 std::expected<bool, QString> ImportEncoder::encode(client::Record& record, QStringList& caveats) const {
     const bool keyHadSchema = TRY(encodePart(record, true, caveats));
     const bool valueHadSchema = TRY(encodePart(record, false, caveats));
@@ -163,4 +152,4 @@ std::expected<bool, QString> ImportEncoder::encodePart(client::Record& record, b
     return false;
 }
 
-} // namespace models::replay
+} // namespace models::formats

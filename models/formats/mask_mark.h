@@ -4,9 +4,9 @@
 
 #include <QStringList>
 
-namespace models::replay {
+namespace models::formats {
 
 /// Returns the fields that a JSON text names as masked, and removes the member "maskedFields" from it.
 QStringList takeMaskMark(QByteArray& json);
 
-} // namespace models::replay
+} // namespace models::formats

@@ -1,10 +1,10 @@
-#include "models/replay/import_table.h"
+#include "models/formats/import_table.h"
 
 #include "models/base/csv.h"
+#include "models/formats/import_header.h"
+#include "models/formats/import_tools.h"
+#include "models/formats/text.h"
 #include "models/masking/mask_column.h"
-#include "models/replay/import_header.h"
-#include "models/replay/import_tools.h"
-#include "models/replay/text.h"
 
 #include <QHash>
 #include <QJsonArray>
@@ -14,7 +14,7 @@
 #include <algorithm>
 #include <tuple>
 
-namespace models::replay {
+namespace models::formats {
 
 namespace {
 
@@ -498,4 +498,4 @@ MessageRead messageOfRow(const ImportUnit& unit, const ImportFormat& format, QSt
     return record;
 }
 
-} // namespace models::replay
+} // namespace models::formats

@@ -1,11 +1,18 @@
 #pragma once
 // How the messages of a file are to be read and encoded. Value.
 
+#include "models/client/client_config.h"
 #include "models/sending/schema_choice.h"
 
-namespace models::replay {
+namespace models::formats {
 
 using sending::SchemaChoice;
+
+/// The topic whose schemas encode and decode the messages. Without it, decoded keys and values are not looked at.
+struct ImportTarget {
+    client::ClientConfig config = {};
+    QString topic = {};
+};
 
 struct ImportOptions {
     QString keyField;        ///< "customer.id": a message without a key takes it from this field of its value
@@ -29,4 +36,4 @@ void readEncodingWord(const QString& word, ImportOptions& options);
 /// The same as options of `samsa import`, such as {"--encode", "--version", "3"}.
 QStringList encodingOptions(const ImportOptions& options);
 
-} // namespace models::replay
+} // namespace models::formats

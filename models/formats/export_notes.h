@@ -6,7 +6,7 @@
 #include <expected>
 #include <optional>
 
-namespace models::replay {
+namespace models::formats {
 
 enum class TransactionState { Committed, Aborted, Open };
 
@@ -41,4 +41,4 @@ struct ExportCounts {
     LineCount rounded;        ///< A long number has lost digits in the decoded form, and keeps those of the bytes.
 };
 
-} // namespace models::replay
+} // namespace models::formats

@@ -1,15 +1,15 @@
-#include "models/replay/decoded_edits.h"
+#include "models/formats/decoded_edits.h"
 
+#include "models/formats/json_message.h"
+#include "models/formats/text.h"
 #include "models/messages/topic_decoding.h"
-#include "models/replay/json_message.h"
-#include "models/replay/text.h"
 #include "models/serdes/editable.h"
 
 #include <algorithm>
 #include <set>
 #include <unordered_map>
 
-namespace models::replay {
+namespace models::formats {
 namespace {
 
 using serdes::JsonValue;
@@ -215,4 +215,4 @@ std::expected<void, QString> DecodedEdits::apply(client::Record& record, const E
     return {};
 }
 
-} // namespace models::replay
+} // namespace models::formats

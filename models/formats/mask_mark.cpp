@@ -1,8 +1,8 @@
-#include "models/replay/mask_mark.h"
+#include "models/formats/mask_mark.h"
 
 #include <QRegularExpression>
 
-namespace models::replay {
+namespace models::formats {
 
 QStringList takeMaskMark(QByteArray& json) {
     // This runs for every message, and is several times faster than QByteArray's search.
@@ -22,4 +22,4 @@ QStringList takeMaskMark(QByteArray& json) {
     return fields;
 }
 
-} // namespace models::replay
+} // namespace models::formats

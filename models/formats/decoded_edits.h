@@ -6,12 +6,12 @@
 // members, write 12.50 as 12.5, and round long numbers. An object belongs to one worker, and may wait for a registry.
 
 #include "models/client/kafka_types.h"
-#include "models/replay/export_notes.h"
+#include "models/formats/export_notes.h"
 #include "models/serdes/decoder.h"
 
 #include <QStringList>
 
-namespace models::replay {
+namespace models::formats {
 
 class DecodedEdits {
 public:
@@ -34,4 +34,4 @@ private:
     std::map<QString, serdes::Decoder> m_decoders; ///< By topic.
 };
 
-} // namespace models::replay
+} // namespace models::formats
