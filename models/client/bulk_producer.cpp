@@ -18,10 +18,11 @@ struct BulkProducer::Private {
     QString topicName;
     bool transactional = false;
     bool idempotent = false;
-    std::mutex mutex; ///< guards the three below: reports are served on whoever polls
+    std::mutex mutex; ///< guards the four below: reports are served on whoever polls
     std::optional<Error> failure;
     Arrivals arrivals;
     QList<Loss> losses;
+    std::optional<QList<StoredAt>> places; ///< By the tag of each message, if they are reported.
     std::optional<MessageGroups> groups;
     qint64 groupedBytesMax = 0; ///< librdkafka cannot refuse a message of this size as too large.
     qint64 sentSingly = 0;
@@ -48,9 +49,30 @@ struct BulkProducer::Private {
             return;
         }
         const std::lock_guard lock(mutex);
-        if (message.offset >= 0) // A retry of a batch that was stored may be answered without one.
-            arrivals[{native::text(rd_kafka_topic_name(message.rkt)), message.partition}].add(
-                {message.offset, message.offset, 1});
+        if (message.offset < 0) // A retry of a batch that was stored may be answered without one.
+            return;
+        const TopicPartition place{native::text(rd_kafka_topic_name(message.rkt)), message.partition};
+        arrivals[place].add({message.offset, message.offset, 1});
+        if (const qint64 index = numberOfTag(message._private); places && index >= 0 && index < places->size())
+            (*places)[index] = {place, message.offset};
+    }
+
+    /// The number that the report of the next message will carry.
+    qint64 numberFor(const Record& record) {
+        if (!places)
+            return record.offset;
+        const std::lock_guard lock(mutex);
+        places->emplace_back();
+        return places->size() - 1;
+    }
+
+    Result<void> awaitReports(std::chrono::milliseconds timeout) {
+        const auto error = rd_kafka_flush(handle, static_cast<int>(timeout.count()));
+        if (const auto first = firstFailure())
+            return std::unexpected(*first);
+        if (error != RD_KAFKA_RESP_ERR_NO_ERROR)
+            return std::unexpected(native::makeError(Attempt::tr("send to %1").arg(topicName), error, nullptr));
+        return {};
     }
 
     void lost(const Loss& loss) {
@@ -107,7 +129,7 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
     auto extra = native::producerSettings(config, transactional || options.idempotent);
     extra.insert({
         {QStringLiteral("delivery.report.only.error"),
-         options.reportsArrivals ? QStringLiteral("false") : QStringLiteral("true")},
+         options.reportsArrivals || options.reportsPlaces ? QStringLiteral("false") : QStringLiteral("true")},
         // librdkafka spins while a batch has lingered long enough but the one before it has no response yet.
         {QStringLiteral("linger.ms"), options.fillsBatches ? QStringLiteral("200") : QStringLiteral("20")},
         // By default this follows linger.ms, and a whole file of messages without keys would go to one partition.
@@ -144,6 +166,8 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
     d->topicName = options.topic;
     d->topic = rd_kafka_topic_new(d->handle, options.topic.toUtf8().constData(), nullptr);
     d->plan = plan;
+    if (options.reportsPlaces)
+        d->places.emplace();
     if (const auto partitioner = partitionerOf(config); partitioner && options.groupsMessages)
         d->groups.emplace(*partitioner);
     d->groupedBytesMax = std::min(options.messageBytesMax / 2, MessageGroups::kBytesMax);
@@ -216,6 +240,8 @@ Result<void> BulkProducer::begin() {
         d->failure.reset();
         d->arrivals.clear();
         d->losses.clear();
+        if (d->places)
+            d->places->clear();
     }
     // Earlier messages have arrived by now, so none that still waits for its partition can be overtaken.
     if (constexpr qint64 kWorthGrouping = 1000; d->groups && d->sentSingly >= kWorthGrouping)
@@ -258,6 +284,7 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
                     Reason::tr("this is not a valid topic name"));
     const auto pointer = [](const std::optional<QByteArray>& bytes) { return bytes ? const_cast<char*>(bytes->constData()) : nullptr; };
     const auto size = [](const std::optional<QByteArray>& bytes) { return bytes ? static_cast<std::size_t>(bytes->size()) : 0; };
+    const qint64 number = d->numberFor(record);
     for (;;) {
         if (const auto failure = d->firstFailure())
             return std::unexpected(*failure);
@@ -279,7 +306,7 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
         add(RD_KAFKA_VTYPE_KEY).u.mem = {pointer(record.key), size(record.key)};
         add(RD_KAFKA_VTYPE_VALUE).u.mem = {pointer(record.value), size(record.value)};
         add(RD_KAFKA_VTYPE_TIMESTAMP).u.i64 = record.timestampMs;
-        add(RD_KAFKA_VTYPE_OPAQUE).u.ptr = tagOfNumber(record.offset);
+        add(RD_KAFKA_VTYPE_OPAQUE).u.ptr = tagOfNumber(number);
         if (headers != nullptr)
             add(RD_KAFKA_VTYPE_HEADERS).u.headers = headers;
         auto* error = rd_kafka_produceva(d->handle, parts, count);
@@ -301,17 +328,17 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
     }
 }
 
+Result<QList<StoredAt>> BulkProducer::flush(std::chrono::milliseconds timeout) {
+    TRY(d->awaitReports(timeout));
+    const std::lock_guard lock(d->mutex);
+    return d->places.value_or(QList<StoredAt>());
+}
+
 Result<void> BulkProducer::commit(const QString& group, const QList<CommittedOffset>& offsets, std::chrono::milliseconds timeout) {
     const int ms = static_cast<int>(timeout.count());
     TRY(d->handOverGroups());
-    if (!d->transactional) {
-        const auto error = rd_kafka_flush(d->handle, ms);
-        if (const auto failure = d->firstFailure())
-            return std::unexpected(*failure);
-        if (error != RD_KAFKA_RESP_ERR_NO_ERROR)
-            return std::unexpected(native::makeError(Attempt::tr("send to %1").arg(d->topicName), error, nullptr));
-        return {};
-    }
+    if (!d->transactional)
+        return d->awaitReports(timeout);
     const native::ListPtr list(rd_kafka_topic_partition_list_new(static_cast<int>(offsets.size())));
     for (const auto& offset : offsets) {
         auto* entry = rd_kafka_topic_partition_list_add(list.get(), offset.partition.topic.toUtf8().constData(), offset.partition.partition);

@@ -21,6 +21,7 @@ public:
         /// Batches wait until they are full or the commit sends them. It needs limits that are known to hold.
         bool fillsBatches = false;
         bool reportsArrivals = false; ///< It costs a report for each message.
+        bool reportsPlaces = false;   ///< flush() will be called. It excludes settle() and `groupsMessages`.
         /// The caller does not mind if small messages get the current time, and a portion fits the queue.
         bool groupsMessages = false;
     };
@@ -46,6 +47,7 @@ public:
     Result<void> begin() override;
     Result<void> send(const Record& record, int partition, const std::function<bool()>& keepWaiting,
                       const QString& topic = {}) override;
+    Result<QList<StoredAt>> flush(std::chrono::milliseconds timeout) override;
     Result<void> commit(const QString& group, const QList<CommittedOffset>& offsets,
                         std::chrono::milliseconds timeout) override;
     Result<void> abort(std::chrono::milliseconds timeout) override;

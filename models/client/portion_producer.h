@@ -22,6 +22,12 @@ struct Arrival {
 };
 using Arrivals = QMap<TopicPartition, Arrival>;
 
+/// Where one message was stored.
+struct StoredAt {
+    TopicPartition place;
+    qint64 offset = kUnknown; ///< A retry of a batch that was stored may be answered without one.
+};
+
 class PortionProducer {
 public:
     virtual ~PortionProducer() = default;
@@ -37,6 +43,9 @@ public:
     /// `topic`: another one than the producer was opened for.
     virtual Result<void> send(const Record& record, int partition, const std::function<bool()>& keepWaiting,
                               const QString& topic) = 0;
+    /// Waits until the brokers have stored what was sent since begin(), and says where, in the order of sending. The
+    /// portion stays open for more messages. A BulkProducer needs Options::reportsPlaces for it.
+    virtual Result<QList<StoredAt>> flush(std::chrono::milliseconds timeout) = 0;
     /// Waits until all of the portion has arrived. With transactions, the offsets are committed for `group` in the same
     /// transaction.
     virtual Result<void> commit(const QString& group, const QList<CommittedOffset>& offsets,

@@ -122,6 +122,25 @@ Result<void> Sender::initTransactions(std::chrono::milliseconds timeout) {
     return m_producer->initTransactions(timeout);
 }
 
+Result<void> Sender::begin() {
+    m_delivered = 0;
+    m_copies.clear();
+    return m_producer->begin();
+}
+
+Result<QList<client::StoredAt>> Sender::flush(std::chrono::milliseconds timeout) {
+    const auto all = TRY(m_producer->flush(timeout));
+    QList<client::StoredAt> places;
+    for (qsizetype i = 0; i < all.size(); ++i)
+        if (!std::ranges::binary_search(m_copies, i))
+            places.append(all[i]);
+    return places;
+}
+
+Result<void> Sender::sendEntry(const client::Record& entry, const QString& topic) {
+    return m_producer->send(entry, 0, {}, topic);
+}
+
 Result<void> Sender::commit(const QString& group, const QList<client::CommittedOffset>& offsets,
                             std::chrono::milliseconds timeout) {
     return m_producer->commit(group, offsets, timeout);
@@ -274,7 +293,10 @@ Result<void> Sender::pass(Route& route, const client::Record& record, int partit
 Result<void> Sender::send(const client::Record& record, int partition, const std::function<bool()>& keepWaiting,
                           const QString& topic) {
     Route& route = routeTo(topic);
+    const qsizetype first = m_delivered;
     return pass(route, record, partition, [&](const client::Record& message, int place) {
+        if (m_delivered++ != first)
+            m_copies.append(m_delivered - 1);
         // The producer has only the partitioner of the first topic.
         if (place < 0 && &route != m_main && route.transfer.target.partitionCount > 0)
             place = route.transfer.partitioner.partitionOf(message.key, route.transfer.target.partitionCount);

@@ -49,9 +49,13 @@ public:
     [[nodiscard]] bool idempotent() const override { return m_producer->idempotent(); }
     Result<void> initTransactions(std::chrono::milliseconds timeout) override;
     [[nodiscard]] bool isLocked() const override { return m_producer->isLocked(); }
-    Result<void> begin() override { return m_producer->begin(); }
+    Result<void> begin() override;
     Result<void> send(const client::Record& record, int partition, const std::function<bool()>& keepWaiting,
                       const QString& topic) override;
+    /// It has one place for each call of send(). That of a tombstone in several partitions is the first.
+    Result<QList<client::StoredAt>> flush(std::chrono::milliseconds timeout) override;
+    /// Sends an entry of Samsa's own records as part of the portion, after flush(). It is no message to be checked.
+    Result<void> sendEntry(const client::Record& entry, const QString& topic);
     Result<void> commit(const QString& group, const QList<client::CommittedOffset>& offsets,
                         std::chrono::milliseconds timeout) override;
     Result<void> abort(std::chrono::milliseconds timeout) override { return m_producer->abort(timeout); }
@@ -86,6 +90,8 @@ private:
     std::unique_ptr<client::PortionProducer> m_producer;
     QStringList m_heard, m_notes;
     bool m_hasRefused = false;
+    qsizetype m_delivered = 0; ///< The messages that the producer has got in this portion.
+    QList<qsizetype> m_copies; ///< The indexes of those that repeat a tombstone for a further place.
 };
 
 } // namespace models::sending

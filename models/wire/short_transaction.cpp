@@ -63,6 +63,7 @@ public:
     Result<void> begin() override {
         m_records.clear();
         m_arrivals.clear();
+        m_places.clear();
         return m_plan.checkUnlocked();
     }
 
@@ -74,7 +75,14 @@ public:
         if (const int count = static_cast<int>(partitionsOf(name).size()); partition < 0 && count > 0)
             partition = record.key ? client::partitionOfKey(m_partitioner, *record.key, count) : m_keyless % count;
         m_records[{name, partition}].append(record);
+        m_places.append({{name, partition}});
         return {};
+    }
+
+    Result<QList<client::StoredAt>> flush(std::chrono::milliseconds) override {
+        TRY(addPartitions());
+        TRY(produce());
+        return m_places;
     }
 
     Result<void> commit(const QString& group, const QList<client::CommittedOffset>& offsets,
@@ -90,7 +98,7 @@ public:
         return tell<protocol::EndTxnResponse>(m_coordinator, request, [](const auto& each) { return each.errorCode; });
     }
 
-    /// Nothing has left before the commit.
+    /// What was flushed stays uncommitted, and ends with the next producer of this ID or with the timeout.
     Result<void> abort(std::chrono::milliseconds) override {
         m_records.clear();
         return {};
@@ -133,6 +141,8 @@ private:
     }
 
     Result<void> addPartitions() {
+        if (m_records.isEmpty())
+            return {};
         protocol::AddPartitionsToTxnRequest request;
         request.v3AndBelowTransactionalId = m_id.toStdString();
         request.v3AndBelowProducerId = m_producerId;
@@ -230,9 +240,18 @@ private:
             if (!first)
                 outcome = std::unexpected(first.error());
             else if (*first >= 0)
-                m_arrivals.insert(place, {*first, *first + count - 1, count});
+                noteStored(place, {*first, *first + count - 1, count});
         }
+        m_records.clear();
         return outcome;
+    }
+
+    void noteStored(const client::TopicPartition& place, const client::Arrival& batch) {
+        m_arrivals[place].add(batch);
+        qint64 offset = batch.last;
+        for (auto it = m_places.rbegin(); it != m_places.rend() && offset >= batch.first; ++it)
+            if (it->place == place)
+                it->offset = offset--;
     }
 
     const client::ApprovedPlan m_plan;
@@ -245,7 +264,8 @@ private:
     Address m_coordinator;
     std::int64_t m_producerId = -1;
     std::int16_t m_epoch = -1;
-    QMap<client::TopicPartition, QList<client::Record>> m_records; ///< The portion.
+    QMap<client::TopicPartition, QList<client::Record>> m_records; ///< What has not left yet.
+    QList<client::StoredAt> m_places; ///< Of the portion, in the order of sending.
     QMap<client::TopicPartition, int> m_sequences;
     client::Arrivals m_arrivals;
 };
