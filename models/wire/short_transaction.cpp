@@ -75,7 +75,7 @@ public:
         if (const int count = static_cast<int>(partitionsOf(name).size()); partition < 0 && count > 0)
             partition = record.key ? client::partitionOfKey(m_partitioner, *record.key, count) : m_keyless % count;
         m_records[{name, partition}].append(record);
-        m_places.append({{name, partition}});
+        m_places.append(client::StoredAt{{name, partition}});
         return {};
     }
 
