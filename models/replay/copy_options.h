@@ -31,6 +31,7 @@ struct CopyOptions {
     SchemaIds schemaIds = SchemaIds::Check;
     std::optional<client::Partitioner> partitioner = {}; ///< If it is empty, the replay follows the topic's keys.
     QList<masking::Rule> masks = {};                     ///< They apply in addition to the source's rules.
+    QString compression = {}; ///< As in compression.type. If it is empty, a copy keeps the codec of its source.
     bool keepTimestamps = true;
     bool keepHeaders = true;             ///< Headers that name a schema are kept in any case.
     serdes::Choice key = {}, value = {}; ///< How the filter and the masks read the messages.
