@@ -1,0 +1,143 @@
+#include "models/replay/run_target.h"
+
+#include "models/replay/text.h"
+#include "models/wire/admin_client.h"
+
+namespace models::replay {
+namespace {
+
+constexpr std::chrono::seconds kStartWaitMax{60};
+constexpr std::chrono::seconds kStartSlice{2}; ///< After each slice, the run looks whether it was stopped.
+
+bool fitsShortTransaction(const Prepared& prepared) {
+    constexpr qint64 kMessagesMax = 100, kBytesMax = 256 << 10;
+    const Order& order = prepared.order;
+    return prepared.transactional && !prepared.earlier && order.file.isEmpty() && order.messagesPerSecond == 0 &&
+           order.offsetCount() <= kMessagesMax && prepared.messagesLeft && prepared.source.sample.bytes <= kBytesMax;
+}
+
+} // namespace
+
+RunTarget::RunTarget(const client::ApprovedPlan& plan, operations::Context& context, const Prepared& prepared,
+                     ReplayControl& control, RunProgress& progress)
+    : m_plan(plan)
+    , m_prepared(prepared)
+    , m_order(prepared.order)
+    , m_control(control)
+    , m_progress(progress)
+    , m_sender(plan, context, prepared.admissions)
+    , m_isShort(fitsShortTransaction(prepared)) {}
+
+QString RunTarget::transactionalId() const {
+    return m_prepared.transactional ? groupOf(m_order.id) : QString();
+}
+
+Result<void> RunTarget::open(bool hasBegun) {
+    m_isShort = m_isShort && openShortTransaction();
+    if (!m_isShort) {
+        TRY(m_sender.open({.topic = m_order.targetTopic,
+                           .transactionalId = transactionalId(),
+                           .idempotent = m_isIdempotent,
+                           .fillsBatches = m_prepared.transactional,
+                           .reportsArrivals = m_order.offsetCount() <= kChunkMessages}));
+        if (m_prepared.transactional)
+            TRY(initTransactions(hasBegun));
+    }
+    m_hasOpenPortion = false;
+    return {};
+}
+
+/// A short transaction sends one batch to each partition, and has no way to wait for a cluster that is not ready.
+bool RunTarget::openShortTransaction() {
+    constexpr qint64 kRecordOverheadBytes = 32;
+    const auto& sample = m_prepared.source.sample;
+    const qint64 batchBytes = 2 * sample.bytes + kRecordOverheadBytes * sample.count; // This leaves a margin.
+    return m_sender.openShort(m_order.targetTopic, transactionalId(), batchBytes) &&
+           m_sender.initTransactions(kStartSlice);
+}
+
+Result<void> RunTarget::initTransactions(bool hasBegun) {
+    const auto until = std::chrono::steady_clock::now() + kStartWaitMax;
+    for (;;) {
+        auto ready = m_sender.initTransactions(kStartSlice);
+        m_progress.setNoTransactions(!ready && !hasBegun);
+        if (ready) {
+            m_progress.endWaiting();
+            return {};
+        }
+        const Error& error = ready.error();
+        m_progress.setWaiting(Text::tr("the target cannot start a transaction (%1)").arg(error.why));
+        if (m_control.stopping())
+            return fail(ErrorCode::Cancelled, error.what,
+                        hasBegun ? Text::tr("stopped") : Text::tr("it was stopped before anything was sent"));
+        if (error.code == ErrorCode::TimedOut && std::chrono::steady_clock::now() < until)
+            continue;
+        if (hasBegun) // Sending without transactions could double what has been committed.
+            return ready;
+        return fail(error.code, error.what,
+                    Text::tr("%1. If the target or this login cannot use transactions, send without them "
+                             "(--without-transactions).")
+                        .arg(error.why),
+                    error.kafkaCode);
+    }
+}
+
+Result<std::optional<TargetPosition>> RunTarget::committedPosition() {
+    wire::AdminClient cluster(m_order.target);
+    QList<client::TopicPartition> partitions; // Their offsets hold the position (replay_position.h).
+    for (int partition = 0; partition < std::max(1, m_prepared.target.partitions); ++partition)
+        partitions.append({m_order.targetTopic, partition});
+    // At its first transaction, a cluster may still be creating __consumer_offsets.
+    const auto until = std::chrono::steady_clock::now() + kStartWaitMax;
+    auto offsets = cluster.stableCommitted(groupOf(m_order.id), partitions);
+    while (!offsets && offsets.error().code == ErrorCode::Busy && std::chrono::steady_clock::now() < until &&
+           !m_control.stopping()) {
+        m_progress.setWaiting(
+            Text::tr("the target has not returned the saved position yet (%1)").arg(offsets.error().why));
+        offsets = cluster.stableCommitted(groupOf(m_order.id), partitions);
+    }
+    m_progress.endWaiting();
+    if (!offsets)
+        return std::unexpected(offsets.error());
+    auto found = TRY(fromCommitted(*offsets, m_order.targetTopic));
+    if (found && found->job != 0 && m_order.job != 0 && found->job != m_order.job)
+        return fail(ErrorCode::Invalid, Text::tr("replay %1").arg(m_order.id),
+                    Text::tr("another command has used this name for %1, perhaps on another computer: run that "
+                             "command to continue it, or choose a new name to start from the beginning")
+                        .arg(m_order.targetTopic));
+    return found;
+}
+
+Result<void> RunTarget::begin() {
+    if (!m_hasOpenPortion)
+        TRY(m_sender.begin());
+    m_hasOpenPortion = true;
+    return {};
+}
+
+Result<client::Arrivals> RunTarget::commit(const TargetPosition& position) {
+    const auto offsets = TRY(toCommitted(position, m_order.targetTopic, m_prepared.target.partitions));
+    TRY(m_sender.commit(groupOf(m_order.id), offsets, std::chrono::seconds(m_prepared.transactional ? 60 : 320)));
+    m_hasOpenPortion = false;
+    return m_sender.arrivals();
+}
+
+void RunTarget::abort() {
+    if (m_hasOpenPortion)
+        (void)m_sender.abort(std::chrono::seconds(10));
+}
+
+QString RunTarget::forgetPosition() {
+    const auto gone = wire::AdminClient(m_order.target).deleteGroup(m_plan, groupOf(m_order.id));
+    if (gone || gone.error().code == ErrorCode::NotFound)
+        return {};
+    return Text::tr("The group %1, which stored how far sending had come, could not be deleted. "
+                    "It disappears when its offsets expire.")
+        .arg(groupOf(m_order.id));
+}
+
+bool RunTarget::giveUpIdempotence(const Error& error) {
+    return !m_prepared.transactional && client::mayNotBeIdempotent(error) && std::exchange(m_isIdempotent, false);
+}
+
+} // namespace models::replay
