@@ -1,9 +1,10 @@
+find_package(OpenSSL 3.0 REQUIRED)
 samsa_qt_library(models_replay
   OPERATIONS list_dead_letters.cpp replay_messages.cpp
   SOURCES export_findings.cpp letter_selection.cpp piped_input.cpp
           computed_value.cpp duplicates.cpp copy_checks.cpp copy_options.cpp copy_text.cpp edit_preview.cpp
           edits.cpp facts.cpp
-          file_source.cpp
+          file_source.cpp input_digests.cpp
           judge.cpp message_fetch.cpp message_selection.cpp order.cpp
           replay_admission.cpp replay_command.cpp replay_control.cpp replay_history.cpp replay_parts.cpp
           replay_plan.cpp replay_position.cpp replay_ranges.cpp replay_run.cpp replay_store.cpp resume.cpp rewriter.cpp
@@ -13,4 +14,5 @@ samsa_qt_library(models_replay
           arrival_log.cpp edited_original.cpp
   LINKS models_base models_changes models_client models_deadletters models_formats models_masking models_messages
         models_operations models_sending models_serdes models_store Qt6::Core
-  PRIVATE_LINKS models_audit models_topics models_registry models_search models_session models_sql models_wire)
+  PRIVATE_LINKS models_audit models_topics models_registry models_search models_session models_sql models_wire
+                OpenSSL::Crypto)

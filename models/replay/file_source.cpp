@@ -10,7 +10,6 @@
 #include "models/replay/text.h"
 #include "models/serdes/decode.h"
 
-#include <QCryptographicHash>
 #include <QDateTime>
 #include <QFile>
 #include <QFileInfo>
@@ -147,16 +146,17 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
     formats::ImportUnits units(path, facts.format.framing, facts.format.separator);
     if (!units.open())
         return unreadable(path, units.error());
-    QCryptographicHash hash(QCryptographicHash::Sha256);
+    InputFingerprint fingerprint;
     char lastByte = '\n';
     units.text().onBytes = [&](const char* bytes, qsizetype size) {
-        hash.addData(QByteArrayView(bytes, size));
+        fingerprint.add(bytes, size);
         lastByte = size > 0 ? bytes[size - 1] : lastByte;
     };
     UnitReader reader(facts, !target.topic.isEmpty());
     std::set<QString> maskedFields;
     formats::ImportUnit unit;
     while (units.next(unit)) {
+        facts.digests.add(unit.text);
         if (unit.number % kProgressInterval == 0) {
             if (control.stopping())
                 return fail(ErrorCode::Cancelled, Text::tr("read %1").arg(path), Text::tr("stopped"));
@@ -194,7 +194,7 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
                                       "matters only if their keys were taken from there.")
                                  .arg(fieldList));
     facts.lines = units.number();
-    facts.fingerprint = hash.result().toHex();
+    facts.fingerprint = fingerprint.hexadecimal();
     return facts;
 }
 
@@ -233,6 +233,7 @@ struct FileSource::Private {
     std::optional<UnitReader> reader;
     std::shared_ptr<const formats::ImportEncoder> encoder;
     qint64 last = 0;
+    InputDigests planned;
     std::unique_ptr<formats::ImportUnits> units;
     qint64 skipBefore = 0;
     QHash<qint64, int> places; ///< of the last poll's messages, by number
@@ -253,6 +254,7 @@ Result<std::unique_ptr<Source>> FileSource::open(const QString& path, const File
     made->reader.emplace(facts, facts.options.usesDecoded);
     made->encoder = facts.encoder;
     made->last = facts.lines;
+    made->planned = facts.digests;
     return std::unique_ptr<Source>(new FileSource(std::move(made)));
 }
 
@@ -273,7 +275,7 @@ Result<Source::Batch> FileSource::poll(int recordsMax, qint64 bytesMax, std::chr
     QStringList caveats; // the plan has shown them
     formats::ExportCounts counts;
     while (batch.records.size() < recordsMax && bytes < bytesMax) {
-        if (!d->units->next(unit)) {
+        if (d->units->number() == d->last || !d->units->next(unit)) {
             if (!d->units->error().isEmpty())
                 return unreadable(d->path, d->units->error());
             if (d->units->number() != d->last)
@@ -284,6 +286,8 @@ Result<Source::Batch> FileSource::poll(int recordsMax, qint64 bytesMax, std::chr
         }
         if (unit.number < d->skipBefore)
             continue;
+        if (!d->planned.matches(unit.number, unit.text))
+            return anotherFile(d->path);
         auto message = d->reader->read(unit, counts, caveats);
         if (!message)
             return fail(ErrorCode::Invalid, Text::tr("line %1 of %2").arg(unit.line).arg(d->path), message.error());

@@ -1,8 +1,9 @@
 #pragma once
 // The messages of a file, whatever wrote it (import_format.h). It is looked through once before anything is sent: all
-// of it must be messages. Memory is a message, whatever the file holds. Workers only.
+// of it must be messages. It needs memory for one message, and for the digests of all lines. Workers only.
 
 #include "models/formats/import_format.h"
+#include "models/replay/input_digests.h"
 #include "models/replay/replay_control.h"
 #include "models/replay/source.h"
 #include "models/sending/finding.h"
@@ -38,6 +39,7 @@ struct FileFacts {
     qint64 placed = 0;          ///< that wish a partition
     int highestPartition = -1;
     QByteArray fingerprint;     ///< SHA-256 of all of it, hexadecimal
+    InputDigests digests;
     qint64 sizeBytes = 0;
     qint64 modifiedMs = 0;
     QList<std::pair<qint64, QString>> problems; ///< line, sentence; at most kProblemsMax
@@ -74,6 +76,7 @@ public:
     static Result<std::unique_ptr<Source>> open(const QString& path, const FileFacts& facts);
     ~FileSource() override;
     Result<void> assign(const QList<Start>& starts) override;
+    /// It fails with ChangedMeanwhile instead of returning a line that differs from the one that the plan has seen.
     Result<Batch> poll(int recordsMax, qint64 bytesMax, std::chrono::milliseconds timeout) override;
     [[nodiscard]] int placeOf(const client::Record& record) const override;
 
