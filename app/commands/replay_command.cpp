@@ -20,7 +20,7 @@
 #include "models/replay/duplicates.h"
 #include "models/replay/edits.h"
 #include "models/replay/piped_input.h"
-#include "models/replay/replay_messages.h"
+#include "models/replay/send_messages.h"
 
 #include <QDeadlineTimer>
 #include <QFile>
@@ -341,8 +341,8 @@ private:
         return lines;
     }
 
-    Result<replay::ReplayMessages> changeOf(const replay::Order& order) {
-        replay::ReplayMessages change{order, m_context};
+    Result<replay::SendMessages> changeOf(const replay::Order& order) {
+        replay::SendMessages change{order, m_context};
         if (!order.file.isEmpty())
             return change;
         (void)m_source->lock(); // It finds out whether the source is production.

@@ -7,8 +7,8 @@
 #include "models/replay/facts.h"
 #include "models/replay/piped_input.h"
 #include "models/replay/replay_history.h"
-#include "models/replay/replay_messages.h"
 #include "models/replay/resume.h"
+#include "models/replay/send_messages.h"
 #include "ui/changes/plan_view.h"
 #include "ui/replay/replay_task.h"
 #include "ui/shell/error_text.h"
@@ -159,7 +159,7 @@ QList<ui::shell::Task> InterruptedReplays::tasks() const {
     for (const auto& continued : m_continued) {
         if (const auto running = continued.lock(); running && !running->outcome) {
             all.append(continuedTask(running));
-            runningIds << running->plan.change.as<replay::ReplayMessages>()->order.id;
+            runningIds << running->plan.change.as<replay::SendMessages>()->order.id;
         }
     }
     for (const auto& copy : m_interrupted) {
@@ -282,7 +282,7 @@ void InterruptedReplays::waitFor(const QString& key, const Copy& copy, bool star
 void InterruptedReplays::plan(const Copy& copy, bool startOver) {
     auto* service = m_services.changes(keyOf(copy.first().targetServers));
     const auto* source = copy.first().isOfFile() ? nullptr : m_services.changes(keyOf(copy.first().sourceServers));
-    replay::ReplayMessages change{{}, std::make_shared<replay::ReplayContext>(m_services.database)};
+    replay::SendMessages change{{}, std::make_shared<replay::ReplayContext>(m_services.database)};
     if (source != nullptr) {
         change.source = source->target().info();
         change.sourceBackends = source->target().backends();

@@ -1,6 +1,6 @@
 find_package(OpenSSL 3.0 REQUIRED)
 samsa_qt_library(models_replay
-  OPERATIONS list_dead_letters.cpp replay_messages.cpp
+  OPERATIONS list_dead_letters.cpp send_messages.cpp
   SOURCES export_findings.cpp letter_selection.cpp piped_input.cpp
           computed_value.cpp duplicates.cpp copy_checks.cpp copy_options.cpp copy_text.cpp edit_preview.cpp
           edits.cpp facts.cpp

@@ -13,7 +13,7 @@
 #include "models/replay/plan_readers.h"
 #include "models/replay/replay_admission.h"
 #include "models/replay/replay_command.h"
-#include "models/replay/replay_messages.h"
+#include "models/replay/send_messages.h"
 #include "models/replay/text.h"
 #include "models/topics/create_topic.h"
 #include "models/topics/topic_plans.h"
@@ -270,7 +270,7 @@ void describeWhole(const QList<Prepared>& parts, operations::Plan& plan) {
     }
 }
 
-Result<masking::Masks> sourceMasksOf(const ReplayMessages& change, const operations::ClusterInfo& source) {
+Result<masking::Masks> sourceMasksOf(const SendMessages& change, const operations::ClusterInfo& source) {
     if (!change.order.file.isEmpty())
         return masking::Masks();
     if (!change.sourceBackends)
@@ -297,7 +297,7 @@ QString unmaskedWarning(const Order& order, const QString& field) {
     return text.arg(field);
 }
 
-Result<QList<Prepared>> prepareParts(const ReplayMessages& change, const operations::ClusterInfo& source,
+Result<QList<Prepared>> prepareParts(const SendMessages& change, const operations::ClusterInfo& source,
                                      const operations::Context& target) {
     auto& progress = *change.progress;
     const auto masks = TRY(sourceMasksOf(change, source));
@@ -338,7 +338,7 @@ Result<QList<Prepared>> prepareParts(const ReplayMessages& change, const operati
 
 } // namespace
 
-Result<operations::Plan> ReplayMessages::plan(operations::Context& context) const {
+Result<operations::Plan> SendMessages::plan(operations::Context& context) const {
     if (!progress)
         return fail(ErrorCode::Invalid, Text::tr("replay"),
                     Text::tr("start it with samsa replay, samsa import or the Copy page"));
@@ -358,7 +358,7 @@ Result<operations::Plan> ReplayMessages::plan(operations::Context& context) cons
                     order.options.filter.text.isEmpty() ? Text::tr("there are no messages in that range")
                                                         : Text::tr("no message in that range matches"));
 
-    ReplayMessages decided{parts.first().order, progress, source, sourceBackends};
+    SendMessages decided{parts.first().order, progress, source, sourceBackends};
     QStringList facts;
     for (const auto& part : parts) {
         if (part.newTopic) {

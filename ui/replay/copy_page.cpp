@@ -298,7 +298,7 @@ std::expected<Order, QString> CopyPage::sourceOrder(const QString& topic) const 
     return order;
 }
 
-std::expected<models::replay::ReplayMessages, QString> CopyPage::change() const {
+std::expected<models::replay::SendMessages, QString> CopyPage::change() const {
     QStringList topics = m_source->topics();
     topics.sort(); // As the command line has them, so that either can continue the other's copy.
     const bool several = topics.size() > 1;
@@ -321,7 +321,7 @@ std::expected<models::replay::ReplayMessages, QString> CopyPage::change() const 
     if (!sendsBack() && orders.first().targetTopic.isEmpty())
         return std::unexpected(tr("Enter the target topic, or choose another cluster."));
     const auto& from = tools().endpoint(m_source->cluster()).changes->target();
-    return models::replay::ReplayMessages{orders.first(), nullptr, from.info(), from.backends(), orders.mid(1)};
+    return models::replay::SendMessages{orders.first(), nullptr, from.info(), from.backends(), orders.mid(1)};
 }
 
 QString CopyPage::followClusters() {

@@ -31,7 +31,7 @@ public:
     [[nodiscard]] QString tabTitle() const override;
 
 protected:
-    [[nodiscard]] std::expected<models::replay::ReplayMessages, QString> change() const override;
+    [[nodiscard]] std::expected<models::replay::SendMessages, QString> change() const override;
     QString followClusters() override;
     void showPlanned(const QList<models::replay::Prepared>& parts) override;
 

@@ -213,11 +213,11 @@ std::optional<models::sending::SchemaChoice> ImportPage::choiceOf(const Encoding
     if (encoding.subject->currentIndex() <= 0)
         return std::nullopt;
     return models::sending::SchemaChoice{encoding.subject->currentText(),
-                                        encoding.version->value() > 0 ? encoding.version->value() : -1,
-                                        encoding.message->text().trimmed()};
+                                         encoding.version->value() > 0 ? encoding.version->value() : -1,
+                                         encoding.message->text().trimmed()};
 }
 
-std::expected<models::replay::ReplayMessages, QString> ImportPage::change() const {
+std::expected<models::replay::SendMessages, QString> ImportPage::change() const {
     models::replay::Order order;
     order.file = m_file->text().trimmed();
     order.targetTopic = m_topic->topic();
@@ -234,7 +234,7 @@ std::expected<models::replay::ReplayMessages, QString> ImportPage::change() cons
     order.options.schemaIds =
         m_keepIds->isChecked() ? models::replay::SchemaIds::Keep : models::replay::SchemaIds::Check;
     m_partitioner->applyTo(order);
-    return models::replay::ReplayMessages{order, nullptr};
+    return models::replay::SendMessages{order, nullptr};
 }
 
 QString ImportPage::followClusters() {

@@ -27,7 +27,7 @@ namespace ui::replay {
 
 using namespace Qt::StringLiterals;
 using models::operations::Plan;
-using models::replay::ReplayMessages;
+using models::replay::SendMessages;
 
 namespace {
 constexpr int kPlanDelayMs = 400;
@@ -260,7 +260,7 @@ void ReplayPage::replan() {
     showState();
 }
 
-std::expected<ReplayMessages, QString> ReplayPage::wholeChange() const {
+std::expected<SendMessages, QString> ReplayPage::wholeChange() const {
     if (!m_tools.database)
         return std::unexpected(tr("Samsa cannot open its database, so it could not resume what it sends."));
     auto wanted = change();
@@ -301,7 +301,7 @@ void ReplayPage::plan() {
                            });
 }
 
-void ReplayPage::takePlan(const models::Result<Plan>& plan, const ReplayMessages& asked) {
+void ReplayPage::takePlan(const models::Result<Plan>& plan, const SendMessages& asked) {
     m_parts = asked.progress->parts;
     if (plan)
         m_plan = *plan;
@@ -394,7 +394,7 @@ void ReplayPage::end() {
                                                                        : theme::Ink::Secondary);
     m_result->setText(m_taskEdits == m_edits ? task->text() : QString());
     if (task->isFinished() && m_taskEdits == m_edits) {
-        const bool wasTrial = task->plan.change.as<ReplayMessages>()->order.options.limit > 0;
+        const bool wasTrial = task->plan.change.as<SendMessages>()->order.options.limit > 0;
         for (const auto& [topic, ranges] : task->context->report->ranges.asKeyValueRange())
             m_tried[topic] =
                 wasTrial ? models::replay::joined(m_tried[topic] + ranges) : QList<models::replay::Range>();
@@ -519,7 +519,7 @@ void ReplayPage::showCommand() {
     const auto* service = target().changes;
     if (!m_plan || service == nullptr)
         return;
-    const auto& planned = *m_plan->change.as<ReplayMessages>();
+    const auto& planned = *m_plan->change.as<SendMessages>();
     const auto to = service->target().info();
     const QString command = models::replay::replayCommand(planned.order, planned.sourceCluster(to), to,
                                                           models::replay::Literals::Shown, kindsOf(m_plan->harms));

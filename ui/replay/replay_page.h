@@ -2,7 +2,7 @@
 // A form with its plan beside it. The plan is outdated from the moment the form changes, and is made again when the
 // typing pauses. The button applies exactly the plan that is shown, and the result then takes the plan's place.
 
-#include "models/replay/replay_messages.h"
+#include "models/replay/send_messages.h"
 #include "ui/replay/replay_task.h"
 #include "ui/replay/replay_tools.h"
 #include "ui/shell/page.h"
@@ -36,7 +36,7 @@ protected:
     ReplayPage(shell::PageContext& context, ReplayTools tools, QString cluster, QString kind, QWidget* parent);
 
     /// What the form says now, without the target's settings; or a sentence about what it lacks.
-    [[nodiscard]] virtual std::expected<models::replay::ReplayMessages, QString> change() const = 0;
+    [[nodiscard]] virtual std::expected<models::replay::SendMessages, QString> change() const = 0;
     /// Brings the form in step with the clusters. It is called often, and returns a text that differs whenever
     /// something that the plan depends on does.
     virtual QString followClusters() = 0;
@@ -69,9 +69,9 @@ private:
     void makeActions();
     void makeFooter();
     void tick();
-    [[nodiscard]] std::expected<models::replay::ReplayMessages, QString> wholeChange() const;
+    [[nodiscard]] std::expected<models::replay::SendMessages, QString> wholeChange() const;
     void plan();
-    void takePlan(const models::Result<models::operations::Plan>& plan, const models::replay::ReplayMessages& asked);
+    void takePlan(const models::Result<models::operations::Plan>& plan, const models::replay::SendMessages& asked);
     void tryFirst();
     void confirm(const models::operations::Plan& plan);
     void begin(const models::operations::Plan& plan);

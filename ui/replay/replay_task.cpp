@@ -2,7 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/changes/outcome_text.h"
-#include "models/replay/replay_messages.h"
+#include "models/replay/send_messages.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/many.h"
 
@@ -122,7 +122,7 @@ std::shared_ptr<ReplayTask> startReplayTask(models::changes::ChangeService* serv
                                             const models::operations::Plan& plan, shell::PageContext& context,
                                             const std::function<void()>& ended) {
     auto task =
-        std::make_shared<ReplayTask>(plan, plan.change.as<models::replay::ReplayMessages>()->progress, std::nullopt);
+        std::make_shared<ReplayTask>(plan, plan.change.as<models::replay::SendMessages>()->progress, std::nullopt);
     service->apply(plan, service, [task, ended](const models::Result<models::changes::Applied>& outcome) {
         task->outcome = outcome;
         if (ended)

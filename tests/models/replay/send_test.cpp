@@ -4,8 +4,8 @@
 #include "models/client/cluster_handle.h"
 #include "models/compose/send_messages.h"
 #include "models/registry/subject_client.h"
-#include "models/replay/replay_messages.h"
 #include "models/replay/resume.h"
+#include "models/replay/send_messages.h"
 #include "models/store/database.h"
 #include "models/wire/topic_scan.h"
 #include "models/workbench/session_target.h"
@@ -22,7 +22,7 @@ using namespace models;
 using namespace models::changes;
 using compose::verbatimMessage;
 using operations::Plan;
-using replay::ReplayMessages;
+using replay::SendMessages;
 using namespace Qt::StringLiterals;
 
 namespace models::compose {
@@ -165,7 +165,7 @@ private slots:
     void whatIsCopiedIsNotCompressed() {
         QVERIFY(sent("abc").startsWith(u"partition "_qs));
         rd_kafka_mock_topic_create(m_cluster, "copy", 1, 1);
-        ReplayMessages change;
+        SendMessages change;
         change.order.source = change.order.target = m_handle->config();
         change.order.sourceTopic = u"orders"_qs;
         change.order.targetTopic = u"copy"_qs;
@@ -233,7 +233,7 @@ private slots:
     void aCopyNamesBothClustersAndKeepsItsRate() {
         QVERIFY(sent("abc").startsWith(u"partition "_s));
         rd_kafka_mock_topic_create(m_cluster, "elsewhere", 1, 1);
-        ReplayMessages change;
+        SendMessages change;
         change.order.source = change.order.target = m_handle->config();
         change.order.sourceTopic = u"orders"_s;
         change.order.targetTopic = u"elsewhere"_s;
@@ -268,7 +268,7 @@ private slots:
     void aCopyThatWasRefusedIdempotenceSaysWhatMayRepeat() {
         QVERIFY(sent("abc").startsWith(u"partition "_s));
         rd_kafka_mock_topic_create(m_cluster, "plain", 1, 1);
-        ReplayMessages change;
+        SendMessages change;
         change.order.source = change.order.target = m_handle->config();
         change.order.sourceTopic = u"orders"_s;
         change.order.targetTopic = u"plain"_s;

@@ -671,7 +671,7 @@ private slots:
         QVERIFY(at->named<QLineEdit>("Path") == nullptr && !at->action("apply")->isEnabled());
         VERIFY_ON(at, !at->said().contains(u"arrived,") && !at->said().contains(u"Preview of"));
         VERIFY_ON(at, at->getsPlan());
-        QVERIFY(at->page->shownPlan()->change.as<replay::ReplayMessages>()->order.edits->list.isEmpty());
+        QVERIFY(at->page->shownPlan()->change.as<replay::SendMessages>()->order.edits->list.isEmpty());
     }
 
     void aDeadLetterIsFollowedUntilItIsRead() {
@@ -698,7 +698,7 @@ private slots:
         QCOMPARE(at->about(u"warehouse"_s), u"It reads orders, so it will get the message a second time."_s);
         QCOMPARE(at->about(u"elsewhere"_s), QString());
         keepPicture(*at, u"plan"_s);
-        const QString id = at->page->shownPlan()->change.as<replay::ReplayMessages>()->order.id;
+        const QString id = at->page->shownPlan()->change.as<replay::SendMessages>()->order.id;
 
         VERIFY_ON(at, at->start() && at->ends());
         VERIFY_ON(at, at->said().contains(u"The message arrived in orders, partition 2, at offset 0."));

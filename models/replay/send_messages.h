@@ -7,7 +7,7 @@ namespace models::replay {
 
 /// Copies messages to this cluster. The plan decides the ranges. It is done when the last message has arrived, or when
 /// it is stopped.
-struct ReplayMessages {
+struct SendMessages {
     Order order;
     std::shared_ptr<ReplayContext> progress;
     /// The cluster that the messages come from. Without it, the plan knows only the address of another cluster.
@@ -21,7 +21,7 @@ struct ReplayMessages {
     /// `source`, or what the order says about it.
     [[nodiscard]] operations::ClusterInfo sourceCluster(const operations::ClusterInfo& target) const;
     void stop() const;
-    SAMSA_CHANGE(ReplayMessages);
+    SAMSA_CHANGE(SendMessages);
 };
 
 } // namespace models::replay

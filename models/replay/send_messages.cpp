@@ -1,6 +1,6 @@
 // The steps of a replay. Its plan is in replay_plan.cpp.
 
-#include "models/replay/replay_messages.h"
+#include "models/replay/send_messages.h"
 
 #include "models/audit/record_read.h"
 #include "models/base/format.h"
@@ -18,30 +18,30 @@ using namespace Qt::StringLiterals;
 
 namespace models::replay {
 
-operations::ChangeType ReplayMessages::type() {
+operations::ChangeType SendMessages::type() {
     return {{{u"ReplayMessages"_s, Text::tr("Send again or import")}}, {.kafka = true}};
 }
 
-QJsonObject ReplayMessages::toJson() const {
+QJsonObject SendMessages::toJson() const {
     return {{u"kind"_s, u"ReplayMessages"_s},
             {u"id"_s, order.id},
             {u"from"_s, order.sourceTopic},
             {u"to"_s, order.targetTopic}};
 }
 
-Result<ReplayMessages> ReplayMessages::fromJson(const QJsonObject& json) {
-    ReplayMessages change;
+Result<SendMessages> SendMessages::fromJson(const QJsonObject& json) {
+    SendMessages change;
     change.order.id = json[u"id"].toString();
     change.order.sourceTopic = json[u"from"].toString();
     change.order.targetTopic = json[u"to"].toString();
     return change;
 }
 
-QList<QStringList> ReplayMessages::commands() const {
+QList<QStringList> SendMessages::commands() const {
     return {replayWords(order, Literals::Hidden)};
 }
 
-void ReplayMessages::spreadOver(const QStringList& topics) {
+void SendMessages::spreadOver(const QStringList& topics) {
     const Order pattern = order;
     QStringList sorted = topics; // The same topics in any order are the same request.
     sorted.sort();
@@ -60,7 +60,7 @@ void ReplayMessages::spreadOver(const QStringList& topics) {
     order = further.takeFirst();
 }
 
-operations::ClusterInfo ReplayMessages::sourceCluster(const operations::ClusterInfo& target) const {
+operations::ClusterInfo SendMessages::sourceCluster(const operations::ClusterInfo& target) const {
     if (!source.key.isEmpty())
         return source;
     if (order.source.bootstrapServers == order.target.bootstrapServers)
@@ -68,12 +68,12 @@ operations::ClusterInfo ReplayMessages::sourceCluster(const operations::ClusterI
     return {.key = order.source.bootstrapServers, .name = order.source.bootstrapServers, .config = order.source};
 }
 
-void ReplayMessages::stop() const {
+void SendMessages::stop() const {
     if (progress)
         progress->control.stop();
 }
 
-Result<QString> ReplayMessages::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
+Result<QString> SendMessages::apply(const client::ApprovedPlan& approved, operations::Context& context) const {
     if (!progress || progress->parts.isEmpty())
         return fail(ErrorCode::Internal, Text::tr("replay"), Text::tr("it has not been planned"));
     const auto from = sourceCluster(context.cluster());
@@ -116,12 +116,12 @@ Result<QString> ReplayMessages::apply(const client::ApprovedPlan& approved, oper
                : Text::tr("%1; up to %2 may have arrived twice").arg(outcome, format::count(tally.repeatedMax));
 }
 
-Result<operations::Verified> ReplayMessages::verify(const operations::Plan&, operations::Context&) const {
+Result<operations::Verified> SendMessages::verify(const operations::Plan&, operations::Context&) const {
     return operations::Verified{{}, true}; // The target has acknowledged every message that was counted.
 }
 
-void declareReplayMessages(operations::Registry& registry) {
-    registry.addChange<ReplayMessages>(); // `samsa replay` and `samsa import` are in app/commands.
+void declareSendMessages(operations::Registry& registry) {
+    registry.addChange<SendMessages>(); // `samsa replay` and `samsa import` are in app/commands.
 }
 
 } // namespace models::replay
