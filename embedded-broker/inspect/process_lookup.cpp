@@ -58,7 +58,7 @@ std::vector<std::optional<Process>> processesOf(const std::vector<std::string>& 
 
 std::optional<Process> quickProcessOf(const std::string& peerAddress, std::uint16_t port,
                                       const std::vector<std::int32_t>& likely) {
-    constexpr std::size_t kYoungProcesses = 32;
+    constexpr std::size_t kYoungProcesses = 128;
     const std::string address = withoutMapping(peerAddress);
     const std::size_t colon = address.rfind(':');
     // A connection within this machine usually has the same address at both ends.

@@ -43,7 +43,7 @@ std::uint64_t inodeOf(const TcpEnd& end);
 /// The inodes of a process's sockets. Empty if it is another user's, or hides its descriptors.
 std::set<std::uint64_t> socketsOf(std::int32_t pid);
 /// The process that holds each of these sockets, where that can be found out. Of a socket that a child has inherited,
-/// it is the parent. It looks at `likely` and then at the youngest processes, `processesMax` in all.
+/// it is the parent. It looks at `likely` and then at the youngest, until `processesMax` of them had sockets.
 std::map<std::uint64_t, std::int32_t> holdersOf(const std::set<std::uint64_t>& inodes,
                                                 const std::vector<std::int32_t>& likely = {},
                                                 std::size_t processesMax = SIZE_MAX);

@@ -54,8 +54,10 @@ std::map<std::uint64_t, std::int32_t> holdersOf(const std::set<std::uint64_t>& i
     std::map<std::uint64_t, std::int32_t> holders;
     const auto search = [&](const std::vector<std::int32_t>& pids) {
         for (auto pid = pids.begin(); pid != pids.end() && holders.size() < inodes.size() && processesMax > 0; ++pid) {
-            --processesMax;
-            for (const std::uint64_t inode : socketsOf(*pid))
+            const auto sockets = socketsOf(*pid);
+            if (!sockets.empty()) // A busy machine has many young kernel threads, which cost almost nothing here.
+                --processesMax;
+            for (const std::uint64_t inode : sockets)
                 if (inodes.contains(inode))
                     holders.emplace(inode, *pid);
         }

@@ -6,6 +6,7 @@
 #include "embedded-broker/platform/tcp_table.h"
 #include "tests/support/test_registry.h"
 
+#include <QProcess>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -102,6 +103,17 @@ private slots:
         });
         QVERIFY(own != ends.end() && own->established && own->address == "127.0.0.1");
         QCOMPARE(holdersOf({own->inode}).at(own->inode), processId());
+#ifdef __linux__
+        // A process without sockets does not use up the search.
+        QProcess idle;
+        idle.start("sleep", {"60"});
+        QVERIFY(idle.waitForStarted());
+        const auto idlePid = static_cast<std::int32_t>(idle.processId());
+        const auto holders = holdersOf({own->inode}, {idlePid, processId()}, socketsOf(idlePid).empty() ? 1 : 2);
+        idle.kill();
+        idle.waitForFinished();
+        QVERIFY(holders.contains(own->inode));
+#endif
     }
 
     void readsWhatLsofPrints() {
