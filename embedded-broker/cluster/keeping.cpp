@@ -18,16 +18,29 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <functional>
+#include <thread>
 
 namespace broker::cluster {
 
 namespace {
+
+/// A supervisor that is stopping has removed its socket, but holds the lock until its brokers have ended.
+void awaitStopping(const ClusterPaths& paths) {
+    const Instant deadline = monotonic() + seconds(60);
+    while (!pathExists(paths.directory + '/' + kSocketName) && monotonic() < deadline) {
+        if (const auto lock = lockFile(paths.lock(), false); lock || lock.error().code != ErrorCode::Busy)
+            return;
+        std::this_thread::sleep_for(milliseconds(10));
+    }
+}
 
 Result<void> whileDown(const std::string& name,
                        const std::function<Result<void>(const ClusterPaths&, const ClusterFile&)>& work) {
     TRY(checkName(name));
     const auto paths = pathsOf(name);
     const auto all = TRY(lockAllClusters()); // until the end
+    TRY(loadCluster(paths, name));
+    awaitStopping(paths);
     const auto file = TRY(loadCluster(paths, name));
     const auto lock = lockFile(paths.lock(), false);
     if (!lock)

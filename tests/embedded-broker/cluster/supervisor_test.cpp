@@ -1,4 +1,5 @@
 // The supervisor with real processes: only the broker is a fake one.
+#include "embedded-broker/cluster/home.h"
 #include "embedded-broker/cluster/port_move.h"
 #include "embedded-broker/platform/process.h"
 #include "embedded-broker/platform/socket.h"
@@ -10,6 +11,7 @@
 #include <QFile>
 #include <QTest>
 #include <algorithm>
+#include <thread>
 
 using namespace broker;
 using namespace broker::cluster;
@@ -398,6 +400,21 @@ private slots:
         QVERIFY(!dynamic && dynamic.error().message.contains("dynamic quorum") && portOf(0) == first);
         QVERIFY(quorum.remove() && changeCluster(spec));
         QVERIFY(portOf(0) != first && portOf(0) != portOf(1));
+    }
+
+    void removingWaitsForAClusterThatIsStopping() {
+        ClusterHome home;
+        auto client = ClusterClient::start(specOf("c", 1));
+        QVERIFY(client.has_value() && client->call({.action = Action::Start}, kLimit).has_value());
+        QVERIFY(client->call({.action = Action::Stop}, kLimit).has_value() && client->waitForEnd(kLimit).has_value());
+        // A supervisor that is stopping holds the lock, and has no socket.
+        auto lock = lockFile(pathsOf("c").lock(), true);
+        QVERIFY(lock.has_value());
+        const std::jthread supervisor([&lock] {
+            std::this_thread::sleep_for(milliseconds(200));
+            lock->reset();
+        });
+        QVERIFY(removeCluster("c").has_value());
     }
 
     void resetKeepsNameAndPortsAndRemoveNothing() {
