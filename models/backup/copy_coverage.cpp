@@ -32,30 +32,23 @@ bool mayAddPolicy(const ConfigChange& change, QLatin1String policy) {
            (change.value.contains(policy) || (change.op == ConfigChange::Op::Reset && policy == "delete"_L1));
 }
 
-bool changesRetention(const topics::AlterConfig& change) {
-    return change.resource.kind == client::ResourceKind::Topic &&
-           std::ranges::any_of(change.changes, [](const ConfigChange& each) {
-               return each.name == u"retention.ms" || each.name == u"retention.bytes" ||
-                      mayAddPolicy(each, "delete"_L1);
-           });
+/// The topics whose retention a planned change may shorten.
+QStringList topicsRetainingLess(const topics::AlterConfig& change) {
+    const auto isRetention = [](const ConfigChange& each) {
+        return each.name == u"retention.ms" || each.name == u"retention.bytes" || mayAddPolicy(each, "delete"_L1);
+    };
+    if (change.resource.kind == client::ResourceKind::Topic && std::ranges::any_of(change.changes, isRetention))
+        return {change.resource.name};
+    return change.shortenedTopics;
 }
 
-/// Whether the setting starts compaction, or may shorten the retention of brokers. Either can remove messages later,
-/// even if the plan finds none that go now.
-bool removesBeyondCopy(Context& context, const client::ConfigResource& resource, const ConfigChange& change) {
-    const bool isOfBroker = resource.kind == client::ResourceKind::Broker;
-    const bool isLimit = change.name == u"log.retention.ms" || change.name == u"log.retention.bytes";
-    if (!isLimit && !change.name.endsWith(u"cleanup.policy"))
+/// Compaction can remove messages later, even if the plan finds none that go now.
+bool startsCompaction(Context& context, const client::ConfigResource& resource, const ConfigChange& change) {
+    if (!mayAddPolicy(change, "compact"_L1))
         return false;
     const auto entries = changes::settingsOf(context, resource).value_or(QList<client::ConfigEntry>());
     const auto entry = std::ranges::find(entries, change.name, &client::ConfigEntry::name);
-    const QString before = entry == entries.end() ? QString() : entry->value.value_or(QString());
-    const auto adds = [&](QLatin1String policy) { return mayAddPolicy(change, policy) && !before.contains(policy); };
-    if (!isLimit)
-        return adds("compact"_L1) || (isOfBroker && adds("delete"_L1));
-    const qint64 limit = change.value.toLongLong();
-    return change.op == ConfigChange::Op::Reset ||
-           (limit >= 0 && (before.toLongLong() <= 0 || limit < before.toLongLong()));
+    return entry == entries.end() || !entry->value.value_or(QString()).contains(u"compact");
 }
 
 Result<PartitionOffsets> offsetsOfTopics(Context& context, const QStringList& topics, client::OffsetAt at) {
@@ -132,11 +125,11 @@ Doomed doomedBy(const operations::Change& change) {
             doomed.survivors.append(purge->topic);
             for (const auto& cut : purge->cuts)
                 doomed.limits[purge->topic].insert(cut.partition.partition, cut.offset);
-        } else if (const auto* settings = part.as<topics::AlterConfig>();
-                   settings != nullptr && changesRetention(*settings)) {
-            doomed.survivors.append(settings->resource.name);
+        } else if (const auto* settings = part.as<topics::AlterConfig>()) {
+            doomed.survivors += topicsRetainingLess(*settings);
         }
     }
+    doomed.survivors.removeDuplicates();
     doomed.topics += doomed.survivors;
     doomed.topics.removeDuplicates();
     return doomed;
@@ -147,16 +140,15 @@ Result<void> checkCopyHelps(Context& context, const operations::Change& change) 
         const auto* settings = part.as<topics::AlterConfig>();
         const auto* deletion = part.as<topics::DeleteTopic>();
         const auto isBeyond = [&](const ConfigChange& each) {
-            return removesBeyondCopy(context, settings->resource, each);
+            return startsCompaction(context, settings->resource, each);
         };
         if ((deletion != nullptr && ownerOfTopic(deletion->topic) == TopicOwner::Kafka) ||
-            (settings != nullptr &&
-             (std::ranges::any_of(settings->changes, isBeyond) ||
-              (!changesRetention(*settings) && TRY(part->plan(context)).safety == operations::Safety::Destructive))))
-            return fail(
-                ErrorCode::Refused, u"--keep-copy"_s,
-                Text::tr("a copy cannot undo compaction, the retention of brokers, or the deletion of Kafka's own "
-                         "topics; make a backup instead"));
+            (settings != nullptr && (std::ranges::any_of(settings->changes, isBeyond) ||
+                                     (topicsRetainingLess(*settings).isEmpty() &&
+                                      TRY(part->plan(context)).safety == operations::Safety::Destructive))))
+            return fail(ErrorCode::Refused, u"--keep-copy"_s,
+                        Text::tr("a copy cannot undo compaction, a loss in topics that Samsa cannot name, or the "
+                                 "deletion of Kafka's own topics; make a backup instead"));
     }
     return {};
 }

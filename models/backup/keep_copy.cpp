@@ -117,10 +117,13 @@ struct BringBack {
 
     [[nodiscard]] QStringList shortenedTopics() const {
         QStringList shortened;
-        for (const auto& part : others ? changes::partsOf(others) : QList<Change>())
-            if (const auto* settings = part.as<topics::AlterConfig>();
-                settings != nullptr && restore.survivors.contains(settings->resource.name))
+        for (const auto& part : others ? changes::partsOf(others) : QList<Change>()) {
+            const auto* settings = part.as<topics::AlterConfig>();
+            if (settings != nullptr && settings->resource.kind == client::ResourceKind::Broker)
+                return restore.survivors;
+            if (settings != nullptr && restore.survivors.contains(settings->resource.name))
                 shortened.append(settings->resource.name);
+        }
         return shortened;
     }
 
@@ -136,11 +139,8 @@ struct BringBack {
 
     /// Whether the topics have their old settings again, as after an undo that was interrupted. `first` plans `others`.
     [[nodiscard]] bool areSettingsBack(const Plan& first) const {
-        const auto isOfTopic = [](const Change& part) {
-            const auto* settings = part.as<topics::AlterConfig>();
-            return settings != nullptr && settings->resource.kind == client::ResourceKind::Topic;
-        };
-        return others && std::ranges::all_of(changes::partsOf(others), isOfTopic) &&
+        const auto isOfSettings = [](const Change& part) { return part.as<topics::AlterConfig>() != nullptr; };
+        return others && std::ranges::all_of(changes::partsOf(others), isOfSettings) &&
                std::ranges::all_of(first.lines, [](const auto& line) { return line.before == line.after; });
     }
 
@@ -552,8 +552,8 @@ void declareKeepCopy(operations::Registry& registry) {
 }
 
 void addKeepCopyOption(operations::Operation& operation) {
-    static const QStringList kDeleting{u"topic delete"_s, u"topic purge"_s, u"topic set"_s,
-                                       u"topic unset"_s,  u"state apply"_s, u"application reset"_s};
+    static const QStringList kDeleting{u"topic delete"_s, u"topic purge"_s,  u"topic set"_s,   u"topic unset"_s,
+                                       u"broker set"_s,   u"broker unset"_s, u"state apply"_s, u"application reset"_s};
     if (!kDeleting.contains(operation.id))
         return;
     operation.parameters += copyParameters();

@@ -428,7 +428,7 @@ Result<operations::Plan> AlterConfig::plan(operations::Context& context) const {
         undo.changes.append({transition.wasSet ? ConfigChange::Op::Set : ConfigChange::Op::Reset, setting.name,
                              transition.wasSet ? entry->value.value_or(QString()) : QString()});
     }
-    describeCleanup(context, resource, before, after, plan);
+    decided.shortenedTopics = describeCleanup(context, resource, before, after, plan);
     if (undoable) {
         plan.undo = undo;
         plan.undoText = plan.losses.isEmpty()

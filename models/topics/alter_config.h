@@ -11,6 +11,7 @@ struct AlterConfig {
     QList<client::ConfigChange> changes;
     QStringList secrets = {};  ///< The settings whose values are never shown or stored. The plan adds the broker's.
     bool lacksSecrets = false; ///< It was read from JSON, which omits secret values, so it cannot be planned.
+    QStringList shortenedTopics = {}; ///< The plan names the topics that inherit a shorter retention from brokers.
     SAMSA_CHANGE(AlterConfig);
 };
 

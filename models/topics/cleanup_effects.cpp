@@ -337,10 +337,14 @@ Result<void> describeInheritedCleanup(operations::Context& context, const client
         sentences.losses.append(
             Text::tr("Messages in %1 may be permanently deleted. This login cannot read the settings there.")
                 .arg(changes::someOf(unreadable)));
-    if (const auto visibility = changes::topicVisibility(context); !visibility.isExact())
+    const auto visibility = changes::topicVisibility(context);
+    if (!visibility.isExact())
         sentences.losses.append(
             Text::tr("Messages in other topics may be permanently deleted. They could not be counted, because %1.")
                 .arg(visibility.reason));
+    if (unreadable.isEmpty() && visibility.isExact())
+        for (const auto& limits : std::as_const(stricter))
+            sentences.shortenedTopics.append(limits.topic->name);
     return {};
 }
 
@@ -376,8 +380,8 @@ void describeBrokerCleanup(operations::Context& context, const client::ConfigRes
 
 } // namespace
 
-void describeCleanup(operations::Context& context, const client::ConfigResource& resource, const SettingValues& before,
-                     const ChangedSettings& after, operations::Plan& plan) {
+QStringList describeCleanup(operations::Context& context, const client::ConfigResource& resource,
+                            const SettingValues& before, const ChangedSettings& after, operations::Plan& plan) {
     CleanupSentences sentences;
     if (resource.kind == client::ResourceKind::Broker) {
         describeBrokerCleanup(context, resource, before, after, sentences);
@@ -398,6 +402,7 @@ void describeCleanup(operations::Context& context, const client::ConfigResource&
     plan.harms += sentences.harms;
     if (!sentences.losses.isEmpty())
         plan.safety = operations::Safety::Destructive;
+    return sentences.shortenedTopics;
 }
 
 } // namespace models::topics

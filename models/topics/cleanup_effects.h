@@ -19,6 +19,7 @@ struct CleanupSentences {
     QList<operations::Harm> harms = {};
     QHash<QString, QString> withCopy = {}; ///< By loss, what is said instead if a copy of the messages is kept.
     bool allHaveKeys = false;              ///< The whole topic was read, and no message lacks a key.
+    QStringList shortenedTopics = {};      ///< See describeCleanup().
 };
 
 /// A back end that reads a topic's keys to tell what compaction will remove. models/compaction provides it.
@@ -32,7 +33,8 @@ public:
 
 /// Adds to the plan what follows when the resource's settings change. The settings of brokers apply to the topics that
 /// inherit them. If messages will be removed, or if that cannot be ruled out, the plan becomes destructive.
-void describeCleanup(operations::Context& context, const client::ConfigResource& resource, const SettingValues& before,
-                     const ChangedSettings& after, operations::Plan& plan);
+/// It returns the topics that inherit a shorter retention from brokers, or none if they are not all known.
+QStringList describeCleanup(operations::Context& context, const client::ConfigResource& resource,
+                            const SettingValues& before, const ChangedSettings& after, operations::Plan& plan);
 
 } // namespace models::topics

@@ -227,6 +227,18 @@ private slots:
                       "says 'from 7 d' dev topic set lasting retention.ms=2d --plan\n");
     }
 
+    void aShorterRetentionOfBrokersIsUndone() {
+        m_home.reset();
+        m_home = std::make_unique<tests::BackupHome>(
+            QStringLiteral("--brokers 1 --set log.retention.check.interval.ms=1800000"));
+        VERIFY_SCRIPT("put heir 1 4; put own 1 2; dev topic set own retention.ms=30d\n"
+                      "says 'A copy of the messages is kept' dev broker set all log.retention.ms=10min\n"
+                      "id=$(samsa audit list --json | grep -om1 '\"id\": *[0-9]*' | head -n 1 | tr -dc 0-9)\n"
+                      "samsa cluster clock dev advance 1h\n"
+                      "until [ -z \"$(get heir)\" ]; do sleep 0.1; [ $SECONDS -lt 60 ]; done\n"
+                      "dev undo $id; same $(get heir) 1,2,3,4; same $(get own) 1,2\n");
+    }
+
     void aTopicIsNotDeletedWhileACoordinatorIsDown() {
         m_home.reset();
         m_home =
