@@ -54,6 +54,16 @@ std::optional<LabChange> changeOf(const std::string& name, const Json& arguments
     return std::nullopt;
 }
 
+/// Fails if the cluster is locked. A rewind also learns whether it may keep the data that it replaces.
+broker::Result<Json> argumentsPastLock(const std::string& cluster, const std::string& unlock, const std::string& name,
+                                       Json arguments) {
+    if (name == "rewind")
+        arguments["keep"] = TRY(passLockAndAskToKeep(cluster, unlock));
+    else
+        TRY(passLock(cluster, unlock));
+    return arguments;
+}
+
 } // namespace
 
 AuditedLab::AuditedLab(const std::string& cluster, std::string command)
@@ -65,8 +75,8 @@ broker::Result<Json> AuditedLab::call(const std::string& name, const Json& argum
     if (!change)
         return m_lab.call(name, arguments);
     const std::string note = beginNote({change->kind, cluster(), -1, {}, change->text, m_command});
-    const auto passed = m_unlock ? passLock(cluster(), *m_unlock) : broker::Result<void>();
-    auto result = passed ? m_lab.call(name, arguments) : std::unexpected(passed.error());
+    const auto passed = m_unlock ? argumentsPastLock(cluster(), *m_unlock, name, arguments) : arguments;
+    auto result = passed ? m_lab.call(name, *passed) : std::unexpected(passed.error());
     endNote(note, result.has_value(), result ? std::string() : result.error().message);
     return result;
 }

@@ -187,7 +187,7 @@ Result<Json> deleteSnapshotCall(LabClient& lab, const Json& arguments) {
 
 /// Lays out what rewind_commit.h describes.
 Result<void> prepareRewind(const SnapshotTarget& target, const Snapshot& snapshot, const std::string& settled,
-                           const SnapshotWork& work) {
+                           const SnapshotWork& work, bool mayKeep) {
     TRY(stageSnapshot(settled, target.file, work.directory(), &target.paths));
     const ClusterPaths staged{work.directory() + "/new"};
     Snapshot kept{.tag = kBeforeRewindTag, .paths = {staged.directory + "/old"}, .atMs = wallMs()};
@@ -198,7 +198,7 @@ Result<void> prepareRewind(const SnapshotTarget& target, const Snapshot& snapsho
         for (const auto& directory : target.paths.logDirectories(node.id, target.file.logDirectories))
             kept.bytes += bytesBelow(directory);
     }
-    if (hasDataToKeep(target.paths, target.file)) {
+    if (mayKeep && hasDataToKeep(target.paths, target.file)) {
         TRY(copyClusterFiles(target.paths, kept.paths));
         TRY(writeSnapshotFile(kept));
     }
@@ -217,6 +217,7 @@ Result<T> orKeepData(Result<T> result) {
 Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     const auto tag = TRY(textArgument(arguments, "tag"));
     const bool dryRun = arguments.value("dryRun", false);
+    const bool mayKeep = arguments.value("keep", true);
     const Duration wait = milliseconds(arguments.value("waitMs", kRejoinMs));
     auto target = TRY(snapshotTarget(lab));
     TRY(checkSnapshotsPossible(target.file));
@@ -226,7 +227,7 @@ Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     TRY(checkDataIsMovable(target.paths, target.file));
     TRY(orKeepData(checkSnapshotFiles(snapshot, then)));
     Json result{{"snapshot", snapshotJson(snapshot)}, {"restart", Json::array()}};
-    if (hasDataToKeep(target.paths, target.file))
+    if (mayKeep && hasDataToKeep(target.paths, target.file))
         result["kept"] = kBeforeRewindTag;
     Json clients = Json::array();
     if (ClusterClient::connect(lab.cluster())) {
@@ -247,7 +248,7 @@ Result<Json> rewindCall(LabClient& lab, const Json& arguments) {
     if (!emptied.empty())
         result["emptied"] = emptied;
     TRY(hold.take(true));
-    TRY(orKeepData(prepareRewind(target, snapshot, settled, work)));
+    TRY(orKeepData(prepareRewind(target, snapshot, settled, work, mayKeep)));
     if (hold.isRunning()) {
         TRY(hold.release({{"rewind", work.name()}, {"tag", tag}}));
         awaitMembers(lab, members, wait, result["restart"]);

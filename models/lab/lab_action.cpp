@@ -209,11 +209,11 @@ Result<operations::Plan> LabAction::plan(operations::Context& context) const {
     // The lock and the audit entry are those of the context's cluster.
     if (const auto own = TRY(labClusterOf(context)); own != cluster)
         return fail(ErrorCode::Refused, own, LabText::tr("this change was made for the cluster %1").arg(cluster));
-    return planLabAction(*this);
+    return planLabAction(*this, context);
 }
 
-Result<QString> LabAction::apply(const client::ApprovedPlan&, operations::Context&) const {
-    const auto call = TRY(callOf(*this));
+Result<QString> LabAction::apply(const client::ApprovedPlan&, operations::Context& context) const {
+    const auto call = TRY(callOf(*this, context));
     return outcomeOf(*this, TRY(callLab(cluster, call.name, call.arguments)));
 }
 

@@ -5,6 +5,7 @@
 #include "models/lab/engine_sentences.h"
 #include "models/lab/lab_access.h"
 #include "models/lab/lab_text.h"
+#include "models/localcluster/reset_rule.h"
 
 #include <QJsonArray>
 
@@ -169,6 +170,11 @@ Result<Plan> planSnapshot(const LabAction& action) {
     return plan;
 }
 
+bool mayKeepContent(operations::Context& context) {
+    const auto rule = context.backend<localcluster::ResetRule>();
+    return rule && (*rule)->mayKeepContent(context);
+}
+
 Result<Plan> planRewindOrFork(const LabAction& action, LabCall call) {
     call.arguments.insert(u"dryRun"_s, true);
     const auto found = TRY(callLab(action.cluster, call.name, call.arguments));
@@ -278,7 +284,7 @@ Result<qint64> millisecondsOf(const QString& duration) {
     return broker::toMs(*parsed);
 }
 
-Result<LabCall> callOf(const LabAction& action) {
+Result<LabCall> callOf(const LabAction& action, operations::Context& context) {
     using Kind = LabAction::Kind;
     const QString first = action.words.value(0);
     QJsonObject arguments;
@@ -302,7 +308,7 @@ Result<LabCall> callOf(const LabAction& action) {
     case Kind::DeleteSnapshot:
         return LabCall{u"delete-snapshot"_s, {{u"tag"_s, first}}};
     case Kind::Rewind:
-        return LabCall{u"rewind"_s, {{u"tag"_s, first}}};
+        return LabCall{u"rewind"_s, {{u"tag"_s, first}, {u"keep"_s, mayKeepContent(context)}}};
     case Kind::Fork:
         return LabCall{u"fork"_s, {{u"tag"_s, first}, {u"name"_s, action.words.value(1)}}};
     case Kind::Advance:
@@ -314,8 +320,8 @@ Result<LabCall> callOf(const LabAction& action) {
     return LabCall{u"compact"_s, {{u"topic"_s, first}}};
 }
 
-Result<Plan> planLabAction(const LabAction& action) {
-    const auto call = TRY(callOf(action));
+Result<Plan> planLabAction(const LabAction& action, operations::Context& context) {
+    const auto call = TRY(callOf(action, context));
     Plan plan = TRY(planOfKind(action, call));
     if (plan.target.isEmpty())
         plan.target = action.cluster;

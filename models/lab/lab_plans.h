@@ -17,9 +17,9 @@ struct LabCall {
     QString name;
     QJsonObject arguments;
 };
-Result<LabCall> callOf(const LabAction& action);
+Result<LabCall> callOf(const LabAction& action, operations::Context& context);
 
-Result<operations::Plan> planLabAction(const LabAction& action);
+Result<operations::Plan> planLabAction(const LabAction& action, operations::Context& context);
 
 /// What the call's result adds to the plan's doneText. It may be empty.
 QString outcomeOf(const LabAction& action, const QJsonObject& result);

@@ -14,21 +14,23 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-constexpr auto kResetSnapshot = "before-reset"_L1;
-
 Result<void> eraseKeptCopy(const QString& place) {
     if (!platform::removeTree(place.toStdString()))
         return fail(ErrorCode::Storage, place, qt_error_string());
     return {};
 }
 
-bool hasResetSnapshot(const QString& cluster) {
+QStringList unaskedSnapshots(const QString& cluster) {
     const QJsonArray all = lab::callLab(cluster, u"snapshots"_s).value_or(QJsonObject()).value(u"snapshots").toArray();
-    return std::ranges::any_of(all, [](const QJsonValue& each) { return each[u"tag"].toString() == kResetSnapshot; });
+    QStringList tags;
+    for (const QJsonValue snapshot : all)
+        if (const QString tag = snapshot[u"tag"].toString(); tag == u"before-reset" || tag == u"before-rewind")
+            tags.append(tag);
+    return tags;
 }
 
-Result<void> eraseResetSnapshot(const QString& cluster) {
-    TRY(lab::callLab(cluster, u"delete-snapshot"_s, {{u"tag"_s, kResetSnapshot}}));
+Result<void> eraseSnapshot(const QString& cluster, const QString& tag) {
+    TRY(lab::callLab(cluster, u"delete-snapshot"_s, {{u"tag"_s, tag}}));
     return {};
 }
 
@@ -40,8 +42,8 @@ QList<StoredUndo> storedUndos() {
         if (!copy.unaskedOf.isEmpty())
             undos.append({copy.unaskedOf, std::bind_front(eraseKeptCopy, copy.place)});
     for (const auto& cluster : localcluster::clusterNames())
-        if (hasResetSnapshot(cluster))
-            undos.append({localKey(cluster), std::bind_front(eraseResetSnapshot, cluster)});
+        for (const auto& tag : unaskedSnapshots(cluster))
+            undos.append({localKey(cluster), std::bind_front(eraseSnapshot, cluster, tag)});
     return undos;
 }
 

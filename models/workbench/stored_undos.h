@@ -1,5 +1,5 @@
 #pragma once
-// The messages that Samsa has kept unasked, so that a deletion or the reset of a local cluster can be undone.
+// The messages that Samsa has kept unasked, so that a deletion, a reset or a rewind can be undone.
 
 #include "models/base/error.h"
 

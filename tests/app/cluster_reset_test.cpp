@@ -53,6 +53,17 @@ private slots:
         QVERIFY(!hasSnapshot());
     }
 
+    void aMaskedClusterKeepsNothingOfARewind() {
+        const auto isKept = [] { return typed(u"cluster snapshots dev"_s).out.contains("before-rewind"); };
+        QCOMPARE(typed(u"cluster snapshot dev mine"_s).code, 0);
+        QCOMPARE(typed(u"cluster rewind dev mine"_s).code, 0);
+        QVERIFY(isKept());
+        QCOMPARE(typed(u"mask add orders value.email -c dev --yes"_s).code, 0);
+        QVERIFY(!isKept());
+        QCOMPARE(typed(u"cluster rewind dev mine"_s).code, 0);
+        QVERIFY(!isKept() && hasMessage());
+    }
+
     void protectingAClusterErasesItsSnapshot_data() {
         QTest::addColumn<QString>("line");
         QTest::newRow("masked") << u"mask add orders value.email -c dev --yes"_s;
