@@ -37,6 +37,26 @@ Result<QList<client::Record>> sampleTopic(const client::ClientConfig& config, co
     return records;
 }
 
+Result<bool> mayHoldTombstones(const client::ClientConfig& config, const QString& topic) {
+    constexpr qint64 kReadBytesMax = 512 << 20;
+    const auto scan = TRY(wire::TopicScan::open(config));
+    const auto spans = TRY(scan->spans(topic, {}));
+    QList<wire::ScanRange> ranges;
+    for (auto span = spans.cbegin(); span != spans.cend(); ++span) {
+        if (span->error)
+            return true;
+        if (span->end > span->begin)
+            ranges.append({span.key(), span->begin, span->end});
+    }
+    bool isFound = false;
+    const auto look = [&isFound](const wire::ScanBatch&, const wire::RawRecord& raw) {
+        isFound = isFound || (raw.hasKey() && !raw.hasValue());
+    };
+    const auto read = TRY(wire::visitRecords(*scan, topic, ranges,
+                                             {.bytesMax = kReadBytesMax, .patience = std::chrono::seconds(10)}, look));
+    return isFound || read.end != wire::ScanEnd::Finished || !read.problems.isEmpty();
+}
+
 Result<TopicSuggestions> suggestForTopic(const client::ClientConfig& config, const Masks& masks, const QString& topic,
                                          const serdes::Choice& key, const serdes::Choice& value) {
     const auto sample = TRY(sampleTopic(config, topic));

@@ -11,6 +11,8 @@ Result<QList<client::Record>> sampleTopic(const client::ClientConfig& config, co
                                           qint64 countMax = 2000);
 /// So many messages are enough to tell whether a topic's keys repeat a masked field.
 inline constexpr qint64 kKeySampleSize = 500;
+/// Reads the topic from its start. It returns true if the topic is too large to tell, or cannot be read whole.
+Result<bool> mayHoldTombstones(const client::ClientConfig& config, const QString& topic);
 
 struct TopicSuggestions {
     QList<Suggestion> suggestions;

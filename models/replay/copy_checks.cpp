@@ -28,7 +28,9 @@ bool isAtOrBelow(const QString& path, const QString& field) {
 
 /// `rules`, and one for each field of the source's keys that repeats what they mask. The chosen messages may all be
 /// tombstones, so the topic's newest messages decide.
-Result<QList<masking::Rule>> withRulesForKeys(const Order& order, const QList<masking::Rule>& rules, bool areSaved) {
+Result<QList<masking::Rule>> withRulesForKeys(const Prepared& prepared, const QList<masking::Rule>& rules,
+                                              bool areSaved) {
+    const Order& order = prepared.order;
     const QString& topic = order.sourceTopic;
     if (!masking::mayHaveKeysToMask(rules))
         return rules;
@@ -40,7 +42,12 @@ Result<QList<masking::Rule>> withRulesForKeys(const Order& order, const QList<ma
         const auto found =
             masking::findKeyRepeats(sample, {rules, order.sourceMasks.key}, topic, decoders.key, decoders.value);
         const auto isTombstone = [](const client::Record& record) { return record.key && !record.value; };
-        fields = !found.isCertain && std::ranges::any_of(sample, isTombstone) ? QStringList{u"key"_s} : found.fields;
+        const bool mayBeCompacted =
+            prepared.source.configs.value(u"cleanup.policy"_s, u"compact"_s).contains(u"compact");
+        const bool hasUndecidedKeys =
+            !found.isCertain && (std::ranges::any_of(sample, isTombstone) ||
+                                 (mayBeCompacted && TRY(masking::mayHoldTombstones(order.source, topic))));
+        fields = hasUndecidedKeys ? QStringList{u"key"_s} : found.fields;
     }
     return masking::withKeyRules(rules, fields, u"*"_s);
 }
@@ -114,13 +121,13 @@ Result<std::unique_ptr<MaskTrial>> MaskTrial::open(const Prepared& prepared) {
     auto trial = std::make_unique<MaskTrial>();
     Order masked = prepared.order;
     if (!masked.planned && !prepared.earlier)
-        masked.decided.rules = TRY(withRulesForKeys(masked, masked.decided.rules, !prepared.withinCluster));
+        masked.decided.rules = TRY(withRulesForKeys(prepared, masked.decided.rules, !prepared.withinCluster));
     trial->m_masks = appliedMasks(masked);
     trial->m_suggests = !prepared.withinCluster && !prepared.earlier;
     if (const auto make = TRY(maskersFor(prepared.order, trial->m_masks)))
         trial->m_masker = make();
     if (const Order& order = prepared.order; prepared.withinCluster && !staysWithItsRules(order))
-        trial->m_passedOn = TRY(withRulesForKeys(order, order.sourceMasks.rulesFor(order.sourceTopic), true));
+        trial->m_passedOn = TRY(withRulesForKeys(prepared, order.sourceMasks.rulesFor(order.sourceTopic), true));
     if (trial->m_masker || trial->m_suggests)
         trial->m_decoders = TRY(sourceDecoders(prepared.order));
     return trial;

@@ -128,6 +128,15 @@ private slots:
         QCOMPARE(read(u"sparse"_s, u"-c two"_s, u"%k"_s), key);
     }
 
+    void anOldTombstoneOfACompactedTopicIsCopiedMasked() {
+        VERIFY_SAYS(u"topic create old --partitions 1 --set cleanup.policy=compact -c one --yes"_s, 0, "old");
+        fill(u"one"_s, u"old"_s, kEmail + "|\n"_ba + "c-2|{\"id\":2}\n"_ba.repeated(3000));
+        VERIFY_SAYS(u"mask add old value.email -c one --yes"_s, 0, "Masked");
+        VERIFY_SAYS(u"replay old -c one --to-cluster two --create-topics --yes"_s, 0, "old");
+        const QByteArray keys = read(u"old"_s, u"-c two"_s, u"%k"_s);
+        QVERIFY2(isMasked(keys), keys.left(200));
+    }
+
     void aNewRuleCoversEarlierCopies() {
         fill(u"one"_s, u"users"_s, customer());
         const QString copy = u"replay %1 -c one --to-topic %2 --create-topics --yes"_s;
