@@ -7,6 +7,7 @@
 #include "models/kubernetes/strimzi_resources.h"
 #include "models/network/kubectl.h"
 #include "models/state/export_notes.h"
+#include "models/state/read_state.h"
 #include "models/yaml/writer.h"
 
 #include <QSet>
@@ -142,6 +143,11 @@ private:
     }
 
     void writeUsers() {
+        if (m_state.hasGap(Kind::Acls) || m_state.hasGap(Kind::Quotas)) {
+            m_notes.add(tr("The users are left out, because not all their ACLs and quotas could be read, and the User "
+                           "Operator would remove the others."));
+            return;
+        }
         const auto users = gatherUsers();
         QHash<QString, QJsonObject> existing;
         for (const auto& resource : m_target.existing)
@@ -191,10 +197,6 @@ private:
             m_notes.add(tr("The SCRAM users could not be read (%1). The User Operator deletes the password of a user "
                            "whose KafkaUser has no authentication, so add that first.")
                             .arg(m_target.scramUsers.error().why));
-        if (!m_state.prefixes.isEmpty() || !m_state.quotas || m_state.hasGap(Kind::Quotas) || !m_state.acls ||
-            m_state.hasGap(Kind::Acls))
-            m_notes.add(tr("The KafkaUser resources may lack ACLs or quotas that this export does not cover. The User "
-                           "Operator removes whatever they do not list."));
     }
 
     void writeConnectors() {
@@ -259,7 +261,44 @@ Result<void> readExistingResources(const kubernetes::StrimziCluster& cluster, co
     return {};
 }
 
+/// The User Operator removes whatever a KafkaUser does not list, so a partial export needs the rest of its users'
+/// rights.
+Result<ClusterState> withWholeUsers(const ClusterState& state, operations::Context& context) {
+    const bool isPartial = !state.prefixes.isEmpty() || !state.acls || !state.quotas;
+    if (!isPartial || (!state.acls && !state.quotas) || state.hasGap(Kind::Acls) || state.hasGap(Kind::Quotas))
+        return state;
+    const ClusterState whole = TRY(readState(context, {{Kind::Acls, Kind::Quotas}}));
+    if (!whole.gaps.isEmpty())
+        return fail(
+            ErrorCode::Refused, {},
+            ExportNotes::tr("A KafkaUser must list all ACLs and quotas of its user. %1").arg(whole.gaps.first().text));
+    return withUsersFrom(state, whole);
+}
+
 } // namespace
+
+ClusterState withUsersFrom(ClusterState state, const ClusterState& whole) {
+    const auto exportedAcls = state.acls.value_or(QList<client::AclRule>());
+    QSet<QString> principals;
+    for (const auto& rule : exportedAcls)
+        principals.insert(rule.principal);
+    const Scope scope{{}, state.prefixes};
+    const auto isExported = [&](const QString& user) {
+        return scope.includes(user) || principals.contains(u"User:"_s + user);
+    };
+    state.acls = whole.acls.value_or(QList<client::AclRule>());
+    state.acls->removeIf([&](const client::AclRule& rule) {
+        return rule.principal.startsWith(u"User:") ? !isExported(rule.principal.sliced(5))
+                                                   : !exportedAcls.contains(rule);
+    });
+    const auto exportedQuotas = state.quotas.value_or(QList<client::Quota>());
+    state.quotas = whole.quotas.value_or(QList<client::Quota>());
+    state.quotas->removeIf([&](const client::Quota& quota) {
+        const auto user = quota.entity.size() == 1 ? quota.entity.value(u"user"_s) : std::nullopt;
+        return user ? !isExported(*user) : !exportedQuotas.contains(quota);
+    });
+    return state;
+}
 
 QList<operations::Parameter> strimziParameters() {
     return {{.name = kStrimziClusterOption,
@@ -301,7 +340,7 @@ Result<Exported> toStrimzi(const ClusterState& state, const FormatOptions& optio
     for (const auto& cluster : connect::connectClustersOf(config))
         target.connectUrls.insert(cluster.name, cluster.urls);
     target.scramUsers = scramUsersFor(state, context);
-    return writeStrimzi(state, target);
+    return writeStrimzi(TRY(withWholeUsers(state, context)), target);
 }
 
 } // namespace models::state

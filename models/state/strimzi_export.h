@@ -27,6 +27,8 @@ struct StrimziTarget {
     QList<QJsonObject> existing = {};
     QString problemOfExisting = {}; ///< Why they could not be read.
 };
+/// Gives each user of a partial state all the ACLs and quotas that it has in `whole`.
+ClusterState withUsersFrom(ClusterState state, const ClusterState& whole);
 /// Pure.
 Exported writeStrimzi(const ClusterState& state, const StrimziTarget& target);
 

@@ -64,15 +64,29 @@ private slots:
         QVERIFY(text.contains("type: tls\n") && !text.contains("tls-external"));
     }
 
-    void aPartialExportWarnsOfWhatTheOperatorRemoves() {
+    void aUserIsExportedWholeOrNotAtAll() {
+        const auto whole = tests::sampleState();
+        const auto rightsOf = [](const models::state::ClusterState& state, const QString& principal) {
+            return std::ranges::count(state.acls.value(), principal, &models::client::AclRule::principal);
+        };
+        const auto rule =
+            std::ranges::max(*whole.acls, {}, [&](const auto& each) { return rightsOf(whole, each.principal); });
+        const models::state::ClusterState part{.acls = QList{rule}, .prefixes = {"none"}};
+        auto completed = models::state::withUsersFrom(part, whole);
+        QVERIFY(rightsOf(whole, rule.principal) > 1);
+        QCOMPARE(rightsOf(completed, rule.principal), rightsOf(whole, rule.principal));
+        QCOMPARE(completed.acls->size(), rightsOf(whole, rule.principal));
+        QVERIFY(models::state::writeStrimzi(completed, {.cluster = "prod"}).text.contains("kind: KafkaUser"));
+        completed.gaps.append({models::state::Kind::Quotas, "The quotas could not be read."});
+        QVERIFY(!models::state::writeStrimzi(completed, {.cluster = "prod"}).text.contains("kind: KafkaUser"));
+    }
+
+    void anExportSaysWhatItCouldNotRead() {
         auto state = tests::sampleState();
-        QVERIFY(!models::state::writeStrimzi(state, {.cluster = "prod"}).text.contains("may lack"));
-        state.prefixes = QStringList{"shop"};
         state.gaps.append({models::state::Kind::Topics, "A topic\nkind: is hidden."});
         tests::OperationRig rig;
         auto context = rig.context();
         const auto exported = models::state::toStrimzi(state, {}, context).value();
-        QCOMPARE(exported.notes.filter("may lack ACLs").size(), 1);
         QCOMPARE(exported.notes.filter("SCRAM users could not be read").size(), 1);
         QCOMPARE(exported.notes.filter("Kafka resource named dev").size(), 1);
         QVERIFY(exported.text.contains("# This file is incomplete. A topic kind: is hidden."));
