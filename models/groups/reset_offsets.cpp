@@ -9,6 +9,7 @@
 #include "models/groups/offset_plans.h"
 #include "models/groups/recent_commits.h"
 #include "models/groups/text.h"
+#include "models/operations/harm.h"
 #include "models/wire/admin_client.h"
 #include "models/wire/maintenance_client.h"
 
@@ -35,8 +36,9 @@ struct Move {
     qint64 end = -1;
     std::optional<client::CommittedOffset> from;
     client::CommittedOffset to;
-    bool cut = false; ///< The requested offset is out of range.
-    bool out = false; ///< The partition is left as it is.
+    bool cut = false;        ///< The requested offset is out of range.
+    bool overshoots = false; ///< The requested offset is beyond the end, and was not reached by a shift.
+    bool out = false;        ///< The partition is left as it is.
 
     [[nodiscard]] qint64 fromOffset() const { return from ? from->offset : -1; }
     [[nodiscard]] qint64 within(qint64 offset) const { return std::clamp(offset, begin, std::max(begin, end)); }
@@ -266,6 +268,7 @@ Result<void> decide(const ResetOffsets& change, Moves& moves, wire::AdminClient&
         }
         it->to = {it.key(), std::clamp(wanted, it->begin, std::max(it->begin, it->end)), -1, {}, std::nullopt};
         it->cut = it->to.offset != wanted;
+        it->overshoots = wanted > it->to.offset && change.to != To::Shift;
     }
     return {};
 }
@@ -284,11 +287,13 @@ QString noteOf(const Move& move) {
 /// Adds sentences about the effect of all moves together.
 void weigh(const Moves& moves, Plan& plan) {
     qint64 again = 0, skipped = 0;
-    QStringList cut, unshifted, outside;
+    QStringList cut, overshot, unshifted, outside;
     int forgotten = 0, fresh = 0;
     for (auto it = moves.cbegin(); it != moves.cend(); ++it) {
         if (it->out)
             unshifted.append(partitionName(it.key()));
+        else if (it->overshoots && it->skipped() > 0)
+            overshot.append(partitionName(it.key()));
         else if (it->cut)
             cut.append(partitionName(it.key()));
         else if (it->to.offset >= 0 && (it->to.offset < it->begin || it->to.offset > it->end))
@@ -315,6 +320,11 @@ void weigh(const Moves& moves, Plan& plan) {
         plan.consequences.append(Text::tr(
             "%n partition(s) will have no committed offset, so auto.offset.reset decides where consumers start.",
             nullptr, forgotten));
+    if (!overshot.isEmpty())
+        plan.harms.append(
+            {operations::HarmKind::Skipping,
+             Text::tr("The offset is beyond the end of %1, so the group would skip all that it has not read there.")
+                 .arg(someOf(overshot))});
     if (!cut.isEmpty())
         plan.warnings.append(
             Text::tr("These offsets are out of range, so the nearest valid ones are used: %1.").arg(someOf(cut)));

@@ -2,6 +2,7 @@
 #include "models/changes/batch_change.h"
 #include "models/groups/delete_group.h"
 #include "models/groups/reset_offsets.h"
+#include "models/operations/harm.h"
 #include "models/wire/maintenance_client.h"
 #include "tests/support/operation_rig.h"
 #include "tests/support/test_registry.h"
@@ -314,6 +315,13 @@ private slots:
         const auto plan = planned(changes::makeBatch({unneeded, reset(To::Latest, 0, {}, {GroupCluster::at(0)})}));
         QCOMPARE(plan.value().lines.size(), 1);
         QVERIFY(planned(changes::makeBatch({unneeded, unneeded})).error().code == ErrorCode::NothingToDo);
+    }
+
+    void anOffsetBeyondTheEndIsAHarm() {
+        const auto harms = planned(reset(To::Offset, 99'999)).value().harms;
+        QVERIFY(harms.size() == 1 && harms.first().kind == models::operations::HarmKind::Skipping);
+        QVERIFY(planned(reset(To::Latest)).value().harms.isEmpty());
+        QVERIFY(planned(reset(To::Shift, 99'999)).value().harms.isEmpty());
     }
 
     void copiedOffsetsAreBroughtIntoRange() {
