@@ -1,5 +1,7 @@
 #include "app/commands/option_groups.h"
 
+#include "models/replay/send_option.h"
+
 namespace app::commands {
 
 using namespace Qt::StringLiterals;
@@ -13,6 +15,18 @@ Syntax withCommonOptions(Syntax syntax, bool isChange) {
 Option& addTopic(Syntax& syntax, const char* help, bool allowsSeveral) {
     auto& topic = syntax.add(allowsSeveral ? "TOPIC,..." : "TOPIC", help).alias("-t,--topic,--topics").required();
     return allowsSeveral ? topic.many() : topic;
+}
+
+void addSending(Syntax& syntax, models::replay::Command command) {
+    for (const auto& row : models::replay::optionsOf(command)) {
+        Option& option = syntax.add(row.usage, row.help);
+        if (row.aliases != nullptr)
+            option.alias(row.aliases);
+        if (row.excludes != nullptr)
+            option.excludes(row.excludes);
+        if (row.needs != nullptr)
+            option.needs(row.needs);
+    }
 }
 
 void addTimes(Syntax& syntax) {

@@ -9,6 +9,10 @@ namespace app::search {
 struct Request;
 }
 
+namespace models::replay {
+enum class Command;
+}
+
 namespace app::commands {
 
 /// Adds the options of the cluster and of the output, which come last.
@@ -16,6 +20,9 @@ Syntax withCommonOptions(Syntax syntax, bool isChange);
 
 /// Adds the required TOPIC, which can also be given with -t or --topic. Its name is "topic".
 Option& addTopic(Syntax& syntax, const char* help, bool allowsSeveral = false);
+
+/// Adds the command's options of sending; models::replay::readOptions() reads them.
+void addSending(Syntax& syntax, models::replay::Command command);
 
 /// Adds --from and --until.
 void addTimes(Syntax& syntax);

@@ -17,16 +17,13 @@
 #include "app/common/terminal.h"
 #include "embedded-broker/platform/program_end.h"
 #include "models/base/format.h"
-#include "models/replay/duplicates.h"
-#include "models/replay/edits.h"
 #include "models/replay/piped_input.h"
 #include "models/replay/send_messages.h"
+#include "models/replay/send_option.h"
 
 #include <QDeadlineTimer>
-#include <QFile>
 #include <QFileInfo>
 #include <QJsonArray>
-#include <QStringDecoder>
 #include <algorithm>
 #include <cstdio>
 
@@ -41,120 +38,22 @@ void printLines(const QString& text) {
         common::printToStderr(line);
 }
 
-/// `prefix` is empty for the values and "key-" for the keys.
-std::optional<sending::SchemaChoice> schemaChoiceOf(const Arguments& given, const QString& prefix) {
-    const QString subject = prefix + u"subject"_s, version = prefix + u"version"_s, message = prefix + u"message"_s,
-                  framing = prefix + u"framing"_s;
-    if (!given.has(subject) && !given.has(version) && !given.has(message) && !given.has(framing))
-        return std::nullopt;
-    sending::SchemaChoice choice;
-    choice.subject = given.text(subject);
-    choice.message = given.text(message);
-    if (given.has(version)) // A version that is too large must not come to mean the latest.
-        choice.version = given.integer(version, std::numeric_limits<int>::max());
-    if (given.has(framing))
-        choice.placement = models::serdes::idPlacementFromId(given.text(framing));
-    return choice;
-}
-
-Result<replay::CopyOptions> copyOptionsOf(const Parsed& parsed) {
-    using Kind = replay::MessageFilter::Kind;
-    replay::CopyOptions options;
-    for (const auto& [name, kind] : {std::pair{"where", Kind::Condition}, {"text", Kind::Text}, {"regex", Kind::Regex}})
-        if (parsed.has(name))
-            options.filter = {kind, parsed.text(name)};
-    options.partitions = parsed.own.integers(u"partition"_s);
-    std::ranges::sort(options.partitions);
-    options.partitions.erase(std::unique(options.partitions.begin(), options.partitions.end()),
-                             options.partitions.end());
-    for (const auto& text : parsed.texts("mask"))
-        options.masks.append(TRY(masking::parseRule(u"*"_s, text)));
-    std::tie(options.key, options.value) = TRY(common::choicesOf(decodingOf(parsed)));
-    options.distinct = parsed.text("distinct");
-    if (!options.distinct.isEmpty())
-        TRY(replay::parseDistinctField(options.distinct));
-    options.limit = parsed.number("limit");
-    options.cause = parsed.text("cause");
-    options.onlyOpen = parsed.has("open");
-    options.keepTimestamps = !parsed.has("drop-timestamps");
-    options.keepHeaders = !parsed.has("drop-headers");
-    if (parsed.has("copy-schemas"))
-        options.schemaIds = replay::SchemaIds::Copy;
-    return options;
-}
-
-Result<QList<replay::Range>> chosenRanges(const Parsed& parsed) {
-    QFile file(parsed.text("offsets-file"));
-    if (file.fileName().isEmpty())
-        return replay::parseOffsets(parsed.text("offsets"));
-    if (!file.open(QIODevice::ReadOnly))
-        return fail(ErrorCode::Invalid, file.fileName(), file.errorString());
-    const QByteArray bytes = file.readAll();
-    QStringDecoder decoder(QStringConverter::encodingForData(bytes).value_or(QStringConverter::Utf8));
-    return replay::parseOffsets(decoder.decode(bytes));
-}
-
-Result<std::shared_ptr<const replay::Edits>> editsOf(const Parsed& parsed, const replay::CopyOptions& options) {
-    using replay::Edit;
-    auto edits = std::make_shared<replay::Edits>();
-    for (const auto& text : parsed.texts("set"))
-        edits->list.append(TRY(replay::parseSet(text)));
-    for (const auto& text : parsed.texts("compute"))
-        edits->list.append(TRY(replay::parseSet(text, Edit::Kind::Compute)));
-    for (const auto& place : parsed.texts("remove"))
-        edits->list.append({Edit::Kind::Remove, place, {}, {}});
-    const QStringList replace = parsed.texts("replace");
-    for (qsizetype at = 0; at + 2 < replace.size(); at += 3)
-        edits->list.append({Edit::Kind::Replace, replace[at], replace[at + 1], replace[at + 2]});
-    for (const auto& edit : edits->list)
-        TRY(replay::check(edit));
-    edits->toOriginal = parsed.has("to-original");
-    edits->key = options.key;
-    edits->value = options.value;
-    return edits->isEmpty() ? nullptr : edits;
-}
-
 /// It is empty if the target is the source.
 workbench::ClusterAddress targetAddressOf(const Parsed& parsed) {
     return {.name = parsed.text("to-cluster"), .servers = parsed.text("to"), .settingsFile = parsed.text("to-config")};
 }
 
-/// Adds the options that `replay` and `import` share.
-Result<replay::Order> withSending(replay::Order order, const Parsed& parsed) {
-    order.options.registry = parsed.address().registryUrl;
-    order.options.createTopic = parsed.has("create-topics");
-    if (parsed.has("keep-schema-ids"))
-        order.options.schemaIds = replay::SchemaIds::Keep;
-    if (parsed.has("partitioner"))
-        order.options.partitioner = client::partitionerFromId(parsed.text("partitioner"));
-    const bool keepsPartitions = parsed.has("keep-partitions");
-    order.placement = keepsPartitions ? replay::Placement::Keep : replay::Placement::ByKey;
-    order.messagesPerSecond = parsed.number("rate");
-    order.withoutTransactions = parsed.has("without-transactions");
-    order.showsOriginals = parsed.has("show-originals");
-    if (!parsed.text("id").isEmpty()) {
-        order.id = parsed.text("id");
-        order.named = true;
-        TRY(replay::checkReplayName(order.id));
-    }
-    return order;
-}
-
 Result<replay::Order> replayOrderOf(const Parsed& parsed) {
     replay::Order order;
-    order.options = TRY(copyOptionsOf(parsed));
-    order = TRY(withSending(order, parsed));
-    order.edits = TRY(editsOf(parsed, order.options));
     order.sourceTopic = parsed.texts("topic").value(0);
-    order.targetTopic = parsed.text("to-topic");
-    order.chosen = parsed.has("offsets") || parsed.has("offsets-file");
+    order.options.registry = parsed.address().registryUrl;
+    std::tie(order.options.key, order.options.value) = TRY(common::choicesOf(decodingOf(parsed)));
+    TRY(replay::readOptions(replay::Command::Replay, parsed.own, order));
     const bool namesCluster = !targetAddressOf(parsed).isEmpty(), namesTopic = !order.targetTopic.isEmpty();
     if (parsed.has("to-original") && (namesCluster || namesTopic || order.placement == replay::Placement::Keep))
         return fail(ErrorCode::Invalid, u"--to-original"_s,
                     u"each message has its own destination: omit --to, --to-cluster, --to-topic, --to-config and "
                     "--keep-partitions"_s);
-    if (!parsed.has("to-original") && (parsed.has("open") || parsed.has("cause")))
-        return fail(ErrorCode::Invalid, {}, u"--open and --cause choose dead letters, so they need --to-original"_s);
     if (parsed.texts("topic").size() > 1 && (!namesCluster || namesTopic || order.chosen))
         return fail(ErrorCode::Invalid, u"--topic"_s,
                     u"several topics go to the topics of the same names on another cluster: give --to-cluster or --to, "
@@ -163,10 +62,6 @@ Result<replay::Order> replayOrderOf(const Parsed& parsed) {
         return fail(
             ErrorCode::Invalid, u"--to-topic"_s,
             u"specify the topic to write to, or send dead letters to their original topics with --to-original"_s);
-    if (order.chosen)
-        order.ranges = TRY(chosenRanges(parsed));
-    order.from = TRY(replay::parseBound(parsed.text("from")));
-    order.until = TRY(replay::parseBound(parsed.text("until")));
     return order;
 }
 
@@ -176,19 +71,13 @@ Result<replay::Order> importOrderOf(const Parsed& parsed) {
     order.targetTopic = parsed.text("topic");
     if (order.file.isEmpty() || order.targetTopic.isEmpty())
         return fail(ErrorCode::Invalid, {}, u"FILE and --topic need a value"_s);
+    order.options.registry = parsed.address().registryUrl;
+    TRY(replay::readOptions(replay::Command::Import, parsed.own, order));
     if (order.file == u"-") {
         order.file = TRY(spoolStandardInput());
         order.sourceTopic = u"standard input"_s;
     }
-    order.reading.encode = parsed.has("encode");
-    order.reading.valueSchema = schemaChoiceOf(parsed.own, {});
-    order.reading.keySchema = schemaChoiceOf(parsed.own, u"key-"_s);
-    order.reading.keyField = parsed.text("key-field");
-    order.reading.valuesOnly = parsed.has("values");
-    order.reading.lines = parsed.has("lines");
-    order.reading.hasHeader = parsed.has("header-row");
-    order.reading.usesDecoded = parsed.has("use-decoded");
-    return withSending(order, parsed);
+    return order;
 }
 
 QString progressLine(const replay::Progress& progress) {

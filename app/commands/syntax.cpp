@@ -21,6 +21,7 @@ void addHabits(Option& option, const models::operations::Operation& operation) {
         {u"setting"_s, "--set"},
         {u"key"_s, "-k"},
         {u"header"_s, "-H"},
+        {u"compression"_s, "-z"},
         {u"file"_s, "-f"},
         {u"limit"_s, "-n"},
         {u"until"_s, "--before"},
@@ -83,8 +84,10 @@ void Syntax::addParameter(const Parameter& parameter) {
 
 Option& Syntax::add(const QString& declaration, const QString& help) {
     using Names = Parameter::Names;
-    static const QHash<QString, Names> completions{
-        {u"TOPIC"_s, Names::Topics}, {u"GROUP"_s, Names::Groups}, {u"CLUSTER"_s, Names::Connections}};
+    static const QHash<QString, Names> completions{{u"TOPIC"_s, Names::Topics},
+                                                   {u"GROUP"_s, Names::Groups},
+                                                   {u"SUBJECT"_s, Names::Subjects},
+                                                   {u"CLUSTER"_s, Names::Connections}};
     const bool isPositional = !declaration.startsWith(u'-');
     const QString value = isPositional ? declaration : declaration.section(u' ', 1);
     Option option{

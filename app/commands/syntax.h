@@ -46,14 +46,14 @@ struct Syntax {
     bool needsCluster = true;
     bool startsWithCluster = false; ///< The cluster is named by NAME instead of -c.
     bool printsLines = false;       ///< Its JSON is one object per line, and so is an error.
-    bool sendsMany = false;         ///< addSending() sets it.
+    bool sendsMany = false;         ///< It is `replay` or `import`.
     QList<Option> options = {};
 
     /// Declares an option as the help shows it: "-q,--quiet", "--limit COUNT", "--format table|json",
     /// "--replace PLACE TEXT WITH", or the positional "QUERY". Its name is its first long spelling without the dashes,
     /// or the positional in lowercase. After a value, "..." allows repeating the option, and ",..." also allows a list.
     /// The parser checks a TIME, a SIZE, a COUNT (from 1), a NUMBER (from 0) and a PATH (a file that exists). The shell
-    /// completes a TOPIC, a GROUP and a CLUSTER. The result is valid until the next option is added.
+    /// completes a TOPIC, a GROUP, a SUBJECT and a CLUSTER. The result is valid until the next option is added.
     Option& add(const QString& declaration, const QString& help);
     Option& add(const char* declaration, const char* help) {
         return add(QString::fromLatin1(declaration), QString::fromUtf8(help));

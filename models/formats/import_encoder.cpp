@@ -71,20 +71,6 @@ void readEncodingWord(const QString& word, ImportOptions& options) {
     options.keySchema = choice(u"key");
 }
 
-QStringList encodingOptions(const ImportOptions& options) {
-    QStringList words;
-    bool needsFlag = options.encode;
-    for (const bool ofKey : {false, true}) {
-        if (const auto& choice = ofKey ? options.keySchema : options.valueSchema) {
-            words += toOptions(*choice, ofKey);
-            needsFlag = needsFlag || *choice == SchemaChoice();
-        }
-    }
-    if (options.usesDecoded)
-        words << u"--use-decoded"_s;
-    return needsFlag ? QStringList{u"--encode"_s} + words : words;
-}
-
 Result<std::shared_ptr<const ImportEncoder>>
 ImportEncoder::open(const ImportTarget& target, const ImportOptions& options, const ImportFormat& format) {
     const QString what = Text::tr("encode messages for %1").arg(target.topic);

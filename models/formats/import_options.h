@@ -33,7 +33,5 @@ struct ImportOptions {
 QString encodingWord(const ImportOptions& options);
 /// Sets those options from such a word.
 void readEncodingWord(const QString& word, ImportOptions& options);
-/// The same as options of `samsa import`, such as {"--encode", "--version", "3"}.
-QStringList encodingOptions(const ImportOptions& options);
 
 } // namespace models::formats

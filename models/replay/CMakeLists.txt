@@ -11,6 +11,7 @@ samsa_qt_library(models_replay
           message_step.cpp range_cursor.cpp run_input.cpp run_progress.cpp run_target.cpp
           schema_copy.cpp selection.cpp target_topic.cpp
           topic_source.cpp same_topic.cpp plan_readers.cpp shown_messages.cpp waiting_letters.cpp
+          option_bindings.cpp option_table.cpp send_option.cpp
           arrival_log.cpp edited_original.cpp
   LINKS models_base models_changes models_client models_deadletters models_formats models_masking models_messages
         models_operations models_sending models_serdes models_store Qt6::Core

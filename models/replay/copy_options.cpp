@@ -1,5 +1,6 @@
 #include "models/replay/copy_options.h"
 
+#include "models/replay/send_option.h"
 #include "models/replay/text.h"
 #include "models/search/expression.h"
 
@@ -12,22 +13,9 @@ namespace {
 
 constexpr int kStoredOptionsVersion = 1;
 
-/// The options that change what arrives. Defaults are left out.
-QJsonObject effectiveOptions(const CopyOptions& options) {
-    QJsonObject json;
-    if (options.schemaIds == SchemaIds::Copy)
-        json.insert(u"copySchemas"_s, true);
-    if (options.partitioner)
-        json.insert(u"partitioner"_s, client::toId(*options.partitioner));
-    if (!options.masks.isEmpty())
-        json.insert(u"masks"_s, masking::toJson(options.masks));
-    if (!options.keepTimestamps)
-        json.insert(u"dropTimestamps"_s, true);
-    if (!options.keepHeaders)
-        json.insert(u"dropHeaders"_s, true);
+void addTopics(const CopyOptions& options, QJsonObject& json) {
     if (!options.allTopics.isEmpty())
         json.insert(u"topics"_s, QJsonArray::fromStringList(options.allTopics));
-    return json;
 }
 
 void addChoices(const CopyOptions& options, QJsonObject& json) {
@@ -43,35 +31,20 @@ QString compactText(const QJsonObject& json) {
 
 } // namespace
 
-QString CopyOptions::identity() const {
-    QJsonObject json = effectiveOptions(*this);
-    if (!partitions.isEmpty()) {
-        QJsonArray numbers;
-        for (const int partition : partitions)
-            numbers.append(partition);
-        json.insert(u"partitions"_s, numbers);
-    }
-    if (!filter.text.isEmpty())
-        json.insert(u"filter"_s, QJsonArray{static_cast<int>(filter.kind), filter.text});
-    if (!distinct.isEmpty())
-        json.insert(u"distinct"_s, distinct);
-    if (limit > 0)
-        json.insert(u"limit"_s, limit);
-    if (!cause.isEmpty())
-        json.insert(u"cause"_s, cause);
-    if (onlyOpen)
-        json.insert(u"open"_s, true);
-    if (overwritesNewer)
-        json.insert(u"overwriteNewer"_s, true);
-    if (!masks.isEmpty() || !filter.text.isEmpty() || !distinct.isEmpty())
-        addChoices(*this, json);
+QString identityOf(const Order& order) {
+    const CopyOptions& options = order.options;
+    QJsonObject json = optionsToJson(order, {Scope::Selection, Scope::Effect});
+    addTopics(options, json);
+    if (!options.masks.isEmpty() || !options.filter.text.isEmpty() || !options.distinct.isEmpty())
+        addChoices(options, json);
     return compactText(json);
 }
 
-QString toStored(const CopyOptions& options, const CopyDecisions& decided) {
-    QJsonObject json = effectiveOptions(options);
-    if (options.schemaIds == SchemaIds::Keep)
-        json.insert(u"keepSchemaIds"_s, true);
+QString toStored(const Order& order) {
+    const CopyOptions& options = order.options;
+    const CopyDecisions& decided = order.decided;
+    QJsonObject json = optionsToJson(order, {Scope::Preference, Scope::Effect});
+    addTopics(options, json);
     if (decided.partitioner)
         json.insert(u"usedPartitioner"_s, client::toId(*decided.partitioner));
     if (decided.keepsPartitions)
@@ -111,32 +84,27 @@ QString toStored(const CopyOptions& options, const CopyDecisions& decided) {
     return compactText(json);
 }
 
-Result<StoredOptions> fromStored(const QString& text) {
-    StoredOptions stored;
-    if (text.isEmpty())
-        return stored;
+Result<QList<masking::Rule>> storedRulesOf(const QJsonValue& json) {
+    if (!json.isUndefined() && !json.isArray())
+        return fail(ErrorCode::Corrupt, {}, {});
+    return masking::rulesFromJson(json.toArray());
+}
+
+Result<void> readStored(const QString& text, Order& order) {
     const QJsonObject json = QJsonDocument::fromJson(text.toUtf8()).object();
-    const auto rulesAt = [&json](QStringView name) -> Result<QList<masking::Rule>> {
-        if (json.contains(name) && !json[name].isArray())
-            return fail(ErrorCode::Corrupt, {}, {});
-        return masking::rulesFromJson(json[name].toArray());
-    };
-    const auto masks = rulesAt(u"masks"), rules = rulesAt(u"rules");
-    if (json[u"version"].toInt() != kStoredOptionsVersion || !masks || !rules)
+    const bool isKnown = text.isEmpty() || json[u"version"].toInt() == kStoredOptionsVersion;
+    const auto rules = storedRulesOf(json[u"rules"]);
+    if (!isKnown || !rules || !readStoredOptions(json, order))
         return fail(ErrorCode::Corrupt, Text::tr("continue the replay"),
                     Text::tr("its stored options are damaged, or a newer version of Samsa wrote them. Forget it in "
                              "Running tasks and start a new one"));
-    auto& [options, decided] = stored;
-    options.schemaIds = json[u"copySchemas"].toBool()     ? SchemaIds::Copy
-                        : json[u"keepSchemaIds"].toBool() ? SchemaIds::Keep
-                                                          : SchemaIds::Check;
-    options.partitioner = client::partitionerFromId(json[u"partitioner"].toString());
-    options.masks = *masks;
-    options.keepTimestamps = !json[u"dropTimestamps"].toBool();
-    options.keepHeaders = !json[u"dropHeaders"].toBool();
-    options.key = serdes::Choice::fromJson(json[u"key"].toObject());
-    options.value = serdes::Choice::fromJson(json[u"value"].toObject());
-    options.registry = json[u"registry"].toString();
+    CopyOptions& options = order.options;
+    CopyDecisions& decided = order.decided;
+    if (!rules->isEmpty()) {
+        options.key = serdes::Choice::fromJson(json[u"key"].toObject());
+        options.value = serdes::Choice::fromJson(json[u"value"].toObject());
+    }
+    options.registry = json[u"registry"].toString(options.registry);
     options.allTopics = json[u"topics"].toVariant().toStringList();
     decided.partitioner = client::partitionerFromId(json[u"usedPartitioner"].toString());
     decided.keepsPartitions = json[u"keepsPartitions"].toBool();
@@ -153,7 +121,13 @@ Result<StoredOptions> fromStored(const QString& text) {
     decided.undecoded = json[u"undecoded"].toInteger();
     decided.expired = json[u"expired"].toString();
     decided.refusedAt = json[u"refusedAt"].toString();
-    return stored;
+    return {};
+}
+
+Result<StoredOptions> fromStored(const QString& text) {
+    Order order;
+    TRY(readStored(text, order));
+    return StoredOptions{order.options, order.decided};
 }
 
 QString withoutLiterals(const MessageFilter& filter) {

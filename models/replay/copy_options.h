@@ -8,6 +8,8 @@
 
 namespace models::replay {
 
+struct Order;
+
 struct MessageFilter {
     enum class Kind { Text, Regex, Condition } kind = Kind::Condition;
     QString text = {}; ///< If it is empty, every message matches.
@@ -16,7 +18,7 @@ struct MessageFilter {
 
 using sending::SchemaIds;
 
-/// What the user asked for. The defaults are a plain replay.
+/// What the user asked for. The defaults are a plain replay. option_table.cpp connects the fields with options.
 struct CopyOptions {
     // These six are turned into offsets before a replay is stored, so samsa.db never holds the text of a filter.
     QList<int> partitions = {}; ///< Sorted. If it is empty, all partitions are read.
@@ -38,8 +40,6 @@ struct CopyOptions {
     QString registry = {};               ///< The source's schema registry, if its connection names none.
     QStringList allTopics = {};          ///< All source topics, if several are copied together.
 
-    /// The options that make one request differ from another. It is empty for a plain replay.
-    [[nodiscard]] QString identity() const;
     bool operator==(const CopyOptions&) const = default;
 };
 
@@ -68,10 +68,17 @@ struct StoredOptions {
     CopyOptions options;
     CopyDecisions decided;
 };
+/// The options that make one request differ from another. It is empty for a plain replay.
+QString identityOf(const Order& order);
 /// The text of the column replay.options.
-QString toStored(const CopyOptions& options, const CopyDecisions& decided);
+QString toStored(const Order& order);
+/// Gives the order the decisions and options of such a text, and leaves the options that are never stored as they are.
 /// An empty text gives the defaults. Corrupt if any part is unreadable, because a lost rule would expose a field.
+Result<void> readStored(const QString& text, Order& order);
+/// What readStored() makes of an empty order.
 Result<StoredOptions> fromStored(const QString& text);
+/// Reads a stored list of masking rules, which may be missing.
+Result<QList<masking::Rule>> storedRulesOf(const QJsonValue& json);
 
 /// The filter's text with an ellipsis in place of each literal, which may be the original of a masked field.
 QString withoutLiterals(const MessageFilter& filter);

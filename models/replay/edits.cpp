@@ -7,7 +7,6 @@
 #include "models/registry/registry.h"
 #include "models/replay/computed_value.h"
 #include "models/replay/text.h"
-#include "models/serdes/decoder_program.h"
 #include "models/serdes/editable.h"
 #include "models/serdes/field_lookup.h"
 #include "models/serdes/wrapped_fields.h"
@@ -403,31 +402,6 @@ QString toText(const Edit& edit) {
         return ReplayEditsText::tr("%1: “%2” becomes “%3”").arg(edit.place, edit.text, edit.with);
     }
     return {};
-}
-
-QStringList toOptions(const Edits& edits) {
-    QStringList all;
-    for (const auto& edit : edits.list) {
-        all << QStringLiteral("--%1").arg(QLatin1String(nameOf(edit.kind)));
-        all << (edit.kind == Kind::Set || edit.kind == Kind::Compute ? edit.place + u'=' + edit.text : edit.place);
-        if (edit.kind == Kind::Replace)
-            all << edit.text << edit.with;
-    }
-    if (edits.toOriginal)
-        all << QStringLiteral("--to-original");
-    // The command needs these options to decode the messages that it changes.
-    const auto add = [&all](const char* option, const QString& value) {
-        if (!value.isEmpty())
-            all << QLatin1String(option) << value;
-    };
-    add("--key-schema", edits.key.schemaFile);
-    add("--schema", edits.value.schemaFile);
-    add("--decoder", serdes::commandText(edits.value.program));
-    add("--key-decoder", serdes::commandText(edits.key.program));
-    add("--message", edits.value.message);
-    if (mayBeKept(edits.registry))
-        add("--registry", edits.registry.section(u',', 0, 0));
-    return all;
 }
 
 struct Editor::Private {

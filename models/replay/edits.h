@@ -52,8 +52,6 @@ Result<Edit> parseSet(const QString& text, Edit::Kind kind = Edit::Kind::Set);
 Result<void> check(const Edit& edit);
 /// "value.amount = 12.5", "without headers.source"; for people.
 QString toText(const Edit& edit);
-/// As options of samsa replay: --set 'value.amount=12.5'
-QStringList toOptions(const Edits& edits);
 
 /// Makes messages as they will be sent. One thread.
 class Editor {

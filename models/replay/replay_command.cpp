@@ -4,6 +4,7 @@
 #include "models/operations/harm.h"
 #include "models/operations/shell_text.h"
 #include "models/replay/edits.h"
+#include "models/serdes/decoder_program.h"
 
 using namespace Qt::StringLiterals;
 
@@ -30,103 +31,41 @@ QStringList asTargetOptions(const QStringList& options) {
     return words;
 }
 
-QStringList selectionWords(const Order& order, Literals literals) {
-    const CopyOptions& options = order.options;
-    const bool showsFilter = literals == Literals::Shown || order.storesContent;
-    QStringList words;
-    if (order.chosen && options.allTopics.isEmpty()) {
-        if (order.ranges.size() > kInlineRangesMax)
-            words << u"--offsets-file"_s << kOffsetsFileName;
-        else
-            words << u"--offsets"_s << offsetsText(order.ranges);
-    }
-    if (order.from.kind != Bound::Kind::Edge)
-        words << u"--from"_s << toText(order.from);
-    if (order.until.kind != Bound::Kind::Edge)
-        words << u"--until"_s << toText(order.until);
-    if (!options.partitions.isEmpty()) {
-        QStringList numbers;
-        for (const int partition : options.partitions)
-            numbers << QString::number(partition);
-        words << u"--partition"_s << numbers.join(u',');
-    }
-    if (!options.filter.text.isEmpty())
-        words << (options.filter.kind == MessageFilter::Kind::Text    ? u"--text"_s
-                  : options.filter.kind == MessageFilter::Kind::Regex ? u"--regex"_s
-                                                                      : u"--where"_s)
-              << (showsFilter ? options.filter.text : withoutLiterals(options.filter));
-    if (!options.cause.isEmpty())
-        words << u"--cause"_s << (showsFilter ? options.cause : u"…"_s);
-    if (options.onlyOpen)
-        words << u"--open"_s;
-    if (!options.distinct.isEmpty())
-        words << u"--distinct"_s << options.distinct;
-    if (options.limit > 0)
-        words << u"--limit"_s << QString::number(options.limit);
-    return words;
-}
-
-/// The edits, the masks, and how both read the messages.
-QStringList changeWords(const Order& order, Literals literals) {
+/// The options that say how edits, masks and filters decode the source. `replay` shares them with `search`.
+QStringList decodingWords(const Order& order) {
     const CopyOptions& options = order.options;
     Edits edits = order.edits ? *order.edits : Edits();
-    if (literals == Literals::Hidden)
-        for (auto& edit : edits.list)
-            edit.text = edit.with = u"…"_s;
     if (edits.list.isEmpty() && (!options.masks.isEmpty() || !order.decided.rules.isEmpty() ||
                                  !options.filter.text.isEmpty() || !options.distinct.isEmpty())) {
         edits.key = options.key;
         edits.value = options.value;
     }
-    QStringList words = toOptions(edits);
-    for (const auto& rule : options.masks)
-        words << u"--mask"_s << masking::toText(rule);
-    if (!options.keepTimestamps)
-        words << u"--drop-timestamps"_s;
-    if (!options.keepHeaders)
-        words << u"--drop-headers"_s;
+    QStringList words;
+    const auto add = [&words](const QString& option, const QString& value) {
+        if (!value.isEmpty())
+            words << option << value;
+    };
+    add(u"--key-schema"_s, edits.key.schemaFile);
+    add(u"--schema"_s, edits.value.schemaFile);
+    add(u"--decoder"_s, serdes::commandText(edits.value.program));
+    add(u"--key-decoder"_s, serdes::commandText(edits.key.program));
+    add(u"--message"_s, edits.value.message);
+    if (!edits.registry.contains(u'@')) // An address may contain a password.
+        add(u"--registry"_s, edits.registry.section(u',', 0, 0));
     return words;
 }
 
 } // namespace
 
 QStringList replayWords(const Order& order, Literals literals) {
-    const CopyOptions& options = order.options;
-    QStringList words;
-    if (order.file.isEmpty()) {
-        words << u"replay"_s << u"-t"_s
-              << (options.allTopics.isEmpty() ? order.sourceTopic : options.allTopics.join(u','));
-        if (options.allTopics.isEmpty() && (!order.edits || !order.edits->toOriginal))
-            words << u"--to-topic"_s << order.targetTopic;
-        words += changeWords(order, literals) + selectionWords(order, literals);
-    } else {
-        words << u"import"_s << (platform::isScratchPath(order.file.toStdString()) ? u"-"_s : order.file) << u"-t"_s
-              << order.targetTopic;
-        if (!order.reading.keyField.isEmpty())
-            words << u"--key-field"_s << order.reading.keyField;
-        if (order.reading.lines || order.reading.valuesOnly)
-            words << (order.reading.lines ? u"--lines"_s : u"--values"_s);
-        if (order.reading.hasHeader)
-            words << u"--header-row"_s;
-        words += formats::encodingOptions(order.reading);
+    if (!order.file.isEmpty()) {
+        const QString file = platform::isScratchPath(order.file.toStdString()) ? u"-"_s : order.file;
+        return QStringList{u"import"_s, file, u"-t"_s, order.targetTopic} +
+               optionWords(Command::Import, order, literals);
     }
-    if (options.createTopic)
-        words << u"--create-topics"_s;
-    if (options.schemaIds != SchemaIds::Check)
-        words << (options.schemaIds == SchemaIds::Copy ? u"--copy-schemas"_s : u"--keep-schema-ids"_s);
-    if (options.partitioner)
-        words << u"--partitioner"_s << client::toId(*options.partitioner);
-    if (order.placement == Placement::Keep)
-        words << u"--keep-partitions"_s;
-    if (order.messagesPerSecond > 0)
-        words << u"--rate"_s << QString::number(order.messagesPerSecond);
-    if (order.withoutTransactions)
-        words << u"--without-transactions"_s;
-    if (order.showsOriginals)
-        words << u"--show-originals"_s;
-    if (order.named)
-        words << u"--id"_s << (options.allTopics.isEmpty() ? order.id : order.id.section(u'.', 0, -2));
-    return words;
+    const QStringList& topics = order.options.allTopics;
+    return QStringList{u"replay"_s, u"-t"_s, topics.isEmpty() ? order.sourceTopic : topics.join(u',')} +
+           optionWords(Command::Replay, order, literals) + decodingWords(order);
 }
 
 QString replayCommand(const Order& order, const operations::ClusterInfo& source, const operations::ClusterInfo& target,

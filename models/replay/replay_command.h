@@ -2,14 +2,9 @@
 // A replay or an import as a samsa command.
 
 #include "models/operations/context.h"
-#include "models/replay/order.h"
+#include "models/replay/send_option.h"
 
 namespace models::replay {
-
-enum class Literals {
-    Shown,  ///< The command does exactly what the order says.
-    Hidden, ///< An ellipsis replaces the values of edits, and those of the filter unless they may be stored.
-};
 
 /// A command names a longer selection by this file, which holds offsetsText().
 inline constexpr qsizetype kInlineRangesMax = 100;

@@ -70,7 +70,7 @@ Result<bool> asBool(const Result<void>& done) { return done ? Result<bool>(true)
 
 /// The column takes no null, which is what an empty QString may be bound as.
 QString optionsColumn(const Order& order) {
-    const QString text = toStored(order.options, order.decided);
+    const QString text = toStored(order);
     return text.isEmpty() ? QStringLiteral("") : text;
 }
 

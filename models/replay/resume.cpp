@@ -37,7 +37,7 @@ QString requestOf(const Order& order, const QString& sourceCluster, const QStrin
         parts.append(QStringLiteral("header"));
     if (const QString word = formats::encodingWord(order.reading); !word.isEmpty())
         parts.append(word);
-    if (const QString options = order.options.identity(); !options.isEmpty())
+    if (const QString options = identityOf(order); !options.isEmpty())
         parts.append(options);
     const QString digest =
         QString::fromLatin1(QCryptographicHash::hash(parts.join(u'\n').toUtf8(), QCryptographicHash::Sha256).toHex());
@@ -97,24 +97,7 @@ std::unexpected<Error> editsAreMissing(const Order& order) {
 Result<void> restoreOptions(Order& order) {
     if (order.storedOptions.isEmpty())
         return {};
-    auto [options, decided] = TRY(fromStored(std::exchange(order.storedOptions, {})));
-    // The stored offsets have taken the place of these, but the plan's command still names them.
-    options.partitions = order.options.partitions;
-    options.filter = order.options.filter;
-    options.distinct = order.options.distinct;
-    options.limit = order.options.limit;
-    options.cause = order.options.cause;
-    options.onlyOpen = order.options.onlyOpen;
-    options.createTopic = order.options.createTopic;
-    if (decided.rules.isEmpty()) {
-        options.key = order.options.key;
-        options.value = order.options.value;
-    }
-    if (options.registry.isEmpty())
-        options.registry = order.options.registry;
-    order.options = options;
-    order.decided = decided;
-    return {};
+    return readStored(std::exchange(order.storedOptions, {}), order);
 }
 
 Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString& sourceIdentity) {

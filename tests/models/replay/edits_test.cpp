@@ -266,8 +266,6 @@ private slots:
         edits.registry = QStringLiteral("http://first,http://me:planted-secret@second");
         QVERIFY(!edits.toJson().contains("planted-secret"));
         QVERIFY(Edits().toJson().isEmpty() && !Edits::fromJson({}));
-        QCOMPARE(toOptions(edits), (QStringList{"--set", "value.amount=12.5", "--replace", "value.note", "a", "b",
-                                                "--to-original", "--schema", "/a.avsc"}));
     }
 };
 

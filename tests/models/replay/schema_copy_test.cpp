@@ -52,7 +52,7 @@ struct SchemaCopyRig {
         for (const auto& each : planner.noted())
             order.decided.schemaIds.append(each.storedText());
         order.decided.schemaIds += planner.rejected();
-        order.decided = models::replay::fromStored(toStored(order.options, order.decided)).value().decided;
+        order.decided = models::replay::fromStored(toStored(order)).value().decided;
         models::replay::SchemaCopier copier(order, nullptr);
         QByteArrayList result;
         for (auto& record : records) {
