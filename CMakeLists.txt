@@ -107,11 +107,14 @@ function(samsa_cold)
   set_property(SOURCE ${ARG_EXCEPT} APPEND PROPERTY COMPILE_OPTIONS "$<$<CONFIG:Release>:-O2>")
 endfunction()
 
-# samsa_warm(TARGET...): code that runs once per request, poll or frame, but has no tight loops. -O1 compiles a third faster.
+# samsa_warm(TARGET... [EXCEPT file.cpp ...]): code that runs once per request, poll or frame, but has no tight loops. -O1
+# compiles a third faster. EXCEPT works only in the folder that defines the target.
 function(samsa_warm)
-  foreach(target IN LISTS ARGN)
+  cmake_parse_arguments(ARG "" "" "EXCEPT" ${ARGN})
+  foreach(target IN LISTS ARG_UNPARSED_ARGUMENTS)
     target_compile_options(${target} PRIVATE "$<$<CONFIG:Release>:-O1>")
   endforeach()
+  samsa_cold(EXCEPT ${ARG_EXCEPT})
 endfunction()
 
 # samsa_library(NAME SOURCES a.cpp ... [LINKS broker_base ...] [PRIVATE_LINKS ...] [PCH broker_pch|none])

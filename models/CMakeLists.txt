@@ -56,6 +56,6 @@ add_subdirectory(state)
 add_subdirectory(backup)
 add_subdirectory(trace)
 add_subdirectory(workbench)
-samsa_cold(models_access models_audit models_changes models_connections models_deadletters models_localcluster models_network
+samsa_cold(models_access models_audit models_changes models_connections models_localcluster models_network
   models_http models_lab models_operations models_registry models_secrets models_tokens models_workbench)
-samsa_warm(models_base models_groups models_messages models_metrics models_replay models_session models_store models_topics)
+samsa_warm(models_base models_groups models_metrics models_session models_store models_topics)

@@ -13,4 +13,4 @@ samsa_qt_library(models_masking
   LINKS models_masking_rewriters models_audit models_base models_client models_operations models_serdes models_store
         Qt6::Core
   PRIVATE_LINKS models_connections models_localcluster models_registry models_wire)
-samsa_cold(models_masking)
+samsa_cold(models_masking EXCEPT substitute_finder.cpp)

@@ -14,4 +14,5 @@ samsa_qt_library(models_wire
     offset_client.cpp coordinator_check.cpp
   LINKS models_base models_client models_network Qt6::Core Qt6::Network
   PRIVATE_LINKS broker_protocol broker_security OpenSSL::SSL OpenSSL::Crypto ${gssapi})
-samsa_cold(models_wire EXCEPT fetched_records.cpp group_records.cpp native_scan_worker.cpp wire_queries.cpp)
+samsa_cold(models_wire EXCEPT batch_producer.cpp borrowed_scan.cpp fetch_reader.cpp fetched_records.cpp group_records.cpp
+  native_scan_worker.cpp wire_queries.cpp)
