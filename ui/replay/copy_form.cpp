@@ -1,9 +1,29 @@
 #include "ui/replay/copy_form.h"
 
+#include "models/replay/send_option.h"
+
 namespace ui::replay {
 
 using namespace Qt::StringLiterals;
 using models::replay::SchemaIds;
+
+namespace {
+
+/// Templates and links of earlier versions have names of their own for some options.
+QMap<QString, QString> withOptionNames(QMap<QString, QString> view) {
+    static const QHash<QString, QString> flags{
+        {u"create=1"_s, u"create-topics"_s},      {u"timestamps=0"_s, u"drop-timestamps"_s},
+        {u"headers=0"_s, u"drop-headers"_s},      {u"schemas=copy"_s, u"copy-schemas"_s},
+        {u"schemas=keep"_s, u"keep-schema-ids"_s}, {u"partitioner=keep"_s, u"keep-partitions"_s}};
+    for (const auto& key : view.keys())
+        if (const QString flag = flags.value(key + u'=' + view.value(key)); !flag.isEmpty())
+            view.insert(flag, u"true"_s);
+    if (view.contains(u"speed"_s))
+        view.insert(u"rate"_s, view.value(u"speed"_s));
+    return view;
+}
+
+} // namespace
 
 CopyForm CopyForm::fromLocation(const shell::Location& place) {
     const auto& view = place.view;
@@ -21,17 +41,10 @@ CopyForm CopyForm::fromLocation(const shell::Location& place) {
     form.query.topics.removeAll(QString());
     form.lostFilter = view.contains(u"filtered"_s) && all.text.isEmpty();
     form.selection = view.value(u"selection"_s);
-    form.distinct = view.value(u"distinct"_s);
     form.sendsBack = view.value(u"back"_s) != u"0";
     form.targetTopic = isHandOver ? QString() : place.name;
-    form.createTopic = view.value(u"create"_s) == u"1";
-    form.keepTimestamps = view.value(u"timestamps"_s) != u"0";
-    form.keepHeaders = view.value(u"headers"_s) != u"0";
-    const QString schemas = view.value(u"schemas"_s);
-    form.schemaIds = schemas == u"copy" ? SchemaIds::Copy : schemas == u"keep" ? SchemaIds::Keep : SchemaIds::Check;
-    form.partitioner = view.value(u"partitioner"_s);
     form.masks = view.value(u"mask"_s).split(u'\n', Qt::SkipEmptyParts);
-    form.messagesPerSecond = view.value(u"speed"_s).toInt();
+    form.order = models::replay::orderOfTemplate(withOptionNames(view));
     return form;
 }
 
@@ -48,24 +61,18 @@ shell::Location CopyForm::toLocation(const QString& target) const {
     set(u"topic"_s, query.topic());
     mark(u"filtered"_s, lostFilter || !query.text.isEmpty(), u"1"_s);
     set(u"selection"_s, selection);
-    set(u"distinct"_s, distinct);
     mark(u"back"_s, !sendsBack, u"0"_s);
-    mark(u"create"_s, createTopic, u"1"_s);
-    mark(u"timestamps"_s, !keepTimestamps, u"0"_s);
-    mark(u"headers"_s, !keepHeaders, u"0"_s);
-    mark(u"schemas"_s, schemaIds != SchemaIds::Check, schemaIds == SchemaIds::Copy ? u"copy"_s : u"keep"_s);
-    set(u"partitioner"_s, partitioner);
     set(u"mask"_s, masks.join(u'\n'));
-    mark(u"speed"_s, messagesPerSecond > 0, QString::number(messagesPerSecond));
+    place.view.insert(models::replay::optionsForTemplate(order));
     return place;
 }
 
 CopyForm CopyForm::forTarget(const QString& target) const {
     CopyForm form = *this;
     const bool isAcross = target != source;
-    form.createTopic = false;
+    form.order.options.createTopic = false;
     form.sendsBack = sendsBack && !isAcross;
-    form.schemaIds = isAcross ? SchemaIds::Copy : SchemaIds::Check;
+    form.order.options.schemaIds = isAcross ? SchemaIds::Copy : SchemaIds::Check;
     if (targetTopic.isEmpty() || targetTopic == query.topic())
         form.targetTopic = isAcross ? query.topic() : QString();
     return form;

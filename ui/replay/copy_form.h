@@ -2,7 +2,7 @@
 // What the form of the page Copy says, as a value. It converts to and from a Location, which also serves as the tab's
 // state and as a template.
 
-#include "models/replay/copy_options.h"
+#include "models/replay/order.h"
 #include "ui/query/query.h"
 #include "ui/shell/location.h"
 
@@ -13,16 +13,10 @@ struct CopyForm {
     query::Query query = {}; ///< Its topics are the source topics.
     bool lostFilter = false; ///< The query had a text that was not saved. Nothing is sent until that is settled.
     QString selection = {};  ///< A name in the SelectionStore. It replaces the query's text and limits.
-    QString distinct = {};   ///< See CopyOptions.
     bool sendsBack = true;   ///< Selected dead letters go to the topics where they failed.
     QString targetTopic = {};
-    bool createTopic = false;
-    bool keepTimestamps = true;
-    bool keepHeaders = true;
-    models::replay::SchemaIds schemaIds = models::replay::SchemaIds::Check;
-    QString partitioner = {}; ///< See PartitionerField::choice().
     QStringList masks = {};   ///< "value.iban=last4". A field may be incomplete.
-    int messagesPerSecond = 0;
+    models::replay::Order order = {}; ///< It has only the options that SendOption::isInTemplates marks.
 
     /// A Location without `source` is a hand-over from another page, and its name is the source topic.
     [[nodiscard]] static CopyForm fromLocation(const shell::Location& place);

@@ -178,11 +178,12 @@ CopyForm CopyPage::form() const {
     m_source->store(form);
     form.sendsBack = m_back->isChecked();
     form.targetTopic = m_topic->topic();
-    form.createTopic = m_topic->isCreationAsked();
-    form.keepTimestamps = m_keepTimestamps->isChecked();
-    form.keepHeaders = m_keepHeaders->isChecked();
-    form.schemaIds = m_schemas->choice();
-    form.partitioner = m_partitioner->choice();
+    auto& options = form.order.options;
+    options.createTopic = m_topic->isCreationAsked();
+    options.keepTimestamps = m_keepTimestamps->isChecked();
+    options.keepHeaders = m_keepHeaders->isChecked();
+    options.schemaIds = m_schemas->choice();
+    m_partitioner->applyTo(form.order);
     form.masks = m_masking->masks();
     return form;
 }
@@ -193,11 +194,12 @@ void CopyPage::load(const CopyForm& form, const QList<Edit>& edits) {
         m_source->load(form);
         m_back->setChecked(form.sendsBack);
         m_topic->setTopic(form.targetTopic);
-        m_topic->setCreationAsked(form.createTopic);
-        m_keepTimestamps->setChecked(form.keepTimestamps);
-        m_keepHeaders->setChecked(form.keepHeaders);
-        m_schemas->setChoice(form.schemaIds);
-        m_partitioner->setChoice(form.partitioner);
+        const auto& options = form.order.options;
+        m_topic->setCreationAsked(options.createTopic);
+        m_keepTimestamps->setChecked(options.keepTimestamps);
+        m_keepHeaders->setChecked(options.keepHeaders);
+        m_schemas->setChoice(options.schemaIds);
+        m_partitioner->load(form.order);
         m_masking->load(form.masks);
         m_edits->setEdits(edits);
     }
@@ -265,7 +267,7 @@ std::expected<Order, QString> CopyPage::readingOrder(const QString& topic) const
                                                       : MessageFilter::Kind::Condition,
                           query.text};
     }
-    options.distinct = wanted.distinct;
+    options.distinct = wanted.order.options.distinct;
     for (const auto& text : sendsBack() ? QStringList() : wanted.masks) {
         const auto rule = models::masking::parseRule(u"*"_s, text);
         if (!rule)

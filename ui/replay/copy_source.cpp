@@ -125,9 +125,9 @@ void CopySource::load(const CopyForm& form) {
     auto shown = form.query;
     shown.topics = m_topics.mid(0, 1);
     m_bar->setQuery(shown);
-    m_distinct->setText(form.distinct);
+    m_distinct->setText(form.order.options.distinct);
     const QSignalBlocker quiet(m_rate);
-    m_rate->setValue(form.messagesPerSecond);
+    m_rate->setValue(static_cast<int>(std::min<qint64>(form.order.messagesPerSecond, m_rate->maximum())));
     showTopics();
     showNotice();
 }
@@ -138,12 +138,13 @@ void CopySource::store(CopyForm& form) const {
     form.query.topics = m_topics;
     form.lostFilter = m_lostFilter;
     form.selection = m_selectionName;
-    form.distinct = m_distinct->text().trimmed();
-    form.messagesPerSecond = m_rate->value();
+    form.order.options.distinct = m_distinct->text().trimmed();
+    form.order.messagesPerSecond = m_rate->value();
 }
 
 void CopySource::replace(const QString& cluster, const QString& topic) {
-    CopyForm form{.source = cluster, .messagesPerSecond = m_rate->value()};
+    CopyForm form{.source = cluster};
+    form.order.messagesPerSecond = m_rate->value();
     form.query.kind = models::search::PatternKind::Condition;
     if (!topic.isEmpty())
         form.query.topics = {topic};

@@ -216,6 +216,13 @@ void PartitionerField::setChoice(const QString& choice) {
     m_box->setCurrentIndex(std::max(0, m_box->findData(choice)));
 }
 
+void PartitionerField::load(const models::replay::Order& order) {
+    if (order.placement == models::replay::Placement::Keep)
+        setChoice(u"keep"_s);
+    else
+        setChoice(order.options.partitioner ? models::client::toId(*order.options.partitioner) : QString());
+}
+
 void PartitionerField::applyTo(models::replay::Order& order) const {
     order.options.partitioner = models::client::partitionerFromId(choice());
     order.placement = choice() == u"keep" ? models::replay::Placement::Keep : models::replay::Placement::ByKey;

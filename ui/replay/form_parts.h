@@ -79,6 +79,7 @@ public:
     /// "keep", the ID of a partitioner, or nothing for the one that the keys show.
     [[nodiscard]] QString choice() const;
     void setChoice(const QString& choice);
+    void load(const models::replay::Order& order);
     void applyTo(models::replay::Order& order) const;
     /// Says what the plan found. It is cleared by an empty list.
     void showPlanned(const QList<models::replay::Prepared>& parts);
