@@ -4,6 +4,7 @@
 #include "models/base/format.h"
 #include "models/compose/text.h"
 #include "models/formats/import_tools.h"
+#include "models/formats/key_separator.h"
 #include "models/formats/mask_mark.h"
 #include "models/masking/mask_column.h"
 #include "models/serdes/json_reader.h"
@@ -224,7 +225,7 @@ Result<void> LineFeed::checkWholeJson(std::string_view line) {
     }
     const auto rest = std::string_view(m_buffer).substr(m_at);
     const auto separator = formats::viewOfBytes(m_options.keySeparator);
-    const auto at = separator.empty() ? std::string_view::npos : line.find(separator);
+    const auto at = separator.empty() ? std::string_view::npos : formats::findKeySeparator(line, separator);
     const bool valueBegins = at != std::string_view::npos && beginsLongerJson(line.substr(at + separator.size()), rest);
     if (!valueBegins && !beginsLongerJson(line, rest))
         return {};
@@ -250,7 +251,7 @@ Result<void> LineFeed::parse(std::string_view line, client::Record& record) {
     record.headers = m_options.headers;
     record.timestampMs = QDateTime::currentMSecsSinceEpoch();
     if (const auto separator = formats::viewOfBytes(m_options.keySeparator); !separator.empty()) {
-        const auto at = line.find(separator);
+        const auto at = formats::findKeySeparator(line, separator);
         if (at == std::string_view::npos)
             return refuse(Text::tr("it does not have the key separator"));
         const auto endsLine = [&](const QByteArray& marker) {

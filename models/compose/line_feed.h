@@ -5,6 +5,7 @@
 #include "models/compose/destination.h"
 #include "models/compose/number_ranges.h"
 #include "models/formats/import_encoder.h"
+#include "models/replay/replay_control.h"
 #include "models/sending/sender.h"
 
 namespace models::compose {
