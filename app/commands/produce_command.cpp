@@ -176,6 +176,9 @@ models::Result<SendMessages> linesChange(const Parsed& parsed, LineFeed::Options
     for (const bool ofKey : {false, true})
         TRY(readFormat(parsed.own, profile, ofKey, true, draft.part(ofKey)));
     change.destination = loadDestination(cluster.config, draft, profile);
+    for (const bool ofKey : {false, true})
+        if (const auto& schema = change.destination->part(ofKey).schema; schema && !schema->question.isEmpty())
+            return models::fail(models::ErrorCode::Invalid, {}, schema->question);
     const auto read = [](char* into, std::size_t size) {
         const std::int64_t count = platform::read(platform::kStandardInput, into, size);
         if (count == 0)

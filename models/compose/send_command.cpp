@@ -7,6 +7,7 @@
 #include "models/formats/mask_mark.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
+#include "models/sending/event_types.h"
 #include "models/serdes/json_reader.h"
 #include "models/store/database.h"
 
@@ -125,6 +126,19 @@ Result<void> checkSources(const Arguments& arguments) {
     return {};
 }
 
+/// The text of a part can only decide its event type if all messages have that very text.
+Result<void> chooseEventTypes(const client::ClientConfig& config, const sending::TopicProfile& profile, bool hasOneText,
+                              Draft& draft) {
+    for (const bool ofKey : {false, true}) {
+        DraftPart& part = draft.part(ofKey);
+        const bool isFixed = hasOneText && part.field.isEmpty() && !part.text.contains(u"{{");
+        if (part.format == PartFormat::Schema)
+            part.schema = TRY(sending::chooseEventType(config, profile, part.schema, ofKey,
+                                                       isFixed ? std::optional(part.text.toUtf8()) : std::nullopt));
+    }
+    return {};
+}
+
 Result<operations::Change> makeSendMessages(const Arguments& arguments, operations::Context& context) {
     TRY(checkSources(arguments));
     const bool hasTemplate = arguments.has(u"template"_s);
@@ -175,6 +189,7 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
         return badOptions(Text::tr("%1 has no schema to generate values from; give --subject, or a VALUE with "
                                    "placeholders such as '{\"id\": {{sequence}}}'")
                               .arg(draft.topic));
+    TRY(chooseEventTypes(config, profile, change.values.size() <= 1, draft));
     change.destination = loadDestination(config, draft, profile);
     const auto& outline = change.destination->value.outline;
     if (value && change.destination->value.schema && !value->trimmed().startsWith(u'{') &&

@@ -106,6 +106,8 @@ std::expected<bool, QString> ImportEncoder::encodePart(client::Record& record, b
     const auto& encoder = *schema->encoder;
     if (isAlreadyEncoded(record, ofKey, encoder))
         return true;
+    if (!schema->question.isEmpty())
+        return std::unexpected(schema->question);
     const auto refuse = [&](const QString& why) {
         return std::unexpected(
             (ofKey ? Text::tr("The key does not fit %1: %2") : Text::tr("The value does not fit %1: %2"))

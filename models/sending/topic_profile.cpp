@@ -6,9 +6,12 @@
 #include "models/registry/registry.h"
 #include "models/registry/subject_client.h"
 #include "models/sending/contract_rules.h"
+#include "models/sending/event_types.h"
 #include "models/sending/sampling.h"
 #include "models/sending/text.h"
 #include "models/wire/admin_client.h"
+
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -16,6 +19,7 @@ namespace models::sending {
 namespace {
 
 constexpr std::chrono::seconds kProfileRegistryTimeout{5};
+constexpr int kProfiledSchemasMax = 32;
 
 /// Returns nothing if the part names no schema, or names it in a way that Samsa cannot write.
 std::optional<serdes::IdPlacement> placementOf(const serdes::Part& part) {
@@ -38,6 +42,7 @@ struct PlacementTally {
     struct Use {
         qint64 count = 0;
         client::Record newest;
+        std::map<serdes::SchemaId, QList<client::Record>> byId;
     };
     bool ofKey = false;
     std::map<serdes::IdPlacement, Use> uses = {};
@@ -51,6 +56,7 @@ struct PlacementTally {
             auto& use = uses[*placement];
             if (use.count++ == 0 || record.timestampMs >= use.newest.timestampMs)
                 use.newest = record;
+            use.byId[serdes::framingOf(part.part()).id].append(record);
         } else {
             ++withoutId;
         }
@@ -74,6 +80,34 @@ QString subjectOfSchema(const client::ClientConfig& config, const serdes::Schema
         if (!record.isEmpty() && subjects.versions(subject, false))
             return subject;
     return {};
+}
+
+/// The event types of the sampled keys or values. `subjectOf` returns nothing for a schema that has no subject.
+QList<EventType> eventTypesOf(const PlacementTally::Use& use, bool ofKey, const serdes::Decoder& decoder,
+                              const std::function<QString(const serdes::SchemaId&, const QString&)>& subjectOf) {
+    QList<EventType> types;
+    for (const auto& [id, records] : use.byId | std::views::take(kProfiledSchemasMax)) {
+        QStringList seen;
+        for (const auto& record : records) {
+            serdes::NullSink nothing;
+            const messages::PartOf part(record, ofKey);
+            const auto read = decoder.tell(part.part(), nothing, serdes::SchemaSource::Wait::Yes, nullptr);
+            if (!read.schema || read.guessed)
+                continue;
+            const bool isProtobuf = read.format == serdes::Format::Protobuf;
+            const QString name = isProtobuf ? QString::fromUtf8(QByteArrayView(read.variant)) : read.schema->name();
+            if (seen.contains(name))
+                continue;
+            seen.append(name);
+            const EventType type{subjectOf(id, name), isProtobuf ? name : QString()};
+            if (!type.subject.isEmpty() && !types.contains(type))
+                types.append(type);
+            if (!isProtobuf) // Only a Protobuf schema has several types under one ID.
+                break;
+        }
+    }
+    std::ranges::sort(types, {}, [](const EventType& type) { return std::pair(type.subject, type.message); });
+    return types.size() > 1 ? types : QList<EventType>();
 }
 
 void profilePart(const client::ClientConfig& config, const PlacementTally& tally, registry::SubjectClient& subjects,
@@ -101,6 +135,14 @@ void profilePart(const client::ClientConfig& config, const PlacementTally& tally
     if (read.schema && part.subject.isEmpty() && commonest->second.count > tally.withoutId)
         part.subject = subjectOfSchema(config, read.id, part.message.isEmpty() ? read.schema->name() : part.message,
                                        profile.topic, own, subjects);
+    if (part.subject.isEmpty())
+        return;
+    const auto subjectOf = [&](const serdes::SchemaId& id, const QString& record) {
+        const bool isKnown = part.subject == own || id == read.id;
+        return isKnown ? part.subject : subjectOfSchema(config, id, record, profile.topic, own, subjects);
+    };
+    if (part.subject != own || read.format == serdes::Format::Protobuf)
+        part.eventTypes = eventTypesOf(commonest->second, tally.ofKey, decoder, subjectOf);
 }
 
 QString languageOf(serdes::SchemaKind kind) {
@@ -218,8 +260,12 @@ Result<LoadedSchema> loadSchema(const client::ClientConfig& config, const TopicP
                     Text::tr("the connection has no schema registry; add one to it (or use --registry)"));
     LoadedSchema loaded{.choice = choice};
     auto& chosen = loaded.choice;
+    const QList<EventType> types = eventTypesFor(usual, choice);
+    if (types.size() > 1)
+        loaded.question = askForEventType(profile.topic, types, ofKey);
+    const EventType likely = types.size() == 1 ? types.first() : EventType{usual.subject, usual.message};
     if (chosen.subject.isEmpty())
-        chosen.subject = usual.subject;
+        chosen.subject = likely.subject;
     if (chosen.subject.isEmpty() && profile.registryError)
         return fail(profile.registryError->code, what, profile.registryError->why);
     if (chosen.subject.isEmpty())
@@ -236,8 +282,8 @@ Result<LoadedSchema> loadSchema(const client::ClientConfig& config, const TopicP
                                chosen.placement == serdes::IdPlacement::ApicurioHeader;
     const auto fetched = TRY(registry::fetchWritableSchema(config, chosen.subject, chosen.version, needsGlobalId));
     loaded.messages = serdes::messageTypesOf(*fetched.schema);
-    if (chosen.message.isEmpty() && loaded.messages.contains(usual.message))
-        chosen.message = usual.message;
+    if (chosen.message.isEmpty() && loaded.messages.contains(likely.message))
+        chosen.message = likely.message;
     const auto encoder = serdes::Encoder::make(fetched.schema, {fetched.ids, *chosen.placement, chosen.message, ofKey});
     if (!encoder)
         return fail(encoder.error().code, Text::tr("subject %1").arg(chosen.subject), encoder.error().why);

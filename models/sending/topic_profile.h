@@ -17,11 +17,18 @@ class Encoder;
 
 namespace models::sending {
 
+struct EventType {
+    QString subject = {};
+    QString message = {}; ///< The Protobuf message type; empty for other schemas.
+    bool operator==(const EventType&) const = default;
+};
+
 /// What the keys, or the values, of a topic use.
 struct PartProfile {
     /// TOPIC-value or TOPIC-key, or else the subject of the newest messages' schema. Empty if there is none.
     QString subject = {};
-    QString message = {}; ///< The Protobuf message type of the newest messages.
+    QString message = {};             ///< The Protobuf message type of the newest messages.
+    QList<EventType> eventTypes = {}; ///< Those of the newest messages, sorted, if they have more than one.
     serdes::IdPlacement placement = serdes::IdPlacement::Prefix;
     bool isPlacementSeen = false; ///< Whether the newest messages show `placement`, or it is only the default.
 };
@@ -77,6 +84,8 @@ struct LoadedSchema {
     QStringList messages = {};    ///< Protobuf: the message types to choose from.
     QString language = {};        ///< "Avro", "Protobuf" or "JSON Schema"
     QList<Finding> findings = {}; ///< For the plan.
+    /// If the choice has left several event types open, this sentence asks for one, and the newest one is loaded.
+    QString question = {};
     std::shared_ptr<const serdes::Encoder> encoder = {};
 
     /// "Avro, schema ID 14"

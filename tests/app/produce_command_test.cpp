@@ -70,6 +70,9 @@ private slots:
         };
         row("windows", "-z zstd", "\xEF\xBB\xBFone\r\n\r\n{{two}}", "-1|3|one|\n-1|7|{{two}}|\n");
         row("separator", "-K :: -H h=1 -p 0", "a::x::y\nb::\n", "1|4|x::y|h=1\n1|0|NULL|h=1\n");
+        row("objects", "-K :", "{\"id\":1}:{\"a\":2}\n{\"}:\":{\"b\":1}}:x\n", "8|7|{\"a\":2}|\n14|1|x|\n");
+        row("quoted", "-K ,", "[1,2],x\n\"a\\\",b\",y\n", "5|1|x|\n7|1|y|\n");
+        row("brackets", "-K :", "[a:b]:c\n", "2|4|b]:c|\n");
         row("tombstones", "-K \\t -Z", "a\t\n\tx\n", "1|-1|NULL|\n-1|1|x|\n");
         row("fixed", "--key abc -Z", "x\n\n", "3|1|x|\n3|-1|NULL|\n");
         row("console", "--property parse.key=true --property key.separator== --property null.marker=NIL",
@@ -308,6 +311,25 @@ private slots:
                      sent.err.contains("delete 60 values") && sent.err.contains("not found: other"),
                  sent.err);
         QCOMPARE(liveKeys(u"grown"_s), QByteArrayList());
+    }
+
+    void anEventTypeIsNotGuessed() {
+        QVERIFY(create(u"events"_s));
+        for (const QByteArray name : {"Created", "Cancelled"}) {
+            const QString subject = u"events-"_s + QString::fromLatin1(name);
+            const QByteArray schema = "{\"type\":\"record\",\"name\":\"" + name +
+                                      "\",\"fields\":[{\"name\":\"id\",\"type\":\"long\"},{\"name\":\"is" + name +
+                                      "\",\"type\":\"boolean\",\"default\":true}]}";
+            QCOMPARE(command(u"schema add %1 - -y -c dev"_s.arg(subject), schema).code, 0);
+            QCOMPARE(command(u"produce events --subject %1 -c dev"_s.arg(subject), "{\"id\":1}\n").code, 0);
+        }
+        for (const auto& line : {u"send -t events"_s, u"produce events"_s, u"import - -t events --encode"_s}) {
+            const auto asked = command(line + u" -y -c dev"_s, "{\"id\":2}\n");
+            QVERIFY2(asked.code != 0 && asked.err.contains("(--subject): events-Cancelled, events-Created"), asked.err);
+        }
+        QCOMPARE(command(u"send -t events -y -c dev"_s, "{\"id\":3,\"isCreated\":false}").code, 0);
+        QCOMPARE(command(u"consume events -c dev"_s).out,
+                 "{\"id\":1,\"isCreated\":true}\n{\"id\":1,\"isCancelled\":true}\n{\"id\":3,\"isCreated\":false}\n");
     }
 
     void aTombstoneHasTheBytesOfAnOlderKeySchema() {
