@@ -1,6 +1,6 @@
 find_package(OpenSSL 3.0 REQUIRED)
 find_package(ZLIB REQUIRED)
 pkg_check_modules(ZSTD REQUIRED IMPORTED_TARGET libzstd)
-samsa_test(models_replay_test LABEL unit SOURCES ../sending/checks_test.cpp ../sending/limit_check_test.cpp copy_options_test.cpp edits_test.cpp continue_import_test.cpp file_test.cpp import_test.cpp import_exports_test.cpp judge_test.cpp payloads_test.cpp position_test.cpp schema_copy_test.cpp store_test.cpp topic_source_test.cpp ../../support/wire_broker.cpp LIBS broker_protocol OpenSSL::SSL OpenSSL::Crypto models_messages models_replay models_store PkgConfig::RDKAFKA PkgConfig::ZSTD ZLIB::ZLIB)
+samsa_test(models_replay_test LABEL unit SOURCES ../sending/checks_test.cpp ../sending/limit_check_test.cpp copy_options_test.cpp option_table_test.cpp edits_test.cpp continue_import_test.cpp file_test.cpp import_test.cpp import_exports_test.cpp judge_test.cpp payloads_test.cpp position_test.cpp schema_copy_test.cpp store_test.cpp topic_source_test.cpp ../../support/wire_broker.cpp LIBS broker_protocol OpenSSL::SSL OpenSSL::Crypto models_messages models_replay models_store PkgConfig::RDKAFKA PkgConfig::ZSTD ZLIB::ZLIB)
 target_compile_definitions(models_replay_test PRIVATE "SAMSA_DOCS=\"${PROJECT_SOURCE_DIR}/docs\"")
 samsa_test(models_send_test LABEL unit SOURCES plan_readers_test.cpp send_test.cpp ../sending/tombstones_test.cpp LIBS models_replay models_workbench models_wire PkgConfig::RDKAFKA)

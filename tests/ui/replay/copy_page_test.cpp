@@ -7,6 +7,7 @@
 #include "models/masking/saved_masks.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/replay_position.h"
+#include "models/replay/send_option.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"
 #include "models/topics/create_topic.h"
@@ -16,6 +17,7 @@
 #include "tests/support/fake_page_context.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/test_registry.h"
+#include "ui/replay/copy_form.h"
 #include "ui/replay/copy_page.h"
 #include "ui/replay/import_page.h"
 #include "ui/theme/style.h"
@@ -508,6 +510,21 @@ private slots:
         VERIFY_ON(at, at->comesToSay(u"enable.idempotence=false"_s));
         VERIFY_ON(at, at->start() && at->ends() && at->said().contains(u"Up to 2 may have arrived twice"));
         QCOMPARE(at->context.tasks.last().progress().outcome.tone, ui::theme::Tone::Warn);
+    }
+
+    void aTemplateOfAnEarlierVersionOpens() {
+        const auto reopened = [](const QString& view) {
+            const auto place =
+                ui::shell::Location::fromText(u"samsa:dev/copy/again?source=prod&topic=orders&"_s + view);
+            const auto saved = ui::replay::CopyForm::fromLocation(*place).toLocation(u"dev"_s);
+            const auto form = ui::replay::CopyForm::fromLocation(saved);
+            return optionWords(replay::Command::Replay, form.order, replay::Literals::Shown).join(u' ');
+        };
+        QCOMPARE(
+            reopened(u"create=1&distinct=value.id&headers=0&partitioner=keep&schemas=copy&speed=50&timestamps=0"_s),
+            u"--drop-timestamps --drop-headers --distinct value.id --create-topics --copy-schemas "
+            "--keep-partitions --rate 50"_s);
+        QCOMPARE(reopened(u"partitioner=crc32&schemas=keep"_s), u"--keep-schema-ids --partitioner crc32"_s);
     }
 
     void aSelectionThatIsGoneSendsNothing() {
