@@ -165,12 +165,8 @@ public:
             const auto lines = printProgress(m_parsed, [this] { return m_context->control.progress().waitingFor; });
             return pipeline.plan(change);
         }();
-        if (!planned && planned.error().code == ErrorCode::NotFound && findsNothingOpen()) {
-            const QString nothing = u"there is no open dead letter to send from %1"_s.arg(order.sourceTopic);
-            printLines(nothing);
-            m_outcome = {{u"nothingToDo"_s, nothing}, {u"sent"_s, 0}, {u"repeatedMax"_s, 0}};
-            return kOk;
-        }
+        if (!planned && planned.error().code == ErrorCode::NotFound && findsNothingOpen())
+            return reportNothingOpen(m_context->parts.first());
         auto plan = TRY(planned);
         if (std::ranges::all_of(m_context->parts, &replay::Prepared::done))
             return reportEnded(order.id);
@@ -211,7 +207,25 @@ private:
     }
 
     [[nodiscard]] bool findsNothingOpen() const {
-        return m_parsed.has("open") && !m_context->parts.isEmpty() && m_context->parts.first().offsetsLeft() == 0;
+        if (m_context->parts.isEmpty())
+            return false;
+        const auto& part = m_context->parts.first();
+        return part.offsetsLeft() == 0 && (m_parsed.has("open") || !part.letters.leftOut.isEmpty());
+    }
+
+    /// Names the dead letters that are left out. Returns the exit code.
+    int reportNothingOpen(const replay::Prepared& part) {
+        constexpr qsizetype kKeysShown = 12;
+        const QString nothing = u"there is no open dead letter to send from %1"_s.arg(part.order.sourceTopic);
+        printLines(nothing);
+        for (const auto& group : part.letters.leftOut)
+            printLines(u"%1 Keys: %2"_s.arg(group.sentence(), group.letters.titles(kKeysShown)));
+        const QStringList leftOut = part.leftOut();
+        m_outcome = {{u"nothingToDo"_s, nothing},
+                     {u"sent"_s, 0},
+                     {u"repeatedMax"_s, 0},
+                     {u"leftOut"_s, QJsonArray::fromStringList(leftOut)}};
+        return leftOut.isEmpty() ? kOk : kIncomplete;
     }
 
     /// Says which lines of an import have arrived, and how to continue. `failure` is null if the user has stopped it.

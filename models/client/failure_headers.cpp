@@ -1,6 +1,10 @@
 #include "models/client/failure_headers.h"
 
+#include <QCoreApplication>
 #include <algorithm>
+#include <atomic>
+#include <deque>
+#include <mutex>
 
 namespace models::client {
 namespace {
@@ -8,9 +12,19 @@ namespace {
 using Source = DeadLetter::Source;
 
 constexpr const char* kFailurePrefixes[] = {
-    "kafka_dlt-",   "kafka_original-",   "kafka_exception-",  "kafka_key-exception-",        "kafka_deliveryAttempt",
-    "retry_topic-", "__connect.errors.", "__streams.errors.", "springDeserializerException", "__dlq.errors.",
+    "kafka_dlt-",
+    "kafka_original-",
+    "kafka_exception-",
+    "kafka_key-exception-",
+    "kafka_deliveryAttempt",
+    "retry_topic-",
+    "__connect.errors.",
+    "__streams.errors.",
+    "springDeserializerException",
+    "__dlq.errors.",
     kSkippedPrefix,
+    "delayed-retry-",
+    "deserialization-failure-",
 };
 
 /// These are matched in full because applications use the same prefixes, as in x-original-url.
@@ -37,6 +51,8 @@ struct DeadLetterWriter {
     Source source;
     const char* origin;
     bool numbersAreText;
+    /// If applications use `origin` too, only a message with the header `proof` is a dead letter.
+    const char* proof = nullptr;
 };
 constexpr DeadLetterWriter kWriters[] = {
     {Source::Samsa, kSkippedPrefix, true}, // It comes first, because a skipped message may be a dead letter itself.
@@ -47,13 +63,60 @@ constexpr DeadLetterWriter kWriters[] = {
     {Source::ShareGroup, "__dlq.errors.", true},
     {Source::SmallRye, "dead-letter-", true},
     {Source::SpringCloudStream, "x-original-", false},
+    {Source::SmallRyeRetry, "delayed-retry-", true},
+    {Source::SmallRyeDeserializer, "deserialization-failure-", true},
+    {Source::Silverback, "x-source-", true, "x-source-consumer-group-id"},
+    {Source::Karafka, "source_", true, "source_attempts"},
+    {Source::Karafka, "original_", true, "original_attempts"},
 };
+
+/// Whether a writer with a `proof` adds a header of this name.
+bool isWrittenBy(const DeadLetterWriter& writer, QByteArrayView name) {
+    constexpr const char* kEndings[] = {"topic",          "partition", "offset",  "timestamp", "consumer-group-id",
+                                        "consumer_group", "attempts",  "trace_id"};
+    if (writer.source == Source::Silverback && (name == "x-failure-reason" || name == "x-failed-attempts"))
+        return true;
+    const QByteArrayView origin(writer.origin);
+    return name.startsWith(origin) &&
+           std::ranges::any_of(kEndings, [&](const char* ending) { return name.sliced(origin.size()) == ending; });
+}
+
+/// Readers take no lock, so every list that was ever set stays in memory.
+class OwnHeaders {
+public:
+    static OwnHeaders& instance() {
+        static OwnHeaders own;
+        return own;
+    }
+    [[nodiscard]] const QList<FailureHeaderNames>& current() const { return *m_current; }
+    void set(const QList<FailureHeaderNames>& all) {
+        const std::scoped_lock lock(m_mutex);
+        if (all != current())
+            m_current = &m_versions.emplace_back(all);
+    }
+
+private:
+    std::mutex m_mutex;
+    std::deque<QList<FailureHeaderNames>> m_versions = std::deque<QList<FailureHeaderNames>>(1);
+    std::atomic<const QList<FailureHeaderNames>*> m_current = &m_versions.front();
+};
+
+bool isAmong(const FailureHeaderNames& own, const QByteArray& name) {
+    const auto names = {&own.topic,     &own.partition, &own.offset, &own.timestamp,
+                        &own.exception, &own.message,   &own.group};
+    return !name.isEmpty() && std::ranges::any_of(names, [&name](const QByteArray* each) { return *each == name; });
+}
+
+bool isOnlyForFailures(const QByteArray& name) {
+    return std::ranges::any_of(kFailurePrefixes, [&name](const char* prefix) { return name.startsWith(prefix); }) ||
+           std::ranges::any_of(kFailureNames, [&name](const char* known) { return name == known; });
+}
 
 /// The first or the last header of that name that has a value.
 const QByteArray* find(const QList<Header>& headers, const QByteArray& name, bool last) {
     const QByteArray* found = nullptr;
     for (const auto& header : headers)
-        if (header.name == name && header.value && (last || found == nullptr))
+        if (header.name == name && !name.isEmpty() && header.value && (last || found == nullptr))
             found = &*header.value;
     return found;
 }
@@ -104,7 +167,17 @@ void readSpringFailure(const QList<Header>& headers, const QByteArray& prefix, D
     letter.attempts = std::max(0, countOf(numberOf(headers, "retry_topic-attempts", false, true)) - 1);
 }
 
-void readFailure(const QList<Header>& headers, DeadLetter& letter) {
+/// Reads the headers `prefix` + "reason", "cause" and their class names.
+void readSmallRyeFailure(const QList<Header>& headers, const QByteArray& prefix, bool last, DeadLetter& letter) {
+    letter.exception = textOf(headers, prefix + "cause-class-name", last);
+    if (letter.exception.isEmpty())
+        letter.exception = textOf(headers, prefix + "exception-class-name", last);
+    letter.message = textOf(headers, prefix + "reason", last);
+    if (const QString cause = textOf(headers, prefix + "cause", last); !letter.message.contains(cause))
+        letter.message = (letter.message + u'\n' + cause).trimmed();
+}
+
+void readFailure(const QList<Header>& headers, const QByteArray& origin, DeadLetter& letter) {
     switch (letter.source) {
     case Source::Spring:
         readSpringFailure(headers, "kafka_dlt-", letter);
@@ -129,12 +202,28 @@ void readFailure(const QList<Header>& headers, DeadLetter& letter) {
         letter.stackTrace = textOf(headers, "__streams.errors.stacktrace");
         break;
     case Source::SmallRye:
-        letter.exception = textOf(headers, "dead-letter-cause-class-name");
-        if (letter.exception.isEmpty())
-            letter.exception = textOf(headers, "dead-letter-exception-class-name");
-        letter.message = textOf(headers, "dead-letter-reason");
-        if (const QString cause = textOf(headers, "dead-letter-cause"); !letter.message.contains(cause))
-            letter.message = (letter.message + u'\n' + cause).trimmed();
+        readSmallRyeFailure(headers, origin, true, letter);
+        break;
+    case Source::SmallRyeRetry:
+        readSmallRyeFailure(headers, origin, false, letter);
+        letter.timestampMs = numberOf(headers, "delayed-retry-original-timestamp", true);
+        letter.attempts = countOf(numberOf(headers, "delayed-retry-count", true, true)) + 1;
+        break;
+    case Source::SmallRyeDeserializer:
+        readSmallRyeFailure(headers, origin, true, letter);
+        letter.exception = QStringLiteral("DeserializationFailure");
+        break;
+    case Source::Silverback: // Its reason is "TYPE in ASSEMBLY".
+        letter.message = textOf(headers, "x-failure-reason");
+        letter.exception = letter.message.section(u' ', 0, 0);
+        letter.group = textOf(headers, "x-source-consumer-group-id");
+        letter.attempts = countOf(numberOf(headers, "x-failed-attempts", true, true));
+        break;
+    case Source::Karafka:
+        letter.group = textOf(headers, origin + "consumer_group");
+        letter.attempts = countOf(numberOf(headers, origin + "attempts", true, true));
+        break;
+    case Source::Own: // Its headers have no common prefix, so ownLetterOf() reads them.
         break;
     case Source::ShareGroup:
         letter.group = textOf(headers, "__dlq.errors.group");
@@ -150,34 +239,117 @@ void readFailure(const QList<Header>& headers, DeadLetter& letter) {
     }
 }
 
-} // namespace
+int partitionOf(qint64 number) {
+    return static_cast<int>(std::clamp<qint64>(number, -1, INT_MAX));
+}
 
-std::optional<DeadLetter> deadLetterOf(const QList<Header>& headers) {
-    if (headers.isEmpty())
-        return std::nullopt;
-    for (const auto& writer : kWriters) {
-        const QByteArray origin = writer.origin;
-        const auto* topic = find(headers, origin + "topic", false);
-        if (topic == nullptr)
+bool hasWritten(const DeadLetterWriter& writer, const QList<Header>& headers) {
+    return find(headers, QByteArray(writer.origin) + "topic", false) != nullptr &&
+           (writer.proof == nullptr || find(headers, writer.proof, false) != nullptr);
+}
+
+DeadLetter letterOf(const DeadLetterWriter& writer, const QList<Header>& headers) {
+    const QByteArray origin = writer.origin;
+    const bool isOriginLast = writer.source == Source::SmallRyeRetry;
+    DeadLetter letter;
+    letter.source = writer.source;
+    letter.topic = textOf(headers, origin + "topic", isOriginLast);
+    letter.partition = partitionOf(numberOf(headers, origin + "partition", writer.numbersAreText, isOriginLast));
+    letter.offset = numberOf(headers, origin + "offset", writer.numbersAreText, isOriginLast);
+    readFailure(headers, origin, letter);
+    return letter;
+}
+
+std::optional<DeadLetter> ownLetterOf(const QList<Header>& headers) {
+    for (const auto& own : OwnHeaders::instance().current()) {
+        if (find(headers, own.topic, false) == nullptr)
             continue;
         DeadLetter letter;
-        letter.source = writer.source;
-        letter.topic = QString::fromUtf8(*topic);
-        letter.partition = static_cast<int>(
-            std::clamp<qint64>(numberOf(headers, origin + "partition", writer.numbersAreText), -1, INT_MAX));
-        letter.offset = numberOf(headers, origin + "offset", writer.numbersAreText);
-        readFailure(headers, letter);
+        letter.source = Source::Own;
+        letter.topic = textOf(headers, own.topic, false);
+        letter.partition = partitionOf(numberOf(headers, own.partition, false));
+        letter.offset = numberOf(headers, own.offset, false);
+        letter.timestampMs = numberOf(headers, own.timestamp, false);
+        letter.exception = textOf(headers, own.exception);
+        letter.message = textOf(headers, own.message);
+        letter.group = textOf(headers, own.group);
         return letter;
     }
     return std::nullopt;
 }
 
+/// If a message has passed Spring's retry topics before it became a dead letter, their headers name its original.
+void followSpringRetries(const QList<Header>& headers, DeadLetter& letter) {
+    const auto positionOf = [&headers](const QByteArray& name) {
+        return std::ranges::find(headers, name, &Header::name);
+    };
+    if (positionOf("kafka_original-topic") >= positionOf("kafka_dlt-original-topic"))
+        return;
+    const DeadLetter first = letterOf({Source::SpringRetry, "kafka_original-", false}, headers);
+    letter.topic = first.topic;
+    letter.partition = first.partition;
+    letter.offset = first.offset;
+    letter.timestampMs = first.timestampMs;
+}
+
+bool isOfFailure(const Header& header, const QList<Header>& headers) {
+    const auto isOfWriter = [&](const DeadLetterWriter& writer) {
+        return writer.proof != nullptr && isWrittenBy(writer, header.name) && hasWritten(writer, headers);
+    };
+    const auto isOwn = [&](const FailureHeaderNames& own) {
+        return isAmong(own, header.name) && find(headers, own.topic, false) != nullptr;
+    };
+    return isOnlyForFailures(header.name) || std::ranges::any_of(kWriters, isOfWriter) ||
+           std::ranges::any_of(OwnHeaders::instance().current(), isOwn);
+}
+
+} // namespace
+
+std::optional<DeadLetter> deadLetterOf(const QList<Header>& headers) {
+    if (headers.isEmpty())
+        return std::nullopt;
+    const auto* writer =
+        std::ranges::find_if(kWriters, [&headers](const auto& each) { return hasWritten(each, headers); });
+    const bool isKnown = writer != std::end(kWriters);
+    if (!isKnown || writer->source != Source::Samsa)
+        if (auto own = ownLetterOf(headers))
+            return own;
+    if (!isKnown)
+        return std::nullopt;
+    DeadLetter letter = letterOf(*writer, headers);
+    if (letter.source == Source::Spring)
+        followSpringRetries(headers, letter);
+    return letter;
+}
+
 bool isFailureHeader(const QByteArray& name) {
-    return std::ranges::any_of(kFailurePrefixes, [&name](const char* prefix) { return name.startsWith(prefix); }) ||
-           std::ranges::any_of(kFailureNames, [&name](const char* known) { return name == known; });
+    const auto isOfWriter = [&name](const auto& writer) {
+        return writer.proof != nullptr && isWrittenBy(writer, name);
+    };
+    return isOnlyForFailures(name) || std::ranges::any_of(kWriters, isOfWriter) ||
+           std::ranges::any_of(OwnHeaders::instance().current(),
+                               [&name](const auto& own) { return isAmong(own, name); });
+}
+
+QList<Header> failureHeadersOf(const QList<Header>& headers) {
+    QList<Header> found = headers;
+    found.removeIf([&headers](const Header& header) { return !isOfFailure(header, headers); });
+    return found;
+}
+
+void removeFailureHeaders(QList<Header>& headers) {
+    const QList<Header> all = headers;
+    headers.removeIf([&all](const Header& header) { return isOfFailure(header, all); });
+}
+
+void setOwnFailureHeaders(const QList<FailureHeaderNames>& all) {
+    OwnHeaders::instance().set(all);
 }
 
 bool namesFailedTopic(std::string_view name) {
+    for (const auto& own : OwnHeaders::instance().current())
+        if (own.topic == QByteArrayView(name))
+            return true;
     constexpr std::string_view kSuffix = "topic";
     if (!name.ends_with(kSuffix))
         return false;
@@ -198,7 +370,15 @@ QString nameOf(Source source) {
     case Source::SpringCloudStream:
         return QStringLiteral("Spring Cloud Stream");
     case Source::SmallRye:
+    case Source::SmallRyeRetry:
+    case Source::SmallRyeDeserializer:
         return QStringLiteral("SmallRye (Quarkus)");
+    case Source::Silverback:
+        return QStringLiteral("Silverback");
+    case Source::Karafka:
+        return QStringLiteral("Karafka");
+    case Source::Own:
+        return QCoreApplication::translate("DeadLetters", "Your own headers");
     case Source::ShareGroup:
         return QStringLiteral("Kafka (share group)");
     case Source::Samsa:

@@ -1,6 +1,7 @@
 samsa_qt_library(models_deadletters
-  OPERATIONS skip_message.cpp
-  SOURCES dead_letter.cpp dead_letter_analysis.cpp dead_letter_topics.cpp letter_plan.cpp letter_reader.cpp skipped_copy.cpp
+  OPERATIONS own_headers.cpp skip_message.cpp
+  SOURCES dead_letter.cpp dead_letter_analysis.cpp dead_letter_topics.cpp letter_choice.cpp letter_plan.cpp letter_reader.cpp 
+          letter_review.cpp originals.cpp range_reader.cpp skipped_copy.cpp
           waiting_counts.cpp waiting_counts.h
-  LINKS models_base models_client models_masking models_operations models_serdes models_session models_wire Qt6::Core
-  PRIVATE_LINKS models_changes models_groups models_messages models_sending models_topics)
+  LINKS models_base models_client models_masking models_operations models_sending models_serdes models_session models_wire Qt6::Core
+  PRIVATE_LINKS models_changes models_groups models_messages models_providers models_store models_topics)

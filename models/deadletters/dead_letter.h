@@ -1,5 +1,5 @@
 #pragma once
-// Writes the headers of a dead letter, and says whether one can be sent back. Pure; any thread.
+// Writes the headers of a dead letter. Pure; any thread.
 
 #include "models/client/failure_headers.h"
 
@@ -13,9 +13,5 @@ using client::shortName;
 
 /// The headers of a dead letter for `record`, which `group` has skipped in `topic`: its own, and those of the failure.
 QList<client::Header> headersOfSkipped(const client::Record& record, const QString& topic, const QString& group);
-
-/// Explains, in translated sentences, why `record` cannot stand in for the message that failed. Empty if it can.
-/// By default a share group's dead letter has headers only, so sending it back would write a tombstone.
-QString whyNotSendable(const client::Record& record);
 
 } // namespace models::deadletters

@@ -39,13 +39,19 @@ std::optional<ShownLetter> LetterReader::readMasked(const client::Record& record
     if (!failure)
         return std::nullopt;
     ShownLetter shown{*failure, *masked};
-    shown.record.headers.removeIf([](const client::Header& header) { return isFailureHeader(header.name); });
+    client::removeFailureHeaders(shown.record.headers);
     if (!withheld.isEmpty()) {
         shown.record.mask = std::make_shared<client::MaskNote>(client::MaskNote{{}, withheld});
         shown.failure.message.clear(); // These two may quote the message.
         shown.failure.stackTrace.clear();
     }
     return shown;
+}
+
+QString LetterReader::keyOf(const client::Record& record) {
+    constexpr int kKeyLengthMax = 80;
+    const auto key = record.key && m_masker.appliesTo(record) ? m_masker.maskOrWithhold(record).key : record.key;
+    return key ? serdes::preview(*key, serdes::Format::Automatic, kKeyLengthMax) : QString();
 }
 
 serdes::Decoded LetterReader::lineOf(const client::Record& shown, qsizetype bytesMax) const {

@@ -36,6 +36,8 @@ public:
 
     /// Returns nothing if the message has no failure headers, or if masking took them away.
     std::optional<ShownLetter> read(const client::Record& record);
+    /// The masked key of a stored message, in one short line. It is empty if there is none, or if it is withheld.
+    QString keyOf(const client::Record& record);
     [[nodiscard]] Payload payloadOf(const client::Record& shown) const;
     /// The decoded value in one line, safe to show. An ellipsis ends it if it is longer than `bytesMax`.
     [[nodiscard]] serdes::Decoded lineOf(const client::Record& shown, qsizetype bytesMax) const;

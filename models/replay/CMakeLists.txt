@@ -1,7 +1,7 @@
 find_package(OpenSSL 3.0 REQUIRED)
 samsa_qt_library(models_replay
   OPERATIONS list_dead_letters.cpp send_messages.cpp
-  SOURCES export_findings.cpp letter_selection.cpp piped_input.cpp
+  SOURCES export_findings.cpp letter_selection.cpp letter_source.cpp piped_input.cpp
           computed_value.cpp duplicates.cpp copy_checks.cpp copy_options.cpp copy_text.cpp edit_preview.cpp
           edits.cpp facts.cpp
           file_source.cpp input_digests.cpp

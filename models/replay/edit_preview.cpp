@@ -24,7 +24,7 @@ constexpr qint64 kGapOffsets = 5'000; ///< a gap between ranges that is not read
 
 QList<EditPreview::Change> changesOf(client::Record was, const client::Record& now, const Editor& editor) {
     if (editor.edits().toOriginal)
-        was.headers.removeIf([](const client::Header& header) { return deadletters::isFailureHeader(header.name); });
+        client::removeFailureHeaders(was.headers);
     QList<EditPreview::Change> changes;
     const auto comparison = messages::compare(was, now, editor.decoders(), editor.decoders());
     for (const auto& line : comparison.lines)

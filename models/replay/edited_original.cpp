@@ -1,5 +1,6 @@
 #include "models/replay/edited_original.h"
 
+#include "models/deadletters/letter_review.h"
 #include "models/messages/comparison.h"
 #include "models/replay/text.h"
 
@@ -8,6 +9,32 @@
 using namespace Qt::StringLiterals;
 
 namespace models::replay {
+namespace {
+
+void checkEditedLetter(const EditedOriginal& original, const client::Record& message,
+                       const client::ClientConfig& config, operations::Plan& plan) {
+    if (original.isOriginalGone)
+        plan.consequences.append(
+            Text::tr("This is the dead letter's own content, because its original is gone or cannot be read."));
+    if (plan.subject != original.failedIn || message.key != original.record.key)
+        return;
+    const qint64 offset = original.record.offset;
+    const auto review =
+        deadletters::reviewLetters({config, original.topic, {{original.partition, offset, offset + 1}}});
+    if (!review) {
+        plan.warnings.append(
+            Text::tr("Samsa could not check whether the key has a newer value: %1").arg(review.error().why));
+        return;
+    }
+    for (const auto& doubt : review->doubts)
+        (doubt.level == sending::Finding::Level::Warning ? plan.warnings : plan.consequences).append(doubt.text);
+    if (!review->outdated.isEmpty())
+        plan.harms.append({operations::HarmKind::Overwriting,
+                           Text::tr("%1 is compacted, and this message would replace a newer value of its key.")
+                               .arg(original.failedIn)});
+}
+
+} // namespace
 
 QString messageLink(const operations::ClusterInfo& cluster, const QString& topic, int partition, qint64 offset) {
     return u"samsa:%1/messages/%2?offset=%3&partition=%4"_s.arg(
@@ -44,6 +71,8 @@ void describeOriginal(const EditedOriginal& original, const client::Record& mess
         {Text::tr("original"), {}, messageLink(cluster, original.topic, original.partition, original.record.offset)});
     plan.lines.append({Text::tr("changed fields"), {}, listed});
     plan.lines += values;
+    if (!original.failedIn.isEmpty())
+        checkEditedLetter(original, message, cluster.config, plan);
 }
 
 } // namespace models::replay

@@ -577,8 +577,6 @@ std::expected<Editor::EditedRecord, QString> Editor::edit(const client::Record& 
     const auto letter = m_private->edits.toOriginal ? deadletters::deadLetterOf(record.headers) : std::nullopt;
     if (m_private->edits.toOriginal && (!letter || letter->topic.isEmpty()))
         return std::unexpected(ReplayEditsText::tr("Its headers do not say where it came from."));
-    if (const QString why = letter ? deadletters::whyNotSendable(record) : QString(); !why.isEmpty())
-        return std::unexpected(why);
     TRY(m_private->compute(record));
     EditedRecord made{record, {}, -1};
     for (const bool ofKey : {true, false})
@@ -597,8 +595,7 @@ std::expected<Editor::EditedRecord, QString> Editor::edit(const client::Record& 
     made.partition = made.record.key == record.key ? letter->partition : -1; // A new key has its own partition.
     if (!timed && letter->timestampMs > 0)
         made.record.timestampMs = letter->timestampMs;
-    made.record.headers.removeIf(
-        [](const client::Header& header) { return deadletters::isFailureHeader(header.name); });
+    client::removeFailureHeaders(made.record.headers);
     return made;
 }
 

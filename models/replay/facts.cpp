@@ -7,6 +7,7 @@
 #include "models/replay/edit_preview.h"
 #include "models/replay/export_findings.h"
 #include "models/replay/letter_selection.h"
+#include "models/replay/letter_source.h"
 #include "models/replay/message_selection.h"
 #include "models/replay/plan_memory.h"
 #include "models/replay/replay_history.h"
@@ -84,6 +85,9 @@ QStringList Prepared::leftOut() const {
     if (const auto expired = parseOffsets(order.decided.expired))
         sentences << Text::tr("Messages were deleted from %1 before they could be sent (up to %2).")
                          .arg(order.sourceTopic, format::count(offsetCountOf(*expired)));
+    for (const auto& group : letters.leftOut)
+        if (group.reason == deadletters::LeftOutLetters::Reason::NothingToSend)
+            sentences << group.sentence();
     if (const qint64 open = source.file.exported.open.lines; open > 0)
         sentences << Text::tr("Messages whose transaction was still open during the export were not sent (%1).")
                          .arg(format::count(open));
@@ -459,7 +463,7 @@ Result<QList<Range>> findReadableRest(Prepared& resumed, client::RecordReader& r
 
 Result<EditPreview> tryEdits(const Order& order, const QList<Range>& ranges, bool areAll,
                              const ReplayControl& control) {
-    const auto reader = TRY(wire::openReader(order.source, order.sourceTopic, true, true));
+    const auto reader = TRY(openSampleReader(order, ranges));
     auto preview = TRY(previewEdits(*reader, ranges, order,
                                     order.planningOffsetsMax > 0 ? kPreviewedQuicklyMax : kPreviewedMax, &control));
     preview.all = preview.all && areAll;
@@ -533,6 +537,9 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
         selection = TRY(back && !order.planned ? chooseLetters(prepared, cluster, *reader, *topic, store, control)
                                                : chooseMessages(prepared, cluster, *reader, *topic, control));
         prepared.transactional = !order.withoutTransactions && prepared.target.transactions.value_or(true);
+        if (order.planned)
+            prepared.letters = memory.letters;
+        memory.letters = prepared.letters;
     }
     if (order.id.isEmpty())
         order.id = newReplayId();
@@ -545,6 +552,8 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     })
                                   : std::future<Result<EditPreview>>();
     // What the target will get decides what it takes, so the sample is of masked and edited messages.
+    if (back)
+        reader = TRY(openSampleReader(order, known));
     const auto sampled = TRY(sampleTopic(*reader, prepared, known));
     if (order.edits)
         prepared.editPreview = std::make_shared<const EditPreview>(TRY(previewing.get()));

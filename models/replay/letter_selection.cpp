@@ -1,16 +1,17 @@
 #include "models/replay/letter_selection.h"
 
 #include "models/base/format.h"
-#include "models/deadletters/dead_letter.h"
+#include "models/deadletters/letter_choice.h"
+#include "models/deadletters/letter_reader.h"
+#include "models/replay/letter_source.h"
 #include "models/replay/open_letters.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/replay_ranges.h"
+#include "models/replay/rewriter.h"
 #include "models/replay/text.h"
 #include "models/wire/fetch_reader.h"
 
 #include <algorithm>
-#include <set>
-#include <span>
 
 namespace models::replay {
 namespace {
@@ -20,153 +21,16 @@ constexpr std::chrono::seconds kLetterExtentTimeout{15};
 constexpr qint64 kNearbyOffsets = 5'000;
 constexpr qint64 kUnscannedOffsetsMax = 1'000;
 
-/// A message of the dead-letter topic, without its content.
-struct ReadLetter {
-    int partition = 0;
-    qint64 offset = 0;
-    qint64 timestampMs = 0;
-    std::optional<QString> exception = {}; ///< It is empty if the message is no dead letter.
-    QString fromTopic = {};
-    int fromPartition = -1;
-    qint64 fromOffset = -1;
-    deadletters::OriginalId original = {};
-    bool isChosen = false;
-    bool wasSent = false;
-    bool hasSentOriginal = false;            ///< It, or another dead letter of its original, was sent back.
-    const ReadLetter* sentThrough = nullptr; ///< Another dead letter of its original that is chosen.
+using deadletters::LetterChoice;
+using deadletters::ReadLetter;
+using LeftOutFor = deadletters::LeftOutLetters::Reason;
 
-    [[nodiscard]] auto place() const { return std::tie(partition, offset); }
-    [[nodiscard]] bool knowsOrigin() const { return original.has_value(); }
-    [[nodiscard]] bool repeatsChosen() const { return sentThrough != nullptr && sentThrough->isChosen; }
-    [[nodiscard]] auto origin() const { return std::tie(fromOffset, fromPartition, fromTopic); }
-};
-
-class LetterChoice {
-public:
-    void note(const client::Record& record, bool isChosen) {
-        auto& letter = m_letters.emplace_back(ReadLetter{record.partition, record.offset, record.timestampMs});
-        letter.isChosen = isChosen;
-        const auto failure = deadletters::deadLetterOf(record.headers);
-        if (!failure)
-            return;
-        letter.exception = *m_names.insert(failure->exception);
-        letter.fromTopic = *m_names.insert(failure->topic);
-        letter.fromPartition = failure->partition;
-        letter.fromOffset = failure->offset;
-        letter.original = deadletters::originalIdOf(*failure, record);
+void markSent(LetterChoice& letters, const QList<SentBack>& sent) {
+    const OpenLetters open(letters.all(), sent);
+    for (auto& letter : letters.all()) {
+        letter.wasSent = open.wasSent(letter);
+        letter.hasSentOriginal = !open.isOpen(letter);
     }
-
-    /// Call it once, after the last note().
-    void markSent(const QList<SentBack>& sent) {
-        std::ranges::sort(m_letters, {}, &ReadLetter::place);
-        const OpenLetters open(m_letters, sent);
-        for (auto& letter : m_letters) {
-            letter.wasSent = open.wasSent(letter);
-            letter.hasSentOriginal = !open.isOpen(letter);
-        }
-    }
-
-    /// Returns how many chosen messages it has left out.
-    qint64 leaveOut(const std::function<bool(const ReadLetter&)>& isUnwanted) {
-        qint64 count = 0;
-        for (auto& letter : m_letters)
-            if (letter.isChosen && isUnwanted(letter)) {
-                letter.isChosen = false;
-                ++count;
-            }
-        return count;
-    }
-
-    [[nodiscard]] qint64 countChosen(const std::function<bool(const ReadLetter&)>& counts) const {
-        return std::ranges::count_if(m_letters, [&](const ReadLetter& each) { return each.isChosen && counts(each); });
-    }
-
-    /// The newest timestamp of the chosen dead letters, and of those that repeat their originals.
-    [[nodiscard]] qint64 newestTimestampMs() const {
-        qint64 newestMs = 0;
-        for (const auto& letter : m_letters)
-            if (letter.isChosen || letter.repeatsChosen())
-                newestMs = std::max(newestMs, letter.timestampMs);
-        return newestMs;
-    }
-
-    [[nodiscard]] QStringList chosenExceptions() const {
-        std::set<QString> all;
-        for (const auto& letter : m_letters)
-            if (letter.isChosen && letter.exception)
-                all.insert(*letter.exception);
-        return {all.begin(), all.end()};
-    }
-
-    /// Links the dead letters of each original to the oldest chosen one.
-    void linkOriginals() {
-        std::vector<ReadLetter*> sorted;
-        for (auto& letter : m_letters)
-            if (letter.knowsOrigin())
-                sorted.push_back(&letter);
-        std::ranges::sort(sorted, {}, [](const ReadLetter* each) {
-            return std::tuple_cat(std::tie(each->original, each->timestampMs), each->place());
-        });
-        for (auto first = sorted.begin(); first != sorted.end();) {
-            const auto end = std::find_if(
-                first, sorted.end(), [first](const ReadLetter* each) { return each->original != (*first)->original; });
-            link({first, end});
-            first = end;
-        }
-    }
-
-    /// Counts the chosen dead letters that name the same position as another chosen one.
-    [[nodiscard]] qint64 countSharedOrigins() const {
-        std::map<std::tuple<qint64, int, QString>, qint64> counts;
-        for (const auto& letter : m_letters)
-            if (letter.isChosen && letter.knowsOrigin())
-                ++counts[letter.origin()];
-        return countChosen(
-            [&counts](const ReadLetter& each) { return each.knowsOrigin() && counts[each.origin()] > 1; });
-    }
-
-    /// A range spans the offsets between its messages that hold none, such as transaction markers.
-    [[nodiscard]] QList<Range> rangesOf(const std::function<bool(const ReadLetter&)>& isInside) const {
-        QList<Range> ranges;
-        bool isOpen = false;
-        for (const auto& letter : m_letters) {
-            const bool extends = isOpen && ranges.last().partition == letter.partition;
-            isOpen = isInside(letter);
-            if (isOpen && extends)
-                ranges.last().until = letter.offset + 1;
-            else if (isOpen)
-                ranges.append({letter.partition, letter.offset, letter.offset + 1});
-        }
-        return ranges;
-    }
-
-private:
-    static void link(std::span<ReadLetter*> ofOneOriginal) {
-        const auto oldest = std::ranges::find_if(ofOneOriginal, &ReadLetter::isChosen);
-        for (auto* letter : ofOneOriginal)
-            if (oldest != ofOneOriginal.end() && letter != *oldest)
-                letter->sentThrough = *oldest;
-    }
-
-    std::vector<ReadLetter> m_letters;
-    QSet<QString> m_names; ///< Many dead letters share a topic and an exception.
-};
-
-QString causeTitle(const QString& exception) {
-    return exception.isEmpty() ? QStringLiteral("unknown error") : deadletters::shortName(exception);
-}
-
-/// A cause that is named in full does not bring others along whose names contain it.
-QStringList causesMatching(const QString& text, const QStringList& exceptions) {
-    QStringList named, containing;
-    for (const auto& exception : exceptions) {
-        const QString title = causeTitle(exception);
-        if (text.compare(title, Qt::CaseInsensitive) == 0 || text.compare(exception, Qt::CaseInsensitive) == 0)
-            named << exception;
-        if (title.contains(text, Qt::CaseInsensitive) || exception.contains(text, Qt::CaseInsensitive))
-            containing << exception;
-    }
-    return named.isEmpty() ? containing : named;
 }
 
 Finding visibleNote(const QString& text) {
@@ -175,7 +39,7 @@ Finding visibleNote(const QString& text) {
 
 Result<void> keepCause(LetterChoice& letters, Prepared& prepared) {
     const Order& order = prepared.order;
-    const QStringList causes = causesMatching(order.options.cause, letters.chosenExceptions());
+    const QStringList causes = letters.causesMatching(order.options.cause);
     if (causes.isEmpty())
         return fail(ErrorCode::NotFound, Text::tr("replay %1").arg(order.sourceTopic),
                     Text::tr("no dead letter in that range has the cause “%1”. To list the causes, run: samsa topic "
@@ -192,9 +56,7 @@ Result<void> keepCause(LetterChoice& letters, Prepared& prepared) {
 
 Result<void> keepOpen(LetterChoice& letters, Prepared& prepared, ReplayStore& store) {
     auto& findings = prepared.findings;
-    if (const qint64 sent = letters.leaveOut(&ReadLetter::hasSentOriginal); sent > 0)
-        findings.append(visibleNote(Text::tr("Dead letters whose original was already sent again are left out (%1).")
-                                        .arg(format::count(sent))));
+    letters.leaveOut(&ReadLetter::hasSentOriginal, LeftOutFor::AlreadySent);
     findings.append(visibleNote(Text::tr("Samsa knows only what it has sent again from this computer. Dead letters "
                                          "that a colleague or another tool has sent still count as open.")));
     const auto replays = TRY(store.sentBack(prepared.order.sourceCluster, prepared.order.sourceTopic));
@@ -306,11 +168,50 @@ Result<void> keepOnePerOriginal(LetterChoice& letters, Prepared& prepared, Repla
     letters.linkOriginals();
     if (order.options.onlyOpen)
         TRY(keepOpen(letters, prepared, store));
-    if (const qint64 repeats = letters.leaveOut([](const ReadLetter& each) { return each.sentThrough != nullptr; });
-        repeats > 0)
-        findings.append(visibleNote(
-            Text::tr("Each original is sent once. Dead letters that repeat the original of another are left out (%1).")
-                .arg(format::count(repeats))));
+    letters.leaveOut([](const ReadLetter& each) { return each.sentThrough != nullptr; }, LeftOutFor::SameOriginal);
+    order.ranges = letters.rangesOf(&ReadLetter::isChosen);
+    return {};
+}
+
+/// Shows keys as the lists of the dead-letter topic do.
+Result<std::unique_ptr<deadletters::LetterReader>> openKeyReader(const Order& order) {
+    auto masks = order.sourceMasks;
+    masks.rules = order.options.masks + masks.rules;
+    const auto decoders = TRY(sourceDecoders(order));
+    return std::make_unique<deadletters::LetterReader>(
+        deadletters::LetterSource{order.sourceTopic, masks, decoders.key, decoders.value});
+}
+
+QString withoutOriginalText(qint64 count) {
+    return (count == 1 ? Text::tr("%1 dead letter is sent as it is, because its original is gone or cannot be read.")
+                       : Text::tr("%1 dead letters are sent as they are, because their originals are gone or cannot "
+                                  "be read."))
+        .arg(format::count(count));
+}
+
+/// Narrows the order's ranges to the dead letters that have something to send, and would replace no newer value.
+Result<void> keepSendable(LetterChoice& letters, Prepared& prepared, deadletters::LetterReader& keys,
+                          ReplayControl& control) {
+    Order& order = prepared.order;
+    QSet<deadletters::LetterPlace> empty;
+    auto request = reviewRequestOf(order, without(order.ranges, order.alreadySent), control);
+    request.visit = [&](const deadletters::RestoredLetter& restored) {
+        auto* letter = letters.find(restored.record.partition, restored.record.offset);
+        if (letter == nullptr)
+            return;
+        letter->isOriginalGone = restored.original != deadletters::RestoredLetter::Original::Found;
+        if (!letter->isOriginalGone)
+            letter->key = keys.keyOf(restored.record);
+        if (restored.hasNothingToSend())
+            empty.insert({letter->partition, letter->offset});
+    };
+    const auto review = TRY(deadletters::reviewLetters(request));
+    prepared.findings += review.doubts;
+    const auto isAmong = [](const QSet<deadletters::LetterPlace>& places) {
+        return [&places](const ReadLetter& each) { return places.contains({each.partition, each.offset}); };
+    };
+    letters.leaveOut(isAmong(empty), LeftOutFor::NothingToSend);
+    letters.leaveOut(isAmong(review.outdated), LeftOutFor::NewerValue);
     order.ranges = letters.rangesOf(&ReadLetter::isChosen);
     return {};
 }
@@ -334,18 +235,17 @@ Result<std::optional<MessageSelection>> chooseLetters(Prepared& prepared, wire::
         reading.ranges = joined(order.ranges + TRY(sentRangesToRead(order, sent, reader, topic)));
 
     LetterChoice letters;
+    const auto keys = TRY(openKeyReader(order));
     TRY(readRanges(reading, control, Text::tr("Comparing dead letters: %1 of at most %2"),
                    reading.offsetCount() > kUnscannedOffsetsMax, [&](const client::Record& record) -> Result<bool> {
-                       letters.note(record, covers(order.ranges, record.partition, record.offset));
+                       const bool isChosen = covers(order.ranges, record.partition, record.offset);
+                       letters.note(record, isChosen, isChosen ? keys->keyOf(record) : QString());
                        return true;
                    }));
-    const bool hasNothingToCompare = order.chosen && reading.offsetCount() == 1 && order.alreadySent.isEmpty();
-    if (hasNothingToCompare && !order.options.onlyOpen && order.options.cause.isEmpty()) {
-        order.decided.newestLetterMs = letters.newestTimestampMs();
-        return std::nullopt;
-    }
-    letters.markSent(sent);
+    letters.sort();
+    markSent(letters, sent);
     TRY(keepOnePerOriginal(letters, prepared, store));
+    TRY(keepSendable(letters, prepared, *keys, control));
     TRY(applyLimit(order, selection, control));
     letters.leaveOut([&order](const ReadLetter& each) { return !covers(order.ranges, each.partition, each.offset); });
     order.decided.repeatedLetters = offsetsText(letters.rangesOf(&ReadLetter::repeatsChosen));
@@ -354,6 +254,9 @@ Result<std::optional<MessageSelection>> chooseLetters(Prepared& prepared, wire::
     selection.ranges = order.ranges;
     selection.messages = letters.countChosen([](const ReadLetter&) { return true; });
     reportDoubts(letters, selection.messages, prepared.findings);
+    prepared.letters = letters.plan();
+    if (const qint64 count = prepared.letters.withoutOriginal; count > 0)
+        prepared.findings.append(visibleNote(withoutOriginalText(count)));
     prepared.messagesLeft = selection.messages;
     prepared.duplicates = selection.duplicates;
     return selection;

@@ -11,8 +11,7 @@ class AdminClient;
 namespace models::replay {
 
 /// Decides the ranges of a new replay of dead letters, and adds its findings. It applies the times and the filter, then
-/// the cause and what is still open, and then `distinct` and the limit. It blocks, and returns nothing if it read no
-/// messages.
+/// the cause, what is still open and what can be sent, and then `distinct` and the limit. It blocks.
 Result<std::optional<MessageSelection>> chooseLetters(Prepared& prepared, wire::AdminClient& cluster,
                                                       client::RecordReader& reader, const client::TopicState& topic,
                                                       ReplayStore& store, ReplayControl& control);

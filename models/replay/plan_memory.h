@@ -2,6 +2,7 @@
 // What the first plan of a replay leaves to the plan that checks it before the start, and to the run. Whatever may
 // have changed and can refuse a replay is asked again.
 
+#include "models/deadletters/letter_plan.h"
 #include "models/sending/admission.h"
 #include "models/wire/all_groups.h"
 #include "models/wire/shared_connections.h"
@@ -13,6 +14,7 @@ struct PlanMemory {
     std::shared_future<wire::AllGroups> groups;               ///< Of the target's cluster.
     QMap<QString, sending::TargetSample> samples = {};        ///< By the topic that the messages go to.
     QMap<QString, sending::AdmissionPointer> admissions = {}; ///< By the same topic.
+    deadletters::LetterPlan letters = {};
 };
 
 } // namespace models::replay

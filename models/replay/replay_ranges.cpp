@@ -4,6 +4,7 @@
 #include "models/base/task.h"
 #include "models/base/time_as_offset.h"
 #include "models/replay/edit_preview.h"
+#include "models/replay/letter_source.h"
 #include "models/replay/message_selection.h"
 #include "models/replay/replay_control.h"
 #include "models/replay/text.h"
@@ -180,6 +181,8 @@ QFuture<Result<EditPreview>> previewOf(const Order& order) {
                 }
             }
             wanted.sourceMasks.rules = wanted.options.masks + wanted.sourceMasks.rules;
+            if (wanted.edits->toOriginal)
+                reader = TRY(openSampleReader(wanted, wanted.ranges));
             return previewEdits(*reader, wanted.ranges, wanted, EditPreview::kExamplesMax);
         }());
         promise->finish();

@@ -16,7 +16,8 @@ bool NewerValues::appliesTo(const Transfer& transfer) {
     const auto& target = transfer.target;
     const bool mayHaveValues = target.newest.messages.count > 0 || target.newest.error;
     // What a resumed run finds in the target is its own.
-    return transfer.isCopy() && target.isCompacted() && mayHaveValues && !transfer.isResumed;
+    return transfer.checksNewerValues && transfer.isCopy() && target.isCompacted() && mayHaveValues &&
+           !transfer.isResumed;
 }
 
 void NewerValues::note(const client::Record& record) {

@@ -59,6 +59,8 @@ struct Transfer {
     SchemaIds schemaIds = SchemaIds::Keep;
     /// Their schemas, partitions and tombstones do not matter, as for a dead letter. Limits and masks still do.
     bool checksOnlyLimits = false;
+    /// It is false if the caller leaves out keys that have newer values, or if the user wants to replace those.
+    bool checksNewerValues = true;
 
     [[nodiscard]] bool isCopy() const { return origin != Origin::Form && origin != Origin::Lines; }
 };

@@ -7,6 +7,7 @@
 #include "models/compaction/survey_estimator.h"
 #include "models/connect/connect_client.h"
 #include "models/connections/stored_connections.h"
+#include "models/deadletters/own_headers.h"
 #include "models/ksql/ksql_client.h"
 #include "models/kubernetes/operator_guard.h"
 #include "models/localcluster/local_control.h"
@@ -82,6 +83,7 @@ void provideServices(operations::Backends& backends, const Result<client::Client
 }
 
 void provideProfile(operations::Backends& backends, const Profile& profile) {
+    (void)deadletters::loadOwnHeaders(); // Naming the headers again says what is wrong with their file.
     backends.provide<store::Database>(profile.database);
     backends.provide<audit::AuditLog>(profile.audit);
     backends.provide<secrets::SecretClient>(profile.secrets);

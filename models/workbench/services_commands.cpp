@@ -1,5 +1,6 @@
 // Lets the window see what commands and other windows have changed.
 
+#include "models/deadletters/own_headers.h"
 #include "models/workbench/services.h"
 
 #include "models/base/future_then.h"
@@ -38,8 +39,10 @@ void Services::followCommands() {
             const bool changed = now && std::exchange(*version, *now).value_or(*now) != *now;
             if (changed || connections->loadError())
                 connections->load();
-            if (changed)
+            if (changed) {
+                (void)deadletters::loadOwnHeaders(); // A command that has named some has also written to the log.
                 emit audit->changed();
+            }
         });
     };
     auto* timer = new QTimer(this);

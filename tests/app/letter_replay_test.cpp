@@ -12,6 +12,7 @@ class LetterReplayTest : public QObject {
     std::optional<tests::ClusterHome> m_home;
     QString m_servers;
     QString m_topic; ///< Each test has its own, and a dead-letter topic for it.
+    const qint64 m_startMs = QDateTime::currentMSecsSinceEpoch() - 3'600'000;
 
     static tests::Outcome command(const QString& line, const QByteArray& input = {}) {
         return tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), line.split(u' ') << u"-c"_s << u"dev"_s << u"-y"_s,
@@ -33,9 +34,34 @@ class LetterReplayTest : public QObject {
     [[nodiscard]] tests::Outcome sendBack(const QString& options = {}) const {
         return command(u"replay %1.DLT --to-original %2"_s.arg(m_topic, options).trimmed());
     }
-    [[nodiscard]] QByteArray arrived() const {
-        return tests::run(u"kcat"_s, u"-Cqe -X fetch.wait.max.ms=10 -b %1 -t %2"_s.arg(m_servers, m_topic).split(u' '))
-            .out.simplified();
+    [[nodiscard]] QByteArray arrived(const QString& options = {}) const {
+        const QString line = u"-Cqe -X fetch.wait.max.ms=10 -b %1 -t %2 %3"_s.arg(m_servers, m_topic, options);
+        return tests::run(u"kcat"_s, line.split(u' ', Qt::SkipEmptyParts)).out.simplified();
+    }
+
+    /// One line of an import. Its timestamp is `second` seconds after a moment an hour ago.
+    [[nodiscard]] QByteArray message(const QJsonValue& key, const QJsonValue& value, int second,
+                                     const QJsonObject& headers = {}) const {
+        const QJsonObject json{
+            {u"key"_s, key}, {u"value"_s, value}, {u"timestamp"_s, timeOf(second)}, {u"headers"_s, headers}};
+        return QJsonDocument(json).toJson(QJsonDocument::Compact) + '\n';
+    }
+    [[nodiscard]] qint64 timeOf(int second) const { return m_startMs + qint64{second} * 1000; }
+    [[nodiscard]] bool addOriginals(const QByteArray& lines) const {
+        return command(u"import - -t %1 --without-transactions"_s.arg(m_topic), lines).code == 0;
+    }
+    [[nodiscard]] QJsonObject originOf(const QString& prefix, int offset) const {
+        return {{prefix + u"topic"_s, m_topic},
+                {prefix + u"partition"_s, u"0"_s},
+                {prefix + u"offset"_s, QString::number(offset)}};
+    }
+    [[nodiscard]] QByteArray springLetter(const QString& key, const QString& value, int offset, int second) const {
+        auto headers = originOf(u"kafka_dlt-original-"_s, offset);
+        headers.insert(u"kafka_dlt-original-timestamp"_s, QString::number(timeOf(second)));
+        return message(key, value, 100, headers);
+    }
+    [[nodiscard]] bool compact() const {
+        return command(u"topic set %1 cleanup.policy=compact"_s.arg(m_topic)).code == 0;
     }
 
 private slots:
@@ -76,7 +102,7 @@ private slots:
                     letter("d", -1)));
         const auto sent = sendBack();
         QCOMPARE(arrived(), "a b c d d");
-        for (const char* text : {"repeat the original of another are left out (1)",
+        for (const char* text : {"1 dead letter is left out because another has the same original",
                                  "Warning: 2 dead letters name the same partition and offset", "(2) do not name"})
             QVERIFY2(sent.code == 0 && sent.err.contains(text), sent.err);
         const auto repeat = sendBack(u"--offsets 0:2 --plan"_s);
@@ -112,6 +138,94 @@ private slots:
         const auto none = sendBack(u"--open"_s);
         QVERIFY2(none.code == 0 && none.err.contains("no open dead letter"), none.err);
         QCOMPARE(arrived(), "a b");
+    }
+
+    void theOriginalIsRepairedAndSent() {
+        QVERIFY(addOriginals(message(u"k-1"_s, u"{\"id\":1,\"note\":\"kept\"}"_s, 1, {{u"trace"_s, u"t"_s}}) +
+                             message(u"k-2"_s, u"{\"id\":2}"_s, 2)));
+        // Spring has lost a field of the first. The second failed before the topic was created again.
+        QVERIFY(add(springLetter(u"k-1"_s, u"{\"id\":1}"_s, 0, 1) +
+                    springLetter(u"k-2"_s, u"{\"old\":1,\"id\":9}"_s, 1, 0)));
+        const auto sent = sendBack(u"--set value.id=7"_s);
+        for (const char* text : {"k-1, k-2", "1 dead letter is sent as it is"})
+            QVERIFY2(sent.code == 0 && sent.err.contains(text), sent.err);
+        QCOMPARE(arrived(u"-o 2 -f %k/%h/%s\\n"_s),
+                 "k-1/trace=t/{\"id\":7,\"note\":\"kept\"} k-2//{\"old\":1,\"id\":7}");
+        const auto log = tests::samsa(u"audit list --json -c dev"_s.split(u' '));
+        QVERIFY2(log.code == 0 && log.out.contains(m_topic.toUtf8()) && !log.out.contains("k-1"), log.err);
+    }
+
+    void anEmptyLetterIsNeverSent() {
+        QVERIFY(addOriginals(message(u"k"_s, u"whole"_s, 1)));
+        const auto empty = [this](int offset) { return message({}, {}, 5, originOf(u"__streams.errors."_s, offset)); };
+        QVERIFY(add(empty(0) + empty(40)));
+        for (int run = 0; run < 2; ++run) {
+            const auto sent = sendBack(u"--open"_s);
+            QVERIFY2(sent.code == 3 && sent.err.contains("it is empty and its original is gone"), sent.err);
+            QCOMPARE(arrived(u"-f %k=%s\\n"_s), "k=whole k=whole");
+        }
+    }
+
+    void scatteredOriginalsAreAllFound() {
+        constexpr int kOriginals = 12'000;
+        QByteArray originals, letters;
+        QByteArrayList expected;
+        for (int i = 0; i < kOriginals; ++i)
+            originals += message(QString::number(i), u"v%1"_s.arg(i), 1);
+        for (int i = kOriginals - 1; i >= 0; i -= i > 9'000 ? 1 : 4'000) {
+            letters += springLetter(QString::number(i), u"lost"_s, i, 1);
+            expected << "v" + QByteArray::number(i);
+        }
+        QVERIFY(addOriginals(originals) && add(letters));
+        QCOMPARE(sendBack().code, 0);
+        QCOMPARE(arrived(u"-o %1"_s.arg(kOriginals)), expected.join(' '));
+    }
+
+    void newerValuesAreLeftOutUnlessTheyAreToBeReplaced() {
+        QVERIFY(compact());
+        // The update of "tea" has an older timestamp than the value that it replaces.
+        QVERIFY(addOriginals(message(u"tea"_s, u"old"_s, 5) + message(u"jam"_s, u"old"_s, 5) +
+                             message(u"oil"_s, u"last"_s, 5) + message(u"tea"_s, u"new"_s, 4) +
+                             message(u"jam"_s, {}, 6)));
+        QVERIFY(add(springLetter(u"tea"_s, u"x"_s, 0, 5) + springLetter(u"jam"_s, u"x"_s, 1, 5) +
+                    springLetter(u"oil"_s, u"x"_s, 2, 5)));
+        for (int run = 0; run < 2; ++run) {
+            const auto sent = sendBack(u"--open"_s);
+            for (const char* text : {"2 dead letters are left out because their keys have newer values", "tea, jam"})
+                QVERIFY2(sent.code == 0 && sent.err.contains(text), sent.err);
+            QCOMPARE(arrived(u"-o 5 -f %k=%s\\n"_s), "oil=last");
+        }
+        QCOMPARE(sendBack(u"--open --overwrite-newer"_s).code, 0);
+        QCOMPARE(arrived(u"-o 5 -f %k=%s\\n"_s), "oil=last tea=old jam=old");
+    }
+
+    void onlyTheNewestLetterOfAKeyGoesToACompactedTopic() {
+        QVERIFY(compact());
+        QVERIFY(add(springLetter(u"tea"_s, u"second"_s, 8, 2) + springLetter(u"tea"_s, u"first"_s, 7, 1)));
+        QCOMPARE(sendBack().code, 0);
+        QCOMPARE(arrived(), "second");
+    }
+
+    void ownHeadersMakeDeadLetters() {
+        QVERIFY(addOriginals(message(u"ann@example.com"_s, u"whole"_s, 1)));
+        auto headers = originOf(u"failed-"_s, 0);
+        headers.insert(u"why"_s, u"BadAmount"_s);
+        QVERIFY(add(message(u"ann@example.com"_s, u"half"_s, 2, headers)));
+        const auto list = [this] { return tests::samsa(u"topic dead-letters %1 -c dev"_s.arg(m_topic).split(u' ')); };
+        const auto unknown = list();
+        QVERIFY2((unknown.out + unknown.err).contains("samsa topic failure-headers"), unknown.out);
+        const QString name = u"topic failure-headers --topic-header failed-topic"_s;
+        QCOMPARE(command(name + u" --partition-header failed-partition --offset-header failed-offset "
+                                "--exception-header why"_s)
+                     .code,
+                 0);
+        QVERIFY(list().out.contains("BadAmount"));
+        QCOMPARE(command(u"mask add %1 key=hide"_s.arg(m_topic)).code, 0);
+        const auto sent = sendBack();
+        QVERIFY2(sent.code == 0 && !sent.err.contains("ann@"), sent.err);
+        QCOMPARE(arrived(u"-o 1 -f %k/%h/%s"_s), "ann@example.com//whole");
+        QCOMPARE(command(name + u" --forget"_s).code, 0);
+        QVERIFY(!list().out.contains("BadAmount"));
     }
 
     void aCauseIsChosenByItsNameOrAPart() {

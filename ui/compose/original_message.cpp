@@ -1,6 +1,6 @@
 #include "ui/compose/original_message.h"
 
-#include "models/deadletters/dead_letter.h"
+#include "models/deadletters/originals.h"
 #include "models/masking/masker.h"
 #include "models/messages/comparison.h"
 #include "models/replay/message_fetch.h"
@@ -28,6 +28,28 @@ qint64 sentBackTime(const OriginalRequest& request) {
     return -1;
 }
 
+/// Replaces a dead letter with the message that goes back for it. An error is a sentence.
+std::expected<void, QString> restoreLetter(models::replay::EditedOriginal& stored,
+                                           const models::client::ClientConfig& config) {
+    const auto restored = models::deadletters::Originals(config).restore({stored.record});
+    if (!restored)
+        return std::unexpected(shell::whatFailed(restored.error()));
+    const auto& letter = restored->first();
+    if (!letter.failure)
+        return {};
+    if (letter.hasNothingToSend())
+        return std::unexpected(QCoreApplication::translate(
+            "Compose", "This dead letter is empty, and its original is gone or cannot be read."));
+    stored.failedIn = letter.failure->topic;
+    stored.isOriginalGone = letter.original != models::deadletters::RestoredLetter::Original::Found;
+    stored.record = letter.record;
+    models::client::removeFailureHeaders(stored.record.headers);
+    stored.record.partition = letter.failure->partition;
+    if (letter.failure->timestampMs > 0)
+        stored.record.timestampMs = letter.failure->timestampMs;
+    return {};
+}
+
 } // namespace
 
 OriginalMessage readOriginal(const OriginalRequest& request) {
@@ -44,20 +66,15 @@ OriginalMessage readOriginal(const OriginalRequest& request) {
     original.isMaskedLetter = masker.appliesTo(*record);
     if (original.isMaskedLetter)
         return original;
-    if (const auto letter = models::deadletters::deadLetterOf(record->headers); letter && origin.isDeadLetter) {
-        original.problem = models::deadletters::whyNotSendable(*record);
-        if (!original.problem.isEmpty())
+    models::replay::EditedOriginal stored{origin.topic, origin.partition, *record, request.decoders};
+    if (origin.isDeadLetter)
+        if (const auto restored = restoreLetter(stored, request.config); !restored) {
+            original.problem = restored.error();
             return original;
-        record->headers.removeIf(
-            [](const models::client::Header& header) { return models::deadletters::isFailureHeader(header.name); });
-        record->partition = letter->partition;
-        if (letter->timestampMs > 0)
-            record->timestampMs = letter->timestampMs;
-    }
+        }
     original.draft =
-        models::compose::draftOf(request.targetTopic, *record, origin, request.decoders, &original.whyOnlyBytes);
-    original.stored = std::make_shared<const models::replay::EditedOriginal>(
-        models::replay::EditedOriginal{origin.topic, origin.partition, *record, request.decoders});
+        models::compose::draftOf(request.targetTopic, stored.record, origin, request.decoders, &original.whyOnlyBytes);
+    original.stored = std::make_shared<const models::replay::EditedOriginal>(std::move(stored));
     return original;
 }
 

@@ -31,7 +31,7 @@ struct OriginalRequest {
     models::masking::Masks masks = {}; ///< They are empty if the user has agreed to see the originals.
 };
 
-/// A dead letter is returned as it was before it failed.
+/// For a dead letter it returns the original, or the letter without its failure headers if the original is gone.
 OriginalMessage readOriginal(const OriginalRequest& request);
 
 /// One line for each field that differs, such as "value.total  -703.81 → 703.81".

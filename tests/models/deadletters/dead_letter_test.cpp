@@ -1,5 +1,5 @@
 // The headers that each framework puts on a message that failed.
-#include "models/deadletters/dead_letter.h"
+#include "models/deadletters/originals.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
@@ -78,9 +78,8 @@ private slots:
             QVERIFY2(!isFailureHeader(name), name);
     }
 
-    void aShareGroupsLetterGoesBackOnlyWithItsRecord() {
+    void aShareGroupsLetterStandsInOnlyWithItsRecord() {
         client::Record record;
-        QCOMPARE(whyNotSendable(record), QString());
         record.headers = {{"__dlq.errors.topic", "orders"_ba},     {"__dlq.errors.partition", "2"_ba},
                           {"__dlq.errors.offset", "7"_ba},         {"__dlq.errors.group", "workers"_ba},
                           {"__dlq.errors.delivery.count", "5"_ba}, {"__dlq.errors.message", "rejected"_ba}};
@@ -96,12 +95,70 @@ private slots:
                                   .attempts = 5};
         QVERIFY(deadLetterOf(record.headers) == expected);
         QVERIFY(allAreRemoved(record.headers));
-        QVERIFY(whyNotSendable(record).contains(u"orders, partition 2, offset 7"_s));
+        QVERIFY((RestoredLetter{record, expected}.hasNothingToSend()));
         record.key = "a copied tombstone";
-        QCOMPARE(whyNotSendable(record), QString());
+        QVERIFY(!(RestoredLetter{record, expected}.hasNothingToSend()));
         record.key.reset();
         record.value = "a copied value";
-        QCOMPARE(whyNotSendable(record), QString());
+        QVERIFY(!(RestoredLetter{record, expected}.hasNothingToSend()));
+    }
+
+    void anOriginalIsProvenByItsTimeAndKey() {
+        const auto message = [](const QByteArray& key, const char* value, qint64 timestampMs) {
+            client::Record record;
+            record.key = key;
+            record.value = value;
+            record.timestampMs = timestampMs;
+            return record;
+        };
+        const auto original = message("k-1", "whole", 100);
+        DeadLetter failure;
+        failure.timestampMs = 100;
+        for (const auto& key : {"k-1"_ba, "\"k-1\""_ba, "\"ay0x\""_ba})
+            QVERIFY(isOriginalOf(original, message(key, "half", 200), failure));
+        QVERIFY(!isOriginalOf(original, message("k-2", "half", 200), failure));
+        failure.timestampMs = 99;
+        QVERIFY(!isOriginalOf(original, message("k-1", "half", 200), failure));
+        failure.timestampMs = client::kUnknown;
+        QVERIFY(isOriginalOf(original, message("k-1", "half", 200), failure));
+        QVERIFY(!isOriginalOf(original, message("k-1", "half", 99), failure));
+        failure.source = DeadLetter::Source::Connect;
+        QVERIFY(!isOriginalOf(original, message("k-1", "half", 200), failure));
+    }
+
+    void theFirstOriginalCountsAfterRetries() {
+        const auto spring = deadLetterOf({{"kafka_original-topic", "orders"_ba},
+                                          {"kafka_original-offset", hex("0000000000000107")},
+                                          {"kafka_dlt-original-topic", "orders-retry-1"_ba},
+                                          {"kafka_dlt-original-offset", hex("0000000000000002")}});
+        QCOMPARE(spring.value().topic, u"orders"_s);
+        QCOMPARE(spring->offset, 263);
+        const Headers headers{{"delayed-retry-exception-class-name", "a.Latest"_ba},
+                              {"delayed-retry-topic", "orders_retry_2000"_ba},
+                              {"delayed-retry-offset", "2"_ba},
+                              {"delayed-retry-exception-class-name", "a.First"_ba},
+                              {"delayed-retry-topic", "orders"_ba},
+                              {"delayed-retry-offset", "263"_ba},
+                              {"deserialization-failure-value-data", "{"_ba}};
+        const auto quarkus = deadLetterOf(headers);
+        QCOMPARE(quarkus.value().topic, u"orders"_s);
+        QCOMPARE(quarkus->offset, 263);
+        QCOMPARE(quarkus->exception, u"a.Latest"_s);
+        QVERIFY(allAreRemoved(headers));
+    }
+
+    void commonNamesCountOnlyWithTheFrameworksOwnHeader() {
+        for (const auto& [prefix, proof] : {std::pair("source_"_ba, "source_attempts"_ba),
+                                            std::pair("x-source-"_ba, "x-source-consumer-group-id"_ba)}) {
+            Headers headers{
+                {prefix + "topic", "orders"_ba}, {prefix + "offset", "7"_ba}, {prefix + "system", "web"_ba}};
+            QVERIFY(!deadLetterOf(headers));
+            QVERIFY(client::failureHeadersOf(headers).isEmpty());
+            headers.append({proof, "3"_ba});
+            QCOMPARE(deadLetterOf(headers).value().offset, 7);
+            client::removeFailureHeaders(headers);
+            QVERIFY((headers == Headers{{prefix + "system", "web"_ba}}));
+        }
     }
 
     void springDescribesABadKeyUnderOtherNames() {

@@ -1,0 +1,119 @@
+#include "models/deadletters/originals.h"
+
+#include <algorithm>
+
+namespace models::deadletters {
+namespace {
+
+using Original = RestoredLetter::Original;
+
+/// These frameworks copy the bytes that they have read. The others serialize the consumer's objects again.
+bool copiesBytes(DeadLetter::Source source) {
+    return source == DeadLetter::Source::Connect || source == DeadLetter::Source::Streams ||
+           source == DeadLetter::Source::ShareGroup;
+}
+
+/// What is left of a key whichever serializer has written it: no schema ID, no quotes and no layout.
+QByteArray essenceOf(QByteArray key) {
+    constexpr qsizetype kSchemaFrameBytes = 5;
+    constexpr qsizetype kLongBytes = 8;
+    if (key.size() > kSchemaFrameBytes && key.size() != kLongBytes && key.front() == '\0')
+        return key.sliced(kSchemaFrameBytes);
+    if (key.startsWith('"') || key.startsWith('{'))
+        key.removeIf([](char c) { return c == '"' || c == ' ' || c == '\n'; });
+    return key;
+}
+
+bool isSameKey(const QByteArray& original, const QByteArray& ofLetter) {
+    return essenceOf(original) == essenceOf(ofLetter) || original.toBase64() == essenceOf(ofLetter);
+}
+
+void takeOriginal(RestoredLetter& letter, const client::Record& original) {
+    auto headers = original.headers;
+    client::removeFailureHeaders(headers);
+    letter.record.headers = headers + client::failureHeadersOf(letter.record.headers);
+    letter.record.key = original.key;
+    letter.record.value = original.value;
+    letter.record.timestampMs = original.timestampMs;
+    letter.original = Original::Found;
+}
+
+} // namespace
+
+bool RestoredLetter::hasNothingToSend() const {
+    if (!failure || original == Original::Found || record.value)
+        return false;
+    // With a key, a missing value is the original's tombstone, unless the consumer could not deserialize the value.
+    return !record.key ||
+           std::ranges::count(record.headers, "deserialization-failure-topic", &client::Header::name) > 0;
+}
+
+bool isOriginalOf(const client::Record& candidate, const client::Record& letter, const DeadLetter& failure) {
+    const bool namesTime = failure.timestampMs >= 0;
+    if (namesTime ? candidate.timestampMs != failure.timestampMs : candidate.timestampMs > letter.timestampMs)
+        return false;
+    if (!letter.key && !letter.value)
+        return true;
+    if (copiesBytes(failure.source))
+        return candidate.key == letter.key && candidate.value == letter.value;
+    if (!letter.key)
+        return namesTime || !candidate.key;
+    return candidate.key && isSameKey(*candidate.key, *letter.key);
+}
+
+Originals::Originals(client::ClientConfig config, IsCancelled isCancelled)
+    : m_config(std::move(config))
+    , m_isCancelled(std::move(isCancelled)) {}
+
+Result<QList<RestoredLetter>> Originals::restore(const QList<client::Record>& letters) {
+    QList<RestoredLetter> restored;
+    for (const auto& letter : letters)
+        restored.append({letter, deadLetterOf(letter.headers)});
+    QMap<QString, QList<RestoredLetter*>> byTopic;
+    for (auto& letter : restored)
+        if (letter.failure && letter.failure->partition >= 0 && letter.failure->offset >= 0 &&
+            letter.failure->offset < INT64_MAX)
+            byTopic[letter.failure->topic].append(&letter);
+    for (const auto& [topic, ofTopic] : byTopic.asKeyValueRange()) {
+        const auto fetched = fetch(topic, ofTopic);
+        if (fetched)
+            continue;
+        const bool isDenied = fetched.error().code == ErrorCode::NotAuthorized;
+        if (!isDenied && fetched.error().code != ErrorCode::NotFound)
+            return std::unexpected(fetched.error());
+        for (auto* letter : ofTopic)
+            if (letter->original != Original::Found)
+                letter->original = isDenied ? Original::Unreadable : Original::Gone;
+    }
+    return restored;
+}
+
+Result<void> Originals::fetch(const QString& topic, const QList<RestoredLetter*>& letters) {
+    if (!m_readers.contains(topic)) {
+        // The consumer may have failed on a message whose transaction was aborted afterwards, or is still open.
+        auto opened = TRY(RangeReader::open(m_config, topic, RangeReader::Isolation::Uncommitted, m_isCancelled));
+        m_readers.emplace(topic, std::move(opened));
+    }
+    RangeReader& reader = m_readers.at(topic);
+    QList<sending::Range> ranges;
+    QHash<std::pair<int, qint64>, QList<RestoredLetter*>> waiting;
+    for (auto* letter : letters) {
+        const DeadLetter& failure = *letter->failure;
+        ranges.append({failure.partition, failure.offset, failure.offset + 1});
+        waiting[{failure.partition, failure.offset}].append(letter);
+    }
+    TRY(reader.read(ranges, [&waiting](const client::Record& candidate) {
+        for (auto* letter : waiting.take({candidate.partition, candidate.offset})) {
+            letter->original = Original::Gone;
+            if (isOriginalOf(candidate, letter->record, *letter->failure))
+                takeOriginal(*letter, candidate);
+        }
+        return Result<void>();
+    }));
+    for (const auto& [place, missing] : waiting.asKeyValueRange())
+        for (auto* letter : missing)
+            letter->original = reader.isWithinLog(place.first, place.second) ? Original::Removed : Original::Gone;
+    return {};
+}
+
+} // namespace models::deadletters

@@ -1,0 +1,42 @@
+#pragma once
+// Dead letters that go back are read with their originals in place of their own content (deadletters/originals.h). So
+// the plan's sample, the edits, the masks and the run all see the same messages. The calls block.
+
+#include "models/deadletters/letter_review.h"
+#include "models/replay/rewriter.h"
+#include "models/replay/source.h"
+
+namespace models::replay {
+
+struct Prepared;
+class ReplayControl;
+
+/// Whether dead letters that go back are compared with newer values. Otherwise the user wants to replace those, or an
+/// edit changes the keys, which models/sending then checks.
+bool leavesOutNewerValues(const Order& order);
+deadletters::ReviewRequest reviewRequestOf(const Order& order, const QList<Range>& ranges,
+                                           const ReplayControl& control);
+
+/// Reads the source topic for a plan. Only the messages in `ranges` are as the order will send them.
+Result<std::unique_ptr<client::RecordReader>> openSampleReader(const Order& order, const QList<Range>& ranges);
+
+/// The dead letters of one run. It leaves out those that have become unsendable since their plan.
+class RunLetters {
+public:
+    /// It must not outlive this object. The arguments are those of TopicSource::open().
+    Result<std::unique_ptr<Source>> openSource(const Order& order, const MakeMasker& makeMasker, bool scans);
+    /// Call it when the run has ended any transaction of an earlier run, whose messages would count as newer.
+    Result<void> findNewerValues(const Prepared& prepared, const QList<Range>& left, const ReplayControl& control);
+    /// Whether the run passes over this letter. If so, notes() counts it.
+    bool passesOver(const client::Record& letter);
+
+    [[nodiscard]] QStringList notes() const;
+    /// As Report::leftOut.
+    [[nodiscard]] QStringList leftOut() const;
+
+private:
+    QSet<deadletters::LetterPlace> m_outdated, m_passedOver, m_empty;
+    QStringList m_doubts;
+};
+
+} // namespace models::replay
