@@ -5,3 +5,4 @@ samsa_qt_library(models_deadletters
           waiting_counts.cpp waiting_counts.h
   LINKS models_base models_client models_masking models_operations models_sending models_serdes models_session models_wire Qt6::Core
   PRIVATE_LINKS models_changes models_groups models_messages models_providers models_store models_topics)
+samsa_cold(models_deadletters EXCEPT dead_letter_analysis.cpp)

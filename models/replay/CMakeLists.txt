@@ -17,3 +17,4 @@ samsa_qt_library(models_replay
         models_operations models_sending models_serdes models_store Qt6::Core
   PRIVATE_LINKS models_audit models_topics models_registry models_search models_session models_sql models_wire
                 OpenSSL::Crypto)
+samsa_warm(models_replay EXCEPT computed_value.cpp edits.cpp file_source.cpp topic_source.cpp)

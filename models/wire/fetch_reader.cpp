@@ -38,6 +38,8 @@ public:
                 offsetsWithin(ends, committed, 200ms, &askedEnds)};
     }
 
+    [[nodiscard]] const SizesByCodec& sizes() const { return m_sizes; }
+
     [[nodiscard]] bool adaptsWait() const override { return true; }
 
     Result<client::TopicState> topicState(std::chrono::milliseconds) override {
@@ -396,7 +398,7 @@ private:
             const int partition = m_ready.front();
             auto& cursor = m_cursors[partition];
             if (cursor.unpacked.isEmpty() && cursor.fetched.hasBatch()) {
-                auto records = cursor.fetched.takeBatch(cursor.next, m_strict);
+                auto records = cursor.fetched.takeBatch(cursor.next, m_strict, &m_sizes);
                 if (records)
                     cursor.unpacked = std::move(*records);
                 else if (records.error().code == ErrorCode::Unsupported)
@@ -458,6 +460,7 @@ private:
     Time m_throttledUntil;
     Batch m_news; ///< what the next poll returns
     bool m_woken = false;
+    SizesByCodec m_sizes; ///< Of all batches that were unpacked.
 };
 
 } // namespace
@@ -467,6 +470,22 @@ Result<std::unique_ptr<client::RecordReader>> openReader(const client::ClientCon
     if (!WireClient::supportsConfig(config))
         return client::RecordReader::open(config, topic, committed, strict, wait);
     return std::make_unique<FetchReader>(config, topic, committed, strict, wait);
+}
+
+Packing packingSeenBy(const client::RecordReader& reader) {
+    const auto* own = dynamic_cast<const FetchReader*>(&reader);
+    if (own == nullptr)
+        return {};
+    Packing packing;
+    qint64 mostBytes = 0;
+    for (const auto& [codec, sizes] : own->sizes()) {
+        if (codec == protocol::Codec::None || sizes.unpackedBytes <= mostBytes)
+            continue;
+        mostBytes = sizes.unpackedBytes;
+        packing = {QString::fromUtf8(protocol::toString(codec)),
+                   static_cast<double>(sizes.packedBytes) / static_cast<double>(sizes.unpackedBytes)};
+    }
+    return packing;
 }
 
 PartitionEnds partitionEnds(client::RecordReader& reader, const QString& topic, const QList<int>& partitions,

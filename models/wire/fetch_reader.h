@@ -2,6 +2,7 @@
 // Reads messages a few at a time and from anywhere, for lists, samples and single messages. Whole topics: topic_scan.h.
 
 #include "models/client/record_reader.h"
+#include "models/wire/packing.h"
 
 namespace models::wire {
 
@@ -10,6 +11,10 @@ namespace models::wire {
 Result<std::unique_ptr<client::RecordReader>>
 openReader(const client::ClientConfig& config, const QString& topic, bool committed = false, bool strict = false,
            client::RecordReader::Wait wait = client::RecordReader::Wait::Short);
+
+/// How the batches that the reader has returned so far were compressed. Producers leave a batch uncompressed if it
+/// would not shrink, so any codec wins over none. librdkafka does not tell, and the codec is then empty.
+Packing packingSeenBy(const client::RecordReader& reader);
 
 struct PartitionEnds {
     Result<QList<client::OffsetResult>> firsts, ends;

@@ -25,7 +25,7 @@ bool FetchedRecords::hasBatch() const {
     return batch || batch.error().code != broker::ErrorCode::OutOfRange;
 }
 
-Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool checkCrc) {
+Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool checkCrc, SizesByCodec* sizes) {
     const auto unreadable = [](const QString& why, ErrorCode code = ErrorCode::Corrupt) { return fail(code, {}, why); };
     const auto bytes = std::exchange(m_bytes, {}); // nothing is read past a damaged batch
     const auto batch = protocol::RecordBatchView::parse(bytes.bytes());
@@ -52,6 +52,10 @@ Result<QList<client::Record>> FetchedRecords::takeBatch(qint64& position, bool c
                 !done)
                 return unreadable(translatedLibraryMessage(done.error().message));
             piece.records = broker::asText(broker::Bytes(unpacked));
+        }
+        if (sizes != nullptr) {
+            (*sizes)[batch->codec()].packedBytes += std::ssize(batch->compressedRecords());
+            (*sizes)[batch->codec()].unpackedBytes += std::ssize(piece.records);
         }
         RecordCursor cursor(piece);
         for (RawRecord raw; cursor.next(raw);)

@@ -25,8 +25,13 @@ std::vector<std::byte> frameOf(const Request& request, std::int16_t version, std
     writer.int32(0); // the size, filled in below
     protocol::encodeRequestHead(writer, Request::kApiKey, version, correlation, clientId);
     request.encode(writer, version);
-    const auto slice = writer.finishAsSlice();
-    std::vector<std::byte> frame(slice.bytes().begin(), slice.bytes().end());
+    const auto payload = writer.finish();
+    std::vector<std::byte> frame;
+    frame.reserve(payload.size());
+    for (const auto& part : payload.parts()) {
+        const auto bytes = std::get<broker::Slice>(part).bytes();
+        frame.insert(frame.end(), bytes.begin(), bytes.end());
+    }
     protocol::storeBig(frame.data(), static_cast<std::uint32_t>(frame.size() - 4));
     return frame;
 }

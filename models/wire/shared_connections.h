@@ -6,7 +6,7 @@
 //     auto settings = sideBySide([&] { return AdminClient(config).configs(topic); });
 //     auto reader = openReader(config, name);
 //
-// It applies to AdminClient, openReader(), allGroups() and short transactions. Cancelling one of them cancels all.
+// It applies to AdminClient, openReader(), allGroups() and BatchWriter. Cancelling one of them cancels all.
 // Thread-safe.
 
 #include "models/client/client_config.h"
