@@ -42,9 +42,10 @@ namespace {
 constexpr int kPatienceMs = 60'000;
 
 /// The operations for which pages call openOperationForm().
-const QStringList kWithGeneratedForm{u"backup create"_s,      u"backup restore"_s,    u"backup open"_s,
-                                     u"backup prune"_s,       u"group create"_s,      u"mirror fail-back"_s,
-                                     u"partition reassign"_s, u"partition balance"_s, u"partition assign"_s};
+const QStringList kWithGeneratedForm{u"backup create"_s,        u"backup restore"_s,    u"backup open"_s,
+                                     u"backup prune"_s,         u"group create"_s,      u"mirror fail-back"_s,
+                                     u"partition reassign"_s,   u"partition balance"_s, u"partition assign"_s,
+                                     u"topic failure-headers"_s};
 
 /// A change whose author forgot to declare it, and whose fromJson() drops a field.
 struct Forgetful {
