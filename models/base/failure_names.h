@@ -6,6 +6,9 @@
 
 namespace models {
 
+/// The topic in which Samsa records which dead letters were sent again.
+inline constexpr QStringView kResendRecordTopic = u"__samsa_resends";
+
 /// True if a word such as "dlq" is part of the name.
 bool isNamedForDeadLetters(const QString& name);
 /// True for names such as orders-retry and orders.retry-5000.

@@ -1,9 +1,9 @@
 #include "models/deadletters/dead_letter_analysis.h"
 
+#include "models/deadletters/text.h"
 #include "models/serdes/decode.h"
 #include "models/wire/fetch_reader.h"
 
-#include <QCoreApplication>
 #include <QSet>
 #include <chrono>
 
@@ -12,10 +12,6 @@ namespace {
 
 using namespace std::chrono_literals;
 using Clock = std::chrono::steady_clock;
-
-struct Text {
-    Q_DECLARE_TR_FUNCTIONS(DeadLetters)
-};
 
 constexpr auto kWaitTimeout = 15s;
 constexpr auto kProgressInterval = 400ms;

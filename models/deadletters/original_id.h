@@ -9,15 +9,21 @@
 
 namespace models::deadletters {
 
-/// A hash. It is empty if the dead letter does not name its original's position.
-using OriginalId = std::optional<std::size_t>;
+/// A hash that is the same on every computer. It is empty if the dead letter does not name its original's position.
+using OriginalId = std::optional<quint64>;
 
 /// `letter` is the dead letter as it is stored, and `failure` is what its headers say.
-inline OriginalId originalIdOf(const DeadLetter& failure, const client::Record& letter) {
-    if (failure.partition < 0 || failure.offset < 0)
-        return std::nullopt;
-    return qHashMulti(0, failure.topic, failure.partition, failure.offset, failure.timestampMs, letter.key.has_value(),
-                      letter.key.value_or(QByteArray()), letter.value.has_value(), letter.value.value_or(QByteArray()));
-}
+OriginalId originalIdOf(const DeadLetter& failure, const client::Record& letter);
+
+/// What the record of resends knows a dead letter by.
+struct LetterIdentity {
+    int partition = 0;
+    qint64 offset = 0;
+    qint64 timestampMs = client::kUnknown;
+    OriginalId original = {};
+    client::TopicPartition from = {}; ///< Where it has failed.
+    qint64 fromOffset = client::kUnknown;
+};
+LetterIdentity identityOf(const DeadLetter& failure, const client::Record& letter);
 
 } // namespace models::deadletters

@@ -3,6 +3,7 @@
 // same original, and those that name the place where it arrived when it was sent again.
 
 #include "models/deadletters/dead_letter_analysis.h"
+#include "models/deadletters/resend_record.h"
 #include "models/store/database.h"
 
 namespace models::deadletters {
@@ -18,20 +19,6 @@ enum class Outcome {
 /// "Open", "Failed again": translated.
 QString titleOf(Outcome outcome);
 
-/// One sending of one dead letter.
-struct Resend {
-    int letterPartition = 0;
-    qint64 letterOffset = 0;
-    QString run = {};    ///< The ID of the replay.
-    QString sender = {}; ///< The login, or else the user's name on the computer. It is empty if it is unknown.
-    bool isOwn = false;  ///< The sender is the one who asks.
-    qint64 sentMs = 0;
-    bool isRepaired = false;           ///< Its key, value or headers were edited.
-    client::TopicPartition place = {}; ///< Where it arrived. The topic is empty if that is unknown.
-    qint64 offset = client::kUnknown;
-    bool operator==(const Resend&) const = default;
-};
-
 /// A message that has failed once or several times.
 struct Failure {
     /// The index in Letters::letters of the dead letter that stands for it. That is the one to send if it is open or
@@ -46,6 +33,9 @@ struct Failure {
     [[nodiscard]] bool needsSending() const { return outcome == Outcome::Open || outcome == Outcome::FailedAgain; }
     bool operator==(const Failure&) const = default;
 };
+
+/// Puts the dead letters of each message together. Those that would be waiting or read are Unknown here. Pure.
+QList<Failure> joinLetters(const Letters& read, const ResendRecord& record);
 
 struct OutcomeCounts {
     qint64 open = 0, waiting = 0, read = 0, failedAgain = 0, unknown = 0;

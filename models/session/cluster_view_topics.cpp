@@ -1,4 +1,5 @@
 // The part of ClusterView that builds the snapshot of topics and says how sure its figures are.
+#include "models/base/failure_names.h"
 #include "models/base/names.h"
 #include "models/session/cluster_view.h"
 
@@ -159,7 +160,8 @@ ClusterView::BuiltTopic ClusterView::buildTopic(const client::TopicState& state,
     topic.name = state.name;
     const auto note = m_topicNotes.value(state.name);
     topic.id = note.id;
-    topic.internal = state.internal || note.internal || ownerOfTopic(state.name) == TopicOwner::Registry;
+    topic.internal = state.internal || note.internal || ownerOfTopic(state.name) == TopicOwner::Registry ||
+                     state.name == kResendRecordTopic;
     topic.error = state.error;
     if (const auto retention = m_retention.constFind(state.name); retention != m_retention.cend())
         topic.retention = *retention;

@@ -203,6 +203,43 @@ const QList<Migration>& migrations() {
                 WHERE json_extract(removed, '$.id') IN (SELECT cluster_key FROM mask_rule)
                 ORDER BY id DESC;
         )sql"},
+        {15, R"sql(
+            -- The entries that a login could not write to the cluster's record of resent dead letters.
+            CREATE TABLE resend (
+                cluster_id TEXT NOT NULL, topic TEXT NOT NULL, key TEXT NOT NULL, value TEXT NOT NULL,
+                PRIMARY KEY (cluster_id, topic, key)
+            ) STRICT;
+            -- The dead letters that replays had sent again before there was such a record. An empty ID is unknown.
+            CREATE TABLE earlier_resend (
+                cluster_id TEXT NOT NULL, topic TEXT NOT NULL, topic_id TEXT NOT NULL, run TEXT NOT NULL,
+                sent_ms INTEGER NOT NULL, newest_ms INTEGER NOT NULL,
+                partition INTEGER NOT NULL, first INTEGER NOT NULL, until INTEGER NOT NULL
+            ) STRICT;
+            CREATE INDEX earlier_resend_by_topic ON earlier_resend(cluster_id, topic);
+            WITH run AS (
+                SELECT id, source_cluster, source_topic, updated_ms,
+                       state = 'done' AND detail <> 'forgotten' AS is_finished,
+                       CASE WHEN json_valid(options) THEN options ELSE '{}' END AS options
+                FROM replay JOIN replay_edits ON id = replay WHERE to_original
+            ), repeated AS (
+                -- Letters that were left out as repeats count as sent. They are listed as "0:5-9,2:17".
+                SELECT run.id, CAST(value AS INTEGER) AS partition, substr(value, instr(value, ':') + 1) AS offsets
+                FROM run, json_each('["' || replace(json_extract(options, '$.repeatedLetters'), ',', '","') || '"]')
+                WHERE is_finished
+            ), sent(id, partition, first, until) AS (
+                SELECT id, partition, first, CASE WHEN is_finished THEN until ELSE min(until, coalesce(position, 0)) END
+                FROM run JOIN replay_range ON id = replay LEFT JOIN replay_position USING (replay, partition)
+                UNION ALL
+                SELECT id, partition, CAST(offsets AS INTEGER),
+                       CAST(substr(offsets, instr(offsets, '-') + 1) AS INTEGER) + 1
+                FROM repeated
+            )
+            INSERT INTO earlier_resend
+                SELECT source_cluster, source_topic, coalesce(json_extract(options, '$.sourceTopicId'), ''), id,
+                       updated_ms, max(updated_ms, coalesce(json_extract(options, '$.newestLetterMs'), 0)),
+                       partition, first, until
+                FROM run JOIN sent USING (id) WHERE first < until;
+        )sql"},
     };
     return all;
 }

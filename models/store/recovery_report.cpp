@@ -42,7 +42,7 @@ QString contentsOfTable(const QString& table) {
         return RecoveryText::tr("the audit log");
     if (table.contains(u"alert"))
         return RecoveryText::tr("alerts and their rules");
-    if (table.startsWith(u"replay") || table == u"arrival")
+    if (table.startsWith(u"replay") || table.endsWith(u"resend") || table == u"arrival")
         return RecoveryText::tr("the progress and results of replays and imports");
     if (table == u"template" || table == u"send_history")
         return RecoveryText::tr("templates and sent messages");

@@ -1,5 +1,6 @@
 // `topic list`. It reads offsets only if sizes are wanted.
 
+#include "models/base/failure_names.h"
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/topics/silent_brokers.h"
@@ -17,10 +18,15 @@ using namespace Qt::StringLiterals;
 namespace models::topics {
 namespace {
 
+bool isListedAsInternal(const client::TopicState& topic) {
+    return topic.internal || topic.name == kResendRecordTopic;
+}
+
 PlainRow topicRow(const client::TopicState& topic, const QList<int>& silent) {
     if (topic.partitions.isEmpty()) {
         const auto unknown = operations::nullCell();
-        return {topic.name, {{topic.name}, unknown, unknown, unknown, unknown, operations::flagCell(topic.internal)}};
+        return {topic.name,
+                {{topic.name}, unknown, unknown, unknown, unknown, operations::flagCell(isListedAsInternal(topic))}};
     }
     qsizetype replicas = std::numeric_limits<qsizetype>::max();
     qint64 offline = 0;
@@ -38,7 +44,7 @@ PlainRow topicRow(const client::TopicState& topic, const QList<int>& silent) {
              countCell(replicas),
              confirmed ? countCell(underReplicated) : operations::nullCell(),
              countCell(offline),
-             operations::flagCell(topic.internal)}};
+             operations::flagCell(isListedAsInternal(topic))}};
 }
 
 /// `table` has one row for each of `topics`. Afterwards the largest topic is first.
@@ -98,7 +104,7 @@ Result<operations::Answer> listTopics(const operations::Arguments& arguments, op
                          .arg(id));
     for (const auto& topic : metadata.topics) {
         const bool matches = hasWildcards(pattern) ? matchesGlob(pattern, topic.name) : topic.name.contains(pattern);
-        if ((topic.internal && !withInternal) || !matches)
+        if ((isListedAsInternal(topic) && !withInternal) || !matches)
             continue;
         topics.append(&topic);
         section.table.rows.append(topicRow(topic, silent));

@@ -11,7 +11,7 @@ samsa_qt_library(models_wire
     maintenance_brokers.cpp maintenance_clients.cpp maintenance_replicas.cpp maintenance_transactions.cpp share_streams_groups.cpp
     share_deliveries.cpp maintenance_tiers.cpp bulk_topic_client.cpp batch_writer.cpp shared_connections.cpp short_transaction.cpp topic_tail.cpp
     group_records.cpp offsets_topic.cpp
-    offset_client.cpp coordinator_check.cpp
+    offset_client.cpp coordinator_check.cpp access_probes.cpp
   LINKS models_base models_client models_network Qt6::Core Qt6::Network
   PRIVATE_LINKS broker_protocol broker_security OpenSSL::SSL OpenSSL::Crypto ${gssapi})
 samsa_cold(models_wire EXCEPT batch_producer.cpp borrowed_scan.cpp fetch_reader.cpp fetched_records.cpp group_records.cpp

@@ -1,0 +1,141 @@
+#include "models/deadletters/resend_progress.h"
+
+#include "models/changes/cluster_reads.h"
+#include "models/deadletters/text.h"
+#include "models/wire/fetch_reader.h"
+
+namespace models::deadletters {
+namespace {
+
+constexpr std::chrono::seconds kRetriesReadTimeMax{10};
+constexpr qint64 kRetryClockSlackMs = 3'600'000;
+
+/// What was sent again to one topic.
+struct ResendTarget {
+    QSet<QString> groups;
+    qint64 firstSentMs = INT64_MAX;
+};
+
+/// A letter may name the group of a retry topic, which Spring calls billing-retry-1 for the group billing.
+QStringList groupsMeantBy(const QString& group) {
+    return QStringList{group} + topicsFailingInto(group);
+}
+
+} // namespace
+
+ResendProgress::ResendProgress(const LetterTopic& topic, client::ClusterMetadata metadata, const ResendRecord& record)
+    : m_config(topic.config)
+    , m_metadata(std::move(metadata))
+    , m_cluster(topic.config) {
+    QMap<QString, ResendTarget> targets;
+    for (const auto& entry : record.entries()) {
+        if (entry.group.isEmpty())
+            continue;
+        auto& target = targets[entry.target.topic];
+        target.firstSentMs = std::min(target.firstSentMs, entry.sentMs);
+        for (const auto& group : groupsMeantBy(entry.group)) {
+            target.groups.insert(group);
+            (void)committedBy(group);
+        }
+    }
+    // The topics are sorted by name, which is usually the order in which a message passes through them.
+    for (const auto& [name, target] : targets.asKeyValueRange())
+        for (const auto& other : m_metadata.topics) {
+            if (other.name == topic.name || !isRetryTopicOf(other.name, name))
+                continue;
+            if (const auto read = readRetries(other, target.groups, name, target.firstSentMs); !read)
+                m_retryDoubts.insert(
+                    name, Text::tr("The retry topic %1 could not be read (%2).").arg(other.name, read.error().why));
+        }
+}
+
+Verdict ResendProgress::verdictOn(const Resend& resend, const QString& group) {
+    if (resend.offset < 0)
+        return {.doubt = Text::tr("Samsa did not record where it arrived.")};
+    if (group.isEmpty())
+        return {.doubt = Text::tr("The dead letter does not name the group that failed.")};
+    const auto* target = changes::topicIn(m_metadata, resend.place.topic);
+    if (target == nullptr ||
+        (!resend.placeId.isEmpty() && !target->topicId.isEmpty() && target->topicId != resend.placeId))
+        return {
+            .doubt =
+                Text::tr("The topic %1 has been deleted since, or is hidden from this login.").arg(resend.place.topic)};
+    if (const Verdict verdict = verdictOfOffsets(resend, group); verdict.outcome != Outcome::Read)
+        return verdict;
+    if (m_retried.contains({resend.place, resend.offset}))
+        return {Outcome::Waiting};
+    if (!resend.original)
+        return {.doubt =
+                    Text::tr("These dead letters do not name their offsets, so a new failure cannot be recognized.")};
+    const QString doubt = m_retryDoubts.value(resend.place.topic);
+    return {doubt.isEmpty() ? Outcome::Read : Outcome::Unknown, doubt};
+}
+
+Verdict ResendProgress::verdictOfOffsets(const Resend& resend, const QString& group) {
+    const auto isOfTarget = [&resend](const client::TopicPartition& each) { return each.topic == resend.place.topic; };
+    for (const auto& name : groupsMeantBy(group)) {
+        const auto& offsets = committedBy(name);
+        if (!offsets)
+            return {.doubt =
+                        Text::tr("The offsets of the group %1 could not be read (%2).").arg(name, offsets.error().why)};
+        if (offsets->value(resend.place) > resend.offset)
+            return {Outcome::Read};
+        if (std::any_of(offsets->keyBegin(), offsets->keyEnd(), isOfTarget))
+            return {Outcome::Waiting};
+    }
+    return {.doubt = Text::tr("The group %1 has no committed offsets for %2.").arg(group, resend.place.topic)};
+}
+
+const Result<ResendProgress::Offsets>& ResendProgress::committedBy(const QString& group) {
+    const auto read = [&]() -> Result<Offsets> {
+        Offsets offsets;
+        for (const auto& each : TRY(m_cluster.committed(group)))
+            if (!each.error && each.offset >= 0)
+                offsets.insert(each.partition, each.offset);
+        return offsets;
+    };
+    const auto known = m_committed.find(group);
+    return known != m_committed.end() ? known->second : m_committed.emplace(group, read()).first->second;
+}
+
+/// Notes which messages the groups have yet to read in a retry topic of `target`.
+Result<void> ResendProgress::readRetries(const client::TopicState& retries, const QSet<QString>& groups,
+                                         const QString& target, qint64 sinceMs) {
+    QList<client::OffsetQuery> queries;
+    for (const auto& each : retries.partitions)
+        queries.append({{retries.name, each.partition}, client::OffsetAt::Timestamp, sinceMs - kRetryClockSlackMs});
+    QList<client::RecordReader::Start> starts;
+    QSet<int> reading;
+    for (const auto& since : TRY(m_cluster.offsetsQuickly(queries))) {
+        if (since.error)
+            return std::unexpected(*since.error);
+        qint64 committed = INT64_MAX;
+        for (const auto& group : groups)
+            for (const auto& name : {group, QString(group + retries.name.sliced(target.size()))})
+                if (const auto& offsets = committedBy(name); offsets)
+                    committed = std::min(committed, offsets->value(since.partition, INT64_MAX));
+        if (const qint64 first = committed != INT64_MAX ? committed : since.offset; first >= 0) {
+            starts.append({since.partition.partition, first});
+            reading.insert(since.partition.partition);
+        }
+    }
+    if (starts.isEmpty())
+        return {};
+    const auto reader = TRY(wire::openReader(m_config, retries.name, true));
+    TRY(reader->assign(starts));
+    for (const QDeadlineTimer deadline(kRetriesReadTimeMax); !reading.isEmpty();) {
+        const auto batch = TRY(reader->poll(2000, 8 << 20, std::chrono::milliseconds(200)));
+        if (!batch.failed.isEmpty())
+            return std::unexpected(*batch.failed.cbegin());
+        if (deadline.hasExpired())
+            return fail(ErrorCode::TimedOut, retries.name, Text::tr("the time limit was reached"));
+        for (const auto& record : batch.records)
+            if (const auto failure = deadLetterOf(record.headers))
+                m_retried.insert({{failure->topic, failure->partition}, failure->offset});
+        for (const int partition : batch.endReached)
+            reading.remove(partition);
+    }
+    return {};
+}
+
+} // namespace models::deadletters
