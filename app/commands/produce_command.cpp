@@ -14,8 +14,8 @@
 #include "models/base/file_writer.h"
 #include "models/changes/outcome_text.h"
 #include "models/compose/header_text.h"
-#include "models/compose/line_feed.h"
-#include "models/compose/send_messages.h"
+#include "models/compose/line_source.h"
+#include "models/compose/send_command.h"
 #include "models/operations/shell_text.h"
 
 #include <QDir>
@@ -27,9 +27,8 @@ namespace {
 
 using namespace Qt::StringLiterals;
 using models::compose::LineFeed;
-using models::compose::NumberRanges;
-using models::compose::Remainder;
-using models::compose::SendMessages;
+using models::replay::NumberRanges;
+using models::replay::Remainder;
 
 constexpr qsizetype kLineRangesShown = 20;
 constexpr int kChecksumDigits = 8, kChecksumBase = 16;
@@ -162,22 +161,26 @@ models::Result<LineFeed::Options> lineOptionsOf(const Parsed& parsed, QStringLis
     return options;
 }
 
-models::Result<SendMessages> linesChange(const Parsed& parsed, LineFeed::Options options,
-                                         const models::operations::ClusterInfo& cluster) {
+/// The lines of standard input, and the change that sends them.
+struct Producing {
+    std::shared_ptr<LineFeed> lines;
+    models::replay::SendMessages change;
+};
+
+models::Result<Producing> producingOf(const Parsed& parsed, const models::operations::ClusterInfo& cluster,
+                                      LineFeed::Options options, const QStringList& warnings) {
     using namespace models::compose;
-    SendMessages change{
-        .draft = {.topic = parsed.text("topic"),
-                  .partition = static_cast<int>(std::min<qint64>(parsed.number("partition", -1), INT32_MAX)),
-                  .partitioner = models::client::partitionerFromId(parsed.text("partitioner"))}};
-    Draft& draft = change.draft;
+    Draft draft{.topic = parsed.text("topic"),
+                .partition = static_cast<int>(std::min<qint64>(parsed.number("partition", -1), INT32_MAX)),
+                .partitioner = models::client::partitionerFromId(parsed.text("partitioner"))};
     const auto profile = TRY(models::sending::profileTopic(cluster.config, draft.topic));
     if (options.key || !options.keySeparator.isEmpty())
         draft.key.format = PartFormat::Text;
     for (const bool ofKey : {false, true})
         TRY(readFormat(parsed.own, profile, ofKey, true, draft.part(ofKey)));
-    change.destination = loadDestination(cluster.config, draft, profile);
+    const auto destination = loadDestination(cluster.config, draft, profile);
     for (const bool ofKey : {false, true})
-        if (const auto& schema = change.destination->part(ofKey).schema; schema && !schema->question.isEmpty())
+        if (const auto& schema = destination->part(ofKey).schema; schema && !schema->question.isEmpty())
             return models::fail(models::ErrorCode::Invalid, {}, schema->question);
     const auto read = [](char* into, std::size_t size) {
         const std::int64_t count = platform::read(platform::kStandardInput, into, size);
@@ -185,8 +188,8 @@ models::Result<SendMessages> linesChange(const Parsed& parsed, LineFeed::Options
             common::handleInterrupts();
         return count;
     };
-    change.lines = std::make_shared<LineFeed>(std::move(options), read, draft, *change.destination);
-    return change;
+    const auto lines = std::make_shared<LineFeed>(std::move(options), read, draft, *destination);
+    return Producing{lines, sendLines(lines, draft, destination, warnings)};
 }
 
 } // namespace
@@ -227,8 +230,8 @@ models::Result<int> runProduce(const Parsed& parsed) {
     models::workbench::Workbench workbench(common::commandLineOptions());
     const auto cluster = TRY(common::openCluster(workbench, parsed.address()));
     const auto pipeline = TRY(cluster->pipeline());
-    auto change = TRY(linesChange(parsed, std::move(options), cluster->info()));
-    change.warnings = warnings;
+    const auto [lines, change] = TRY(producingOf(parsed, cluster->info(), std::move(options), warnings));
+    auto& control = change.progress->control;
     auto plan = TRY(pipeline.plan(change));
     if (parsed.builtIn.flag(u"plan"_s))
         return confirmAndApply(*cluster, pipeline, plan, parsed);
@@ -243,21 +246,21 @@ models::Result<int> runProduce(const Parsed& parsed) {
             Text::tr("each line is sent to %1 on %2; end with Ctrl+D").arg(plan.target, cluster->info().name));
 
     const auto applied = [&] {
-        const common::InterruptScope interrupts([&change] { change.stop(); });
+        const common::InterruptScope interrupts([&control] { control.stop(); });
         return common::unlockAndApply(*cluster, plan, unlock);
     }();
-    for (const auto& note : std::as_const(change.lines->notes))
+    for (const auto& note : std::as_const(lines->notes))
         common::printToStderr(note);
-    if (change.control->stopping())
-        common::printToStderr(Text::tr("interrupted after line %1").arg(change.lines->confirmedLines()));
-    const qint64 acknowledged = change.control->progress().tally.sent;
-    const bool isComplete = applied && change.lines->hasEnded() && !change.control->stopping();
+    if (control.stopping())
+        common::printToStderr(Text::tr("interrupted after line %1").arg(lines->confirmedLines()));
+    const qint64 acknowledged = control.progress().tally.sent;
+    const bool isComplete = applied && lines->hasEnded() && !control.stopping();
     if (isComplete)
-        warnOfLinesBeyondInput(*change.lines);
-    const Remainder& left = change.lines->remainder();
+        warnOfLinesBeyondInput(*lines);
+    const Remainder& left = lines->remainder();
     QJsonObject document{{u"acknowledged"_s, acknowledged},
-                         {u"uncertain"_s, change.lines->uncertain()},
-                         {u"lines"_s, change.lines->confirmedLines()},
+                         {u"uncertain"_s, lines->uncertain()},
+                         {u"lines"_s, lines->confirmedLines()},
                          {u"notSentLines"_s, left.notSent.text()},
                          {u"unknownLines"_s, left.unknown.text()},
                          {u"complete"_s, isComplete},
@@ -265,11 +268,11 @@ models::Result<int> runProduce(const Parsed& parsed) {
     if (!applied) {
         const int code = printError(applied.error(), parsed.json(), document);
         if (acknowledged > 0 || !left.unknown.isEmpty())
-            printRemainder(*change.lines);
-        return change.control->stopping() ? kInterrupted : code;
+            printRemainder(*lines);
+        return control.stopping() ? kInterrupted : code;
     }
     if (acknowledged > 0)
-        printRemainder(*change.lines);
+        printRemainder(*lines);
     return printOutput(parsed.json() ? jsonText(document) : models::changes::outcomeText(plan, *applied) + u'\n',
                        isComplete ? kOk : kInterrupted);
 }

@@ -9,7 +9,6 @@
 #include "models/masking/mask_column.h"
 #include "models/serdes/json_reader.h"
 
-#include <QDateTime>
 #include <algorithm>
 #include <cstring>
 
@@ -157,6 +156,8 @@ Result<bool> LineFeed::verifyInput(std::chrono::milliseconds wait) {
 Result<bool> LineFeed::next(client::Record& record, std::chrono::milliseconds wait, replay::ReplayControl& control) {
     constexpr int kStepsMax = 1000; // The caller gets its turn even if only empty lines come.
     constexpr std::chrono::milliseconds kSignalDelay{50};
+    if (m_lastMessageLine <= m_confirmedLines) // Lines that were passed over need no acknowledgement.
+        confirm(m_line + 1);
     for (int step = 0; step < kStepsMax && !hasEnded(); ++step) {
         if (m_awaitsChecksum && (m_line + 1 >= m_options.wanted.first() || isDrained())) {
             if (control.stopping() || !TRY(verifyInput(wait)))
@@ -192,7 +193,7 @@ Result<bool> LineFeed::next(client::Record& record, std::chrono::milliseconds wa
         if (!m_hasMessages || isLoneBracket(line))
             TRY(checkWholeJson(line));
         TRY(parse(line, record));
-        record.offset = m_line;
+        record.offset = m_lastMessageLine = m_line;
         m_hasMessages = true;
         return true;
     }
@@ -201,7 +202,8 @@ Result<bool> LineFeed::next(client::Record& record, std::chrono::milliseconds wa
 
 Result<void> LineFeed::checkFirstLine(std::string_view line) {
     // A table says in its header that it is masked.
-    m_hasMasks = line.contains(masking::kMaskColumn.data());
+    if (line.contains(masking::kMaskColumn.data()))
+        m_firstMaskedLine = 1;
     if (m_options.takesAnyText)
         return {};
     if (line.starts_with("\xFF\xFE") || line.starts_with("\xFE\xFF") || line.starts_with("\x1F\x8B") ||
@@ -249,7 +251,6 @@ Result<void> LineFeed::store(std::string_view text, bool isBase64, std::optional
 
 Result<void> LineFeed::parse(std::string_view line, client::Record& record) {
     record.headers = m_options.headers;
-    record.timestampMs = QDateTime::currentMSecsSinceEpoch();
     if (const auto separator = formats::viewOfBytes(m_options.keySeparator); !separator.empty()) {
         const auto at = formats::findKeySeparator(line, separator);
         if (at == std::string_view::npos)
@@ -268,7 +269,7 @@ Result<void> LineFeed::parse(std::string_view line, client::Record& record) {
     }
     TRY(store(line, m_isValueBase64, record.value));
     if (record.value && !formats::takeMaskMark(*record.value).isEmpty())
-        m_hasMasks = true;
+        m_firstMaskedLine = std::min(m_firstMaskedLine, m_line);
     if (!m_encoder)
         return {};
     const auto hadSchema = m_encoder->encode(record, notes);
@@ -278,17 +279,24 @@ Result<void> LineFeed::parse(std::string_view line, client::Record& record) {
     return refuse(Text::tr("it does not fit the schema"));
 }
 
-std::unexpected<Error> LineFeed::refuse(const QString& why, ErrorCode code, int kafkaCode) {
-    m_at = m_scanned = m_lineStart;
-    const QString clause = why.endsWith(u'.') ? why.chopped(1) : why;
-    return fail(code, {}, Text::tr("line %1 was not sent: %2").arg(QString::number(m_line--), clause), kafkaCode);
+Error LineFeed::refusalOf(qint64 line, Error error) {
+    const QString clause = error.why.endsWith(u'.') ? error.why.chopped(1) : error.why;
+    return fail(error.code, {}, Text::tr("line %1 was not sent: %2").arg(QString::number(line), clause),
+                error.kafkaCode)
+        .error();
 }
 
-void LineFeed::confirm() {
-    for (auto lines = std::string_view(m_buffer).substr(m_confirmed, m_at - m_confirmed); !lines.empty();)
+std::unexpected<Error> LineFeed::refuse(const QString& why) {
+    m_at = m_scanned = m_lineStart;
+    return std::unexpected(refusalOf(m_line--, fail(ErrorCode::Invalid, {}, why).error()));
+}
+
+void LineFeed::confirm(qint64 next) {
+    const qint64 last = next > m_lastMessageLine ? m_line : next - 1;
+    auto lines = std::string_view(m_buffer).substr(m_confirmed, m_at - m_confirmed);
+    for (; m_confirmedLines < last; ++m_confirmedLines)
         m_confirmedChecksum += takeLineHash(lines);
-    m_confirmed = m_at;
-    m_confirmedLines = m_line;
+    m_confirmed = m_at - lines.size();
 }
 
 void LineFeed::finish(const Remainder& lost, qint64 uncertain, bool wasInterrupted) {
@@ -306,9 +314,14 @@ NumberRanges LineFeed::linesToContinue() const {
     return lines;
 }
 
-void LineFeed::rewind() {
-    m_at = m_scanned = m_confirmed;
-    m_line = m_confirmedLines;
+void LineFeed::goBackTo(qint64 line) {
+    if (line > m_lastMessageLine)
+        return;
+    auto rest = std::string_view(m_buffer).substr(m_confirmed);
+    for (m_line = m_confirmedLines; m_line + 1 < line; ++m_line)
+        takeLineHash(rest);
+    m_at = m_scanned = m_buffer.size() - rest.size();
+    m_lastMessageLine = m_line;
 }
 
 } // namespace models::compose

@@ -3,12 +3,15 @@
 // acknowledged, and a few megabytes beyond them. One thread uses it.
 
 #include "models/compose/destination.h"
-#include "models/compose/number_ranges.h"
 #include "models/formats/import_encoder.h"
+#include "models/replay/number_ranges.h"
 #include "models/replay/replay_control.h"
 #include "models/sending/sender.h"
 
 namespace models::compose {
+
+using replay::NumberRanges;
+using replay::Remainder;
 
 class LineFeed {
 public:
@@ -34,22 +37,22 @@ public:
     ~LineFeed();
 
     /// Makes the next line's message, and reuses the memory of `record`, whose offset is the line's number. Returns
-    /// false if none has come within `wait`.
+    /// false if none has come within `wait`. After a failure, the next call tries the same line again.
     Result<bool> next(client::Record& record, std::chrono::milliseconds wait, replay::ReplayControl& control);
-    /// Puts back the line that was read last, and returns an error that names it.
-    std::unexpected<Error> refuse(const QString& why, ErrorCode code = ErrorCode::Invalid, int kafkaCode = 0);
-    /// Notes that the brokers have acknowledged the messages of all lines so far.
-    void confirm();
-    /// Goes back to the first line that is not confirmed.
-    void rewind();
+    /// Adds to an error which line it is about.
+    static Error refusalOf(qint64 line, Error error);
+    /// Notes that the brokers have acknowledged the messages of all lines before `next`.
+    void confirm(qint64 next);
+    /// Puts back the messages from this line on, unless they are confirmed.
+    void goBackTo(qint64 line);
     /// Ends the sending. `lost` are the lines that were handed over, but not acknowledged.
     /// After an interrupt, the input may have been cut short, so its end does not count.
     void finish(const Remainder& lost, qint64 uncertain, bool wasInterrupted);
 
     [[nodiscard]] const Options& options() const { return m_options; }
     [[nodiscard]] bool hasEnded() const { return isDrained() && !m_awaitsChecksum; }
-    /// Whether a line has said that it was exported with masks.
-    [[nodiscard]] bool hasMasks() const { return m_hasMasks; }
+    /// Whether this line or an earlier one has said that it was exported with masks.
+    [[nodiscard]] bool isMasked(qint64 line) const { return line >= m_firstMaskedLine; }
     /// No line up to this one is missing.
     [[nodiscard]] qint64 confirmedLines() const { return m_linesBeforeLoss.value_or(m_confirmedLines); }
     /// The wanted lines that have not arrived, including those that were never read.
@@ -67,6 +70,8 @@ public:
 private:
     struct Inbox;
     [[nodiscard]] bool isDrained() const { return m_isClosed && m_at == m_buffer.size(); }
+    /// Puts back the line that was read last, and returns an error that names it.
+    std::unexpected<Error> refuse(const QString& why);
     /// Returns false if it has to wait for more of the input.
     Result<bool> verifyInput(std::chrono::milliseconds wait);
     Result<bool> fill(std::chrono::milliseconds wait);
@@ -84,12 +89,14 @@ private:
     std::size_t m_confirmed = 0, m_lineStart = 0;
     std::size_t m_at = 0, m_scanned = 0; ///< The next line begins at the first, and has no end before the second.
     qint64 m_line = 0, m_confirmedLines = 0;
+    qint64 m_lastMessageLine = 0; ///< No later line has become a message.
+    qint64 m_firstMaskedLine = INT64_MAX;
     std::optional<qint64> m_linesBeforeLoss;
     quint32 m_confirmedChecksum = 0; ///< Of all confirmed lines.
     bool m_awaitsChecksum = m_options.checksum.has_value();
     Remainder m_remainder{.notSent = m_options.wanted};
     qint64 m_uncertain = 0;
-    bool m_isClosed = false, m_hasMasks = false;
+    bool m_isClosed = false;
     bool m_hasMessages = false, m_hasWarnedOfJson = false;
 };
 

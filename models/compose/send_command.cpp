@@ -1,8 +1,11 @@
 // `samsa message send`, whose short name is `samsa send`: from options to a draft, and back.
+#include "models/compose/send_command.h"
+
 #include "models/base/moment.h"
+#include "models/compose/composer.h"
+#include "models/compose/draft_source.h"
 #include "models/compose/header_text.h"
 #include "models/compose/library.h"
-#include "models/compose/send_run.h"
 #include "models/compose/text.h"
 #include "models/formats/mask_mark.h"
 #include "models/operations/operation.h"
@@ -142,22 +145,22 @@ Result<void> chooseEventTypes(const client::ClientConfig& config, const sending:
 Result<operations::Change> makeSendMessages(const Arguments& arguments, operations::Context& context) {
     TRY(checkSources(arguments));
     const bool hasTemplate = arguments.has(u"template"_s);
-    SendMessages change{hasTemplate ? TRY(templateDraft(arguments.text(u"template"_s), context)) : Draft()};
-    Draft& draft = change.draft;
+    DraftMessages messages{hasTemplate ? TRY(templateDraft(arguments.text(u"template"_s), context)) : Draft()};
+    Draft& draft = messages.draft;
     if (arguments.has(u"topic"_s))
         draft.topic = arguments.text(u"topic"_s);
-    TRY(readSendOptions(arguments, draft, change.warnings));
-    change.isFromFile = arguments.has(u"input"_s) || arguments.has(u"value-file"_s);
+    TRY(readSendOptions(arguments, draft, messages.warnings));
+    messages.isFromFile = arguments.has(u"input"_s) || arguments.has(u"value-file"_s);
 
     auto value = TRY(givenText(arguments, u"value"_s));
     if (arguments.has(u"input"_s)) {
-        change.values = TRY(valuesOfInput(arguments));
-        if (draft.skip >= change.values.size())
+        messages.values = TRY(valuesOfInput(arguments));
+        if (draft.skip >= messages.values.size())
             return badOptions(Text::tr("--skip passes over all of the input, so there is nothing to send"));
-        change.values.remove(0, draft.skip);
-        for (auto& each : change.values)
-            change.areValuesMasked = !formats::takeMaskMark(each).isEmpty() || change.areValuesMasked;
-        value = escapePlaceholders(QString::fromUtf8(change.values.first()));
+        messages.values.remove(0, draft.skip);
+        for (auto& each : messages.values)
+            messages.areValuesMasked = !formats::takeMaskMark(each).isEmpty() || messages.areValuesMasked;
+        value = escapePlaceholders(QString::fromUtf8(messages.values.first()));
     }
     const bool isTombstone = arguments.flag(u"tombstone"_s);
     const bool generatesValue = !value && !hasTemplate && !isTombstone;
@@ -189,17 +192,17 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
         return badOptions(Text::tr("%1 has no schema to generate values from; give --subject, or a VALUE with "
                                    "placeholders such as '{\"id\": {{sequence}}}'")
                               .arg(draft.topic));
-    TRY(chooseEventTypes(config, profile, change.values.size() <= 1, draft));
-    change.destination = loadDestination(config, draft, profile);
-    const auto& outline = change.destination->value.outline;
-    if (value && change.destination->value.schema && !value->trimmed().startsWith(u'{') &&
+    TRY(chooseEventTypes(config, profile, messages.values.size() <= 1, draft));
+    messages.destination = loadDestination(config, draft, profile);
+    const auto& outline = messages.destination->value.outline;
+    if (value && messages.destination->value.schema && !value->trimmed().startsWith(u'{') &&
         !value->trimmed().startsWith(u'[') &&
         !serdes::readForOutline(maskPlaceholders(value->toUtf8()), *outline, true, nullptr))
         return badOptions(Text::tr("the value must be JSON for the subject %1; to send plain text, use --format text")
-                              .arg(change.destination->value.schema->choice.subject));
+                              .arg(messages.destination->value.schema->choice.subject));
     if (choosesKey)
-        chooseKey(draft, *change.destination, kWholeValueGenerated.toString());
-    return change;
+        chooseKey(draft, *messages.destination, kWholeValueGenerated.toString());
+    return sendDraft(std::move(messages));
 }
 
 /// The options for a part's format, with the schema as it was loaded.
@@ -432,7 +435,6 @@ void declareSendCommand(operations::Registry& registry) {
          .choices = {u"murmur2"_s, u"crc32"_s, u"fnv1a"_s}},
         {.name = u"timestamp"_s,
          .help = Text::tr("The messages' timestamp, such as 2026-11-26T14:00. Without it, the time is now.")}};
-    registry.addChange<SendMessages>();
     registry.add(
         {.id = u"message send"_s,
          .title = Text::tr("Send messages or test data"),

@@ -1,7 +1,8 @@
 // `samsa topic send`: a SendMessages for one message whose bytes are given.
 #include "models/base/moment.h"
+#include "models/compose/draft_source.h"
 #include "models/compose/header_text.h"
-#include "models/compose/send_run.h"
+#include "models/compose/send_command.h"
 #include "models/compose/text.h"
 #include "models/topics/topic_plans.h"
 
@@ -26,31 +27,31 @@ Result<operations::Change> makeTopicSend(const operations::Arguments& arguments,
     if (arguments.integer(u"partition"_s, 0) < 0)
         return fail(ErrorCode::Invalid, what, Text::tr("a partition cannot be negative"));
     QStringList warnings;
-    auto change = verbatimMessage(arguments.text(u"topic"_s), arguments.integer(u"partition"_s), part(u"key"_s),
-                                  part(u"value"_s), TRY(headersOf(arguments, warnings)));
-    change.warnings = warnings;
-    change.isFromFile = arguments.has(u"value-file"_s);
-    change.draft.partitioner = client::partitionerFromId(arguments.text(u"partitioner"_s));
+    auto message = verbatimMessage(arguments.text(u"topic"_s), arguments.integer(u"partition"_s), part(u"key"_s),
+                                   part(u"value"_s), TRY(headersOf(arguments, warnings)));
+    message.warnings = warnings;
+    message.isFromFile = arguments.has(u"value-file"_s);
+    message.draft.partitioner = client::partitionerFromId(arguments.text(u"partitioner"_s));
     if (arguments.has(u"timestamp"_s))
-        change.draft.timestampMs = TRY(parseMoment(arguments.text(u"timestamp"_s)));
-    return change;
+        message.draft.timestampMs = TRY(parseMoment(arguments.text(u"timestamp"_s)));
+    return sendDraft(std::move(message));
 }
 
 } // namespace
 
-SendMessages verbatimMessage(const QString& topic, int partition, const std::optional<QByteArray>& key,
-                             const std::optional<QByteArray>& value, const QList<client::Header>& headers) {
+DraftMessages verbatimMessage(const QString& topic, int partition, const std::optional<QByteArray>& key,
+                              const std::optional<QByteArray>& value, const QList<client::Header>& headers) {
     const auto partOf = [](const std::optional<QByteArray>& bytes) {
         return bytes ? DraftPart{PartFormat::Base64, QString::fromLatin1(bytes->toBase64())}
                      : DraftPart{PartFormat::Null};
     };
-    SendMessages change{.draft = {.topic = topic, .partition = partition, .key = partOf(key), .value = partOf(value)},
-                        .isVerbatim = true};
+    DraftMessages message{.draft = {.topic = topic, .partition = partition, .key = partOf(key), .value = partOf(value)},
+                          .isVerbatim = true};
     for (const auto& header : headers) {
         const DraftPart content = partOf(header.value);
-        change.draft.headers.append({QString::fromUtf8(header.name), content.text, content.format});
+        message.draft.headers.append({QString::fromUtf8(header.name), content.text, content.format});
     }
-    return change;
+    return message;
 }
 
 QStringList topicSendWords(const Draft& draft) {

@@ -11,6 +11,7 @@
 #include "models/topics/create_topic.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 
 namespace models::deadletters {
 
@@ -170,6 +171,20 @@ Result<bool> planExistingLetterTopic(const SkipMessage& skip, const client::Reco
     return false;
 }
 
+/// Returns the letter's offset, if the broker has reported it.
+Result<qint64> writeSkippedLetter(sending::Sender& sender, const QString& topic, client::Record letter, int partition) {
+    if (letter.timestampMs <= 0)
+        letter.timestampMs = QDateTime::currentMSecsSinceEpoch();
+    const auto write = [&](bool idempotent) -> Result<qint64> {
+        TRY(sender.open({.topic = topic, .transactionalId = {}, .idempotent = idempotent, .reportsArrivals = true}));
+        TRY(sender.send(letter, partition, {}, {}));
+        TRY(sender.commit({}, {}, std::chrono::seconds(30)));
+        return sender.arrivals().value({topic, partition}).first;
+    };
+    const auto offset = write(true);
+    return !offset && client::mayNotBeIdempotent(offset.error()) ? write(false) : offset;
+}
+
 } // namespace
 
 Result<void> planSkippedCopy(const SkipMessage& skip, const client::Record& message, operations::Context& context,
@@ -224,10 +239,11 @@ Result<QString> makeSkippedCopy(const SkipMessage& skip, const client::Record& m
     const bool isFirst = changes::topicIn(metadata, skip.deadLetterTopic) != nullptr;
     operations::Plan again; // The admission cannot be stored with the change, so it is made a second time.
     const auto admission = TRY(asStep(isFirst, admitLetter(skip, message, metadata, context, again)));
-    const auto sent = sending::Sender(approved, context, {admission}).sendAlone(letterOf(skip, message), partition);
+    sending::Sender sender(approved, context, {admission});
+    const auto sent = writeSkippedLetter(sender, skip.deadLetterTopic, letterOf(skip, message), partition);
     // Other refusals, such as too few replicas, can come after the message was stored.
-    const auto delivery = TRY(asStep(isFirst && !sent && sent.error().code == ErrorCode::NotAuthorized, sent)).first();
-    return letterPlace(skip, delivery.partition, delivery.offset);
+    const qint64 offset = TRY(asStep(isFirst && !sent && sent.error().code == ErrorCode::NotAuthorized, sent));
+    return letterPlace(skip, partition, offset);
 }
 
 } // namespace models::deadletters

@@ -9,6 +9,7 @@ samsa_qt_library(models_replay
           replay_admission.cpp replay_command.cpp replay_control.cpp replay_history.cpp replay_parts.cpp
           replay_plan.cpp replay_position.cpp replay_ranges.cpp replay_run.cpp replay_store.cpp resume.cpp rewriter.cpp
           message_step.cpp range_cursor.cpp run_input.cpp run_progress.cpp run_target.cpp
+          number_ranges.cpp one_time_ledger.cpp stored_ledger.cpp
           schema_copy.cpp selection.cpp target_topic.cpp
           topic_source.cpp same_topic.cpp plan_readers.cpp shown_messages.cpp waiting_letters.cpp
           option_bindings.cpp option_table.cpp send_option.cpp

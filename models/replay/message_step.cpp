@@ -1,5 +1,6 @@
 #include "models/replay/message_step.h"
 
+#include "models/replay/one_time_source.h"
 #include "models/replay/text.h"
 #include "models/wire/admin_client.h"
 
@@ -62,19 +63,28 @@ Result<qint64> MessageStep::deliver(const client::Record& original, const client
         fullSince = fullSince.value_or(Clock::now());
         return Clock::now() < *fullSince + std::chrono::minutes(1);
     };
-    const auto sent = m_sender.send(made, partition, keepWaiting, topic);
+    const auto& oneTimeSource = m_order.oneTimeSource;
+    auto sent = oneTimeSource && oneTimeSource->isMasked(original) ? m_sender.admitMasked() : Result<void>();
+    if (sent)
+        sent = m_sender.send(made, partition, keepWaiting, topic);
     if (sent)
         return made.sizeBytes();
-    if (!m_sender.hasRefused())
-        return std::unexpected(sent.error());
+    return std::unexpected(oneTimeSource           ? oneTimeSource->refusalOf(original.offset, sent.error())
+                           : m_sender.hasRefused() ? refusalOf(original, sent.error())
+                                                   : sent.error());
+}
+
+/// Names the message that the sender has refused, and stores its offset for the sample of the next plan.
+Error MessageStep::refusalOf(const client::Record& original, const Error& error) {
     m_order.decided.refusedAt = offsetsText({{original.partition, original.offset, original.offset + 1}});
-    TRY(m_store.setOptions(m_order));
+    if (const auto stored = m_store.setOptions(m_order); !stored)
+        return stored.error();
     const QString offset = QString::number(original.offset);
-    const QString& why = sent.error().why;
-    return fail(sent.error().code, Text::tr("replay %1").arg(m_order.sourceTopic),
+    return fail(error.code, Text::tr("replay %1").arg(m_order.sourceTopic),
                 m_order.file.isEmpty() ? Text::tr("The message at partition %1, offset %2 was not sent: %3")
-                                             .arg(QString::number(original.partition), offset, why)
-                                       : Text::tr("Line %1 was not sent: %2").arg(offset, why));
+                                             .arg(QString::number(original.partition), offset, error.why)
+                                       : Text::tr("Line %1 was not sent: %2").arg(offset, error.why))
+        .error();
 }
 
 /// Returns -1 if the partitioner chooses. Messages without a key keep their order where the target allows it.

@@ -27,6 +27,7 @@ private:
     /// Hands `made` to the sender. An error names `original`.
     Result<qint64> deliver(const client::Record& original, const client::Record& made, int partition,
                            const QString& topic);
+    Error refusalOf(const client::Record& original, const Error& error);
     [[nodiscard]] int partitionFor(const client::Record& record, int wishedPartition) const;
     Result<int> partitionsOf(const QString& topic);
 

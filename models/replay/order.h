@@ -13,6 +13,7 @@
 namespace models::replay {
 
 struct Edits;
+class OneTimeSource;
 
 using sending::Range;
 
@@ -48,6 +49,8 @@ struct Order {
     bool chosen = false;           ///< The user chose the ranges.
     QString file; ///< not empty: its messages instead of a topic's; `sourceTopic` is its name then, and they are
                   ///< partition 0
+    /// If it is set, the messages come from there, and not from a topic or a file.
+    std::shared_ptr<OneTimeSource> oneTimeSource;
     formats::ImportOptions reading;     ///< of the file
     std::shared_ptr<const Edits> edits; ///< what is changed in each message on its way (edits.h); null: nothing
     QString sourceCluster;              ///< its id; empty until it is planned
@@ -76,6 +79,8 @@ struct Order {
     };
     MaskedLetters maskedLetters = MaskedLetters::Original;
 
+    /// Whether a later run can read the source again. Only then is a position stored, and are transactions used.
+    [[nodiscard]] bool canBeReadAgain() const { return !oneTimeSource; }
     [[nodiscard]] qint64 offsetCount() const; ///< how many offsets the ranges hold: messages at most
 };
 

@@ -4,6 +4,7 @@
 #include "models/masking/connect_secrets.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edits.h"
+#include "models/replay/one_time_source.h"
 #include "models/replay/text.h"
 #include "models/sending/admission.h"
 #include "models/sending/checks.h"
@@ -178,7 +179,9 @@ Result<void> admitPart(Prepared& part, operations::Context& context, const Repla
         targets.insert(part.order.targetTopic, part.target);
     for (const auto& [topic, target] : targets.asKeyValueRange()) {
         Transfer transfer = transferTo(part, topic, target, memory);
-        if (part.order.file.isEmpty())
+        if (const auto& source = part.order.oneTimeSource)
+            part.findings += TRY(source->inspect(transfer));
+        else if (part.order.file.isEmpty())
             describeTopicMessages(part, transfer);
         else
             TRY(describeFileMessages(part, control, transfer));

@@ -56,6 +56,8 @@ public:
     using Clock = std::chrono::steady_clock;
     /// How long to wait before the next message goes; zero = now, and it is counted.
     Clock::duration take(qint64 perSecond, Clock::time_point now);
+    /// When the next message may go.
+    [[nodiscard]] Clock::time_point due() const { return m_next; }
 
 private:
     Clock::time_point m_next{};

@@ -95,6 +95,7 @@ Result<Report> run(const client::ApprovedPlan& approved, operations::Context& co
             const auto report = TRY(runTopic(approved, context, part, store, control, others));
             total.finished = total.finished && report.finished;
             total.sentNow += report.sentNow;
+            total.result = report.result;
             total.notes += report.notes;
             total.leftOut += report.leftOut;
             total.arrivals.insert(report.arrivals);
@@ -113,7 +114,7 @@ Result<Report> run(const client::ApprovedPlan& approved, operations::Context& co
     qint64 placed = 0;
     for (const auto& arrival : std::as_const(total.arrivals))
         placed += arrival.count;
-    if (placed != total.tally.sent)
+    if (placed != total.tally.sent && parts.first().order.canBeReadAgain())
         total.arrivals.clear();
     total.notes.removeDuplicates();
     total.elapsedMs = elapsed.elapsed();

@@ -1,4 +1,4 @@
-// The plan of a replay or an import.
+// The plan of a SendMessages, whatever its source is.
 
 #include "embedded-broker/platform/files.h"
 #include "models/base/format.h"
@@ -9,6 +9,7 @@
 #include "models/replay/copy_text.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/message_selection.h"
+#include "models/replay/one_time_source.h"
 #include "models/replay/plan_memory.h"
 #include "models/replay/plan_readers.h"
 #include "models/replay/replay_admission.h"
@@ -176,6 +177,22 @@ void describeSourceTopic(const Prepared& prepared, const QString& cluster, opera
         {Text::tr("from"), {}, topicOnCluster(order.sourceTopic, cluster, order.source.bootstrapServers)});
 }
 
+void nameNewMessages(const Order& order, operations::Plan& plan) {
+    const auto count = order.oneTimeSource->numbers().count;
+    const QString& topic = order.targetTopic;
+    plan.doneText = (count == 1 ? Text::tr("Sent a message to %1") : Text::tr("Sent to %1")).arg(topic);
+    if (!count) {
+        plan.title = Text::tr("Send lines to %1").arg(topic);
+        plan.action = Text::tr("Send lines");
+    } else if (count == 1) {
+        plan.title = Text::tr("Send message to %1").arg(topic);
+        plan.action = Text::tr("Send message");
+    } else {
+        plan.title = Text::tr("Send %1 to %2").arg(topics::messagesText(*count), topic);
+        plan.action = Text::tr("Send %1").arg(topics::messagesText(*count));
+    }
+}
+
 /// Sets the title and the target. A replay between two clusters names both.
 void nameReplay(const QList<Prepared>& parts, const operations::ClusterInfo& source,
                 const operations::ClusterInfo& target, operations::Plan& plan) {
@@ -184,7 +201,9 @@ void nameReplay(const QList<Prepared>& parts, const operations::ClusterInfo& sou
     QStringList targets;
     for (const auto& part : parts)
         targets << part.order.targetTopic;
-    if (order.edits && order.edits->toOriginal) {
+    if (order.oneTimeSource) {
+        nameNewMessages(order, plan);
+    } else if (order.edits && order.edits->toOriginal) {
         targets = prepared.editPreview->topics.keys();
         plan.action = Text::tr("Send again");
         plan.title = Text::tr("Send messages from %1 again").arg(order.sourceTopic);
@@ -214,7 +233,8 @@ void nameReplay(const QList<Prepared>& parts, const operations::ClusterInfo& sou
         plan.subject = targets.first();
 }
 
-void describePart(const Prepared& prepared, const QString& source, const QString& target, operations::Plan& plan) {
+/// Says where the messages of a topic or a file come from and go to.
+void describeCopy(const Prepared& prepared, const QString& source, const QString& target, operations::Plan& plan) {
     const auto& order = prepared.order;
     const bool back = order.edits && order.edits->toOriginal;
     if (order.file.isEmpty())
@@ -238,8 +258,27 @@ void describePart(const Prepared& prepared, const QString& source, const QString
         plan.consequences.append(
             Text::tr("The headers that describe the failure are left out. The dead letters stay in %1.")
                 .arg(order.sourceTopic));
-    if (!back && !prepared.target.topicId.isEmpty())
+}
+
+void describePart(const Prepared& prepared, const QString& source, const operations::ClusterInfo& target,
+                  operations::Plan& plan) {
+    const auto& order = prepared.order;
+    if (order.oneTimeSource)
+        order.oneTimeSource->describe(*prepared.admissions.first(), target, plan);
+    else
+        describeCopy(prepared, source, target.name, plan);
+    for (const auto& admission : prepared.admissions)
+        plan.lines += admission->lines();
+    if (!prepared.goesBack() && !prepared.target.topicId.isEmpty())
         plan.assumptions.append(changes::assumeSameTopic({order.targetTopic, prepared.target.topicId, false, {}, {}}));
+}
+
+QString speedText(const QList<Prepared>& parts) {
+    const qint64 rate = parts.first().order.messagesPerSecond;
+    const QString most = Text::tr("at most %1").arg(format::rate(static_cast<double>(rate)));
+    const PlannedCount count = countOf(parts);
+    return count.isExact ? Text::tr("%1, which takes %2").arg(most, format::duration(count.messages * 1000 / rate))
+                         : most;
 }
 
 /// What is the same for all topics.
@@ -255,9 +294,7 @@ void describeWhole(const QList<Prepared>& parts, operations::Plan& plan) {
     if (!order.options.keepHeaders)
         plan.lines.append({Text::tr("headers"), {}, Text::tr("dropped, except those that name a schema")});
     if (order.messagesPerSecond > 0)
-        plan.lines.append({Text::tr("speed"),
-                           {},
-                           Text::tr("at most %1").arg(format::rate(static_cast<double>(order.messagesPerSecond)))});
+        plan.lines.append({Text::tr("speed"), {}, speedText(parts)});
     if (!rulesOf(parts).isEmpty())
         plan.details.append(Text::tr("If a message cannot be masked, the copy stops before sending it."));
     if (parts.first().earlier) {
@@ -304,10 +341,6 @@ Result<QList<Prepared>> prepareParts(const SendMessages& change, const operation
     const bool storesContent = change.order.options.masks.isEmpty() &&
                                masking::mayStoreContent(source.production, masks) && masking::mayStoreContent(target);
     auto& memory = *progress.memory;
-    if (!change.order.planned) {
-        memory.samples.clear();
-        memory.admissions.clear();
-    }
     if (!change.order.planned || !memory.groups.valid()) {
         const wire::SharedConnections::Use use(&memory.connections);
         const bool isBack = change.order.edits && change.order.edits->toOriginal;
@@ -336,14 +369,62 @@ Result<QList<Prepared>> prepareParts(const SendMessages& change, const operation
     return parts;
 }
 
+/// A one-time source has no past to continue and no range to find, so only the target is asked.
+Result<QList<Prepared>> prepareOneTimePart(const Order& order, operations::Context& context) {
+    const QString& topic = order.targetTopic;
+    const auto state = TRY(topics::findTopic(context, topic, Text::tr("send to %1").arg(topic)));
+    const auto [first, count] = order.oneTimeSource->numbers();
+    Prepared part;
+    part.order = order;
+    part.order.source = part.order.target = context.cluster().config;
+    part.order.ranges = {{0, first, count ? first + *count : NumberRanges::kEndless}};
+    part.order.planned = true;
+    part.messagesLeft = count;
+    part.target.exists = true;
+    part.target.partitions = static_cast<int>(state.partitions.size());
+    part.target.topicId = state.topicId;
+    part.target.configs = sending::settingsOf(changes::settingsOf(context, {client::ResourceKind::Topic, topic}));
+    return QList<Prepared>{part};
+}
+
+/// New messages surprise no consumer, so the groups are listed only for those that existed before.
+void describeReaders(const QList<Prepared>& parts, const QString& cluster, const PlanMemory& memory,
+                     operations::Plan& plan) {
+    if (parts.first().order.oneTimeSource) {
+        plan.consequences.prepend(parts.first().messagesLeft == 1
+                                      ? Text::tr("All consumers of the topic will receive it.")
+                                      : Text::tr("All consumers of the topic will receive them."));
+        return;
+    }
+    const auto& groups = memory.groups.get();
+    plan.headline = headlineOf(parts, cluster, groups);
+    plan.affected = readersOf(parts, groups);
+}
+
+/// The pipeline cannot word this command, because it names the source's cluster and may hold a filter's literals.
+void addReplayCommand(const QList<Prepared>& parts, const operations::ClusterInfo& source,
+                      const operations::ClusterInfo& target, operations::Plan& plan) {
+    Order shown = parts.first().order;
+    // Without its ID, the command would start over.
+    shown.named = shown.named || (parts.first().earlier && parts.size() == 1);
+    const auto harms = operations::kindsOf(plan.harms);
+    plan.samsaCommand = replayCommand(shown, source, target, Literals::Shown, harms);
+    plan.loggedCommand = replayCommand(shown, source, target, Literals::Hidden, harms);
+}
+
 } // namespace
 
 Result<operations::Plan> SendMessages::plan(operations::Context& context) const {
     if (!progress)
-        return fail(ErrorCode::Invalid, Text::tr("replay"),
-                    Text::tr("start it with samsa replay, samsa import or the Copy page"));
+        return fail(ErrorCode::Invalid, Text::tr("send messages"),
+                    Text::tr("the audit log does not keep them, so give the command or fill in the form again"));
+    if (!order.planned) {
+        progress->memory->samples.clear();
+        progress->memory->admissions.clear();
+    }
     const auto from = sourceCluster(context.cluster());
-    progress->parts = TRY(prepareParts(*this, from, context));
+    progress->parts =
+        TRY(order.oneTimeSource ? prepareOneTimePart(order, context) : prepareParts(*this, from, context));
     const auto& parts = std::as_const(progress->parts);
     operations::Plan plan;
     nameReplay(parts, from, context.cluster(), plan);
@@ -367,27 +448,19 @@ Result<operations::Plan> SendMessages::plan(operations::Context& context) const 
                 plan.consequences.append(Text::tr("%1 is created through %2's API, with the settings that %2 allows.")
                                              .arg(part.newTopic->name, provider));
         }
-        describePart(part, from.name, context.cluster().name, plan);
-        for (const auto& admission : part.admissions)
-            plan.lines += admission->lines();
+        describePart(part, from.name, context.cluster(), plan);
         facts += expectedFacts(part);
         if (&part != &parts.first())
             decided.further.append(part.order);
     }
     describeWhole(parts, plan);
-    const auto& groups = progress->memory->groups.get();
-    plan.headline = headlineOf(parts, context.cluster().name, groups);
-    plan.affected = readersOf(parts, groups);
+    describeReaders(parts, context.cluster().name, *progress->memory, plan);
     if (!plan.subject.isEmpty())
         plan.result = {QStringLiteral("messages"), plan.subject, {}, Text::tr("Open %1").arg(plan.subject)};
-    plan.undoText = Text::tr("Cannot be undone: individual messages cannot be deleted from a topic.");
+    plan.undoText = Text::tr("Cannot be undone.");
     plan.expectation = operations::fingerprint(facts);
-    Order shown = decided.order;
-    shown.named =
-        shown.named || (parts.first().earlier && parts.size() == 1); // Without its ID, the command would start over.
-    const auto harms = operations::kindsOf(plan.harms);
-    plan.samsaCommand = replayCommand(shown, from, context.cluster(), Literals::Shown, harms);
-    plan.loggedCommand = replayCommand(shown, from, context.cluster(), Literals::Hidden, harms);
+    if (order.canBeReadAgain())
+        addReplayCommand(parts, from, context.cluster(), plan);
     if (order.options.schemaIds == SchemaIds::Copy)
         plan.servers = {client::Server::named(order.target, client::kSchemaRegistry.prefix)};
     plan.change = decided;

@@ -1,22 +1,19 @@
-// Joins the parts of a run: RunInput reads, MessageStep handles each message, and RunTarget commits.
+// Joins the parts of a run: RunInput reads, MessageStep handles each message, RunTarget commits, and a RunLedger keeps
+// the account.
 
 #include "models/replay/replay_run.h"
 
 #include "models/base/format.h"
-#include "models/base/reason.h"
-#include "models/replay/arrival_log.h"
 #include "models/replay/message_step.h"
 #include "models/replay/replay_ranges.h"
 #include "models/replay/run_input.h"
-#include "models/replay/run_target.h"
+#include "models/replay/run_ledger.h"
 #include "models/replay/text.h"
 #include "models/replay/topic_source.h"
 #include "models/wire/shared_connections.h"
 
 #include <QDateTime>
-#include <QLockFile>
 #include <algorithm>
-#include <cerrno>
 
 namespace models::replay {
 namespace {
@@ -24,18 +21,25 @@ namespace {
 using namespace std::chrono_literals;
 using Clock = std::chrono::steady_clock;
 
-constexpr auto kChunkTime = 1s;
-constexpr auto kSlowChunkTime = 4s; ///< A batch that the rate limit holds up may take so much longer.
-constexpr qint64 kScaleMax = 16;    ///< A transaction holds at most so many times kChunkMessages and kChunkBytes.
+constexpr auto kOvertimeMax = 4s; ///< A batch that the rate limit holds up may prolong its portion by so much.
+constexpr qint64 kScaleMax = 16;  ///< A transaction holds at most so many times kChunkMessages and kChunkBytes.
 constexpr int kAttemptsMax = 5;
 
 /// The messages between two commits.
 struct Portion {
+    qint64 messagesMax = 0;
+    qint64 bytesMax = 0;
+    Clock::duration timeMax{};
+    Clock::time_point began = Clock::now();
     qint64 messages = 0;
     qint64 bytes = 0;
-    Clock::time_point began = Clock::now();
     qint64 firstSentMs = 0;
     bool isCut = false; ///< It has ended within a batch, whose rest has to be read again.
+
+    [[nodiscard]] Clock::time_point end() const { return began + timeMax; }
+    [[nodiscard]] bool hasRoom() const {
+        return !isCut && messages < messagesMax && bytes < bytesMax && Clock::now() < end();
+    }
 };
 
 /// Sends the messages of one topic.
@@ -48,58 +52,29 @@ public:
         , m_store(store)
         , m_control(control)
         , m_progress(control, m_order, std::move(others))
-        , m_target(plan, context, m_prepared, control, m_progress) {}
+        , m_target(plan, context, m_prepared, control, m_progress) {
+        const RunLedger::Parts parts{m_prepared, m_target, m_progress, control, m_arrived, m_cursor.positions()};
+        m_ledger = m_order.canBeReadAgain() ? storedLedger(parts, store) : oneTimeLedger(parts, context);
+    }
 
     Result<Report> operator()() {
         // A long replay keeps its fetches from holding up its other requests.
         const wire::SharedConnections::Use use(m_target.isShort() ? wire::SharedConnections::current() : nullptr);
-        auto outcome = carryOut();
-        if (m_hasBegun) {
-            if (!outcome)
-                (void)m_store.setState(m_order.id, ReplayState::Failed, Reason::inEnglish(outcome.error().toString()));
+        auto outcome = m_ledger->close(carryOut());
+        if (m_ledger->hasBegun())
             m_progress.setPhase(Progress::Phase::Over);
-        }
         return outcome;
     }
 
 private:
     Result<Report> carryOut() {
-        QLockFile lock(m_store.lockPath(m_order.id));
-        TRY(takeLock(lock));
-        if (m_prepared.earlier)
-            TRY(resume());
+        m_tally = TRY(m_ledger->open());
         TRY(start());
         TRY(sendAll());
         TRY(sendHeldBack());
-        return finish();
-    }
-
-    Result<void> takeLock(QLockFile& lock) const {
-        lock.setStaleLockTime(0); // It is held as long as its process lives.
-        if (lock.tryLock(0))
-            return {};
-        const int reason = errno;
-        const QString what = Text::tr("replay %1").arg(m_order.id);
-        if (lock.error() == QLockFile::LockFailedError)
-            return fail(ErrorCode::Busy, what, Text::tr("another process is running it"));
-        return fail(ErrorCode::Storage, what,
-                    Text::tr("cannot write %1: %2").arg(m_store.lockPath(m_order.id), qt_error_string(reason)));
-    }
-
-    Result<void> resume() {
-        // Between the plan and the lock, another process may have continued it.
-        const auto stored = TRY(m_store.find(m_order.id));
-        if (!stored || stored->state == ReplayState::Done)
-            return fail(ErrorCode::ChangedMeanwhile, Text::tr("replay %1").arg(m_order.id),
-                        Text::tr("another process has already finished it"));
-        m_prepared.earlier = stored;
-        m_prepared.positions = stored->positions;
-        m_tally = stored->tally;
-        TRY(m_store.setState(m_order.id, ReplayState::Running));
-        TRY(m_store.setRate(m_order.id, m_order.messagesPerSecond));
-        TRY(m_store.setOptions(m_order));
-        m_hasBegun = true;
-        return {};
+        m_progress.setPhase(Progress::Phase::Finishing);
+        markArrived();
+        return makeReport();
     }
 
     /// Opens both sides, and finds out where to start.
@@ -114,10 +89,7 @@ private:
             firstRead = wire::sideBySide([this] { m_input.readFirstBatch(); });
         }
         TRY(openTarget(crashed));
-        // A refused replay must not take the name, and one whose target has no transactions can still do without.
-        if (!m_hasBegun)
-            TRY(m_store.begin(m_order, m_order.request, m_prepared.transactional));
-        m_hasBegun = true;
+        TRY(m_ledger->begin());
         m_hasAborted = crashed && m_prepared.transactional;
         if (crashed && !m_prepared.transactional)
             noteInterruption();
@@ -136,7 +108,7 @@ private:
 
     /// Opens or replaces the producer, and goes back to what has arrived. The caller restarts the input.
     Result<void> openTarget(bool crashed) {
-        TRY(m_target.open(m_hasBegun));
+        TRY(m_target.open(m_ledger->hasBegun()));
         m_cursor.setPositions(m_arrived.positions);
         m_tally = m_arrived.tally;
         if (m_prepared.transactional)
@@ -186,7 +158,7 @@ private:
             } else if (const auto sent = sendPortion()) {
                 failures = 0;
             } else if (const auto recovered = recover(sent.error(), ++failures); !recovered) {
-                return std::unexpected(withArrivals(recovered.error()));
+                return std::unexpected(m_ledger->explain(recovered.error(), mayPortionHaveArrived()));
             }
         }
         return {};
@@ -196,7 +168,7 @@ private:
     Result<void> sendHeldBack() {
         while (!m_prepared.heldBack.isEmpty() && !m_control.stopping()) {
             m_progress.setWaiting(Text::tr("a transaction is open in %1").arg(m_order.sourceTopic));
-            const bool isReleased = TRY(m_input.awaitHeldBack(m_control));
+            const bool isReleased = TRY(m_input.awaitHeldBack());
             m_progress.endWaiting();
             if (!isReleased)
                 break;
@@ -223,44 +195,69 @@ private:
             m_progress.setWaiting(error.toString());
             m_control.waitFor(500ms * failures);
         }
+        m_ledger->notePortionRepeated();
         TRY(openTarget(false));
         m_progress.endWaiting();
         return m_input.restart();
     }
 
-    /// Adds how many messages arrived before the failure.
-    [[nodiscard]] Error withArrivals(Error error) const {
-        const qint64 sent = m_arrived.tally.sent + m_progress.sentToOtherTopics();
-        // Part of the last portion may have arrived, unless it was a transaction that never got to its commit.
-        const bool isExact =
-            !m_target.hasOpenPortion() || (m_prepared.transactional && m_tally.sent == m_arrived.tally.sent);
-        const QString arrivals =
-            sent == 0 ? (isExact ? Text::tr("No message arrived.") : Text::tr("Some messages may have arrived."))
-            : isExact ? Text::tr("Messages that arrived before that: %1.").arg(format::count(sent))
-                      : Text::tr("Messages that arrived before that: at least %1.").arg(format::count(sent));
-        error.why += QLatin1String(error.why.endsWith(u'.') || error.why.endsWith(u'。') ? " " : ". ") + arrivals;
-        return error;
+    /// Part of a portion that has failed may have arrived, unless it was a transaction that never got to its commit.
+    [[nodiscard]] bool mayPortionHaveArrived() const {
+        return m_target.hasOpenPortion() && (!m_prepared.transactional || m_tally.sent != m_arrived.tally.sent);
+    }
+
+    [[nodiscard]] Portion newPortion() const {
+        if (!m_order.canBeReadAgain()) // It fits the producer's queue, so sending never waits.
+            return {80'000, 24 << 20, 250ms};
+        return {m_prepared.transactional ? m_scale * kChunkMessages : kPlainChunkMessages, m_scale * kChunkBytes, 1s};
     }
 
     /// Reads, sends and commits one portion.
     Result<void> sendPortion() {
         m_progress.setPhase(Progress::Phase::Sending);
-        Portion portion;
-        const qint64 messagesMax = m_prepared.transactional ? m_scale * kChunkMessages : kPlainChunkMessages;
-        while (portion.messages < messagesMax && portion.bytes < m_scale * kChunkBytes &&
-               Clock::now() < portion.began + kChunkTime && m_cursor.isReading() && !m_cursor.shouldJump() &&
-               !portion.isCut && !m_control.stopping() && !m_control.paused()) {
-            const auto recordsMax = static_cast<int>(std::min<qint64>(1000, messagesMax - portion.messages));
-            if (const auto batch = TRY(m_input.poll(recordsMax)))
-                TRY(sendBatch(*batch, portion));
-            else
-                portion.isCut = true;
-        }
+        Portion portion = newPortion();
+        const auto filled = fill(portion);
+        if (!filled && m_order.canBeReadAgain()) // Otherwise the messages before the failure still have to arrive.
+            return filled;
         if (m_target.hasOpenPortion())
             TRY(commit(portion));
         else
             m_arrived.positions = m_cursor.positions();
+        TRY(filled);
         return portion.isCut || m_cursor.shouldJump() ? m_input.restart() : Result<void>();
+    }
+
+    Result<void> fill(Portion& portion) {
+        while (portion.hasRoom() && m_cursor.isReading() && !m_cursor.shouldJump() && !m_control.stopping() &&
+               !m_control.paused()) {
+            const int recordsMax = awaitNextBatch(portion);
+            if (recordsMax == 0)
+                continue;
+            // A pause in lines that come as they are written ends the portion, so that they are sent at once.
+            const bool endsAtPause = !m_order.canBeReadAgain() && portion.messages > 0;
+            const auto batch = TRY(m_input.poll(recordsMax, endsAtPause ? 5ms : 100ms));
+            portion.isCut = !batch;
+            if (batch)
+                TRY(sendBatch(*batch, portion));
+            if (batch && endsAtPause && batch->records.isEmpty())
+                break;
+        }
+        return {};
+    }
+
+    /// Returns how many messages to read now. New messages carry the time at which they are made, so under a rate
+    /// limit they are read only when they are due.
+    int awaitNextBatch(const Portion& portion) {
+        const qint64 room = std::min<qint64>(1000, portion.messagesMax - portion.messages);
+        const qint64 rate = m_control.rate();
+        if (rate == 0 || m_order.canBeReadAgain())
+            return static_cast<int>(room);
+        const auto now = Clock::now();
+        if (m_throttle.due() <= now)
+            return static_cast<int>(std::clamp<qint64>(rate / 100, 1, room));
+        m_control.waitFor(
+            std::chrono::ceil<std::chrono::milliseconds>(std::min(m_throttle.due(), portion.end()) - now));
+        return 0;
     }
 
     Result<void> sendBatch(const Source::Batch& batch, Portion& portion) {
@@ -283,8 +280,11 @@ private:
     [[nodiscard]] bool mustCut(const Portion& portion) {
         if (m_control.stopping() || m_control.paused())
             return true;
-        return portion.messages > 0 && (Clock::now() >= portion.began + kChunkTime + kSlowChunkTime ||
-                                        (m_control.rate() > 0 && m_target.sender().isLocked()));
+        constexpr qint64 kMessagesPerLook = 64; // Reading the clock for each message would slow a fast run.
+        const bool isLimited = m_control.rate() > 0;
+        if (portion.messages == 0 || (!isLimited && portion.messages % kMessagesPerLook != 0))
+            return false;
+        return Clock::now() >= portion.end() + kOvertimeMax || (isLimited && m_target.sender().isLocked());
     }
 
     Result<void> sendMessage(const client::Record& record, Portion& portion) {
@@ -294,7 +294,13 @@ private:
             portion.firstSentMs = QDateTime::currentMSecsSinceEpoch();
         }
         awaitTurn();
-        portion.bytes += TRY(m_step.send(record, m_input.source().placeOf(record)));
+        const auto bytes = m_step.send(record, m_input.source().placeOf(record));
+        if (!bytes) {
+            m_cursor.moveTo(record.partition, record.offset); // The account then begins with this very message.
+            return std::unexpected(bytes.error());
+        }
+        m_ledger->noteSent(record.offset);
+        portion.bytes += *bytes;
         ++portion.messages;
         return {};
     }
@@ -318,8 +324,9 @@ private:
         for (const auto& [partition, arrival] : arrivals.asKeyValueRange())
             m_arrivals[partition].add(arrival);
         m_progress.countPortion(portion.messages);
-        TRY(checkpoint());
-        logForTraces(arrivals, portion);
+        m_arrived = {m_cursor.positions(), m_tally};
+        TRY(m_ledger->noteArrived(arrivals, portion.firstSentMs));
+        m_progress.setArrived(m_arrived);
         m_input.resetTimeout();
         // Nothing is sent during a commit, so the next transaction grows to two seconds' worth of data at the speed of
         // this one.
@@ -345,28 +352,6 @@ private:
         m_progress.setArrived(m_arrived);
     }
 
-    /// Stores what has arrived, and the rate limit if the user has changed it.
-    Result<void> checkpoint() {
-        const auto stored = m_store.checkpoint(m_order.id, m_cursor.positions(), m_tally);
-        markArrived();
-        if (const qint64 rate = m_control.rate(); std::exchange(m_storedRate, rate) != rate)
-            TRY(m_store.setRate(m_order.id, rate));
-        return stored;
-    }
-
-    /// Messages from a file or another cluster repeat nothing here, so a trace can go by their own timestamps.
-    void logForTraces(const client::Arrivals& arrivals, const Portion& portion) {
-        if (!m_prepared.withinCluster || !m_order.file.isEmpty())
-            return;
-        const bool goesBack = m_prepared.goesBack();
-        QList<LoggedArrival> logged;
-        for (const auto& [place, offsets] : arrivals.asKeyValueRange())
-            logged.append({place, offsets, m_order.sourceTopic, goesBack, portion.firstSentMs,
-                           QDateTime::currentMSecsSinceEpoch(),
-                           (goesBack ? m_prepared.originals.value(place.topic) : m_prepared.target).topicId});
-        (void)logArrivals(m_store.database(), m_prepared.target.clusterId, logged); // The messages have arrived anyway.
-    }
-
     [[nodiscard]] qint64 offsetsLeft() const { return offsetCountOf(leftOf(m_order.ranges, m_cursor.positions())); }
 
     Report makeReport() {
@@ -390,20 +375,6 @@ private:
         return report;
     }
 
-    Result<Report> finish() {
-        Report report = makeReport();
-        m_progress.setPhase(Progress::Phase::Finishing);
-        TRY(checkpoint());
-        // The position of a named replay stays, because another computer may repeat the command.
-        if (report.finished && m_prepared.transactional && !m_order.named)
-            if (const QString problem = m_target.forgetPosition(); !problem.isEmpty())
-                report.notes.append(problem);
-        // This comes last. Until then the same request continues this replay, and afterwards it starts a new one.
-        const bool isDone = report.finished && m_order.decided.group.isEmpty(); // run() ends a group as a whole.
-        TRY(m_store.setState(m_order.id, isDone ? ReplayState::Done : ReplayState::Stopped));
-        return report;
-    }
-
     const client::ApprovedPlan& m_plan;
     Prepared m_prepared;
     Order& m_order = m_prepared.order;
@@ -411,18 +382,17 @@ private:
     ReplayControl& m_control;
     RunProgress m_progress;
     RunTarget m_target;
-    RunInput m_input{m_prepared, m_store};
+    RunInput m_input{m_prepared, m_store, m_control};
     RangeCursor& m_cursor = m_input.cursor(); ///< It is past what has been handed to the producer.
     MessageStep m_step{m_prepared, m_store, m_target.sender()};
+    std::unique_ptr<RunLedger> m_ledger;
     Throttle m_throttle;
     Tally m_tally;            ///< It includes the portion that is being committed.
     TargetPosition m_arrived; ///< What the target has acknowledged.
     client::Arrivals m_arrivals;
     QStringList m_notes;
-    qint64 m_storedRate = m_order.messagesPerSecond;
     qint64 m_sentBefore = 0;
     qint64 m_scale = 1;        ///< The size of the next transaction, in units of kChunkMessages and kChunkBytes.
-    bool m_hasBegun = false;   ///< The replay is stored.
     bool m_hasAborted = false; ///< A crash or a failure may have aborted a transaction with messages.
 };
 

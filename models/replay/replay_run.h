@@ -1,7 +1,8 @@
 #pragma once
-// Carries out a prepared replay on the calling worker, in portions: read, send, have all of it arrive, remember where that was. With transactions the
-// position is committed in the target with the messages, so each arrives once whatever dies; without, it is written to samsa.db after the messages have
-// arrived, so that none is missing and those of one portion may come twice.
+// Carries out a plan on the calling worker, in portions: it reads, sends, waits until all has arrived, and notes how
+// far it is (run_ledger.h). With transactions, the position is committed in the target together with the messages, so
+// each arrives once whatever dies. Without them, it is noted after the messages have arrived, so none is missing, and
+// those of one portion may come twice.
 
 #include "models/client/approved_plan.h"
 #include "models/client/portion_producer.h"
@@ -23,6 +24,7 @@ struct Report {
     QMap<QString, QList<Range>> ranges; ///< By source topic: all that it was to send.
     /// Where the messages are. It is empty unless that is known of all: a long or resumed replay does not know it.
     client::Arrivals arrivals;
+    QString result; ///< Only of a one-time source: the outcome for people and for the audit log.
 };
 
 /// Creates the topics and schemas that the target lacks, and sends one topic after the other. It blocks until it is
@@ -36,6 +38,7 @@ Result<Report> runTopic(const client::ApprovedPlan& plan, operations::Context& c
 /// What a replay needs for as long as it lives, shared by its plan, its worker and whoever watches it. `parts` and
 /// `report` are written by the worker before its answer is delivered, and read after it.
 struct ReplayContext {
+    /// With a one-time source, the database may be null.
     explicit ReplayContext(std::shared_ptr<store::Database> database);
     ReplayStore store;
     ReplayControl control;

@@ -1,5 +1,6 @@
 #include "models/replay/run_input.h"
 
+#include "models/replay/one_time_source.h"
 #include "models/replay/replay_ranges.h"
 #include "models/replay/rewriter.h"
 #include "models/replay/text.h"
@@ -11,15 +12,15 @@
 namespace models::replay {
 namespace {
 
-constexpr std::chrono::milliseconds kPollTime{100};
 constexpr qint64 kPollBytes = 4 << 20;
 
 } // namespace
 
-RunInput::RunInput(Prepared& prepared, ReplayStore& store)
+RunInput::RunInput(Prepared& prepared, ReplayStore& store, ReplayControl& control)
     : m_prepared(prepared)
     , m_order(prepared.order)
-    , m_store(store) {
+    , m_store(store)
+    , m_control(control) {
     // A reader of committed messages takes an open transaction for the end, so it is never asked for more.
     m_cursor.setRanges(without(m_order.ranges, prepared.heldBack));
 }
@@ -34,7 +35,12 @@ Result<std::unique_ptr<Source>> RunInput::openSource(bool readsAhead) const {
 }
 
 Result<void> RunInput::open(bool readsAhead) {
-    m_source = TRY(openSource(readsAhead));
+    if (const auto& source = m_order.oneTimeSource) {
+        source->open(m_control);
+        m_source = source;
+    } else {
+        m_source = TRY(openSource(readsAhead));
+    }
     return restart();
 }
 
@@ -51,21 +57,20 @@ void RunInput::readFirstBatch() {
         return batch && batch->records.isEmpty() && batch->endReached.isEmpty() && batch->failed.isEmpty();
     };
     while (!m_firstBatch || (isEmpty(*m_firstBatch) && Clock::now() < until))
-        m_firstBatch = m_source->poll(1000, kPollBytes, kPollTime);
+        m_firstBatch = m_source->poll(1000, kPollBytes, std::chrono::milliseconds(100));
 }
 
-Result<std::optional<Source::Batch>> RunInput::poll(int recordsMax) {
-    auto batch =
-        TRY(m_firstBatch ? *std::exchange(m_firstBatch, {}) : m_source->poll(recordsMax, kPollBytes, kPollTime));
+Result<std::optional<Source::Batch>> RunInput::poll(int recordsMax, std::chrono::milliseconds timeout) {
+    auto batch = TRY(m_firstBatch ? *std::exchange(m_firstBatch, {}) : m_source->poll(recordsMax, kPollBytes, timeout));
     if (std::ranges::any_of(batch.failed, client::RecordReader::isGone) && TRY(passExpired()))
         return std::nullopt;
     TRY(checkErrors(batch));
     return batch;
 }
 
-Result<bool> RunInput::awaitHeldBack(ReplayControl& control) {
+Result<bool> RunInput::awaitHeldBack() {
     const auto reader = TRY(wire::openReader(m_order.source, m_order.sourceTopic, true, true));
-    const auto rest = TRY(awaitTransactions(*reader, m_order.sourceTopic, m_prepared.heldBack, control));
+    const auto rest = TRY(awaitTransactions(*reader, m_order.sourceTopic, m_prepared.heldBack, m_control));
     if (rest == m_prepared.heldBack)
         return false;
     m_prepared.heldBack = rest;
@@ -91,7 +96,7 @@ Result<bool> RunInput::passExpired() {
 /// Some errors of partitions end the run at once, and others only when they last.
 Result<void> RunInput::checkErrors(const Source::Batch& batch) {
     constexpr std::chrono::minutes kSilenceMax{2};
-    if (!batch.records.isEmpty())
+    if (!batch.records.isEmpty() || !m_order.canBeReadAgain()) // Lines may pause for any time.
         resetTimeout();
     const auto what = [this] { return Text::tr("read %1").arg(m_order.sourceTopic); };
     for (const auto& [partition, error] : batch.failed.asKeyValueRange()) {

@@ -11,7 +11,7 @@ namespace models::replay {
 class RunInput {
 public:
     /// It updates what `prepared` says about held-back and expired offsets.
-    RunInput(Prepared& prepared, ReplayStore& store);
+    RunInput(Prepared& prepared, ReplayStore& store, ReplayControl& control);
 
     /// Opens or replaces the source. Reading ahead pays only for many messages.
     Result<void> open(bool readsAhead);
@@ -20,11 +20,11 @@ public:
     /// Reads the batch that the next poll() returns. Another thread may call it while the target is being opened.
     void readFirstBatch();
     /// Returns nothing if offsets have expired. The cursor has then moved past them, and restart() is due.
-    Result<std::optional<Source::Batch>> poll(int recordsMax);
+    Result<std::optional<Source::Batch>> poll(int recordsMax, std::chrono::milliseconds timeout);
     /// Call it after waiting for something else, so that this time does not count as silence of the source.
     void resetTimeout() { m_lastRead = Clock::now(); }
     /// Waits a few seconds for open transactions. Returns whether they have released offsets; open() is then due.
-    Result<bool> awaitHeldBack(ReplayControl& control);
+    Result<bool> awaitHeldBack();
 
     [[nodiscard]] RangeCursor& cursor() { return m_cursor; }
     [[nodiscard]] const Source& source() const { return *m_source; }
@@ -38,8 +38,9 @@ private:
     Prepared& m_prepared;
     Order& m_order;
     ReplayStore& m_store;
+    ReplayControl& m_control;
     RangeCursor m_cursor;
-    std::unique_ptr<Source> m_source;
+    std::shared_ptr<Source> m_source;
     std::optional<Result<Source::Batch>> m_firstBatch;
     std::optional<Error> m_lastError;
     Clock::time_point m_lastRead;

@@ -1,5 +1,6 @@
 #include "models/replay/run_target.h"
 
+#include "models/replay/one_time_source.h"
 #include "models/replay/text.h"
 #include "models/wire/admin_client.h"
 
@@ -25,7 +26,8 @@ RunTarget::RunTarget(const client::ApprovedPlan& plan, operations::Context& cont
     , m_order(prepared.order)
     , m_control(control)
     , m_progress(progress)
-    , m_sender(plan, context, prepared.admissions)
+    , m_sender(plan, context, prepared.admissions,
+               m_order.oneTimeSource ? m_order.oneTimeSource->listener() : sending::Listener())
     , m_isShort(fitsShortTransaction(prepared)) {}
 
 QString RunTarget::transactionalId() const {
@@ -35,11 +37,14 @@ QString RunTarget::transactionalId() const {
 Result<void> RunTarget::open(bool hasBegun) {
     m_isShort = m_isShort && openShortTransaction();
     if (!m_isShort) {
+        const bool isStream = m_prepared.admissions.first()->transfer().isStream;
+        const qint64 reportedMax = m_order.canBeReadAgain() ? kChunkMessages : 1;
         TRY(m_sender.open({.topic = m_order.targetTopic,
                            .transactionalId = transactionalId(),
                            .idempotent = m_isIdempotent,
-                           .fillsBatches = m_prepared.transactional,
-                           .reportsArrivals = m_order.offsetCount() <= kChunkMessages}));
+                           .fillsBatches = m_prepared.transactional || isStream,
+                           .reportsArrivals = m_order.offsetCount() <= reportedMax,
+                           .groupsMessages = isStream}));
         if (m_prepared.transactional)
             TRY(initTransactions(hasBegun));
     }
@@ -116,14 +121,39 @@ Result<void> RunTarget::begin() {
 }
 
 Result<client::Arrivals> RunTarget::commit(const TargetPosition& position) {
-    const auto offsets = TRY(toCommitted(position, m_order.targetTopic, m_prepared.target.partitions));
-    TRY(m_sender.commit(groupOf(m_order.id), offsets, std::chrono::seconds(m_prepared.transactional ? 60 : 320)));
+    if (m_order.canBeReadAgain()) {
+        const auto offsets = TRY(toCommitted(position, m_order.targetTopic, m_prepared.target.partitions));
+        TRY(m_sender.commit(groupOf(m_order.id), offsets, std::chrono::seconds(m_prepared.transactional ? 60 : 320)));
+    } else {
+        TRY(awaitAcknowledgements());
+    }
     m_hasOpenPortion = false;
     return m_sender.arrivals();
 }
 
+/// It waits in slices, so that a stop does not have to wait for brokers that do not answer.
+Result<void> RunTarget::awaitAcknowledgements() {
+    using Clock = std::chrono::steady_clock;
+    constexpr std::chrono::milliseconds kSlice{500};
+    constexpr std::chrono::seconds kWaitAfterStop{5};
+    auto deadline = Clock::now() + std::chrono::seconds(m_order.offsetCount() == 1 ? 30 : 60);
+    for (;;) {
+        const auto before = Clock::now();
+        auto arrived = m_sender.commit({}, {}, kSlice);
+        if (m_control.stopping())
+            deadline = std::min(deadline, before + kWaitAfterStop);
+        const bool isStillWaiting =
+            !arrived && arrived.error().code == ErrorCode::TimedOut && Clock::now() - before >= kSlice / 2;
+        if (!isStillWaiting || Clock::now() > deadline) {
+            m_progress.endWaiting();
+            return arrived;
+        }
+        m_progress.setWaiting(Text::tr("Waiting for the brokers"));
+    }
+}
+
 void RunTarget::abort() {
-    if (m_hasOpenPortion)
+    if (m_hasOpenPortion && m_order.canBeReadAgain())
         (void)m_sender.abort(std::chrono::seconds(10));
 }
 

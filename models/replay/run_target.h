@@ -23,6 +23,7 @@ public:
     Result<void> begin();
     /// Returns when the portion has arrived. With transactions, `position` is committed with it.
     Result<client::Arrivals> commit(const TargetPosition& position);
+    /// Gives up the open portion. That of a one-time source stays, so that its ledger can tell what has arrived.
     void abort();
     /// Deletes the group that holds the position. Returns a sentence if that has failed.
     QString forgetPosition();
@@ -43,6 +44,7 @@ private:
     [[nodiscard]] QString transactionalId() const;
     bool openShortTransaction();
     Result<void> initTransactions(bool hasBegun);
+    Result<void> awaitAcknowledgements();
 
     const client::ApprovedPlan& m_plan;
     const Prepared& m_prepared;

@@ -1,4 +1,4 @@
-// The steps of a replay. Its plan is in replay_plan.cpp.
+// The steps of SendMessages. Its plan is in replay_plan.cpp.
 
 #include "models/replay/send_messages.h"
 
@@ -7,6 +7,7 @@
 #include "models/base/language.h"
 #include "models/masking/managed_rules.h"
 #include "models/operations/operation.h"
+#include "models/replay/one_time_source.h"
 #include "models/replay/plan_memory.h"
 #include "models/replay/replay_command.h"
 #include "models/replay/text.h"
@@ -19,14 +20,19 @@ using namespace Qt::StringLiterals;
 namespace models::replay {
 
 operations::ChangeType SendMessages::type() {
-    return {{{u"ReplayMessages"_s, Text::tr("Send again or import")}}, {.kafka = true}};
+    return {{{u"SendMessages"_s, Text::tr("Send messages")},
+             {u"ProduceMessage"_s, Text::tr("Send message")},
+             {u"ReplayMessages"_s, Text::tr("Send again or import")}},
+            {.kafka = true}};
+}
+
+QString SendMessages::auditKind() const {
+    return order.oneTimeSource ? order.oneTimeSource->auditKind() : u"ReplayMessages"_s;
 }
 
 QJsonObject SendMessages::toJson() const {
-    return {{u"kind"_s, u"ReplayMessages"_s},
-            {u"id"_s, order.id},
-            {u"from"_s, order.sourceTopic},
-            {u"to"_s, order.targetTopic}};
+    return {
+        {u"kind"_s, auditKind()}, {u"id"_s, order.id}, {u"from"_s, order.sourceTopic}, {u"to"_s, order.targetTopic}};
 }
 
 Result<SendMessages> SendMessages::fromJson(const QJsonObject& json) {
@@ -38,7 +44,7 @@ Result<SendMessages> SendMessages::fromJson(const QJsonObject& json) {
 }
 
 QList<QStringList> SendMessages::commands() const {
-    return {replayWords(order, Literals::Hidden)};
+    return {order.oneTimeSource ? order.oneTimeSource->command() : replayWords(order, Literals::Hidden)};
 }
 
 void SendMessages::spreadOver(const QStringList& topics) {
@@ -106,6 +112,8 @@ Result<QString> SendMessages::apply(const client::ApprovedPlan& approved, operat
     progress->report = TRY(run(approved, context, progress->parts, progress->store, progress->control));
     for (const auto& sentence : std::as_const(progress->report->leftOut))
         context.noteLeftOut(sentence);
+    if (!progress->report->result.isEmpty())
+        return progress->report->result;
     const auto& tally = progress->report->tally;
     const QString sent = topics::messagesText(tally.sent);
     const QString outcome = progress->report->finished || !progress->control.stopping()
@@ -121,7 +129,7 @@ Result<operations::Verified> SendMessages::verify(const operations::Plan&, opera
 }
 
 void declareSendMessages(operations::Registry& registry) {
-    registry.addChange<SendMessages>(); // `samsa replay` and `samsa import` are in app/commands.
+    registry.addChange<SendMessages>(); // Its commands are in models/compose and app/commands.
 }
 
 } // namespace models::replay

@@ -5,8 +5,8 @@
 
 namespace models::replay {
 
-/// Copies messages to this cluster. The plan decides the ranges. It is done when the last message has arrived, or when
-/// it is stopped.
+/// Sends messages to this cluster, from the source that its order names: a topic, a file, a draft, or lines as they
+/// come. It is done when the last message has arrived, or when it is stopped.
 struct SendMessages {
     Order order;
     std::shared_ptr<ReplayContext> progress;
@@ -22,6 +22,7 @@ struct SendMessages {
     [[nodiscard]] operations::ClusterInfo sourceCluster(const operations::ClusterInfo& target) const;
     void stop() const;
     SAMSA_CHANGE(SendMessages);
+    [[nodiscard]] QString auditKind() const;
 };
 
 } // namespace models::replay

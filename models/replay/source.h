@@ -1,6 +1,7 @@
 #pragma once
-// Where a replay takes its messages from: a topic, or the lines of a file. Each message has a partition and an offset, which say how far a replay is; a file is one
-// partition, and the offset of a message is the number of its line. One worker.
+// Where a run takes its messages from: a topic, a file, a draft, or lines as they come. Each message has a partition
+// and an offset, which say how far the run is. A file is one partition, and the offset of a message is the number of
+// its line. The last two cannot be read again (one_time_source.h). One worker uses it.
 
 #include "models/client/record_reader.h"
 

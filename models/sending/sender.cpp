@@ -86,7 +86,10 @@ client::BulkProducer::Options Sender::withSizes(client::BulkProducer::Options op
         return options;
     }
     options.fillsBatches = false;
-    options.messageBytesMax = std::max(kUsualBytesMax, m_main->transfer.source.messageBytesMax);
+    // Without a known limit, the broker decides about a message that the plan has seen.
+    const Transfer& transfer = m_main->transfer;
+    options.messageBytesMax =
+        std::max({kUsualBytesMax, transfer.source.messageBytesMax, 2 * transfer.messages.largestBatchBytes});
     for (const auto& [topic, route] : m_routes) {
         if (const auto own = route->transfer.target.messageBytesMax()) {
             options.messageBytesMax = std::max(options.messageBytesMax, *own);
@@ -302,19 +305,6 @@ Result<void> Sender::send(const client::Record& record, int partition, const std
             place = route.transfer.partitioner.partitionOf(message.key, route.transfer.target.partitionCount);
         return m_producer->send(message, place, keepWaiting, topic);
     });
-}
-
-Result<QList<client::Delivery>> Sender::sendAlone(const client::Record& record, int partition) {
-    TRY(checkAdmitted());
-    QList<client::Delivery> deliveries;
-    const auto deliver = [&](client::Record message, int place) -> Result<void> {
-        message.partition = place;
-        const QString& topic = m_main->transfer.target.topic;
-        deliveries.append(TRY(client::sendOne(m_approved, producerConfig(), topic, std::move(message))));
-        return {};
-    };
-    TRY(pass(*m_main, record, partition, deliver));
-    return deliveries;
 }
 
 QStringList Sender::notes() const {

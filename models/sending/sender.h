@@ -25,9 +25,6 @@ public:
            const QList<AdmissionPointer>& admissions, Listener listener = {});
     ~Sender() override;
 
-    /// Sends a single message without open(). A tombstone may arrive in several partitions.
-    Result<QList<client::Delivery>> sendAlone(const client::Record& record, int partition);
-
     /// Replaces the producer. The sizes in `options` are taken from the topics.
     Result<void> open(client::BulkProducer::Options options);
     /// Replaces the producer by one for a few messages (wire/short_transaction.h), if that can take them.

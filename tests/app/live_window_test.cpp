@@ -1,6 +1,6 @@
 // The whole window on a real local broker: selections, the audit page, disk notices and closing.
 #include "models/changes/change_service.h"
-#include "models/compose/send_messages.h"
+#include "models/compose/draft_source.h"
 #include "models/localcluster/broker_action.h"
 #include "models/localcluster/delete_cluster.h"
 #include "models/topics/create_topic.h"
@@ -77,7 +77,7 @@ private slots:
         tests::Desk::button(form, u"Start cluster"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(cluster() && cluster()->state() == session::SessionState::Connected, kWaitMs);
         QVERIFY(apply(models::topics::CreateTopic{{u"prices"_s, 1, 1, {{u"cleanup.policy"_s, u"compact"_s}}}}));
-        QVERIFY(apply(models::compose::verbatimMessage(u"prices"_s, 0, "tea", "3")));
+        QVERIFY(apply(sendDraft(models::compose::verbatimMessage(u"prices"_s, 0, "tea", "3"))));
     }
     void cleanupTestCase() {
         m_desk.reset();
@@ -85,7 +85,7 @@ private slots:
     }
 
     void aCompactedTopicNeedsAKey() {
-        const auto refused = plan(models::compose::verbatimMessage(u"prices"_s, 0, std::nullopt, "3"));
+        const auto refused = plan(sendDraft(models::compose::verbatimMessage(u"prices"_s, 0, std::nullopt, "3")));
         QVERIFY(!refused && refused.error().why.contains(u"needs a key"));
     }
 
@@ -108,9 +108,9 @@ private slots:
     void theSidebarCountsProblemsWhileAnotherPageIsShown() {
         m_desk->main().go({m_key, u"topics"_s, {}, {}});
         QVERIFY(apply(models::topics::CreateTopic{{u"prices.DLT"_s, 1, 1, {}}}));
-        QVERIFY(apply(models::compose::verbatimMessage(
+        QVERIFY(apply(sendDraft(models::compose::verbatimMessage(
             u"prices.DLT"_s, 0, "tea", "3",
-            {{"__connect.errors.topic", "prices"}, {"__connect.errors.exception.class.name", "Error"}})));
+            {{"__connect.errors.topic", "prices"}, {"__connect.errors.exception.class.name", "Error"}}))));
         const auto row = [this] { return *m_desk->main().findChild<ui::shell::Sidebar*>()->cluster(m_key); };
         QTRY_COMPARE_WITH_TIMEOUT(std::ranges::count(row().problems, u"1 failed"_s, &ui::shell::Problem::badge), 1,
                                   kWaitMs);

@@ -1,6 +1,6 @@
 // The content of a production or masked cluster never reaches the profile unasked. Each way of using Samsa carries a
 // mark of its own, and every file of the profile is searched for the marks.
-#include "models/compose/send_messages.h"
+#include "models/compose/draft_source.h"
 #include "tests/app/workspace_rig.h"
 #include "tests/support/test_registry.h"
 #include "ui/compose/part_editor.h"
@@ -176,8 +176,8 @@ class StoredContentTest : public QObject {
         for (const auto& value : {models::compose::DraftPart{PartFormat::Text, mark(u"sent"_s)},
                                   models::compose::DraftPart{PartFormat::Null, mark(u"tombstone"_s)}})
             rig.apply(shop,
-                      models::compose::SendMessages{.draft = {.topic = notes, .key = {.text = u"k"_s}, .value = value},
-                                                    .historyName = QString()});
+                      models::compose::sendDraft({.draft = {.topic = notes, .key = {.text = u"k"_s}, .value = value},
+                                                  .historyName = QString()}));
         main.goInNewTab({shop, u"send"_s, orders, {}});
         rig.find<ui::compose::PartEditor>(u"Value"_s)->replaceText(mark(u"draft"_s));
         UNTIL(QJsonDocument(main.currentTab()->toJson()).toJson().contains(mark(u"draft"_s).toUtf8()));

@@ -2,7 +2,7 @@
 #include "models/base/format.h"
 #include "models/base/task.h"
 #include "models/changes/change_service.h"
-#include "models/client/producer.h"
+#include "models/compose/send_command.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
 #include "ui/compose/compose_page.h"
@@ -86,7 +86,7 @@ void ComposePage::makeActions() {
         [this] { send(true); }, shell::Safety::Changes);
     m_stop = add(u"stopSending"_s, tr("Stop sending"), {}, tr("Messages that have arrived stay in the topic"), [this] {
         if (m_sending)
-            m_sending->change.stop();
+            m_sending->run->control.stop();
     });
     m_reload = add(u"again"_s, tr("Refresh"), tr("F5"), tr("Reload the topics and the schemas"), [this] {
         m_services.session->refresh();
@@ -216,39 +216,39 @@ void ComposePage::send(bool all) {
         return;
     const auto& open = m_composer->current();
     const Draft shown = open.draft;
-    models::compose::SendMessages change{.draft = shown, .destination = m_composer->destination()};
-    change.firstDelivery = std::make_shared<models::client::Delivery>();
+    models::compose::DraftMessages messages{.draft = shown, .destination = m_composer->destination()};
     if (!all)
-        change.draft.count = 1;
+        messages.draft.count = 1;
     if (!open.holdsOriginals && !m_composer->isMasked(shown))
-        change.historyName = open.name;
+        messages.historyName = open.name;
     if (const auto& origin = shown.origin) {
         const auto& original = m_composer->original();
-        change.basedOn =
+        messages.basedOn =
             tr("%1, partition %2, offset %3")
                 .arg(origin->topic, QString::number(origin->partition), models::format::count(origin->offset));
-        change.sentBefore = original && original->sentBackMs >= 0;
-        change.original = original ? original->stored : nullptr;
+        messages.sentBefore = original && original->sentBackMs >= 0;
+        messages.original = original ? original->stored : nullptr;
     }
-    const auto approved = [this, change, shown, all](const models::operations::Plan& plan) {
+    const auto approved = [this, sent = messages.draft, shown, all](const models::operations::Plan& plan) {
         const auto& now = m_composer->draft();
         if (now.skip != shown.skip && now.seed == shown.seed && hasSameContent(now, shown))
             return send(all); // A send that was asked for just before has taken these messages.
-        const auto sending = startSending(change, plan, m_services.changes, context(), m_services.database, this,
+        const auto sending = startSending(sent, plan, m_services.changes, context(), m_services.database, this,
                                           [this](const Sending& done) {
-                                              m_composer->noteOutcome(done.change.draft, done.arrived());
+                                              m_composer->noteOutcome(done.draft, done.arrived());
                                               m_library->reload();
                                               m_keyWatch->reload();
                                               refresh();
                                           });
         if (all)
             m_sending = sending;
-        m_composer->noteSending(change.draft);
+        m_composer->noteSending(sent);
         refreshActions();
     };
     const auto& config = m_services.session->config();
     m_flow->review(
-        change, {config.local && !config.production, [this, shown] { return m_composer->draft() == shown; }, approved});
+        models::compose::sendDraft(messages),
+        {config.local && !config.production, [this, shown] { return m_composer->draft() == shown; }, approved});
 }
 
 void ComposePage::showFirstProblem() {

@@ -1,6 +1,6 @@
 #include "tests/app/operations/message_doors.h"
 
-#include "models/compose/send_messages.h"
+#include "models/compose/draft_source.h"
 #include "models/registry/registry.h"
 #include "models/search/search.h"
 #include "models/workbench/all_operations.h"
@@ -127,7 +127,7 @@ Outcome throughCompose(const Sending& sending) {
             part->format = text ? PartFormat::Text : PartFormat::Null;
     }
     draft.partitioner = sending.partitioner;
-    auto plan = window.plan(compose::SendMessages{.draft = draft});
+    auto plan = window.plan(compose::sendDraft({.draft = draft}));
     if (!plan)
         return {1, {}, plan.error().toString().toUtf8()};
     const QByteArray shown = QJsonDocument(toJson(*plan)).toJson();

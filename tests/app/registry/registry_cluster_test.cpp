@@ -1,7 +1,7 @@
 // The schema registry of a local cluster: switched on and off while it runs, alive after any kill, and changed from the
 // window's own plans.
 #include "models/client/cluster_handle.h"
-#include "models/compose/send_messages.h"
+#include "models/compose/draft_source.h"
 #include "models/localcluster/local_cluster_service.h"
 #include "models/operations/harm.h"
 #include "models/registry/add_schema.h"
@@ -177,7 +177,8 @@ private slots:
         const QList<client::Header> origin{{"kafka_dlt-original-topic", "orders"},
                                            {"kafka_dlt-original-partition", QByteArray("\0\0\0\1", 4)},
                                            {"kafka_dlt-exception-fqcn", "shop.BadId"}};
-        QVERIFY(!changed(compose::verbatimMessage(u"orders.DLT"_s, 0, "k", QByteArray("\0\0\0\0\1\1", 6), origin))
+        QVERIFY(!changed(sendDraft(
+                             compose::verbatimMessage(u"orders.DLT"_s, 0, "k", QByteArray("\0\0\0\0\1\1", 6), origin)))
                      .startsWith(u"error"));
         const auto run = [this](const QString& words) {
             return samsa(words.split(u' ') << u"-b"_s << m_config.bootstrapServers);

@@ -1,11 +1,12 @@
 // Headers and lists of lines, as they are written on the command line.
 #include "models/compose/header_text.h"
-#include "models/compose/number_ranges.h"
+#include "models/replay/number_ranges.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
 
 using namespace models::compose;
+using models::replay::NumberRanges;
 using namespace Qt::StringLiterals;
 
 class CommandTextTest : public QObject {

@@ -1,5 +1,6 @@
 // Placeholders, problems with their fixes, completion and previews.
-#include "models/compose/send_messages.h"
+#include "models/compose/draft_source.h"
+#include "models/compose/send_command.h"
 #include "models/messages/message_export.h"
 #include "models/serdes/editable.h"
 #include "tests/models/compose/offline_destination.h"
@@ -226,7 +227,7 @@ private slots:
         Draft draft = draftWith("{'orderId':'secret-{{uuid}}',\n  'status':'PAID','total':1}");
         draft.key = {.text = u"secret"_s};
         draft.headers = {{u"h"_s, u"secret"_s}};
-        const SendMessages change{draft};
+        const auto change = sendDraft({draft});
         QVERIFY(!change.commands().first().join(u' ').contains(u"secret"));
         QVERIFY(!QJsonDocument(change.toJson()).toJson().contains("secret"));
         const QString command =

@@ -2,7 +2,7 @@
 // login that may not be idempotent can send as well.
 #include "models/changes/change_service.h"
 #include "models/client/cluster_handle.h"
-#include "models/compose/send_messages.h"
+#include "models/compose/draft_source.h"
 #include "models/registry/subject_client.h"
 #include "models/replay/resume.h"
 #include "models/replay/send_messages.h"
@@ -53,7 +53,8 @@ class SendTest : public QObject {
     QString sent(const QByteArray& key) {
         QString said;
         const auto tell = [&said](const Error& error) { said = error.toString(); };
-        m_service->plan(verbatimMessage(u"orders"_qs, -1, key, QByteArray("v")), this, [&](const Result<Plan>& plan) {
+        const auto change = sendDraft(verbatimMessage(u"orders"_qs, -1, key, QByteArray("v")));
+        m_service->plan(change, this, [&](const Result<Plan>& plan) {
             if (!plan)
                 return tell(plan.error());
             m_service->apply(*plan, this, [&](const Result<Applied>& applied) {
@@ -123,7 +124,7 @@ private slots:
             std::optional<Result<Plan>> plan;
             auto message = verbatimMessage(u"users"_s, partition, QByteArray("abc"), value);
             message.draft.partitioner = client::Partitioner::Murmur2;
-            m_service->plan(message, this, [&](const Result<Plan>& made) { plan = made; });
+            m_service->plan(sendDraft(message), this, [&](const Result<Plan>& made) { plan = made; });
             if (!QTest::qWaitFor([&] { return plan.has_value(); }, kWaitMs) || !*plan)
                 return u"no plan"_qs;
             return ((*plan)->warnings + operations::textsOf((*plan)->harms)).join(u'\n');
@@ -207,7 +208,7 @@ private slots:
         auto message = verbatimMessage(u"orders"_s, 2, original.record.key,
                                        R"({"total": 703.81, "iban": "planted-iban"})", {{"trace", "planted-header"}});
         message.original = std::make_shared<const replay::EditedOriginal>(original);
-        const auto plan = m_rig->plan(message).value();
+        const auto plan = m_rig->plan(sendDraft(message)).value();
         QVERIFY(plan.lines.contains(operations::PlanLine{u"key"_s, {}, u"planted-key"_s, {}, true}));
         const auto applied = m_rig->apply(plan).value();
         QCOMPARE(applied.verified, u"partition 2, offset 0"_s);

@@ -1,7 +1,7 @@
 // A secret planted in every field that can hold one: after connecting, failing, testing and planning, no file under SAMSA_HOME and no line that was printed has it.
 #include "models/audit/audit_log.h"
 #include "models/changes/change_service.h"
-#include "models/compose/send_messages.h"
+#include "models/compose/draft_source.h"
 #include "models/connections/connection_test_runner.h"
 #include "models/connections/step_description.h"
 #include "tests/support/heard.h"
@@ -138,7 +138,7 @@ private slots:
             // A plan, and what the audit trail has of it.
             auto* changes = desk.services->changes(key);
             std::optional<Result<models::operations::Plan>> plan;
-            changes->plan(models::compose::verbatimMessage(u"orders"_qs, -1, QByteArray("k"), QByteArray("v")), this,
+            changes->plan(sendDraft(models::compose::verbatimMessage(u"orders"_qs, -1, "k", "v")), this,
                           [&](const Result<models::operations::Plan>& made) { plan = made; });
             QTRY_VERIFY_WITH_TIMEOUT(plan.has_value(), 60'000);
             if (*plan)

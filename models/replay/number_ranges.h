@@ -5,7 +5,7 @@
 
 #include <QList>
 
-namespace models::compose {
+namespace models::replay {
 
 class NumberRanges {
 public:
@@ -48,4 +48,4 @@ struct Remainder {
     [[nodiscard]] NumberRanges all() const;
 };
 
-} // namespace models::compose
+} // namespace models::replay

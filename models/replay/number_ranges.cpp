@@ -1,13 +1,13 @@
-#include "models/compose/number_ranges.h"
+#include "models/replay/number_ranges.h"
 
-#include "models/compose/text.h"
+#include "models/replay/text.h"
 
 #include <QRegularExpression>
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
 
-namespace models::compose {
+namespace models::replay {
 
 NumberRanges NumberRanges::from(qint64 first) {
     NumberRanges all;
@@ -82,4 +82,4 @@ NumberRanges Remainder::all() const {
     return both;
 }
 
-} // namespace models::compose
+} // namespace models::replay
