@@ -1,5 +1,6 @@
 #include "models/replay/replay_admission.h"
 
+#include "models/replay/letter_source.h"
 #include "models/base/format.h"
 #include "models/masking/connect_secrets.h"
 #include "models/replay/copy_checks.h"
@@ -148,6 +149,7 @@ Transfer transferTo(const Prepared& part, const QString& topic, const TargetFact
     if (part.goesBack()) // A dead letter may not name its partition, and each original topic has its own partitioner.
         transfer.partitioner =
             sending::choosePartitioner(order.options.partitioner, order.target, transfer.target.newest.keys);
+    transfer.checksNewerValues = !order.options.overwritesNewer && !leavesOutNewerValues(order);
     if (transfer.schemaIds == SchemaIds::Check && part.earlier)
         transfer.schemaIds = SchemaIds::Keep;
     return transfer;

@@ -87,6 +87,22 @@ void describeRanges(const QList<Range>& all, operations::Plan& plan) {
         plan.lines.append({Text::tr("more ranges"), {}, format::count(ranges.size() - kRangesShown)});
 }
 
+/// Dead letters are listed by their keys, which only the user gets. The audit log gets their offsets.
+void describeLetters(const Prepared& prepared, operations::Plan& plan) {
+    constexpr qsizetype kKeysShown = 12;
+    const auto& letters = prepared.letters;
+    if (letters.sent.count > 0)
+        plan.lines.append({Text::tr("keys"), {}, letters.sent.titles(kKeysShown), {}, true});
+    for (const auto& group : letters.leftOut) {
+        plan.lines.append({Text::tr("left out"), {}, group.sentence()});
+        plan.lines.append({Text::tr("keys left out"), {}, group.letters.titles(kKeysShown), {}, true});
+    }
+    const auto& ranges = prepared.order.ranges;
+    const QString offsets = offsetsText(ranges.mid(0, kRangesShown));
+    plan.details.append(Text::tr("The dead letters are at these partitions and offsets: %1")
+                            .arg(ranges.size() > kRangesShown ? QString(offsets + u",…") : offsets));
+}
+
 constexpr qsizetype kChangesShown = 4; ///< of one message
 
 /// What the edits are, and what they make of the first messages.
@@ -252,7 +268,9 @@ void describeCopy(const Prepared& prepared, const QString& source, const QString
         plan.lines.append({Text::tr("mask %1").arg(rule.field), {}, masking::toTitle(rule.method)});
     if (order.edits)
         describeEdits(*order.edits, *prepared.editPreview, plan);
-    if (order.file.isEmpty() && order.options.allTopics.isEmpty())
+    if (back)
+        describeLetters(prepared, plan);
+    else if (order.file.isEmpty() && order.options.allTopics.isEmpty())
         describeRanges(order.ranges, plan);
     if (back)
         plan.consequences.append(
@@ -434,6 +452,12 @@ Result<operations::Plan> SendMessages::plan(operations::Context& context) const 
     TRY(sending::addFindings(findingsOf(parts), plan.title, plan));
     if (!order.file.isEmpty() && parts.first().source.file.messages == 0)
         return fail(ErrorCode::NotFound, plan.title, Text::tr("the file contains no messages"));
+    if (const auto& letters = parts.first().letters; letters.sent.count == 0 && !letters.leftOut.isEmpty()) {
+        QStringList reasons;
+        for (const auto& group : letters.leftOut)
+            reasons << group.sentence();
+        return fail(ErrorCode::NotFound, plan.title, reasons.join(u' '));
+    }
     if (std::ranges::all_of(parts, [](const Prepared& part) { return part.offsetsLeft() == 0 && !part.earlier; }))
         return fail(ErrorCode::NotFound, plan.title,
                     order.options.filter.text.isEmpty() ? Text::tr("there are no messages in that range")

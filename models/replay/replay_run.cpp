@@ -70,6 +70,8 @@ private:
     Result<Report> carryOut() {
         m_tally = TRY(m_ledger->open());
         TRY(start());
+        TRY(m_input.letters().findNewerValues(m_prepared, m_cursor.left(), m_control));
+        m_input.resetTimeout();
         TRY(sendAll());
         TRY(sendHeldBack());
         m_progress.setPhase(Progress::Phase::Finishing);
@@ -267,7 +269,7 @@ private:
                 return {};
             if (!m_cursor.isReading(record.partition))
                 continue;
-            if (m_cursor.wants(record.partition, record.offset))
+            if (m_cursor.wants(record.partition, record.offset) && !m_input.letters().passesOver(record))
                 TRY(sendMessage(record, portion));
             m_cursor.moveTo(record.partition, record.offset + 1);
         }
@@ -358,7 +360,7 @@ private:
         Report report;
         report.replayId = m_order.id;
         report.finished = offsetsLeft() == 0;
-        report.leftOut = m_prepared.leftOut();
+        report.leftOut = m_prepared.leftOut() + m_input.letters().leftOut();
         if (!m_prepared.heldBack.isEmpty() && !m_control.stopping())
             report.leftOut.append(heldBackText(m_order.sourceTopic, m_prepared.heldBack) + u' ' +
                                   Text::tr("When the transaction has ended, the same request sends the rest."));
@@ -367,7 +369,7 @@ private:
         report.sentNow = m_tally.sent - m_sentBefore;
         report.transactional = m_prepared.transactional;
         report.elapsedMs = m_progress.elapsedMs();
-        report.notes = m_notes + m_target.sender().notes() + m_target.sender().keyNotes() + m_step.notes();
+        report.notes = m_notes + m_target.sender().notes() + m_target.sender().keyNotes() + m_step.notes() + m_input.letters().notes();
         if (m_hasAborted)
             report.notes.append(
                 Text::tr("Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in "

@@ -25,12 +25,14 @@ RunInput::RunInput(Prepared& prepared, ReplayStore& store, ReplayControl& contro
     m_cursor.setRanges(without(m_order.ranges, prepared.heldBack));
 }
 
-Result<std::unique_ptr<Source>> RunInput::openSource(bool readsAhead) const {
+Result<std::unique_ptr<Source>> RunInput::openSource(bool readsAhead) {
     const auto makeMasker = TRY(maskersFor(m_order, appliedMasks(m_order)));
     if (!m_order.file.isEmpty())
         return FileSource::open(m_order.file, m_prepared.source.file);
     Order reading = m_order;
     reading.ranges = m_cursor.ranges();
+    if (m_prepared.goesBack())
+        return m_letters.openSource(reading, makeMasker, readsAhead);
     return TopicSource::open(reading, makeMasker, readsAhead);
 }
 

@@ -3,6 +3,7 @@
 // that an open transaction holds back. The calls block.
 
 #include "models/replay/facts.h"
+#include "models/replay/letter_source.h"
 #include "models/replay/range_cursor.h"
 #include "models/replay/replay_control.h"
 
@@ -27,11 +28,12 @@ public:
     Result<bool> awaitHeldBack();
 
     [[nodiscard]] RangeCursor& cursor() { return m_cursor; }
+    [[nodiscard]] RunLetters& letters() { return m_letters; }
     [[nodiscard]] const Source& source() const { return *m_source; }
 
 private:
     using Clock = std::chrono::steady_clock;
-    Result<std::unique_ptr<Source>> openSource(bool readsAhead) const;
+    Result<std::unique_ptr<Source>> openSource(bool readsAhead);
     Result<bool> passExpired();
     Result<void> checkErrors(const Source::Batch& batch);
 
@@ -40,6 +42,7 @@ private:
     ReplayStore& m_store;
     ReplayControl& m_control;
     RangeCursor m_cursor;
+    RunLetters m_letters;
     std::shared_ptr<Source> m_source;
     std::optional<Result<Source::Batch>> m_firstBatch;
     std::optional<Error> m_lastError;
