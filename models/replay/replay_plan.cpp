@@ -100,7 +100,7 @@ void describeLetters(const Prepared& prepared, operations::Plan& plan) {
     const auto& ranges = prepared.order.ranges;
     const QString offsets = offsetsText(ranges.mid(0, kRangesShown));
     plan.details.append(Text::tr("The dead letters are at these partitions and offsets: %1")
-                            .arg(ranges.size() > kRangesShown ? QString(offsets + u",…") : offsets));
+                            .arg(ranges.size() > kRangesShown ? QString(offsets + QStringLiteral(",…")) : offsets));
 }
 
 constexpr qsizetype kChangesShown = 4; ///< of one message
