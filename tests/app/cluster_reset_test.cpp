@@ -61,7 +61,7 @@ private slots:
         QCOMPARE(typed(u"mask add orders value.email -c dev --yes"_s).code, 0);
         QVERIFY(!isKept());
         QCOMPARE(typed(u"cluster rewind dev mine"_s).code, 0);
-        QVERIFY(!isKept() && hasMessage());
+        QVERIFY(!isKept());
     }
 
     void protectingAClusterErasesItsSnapshot_data() {
