@@ -262,6 +262,18 @@ private slots:
         QCOMPARE(stored(u"strict"_s, u"%k"_s), "a\na\nk\n");
     }
 
+    /// The run has read on when the line is refused, and has found a later line that is wrong in another way.
+    void linesThatWereReadAheadOfARefusedOneAreStillMissing() {
+        QVERIFY(createCompacted(u"ahead"_s, 1));
+        const QByteArray before = QByteArray("a:1\n").repeated(2500) + '\n';
+        const auto sent = command(u"produce ahead -K : -Z -c dev --json"_s, before + ":no key\nb:2\nno separator\n");
+        QVERIFY2(sent.code != 0 && sent.err.contains("line 2502 was not sent: it has no key"), sent.err);
+        QCOMPARE(sent.json()[u"acknowledged"].toInt(), 2500);
+        QCOMPARE(sent.json()[u"notSentLines"].toString(), u"2502-"_s);
+        QCOMPARE(command(u"produce ahead -K : -c dev"_s + adviceIn(sent.err), before + "k:1\nb:2\n").code, 0);
+        QCOMPARE(stored(u"ahead"_s), QByteArray("a=1\n").repeated(2500) + "k=1\nb=2\n");
+    }
+
     /// The limit is lowered while the command runs, so only the broker knows it.
     void afterABrokersRefusalTheMissingLinesCanBeSent() {
         QCOMPARE(command(u"topic create holes --partitions 2 -y -c dev"_s).code, 0);

@@ -35,6 +35,7 @@ void registerOperations(operations::Registry& registry);
 namespace {
 
 constexpr int kPartitions = 24;
+constexpr int kProduce = 0;
 constexpr int kInitProducerId = 22;
 constexpr int kWaitMs = 60'000;
 
@@ -198,6 +199,31 @@ private slots:
         QVERIFY(span.end > 0);
         QVERIFY(scan->run(u"copy"_qs, {{0, 0, span.end}}, {}, seen).has_value());
         QCOMPARE(seen.codecs, QSet<int>{0});
+    }
+
+    void entriesOfEveryWayOfSendingKeepTheirKind() {
+        for (const auto& kind : {u"SendMessages"_s, u"ProduceMessage"_s, u"ReplayMessages"_s}) {
+            QVERIFY2(m_rig->registry.titleOfKind(kind) != kind, qPrintable(kind));
+            const auto stored = m_rig->registry.changeFromJson({{u"kind"_s, kind}, {u"topic"_s, u"orders"_s}});
+            QVERIFY(stored && stored->as<SendMessages>() != nullptr);
+            QVERIFY(!m_rig->plan(*stored)); // The entry does not hold the messages.
+        }
+    }
+
+    void aDraftNeedsNoTransactionAndCountsWhatHasArrived() {
+        rd_kafka_mock_topic_create(m_cluster, "drafted", 1, 1);
+        const compose::Draft draft{.topic = u"drafted"_s, .value = {.text = u"n-{{sequence}}"_s}, .count = 2500};
+        const auto change = compose::sendDraft({draft});
+        QCOMPARE(m_rig->apply(m_rig->plan(change).value()).value().verified, u"2,500 messages"_s);
+        QCOMPARE(m_rig->lastEntry().kind, u"SendMessages"_s);
+        QVERIFY(!change.progress->report->transactional);
+
+        rd_kafka_mock_push_request_errors(m_cluster, kProduce, 1, RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED);
+        auto few = draft;
+        few.count = 3;
+        const auto refused = m_rig->apply(m_rig->plan(compose::sendDraft({few})).value());
+        QVERIFY(!refused);
+        QVERIFY2(refused.error().why.endsWith(u"; 0 of 3 messages arrived"), qPrintable(refused.error().why));
     }
 
     void theAuditLogNamesChangedFieldsButNoValues() {
