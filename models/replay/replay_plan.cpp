@@ -6,6 +6,7 @@
 #include "models/client/service_settings.h"
 #include "models/masking/saved_masks.h"
 #include "models/masking/stored_content.h"
+#include "models/replay/copy_checks.h"
 #include "models/replay/copy_text.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/message_selection.h"
@@ -24,11 +25,11 @@
 namespace models::replay {
 namespace {
 
-QString sizeText(const Prepared& prepared) {
+/// "at most 300 (about 12 kB)"
+QString withSizeGuess(const QString& count, const Prepared& prepared) {
     const qint64 guess = prepared.bytesGuess();
-    return guess < 0 ? Text::tr("unknown")
-                     : Text::tr("about %1, from a sample of %2")
-                           .arg(format::bytes(guess), format::count(prepared.source.sample.count));
+    return guess < 0 ? Text::tr("%1 (size unknown)").arg(count)
+                     : Text::tr("%1 (about %2)").arg(count, format::bytes(guess));
 }
 
 /// The facts that must not change between the plan and the start. The sample may differ.
@@ -70,21 +71,11 @@ QString timesText(const TimeRange& times) {
                         : Text::tr("before %1").arg(format::dateTime(times.untilMs.value_or(0)));
 }
 
-constexpr qsizetype kRangesShown = 6;
-
-/// Exactly which offsets are read, with both ends included.
-void describeRanges(const QList<Range>& all, operations::Plan& plan) {
-    auto ranges = all;
-    ranges.removeIf([](const Range& range) { return range.until <= range.first; });
-    for (const auto& range : ranges.mid(0, kRangesShown))
-        plan.lines.append(
-            {Text::tr("from partition %1").arg(range.partition),
-             {},
-             range.until == range.first + 1
-                 ? Text::tr("offset %1").arg(format::count(range.first))
-                 : Text::tr("offsets %1 to %2").arg(format::count(range.first), format::count(range.until - 1))});
-    if (ranges.size() > kRangesShown)
-        plan.lines.append({Text::tr("more ranges"), {}, format::count(ranges.size() - kRangesShown)});
+/// The first ranges as --offsets takes them, with both ends included.
+QString someOffsets(const QList<Range>& ranges) {
+    constexpr qsizetype kRangesShown = 6;
+    const QString offsets = offsetsText(ranges.mid(0, kRangesShown));
+    return ranges.size() > kRangesShown ? QString(offsets + QStringLiteral(",…")) : offsets;
 }
 
 /// Dead letters are listed by their keys, which only the user gets. The audit log gets their offsets.
@@ -97,10 +88,8 @@ void describeLetters(const Prepared& prepared, operations::Plan& plan) {
         plan.lines.append({Text::tr("left out"), {}, group.sentence()});
         plan.lines.append({Text::tr("keys left out"), {}, group.letters.titles(kKeysShown), {}, true});
     }
-    const auto& ranges = prepared.order.ranges;
-    const QString offsets = offsetsText(ranges.mid(0, kRangesShown));
-    plan.details.append(Text::tr("The dead letters are at these partitions and offsets: %1")
-                            .arg(ranges.size() > kRangesShown ? QString(offsets + QStringLiteral(",…")) : offsets));
+    plan.details.append(
+        Text::tr("The dead letters are at these partitions and offsets: %1").arg(someOffsets(prepared.order.ranges)));
 }
 
 constexpr qsizetype kChangesShown = 4; ///< of one message
@@ -137,8 +126,10 @@ void describeEdits(const Edits& edits, const EditPreview& editPreview, operation
 void describeImportedFile(const Prepared& prepared, operations::Plan& plan) {
     const auto& order = prepared.order;
     const auto& file = prepared.source.file;
-    plan.lines.append({Text::tr("messages"), {}, Text::tr("%1, every line checked").arg(format::count(file.messages))});
-    plan.lines.append({Text::tr("format"), {}, describe(file)});
+    plan.lines.append(
+        {Text::tr("messages"),
+         {},
+         Text::tr("%1 (%2), every line checked").arg(format::count(file.messages), format::bytes(file.bytes))});
     plan.lines.append({Text::tr("first message"), {}, describe(file.first.first()), {}, true});
     if (!order.reading.keyField.isEmpty())
         plan.lines.append({Text::tr("keys"),
@@ -154,13 +145,12 @@ void describeImportedFile(const Prepared& prepared, operations::Plan& plan) {
         plan.lines.append({Text::tr("key schema"), {}, file.keyEncoding});
     if (file.alreadyEncoded > 0)
         plan.lines.append({Text::tr("already encoded"), {}, format::count(file.alreadyEncoded)});
-    plan.lines.append({Text::tr("size"), {}, format::bytes(file.bytes)});
     if (file.tombstones > 0)
         plan.lines.append({Text::tr("tombstones"), {}, format::count(file.tombstones)});
     if (prepared.earlier)
         plan.lines.append({Text::tr("lines left"), {}, format::count(prepared.offsetsLeft())});
-    plan.lines.append(
-        {Text::tr("from"), {}, platform::isScratchPath(order.file.toStdString()) ? order.sourceTopic : order.file});
+    const QString name = platform::isScratchPath(order.file.toStdString()) ? order.sourceTopic : order.file;
+    plan.lines.append({Text::tr("from"), {}, Text::tr("%1 (%2)").arg(name, file.format.name)});
 }
 
 /// "orders on prod (kafka-1:9092)"
@@ -173,11 +163,10 @@ void describeSourceTopic(const Prepared& prepared, const QString& cluster, opera
     const auto& order = prepared.order;
     const bool wasAskedToCount = order.chosen || !order.options.filter.text.isEmpty() ||
                                  !order.options.distinct.isEmpty() || order.options.limit > 0;
-    plan.lines.append({Text::tr("messages"),
-                       {},
-                       wasAskedToCount && prepared.messagesLeft
-                           ? format::count(*prepared.messagesLeft)
-                           : Text::tr("at most %1").arg(format::count(prepared.offsetsLeft()))});
+    const QString count = wasAskedToCount && prepared.messagesLeft
+                              ? format::count(*prepared.messagesLeft)
+                              : Text::tr("at most %1").arg(format::count(prepared.offsetsLeft()));
+    plan.lines.append({Text::tr("messages"), {}, withSizeGuess(count, prepared)});
     if (const auto times = timeRangeOf(order); times.isLimited() && !prepared.earlier)
         plan.lines.append({Text::tr("timestamps"), {}, timesText(times)});
     if (!order.options.filter.text.isEmpty())
@@ -188,9 +177,11 @@ void describeSourceTopic(const Prepared& prepared, const QString& cluster, opera
                            prepared.duplicates
                                ? Text::tr("%1 left out, by %2").arg(format::count(*prepared.duplicates), field)
                                : Text::tr("left out, by %1").arg(field)});
-    plan.lines.append({Text::tr("size"), {}, sizeText(prepared)});
+    const QString topic = topicOnCluster(order.sourceTopic, cluster, order.source.bootstrapServers);
+    const auto ranges = joined(order.ranges);
+    const bool namesOffsets = !prepared.goesBack() && order.options.allTopics.isEmpty() && !ranges.isEmpty();
     plan.lines.append(
-        {Text::tr("from"), {}, topicOnCluster(order.sourceTopic, cluster, order.source.bootstrapServers)});
+        {Text::tr("from"), {}, namesOffsets ? Text::tr("%1, offsets %2").arg(topic, someOffsets(ranges)) : topic});
 }
 
 void nameNewMessages(const Order& order, operations::Plan& plan) {
@@ -249,6 +240,14 @@ void nameReplay(const QList<Prepared>& parts, const operations::ClusterInfo& sou
         plan.subject = targets.first();
 }
 
+/// Whether dead letters return to their own partitions, or keys decide as with Java's producer.
+bool hasUsualPlacement(const Prepared& prepared) {
+    const Order& order = prepared.order;
+    return prepared.goesBack() ||
+           (order.placement == Placement::ByKey && !order.decided.keepsPartitions && !masksKeys(order) &&
+            client::partitionerOf(producerConfig(order)) == client::Partitioner::Murmur2);
+}
+
 /// Says where the messages of a topic or a file come from and go to.
 void describeCopy(const Prepared& prepared, const QString& source, const QString& target, operations::Plan& plan) {
     const auto& order = prepared.order;
@@ -263,19 +262,20 @@ void describeCopy(const Prepared& prepared, const QString& source, const QString
                             : topicOnCluster(order.targetTopic, target, order.target.bootstrapServers)});
     if (prepared.newTopic)
         plan.lines.append({Text::tr("new topic"), {}, describeNewTopic(prepared)});
-    plan.lines.append({Text::tr("partitions"), {}, describePlacement(order)});
+    if (hasUsualPlacement(prepared))
+        plan.details.append(Text::tr("The partitions are %1.").arg(describePlacement(order)));
+    else
+        plan.lines.append({Text::tr("partitions"), {}, describePlacement(order)});
     for (const auto& rule : order.decided.rules)
         plan.lines.append({Text::tr("mask %1").arg(rule.field), {}, masking::toTitle(rule.method)});
     if (order.edits)
         describeEdits(*order.edits, *prepared.editPreview, plan);
-    if (back)
+    if (back) {
         describeLetters(prepared, plan);
-    else if (order.file.isEmpty() && order.options.allTopics.isEmpty())
-        describeRanges(order.ranges, plan);
-    if (back)
         plan.consequences.append(
             Text::tr("The headers that describe the failure are left out. The dead letters stay in %1.")
                 .arg(order.sourceTopic));
+    }
 }
 
 void describePart(const Prepared& prepared, const QString& source, const operations::ClusterInfo& target,

@@ -166,6 +166,10 @@ private slots:
         QVERIFY(contentOf(config, u"to"_s) == wanted);
         const auto again = tests::samsa(QStringList{u"replay"_s, u"--to-topic"_s, u"to"_s, u"--dry-run"_s} + range);
         QVERIFY2(again.err.contains("Up to 300 of these messages had already been sent"), again.err);
+        const auto ordinary = tests::samsa(
+            QStringList{u"replay"_s, u"--to-topic"_s, u"wanted"_s, u"--plan"_s, u"-b"_s, servers, u"-t"_s, u"to"_s});
+        QVERIFY2(ordinary.err.contains(", offsets 0:0-"), ordinary.err);
+        QVERIFY2(QString::fromUtf8(ordinary.err).split(u'\n', Qt::SkipEmptyParts).size() <= 10, ordinary.err);
         QCOMPARE(tests::samsa(QStringList{u"search"_s, u"--regex"_s, u"."_s, u"--count"_s} + range).out, "300\n");
     }
 
