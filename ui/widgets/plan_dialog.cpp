@@ -2,15 +2,13 @@
 
 #include "ui/theme/icons.h"
 #include "ui/widgets/button.h"
-#include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/pill.h"
 #include "ui/widgets/plan_body.h"
+#include "ui/widgets/plan_consent.h"
 
 #include <QCheckBox>
-#include <QLineEdit>
 #include <QVBoxLayout>
-#include <algorithm>
 
 namespace ui::widgets {
 namespace {
@@ -43,10 +41,8 @@ QWidget* planHead(const PlanText& plan, QWidget* parent) {
 struct PlanDialog::Parts {
     enum class State { Open, Busy, Outdated };
 
-    [[nodiscard]] bool isConfirmed() const { return name == nullptr || name->text() == typeToConfirm; }
     [[nodiscard]] bool canApply() const {
-        return state == State::Open && lockText->text().isEmpty() && isConfirmed() &&
-               std::ranges::all_of(consents, &QCheckBox::isChecked);
+        return state == State::Open && lockText->text().isEmpty() && consent->isGiven();
     }
     void enter(State next) {
         state = next;
@@ -55,24 +51,21 @@ struct PlanDialog::Parts {
             back->setEnabled(state != State::Busy);
         if (keepCopy != nullptr)
             keepCopy->setEnabled(state == State::Open);
-        for (auto* consent : std::as_const(consents))
-            consent->setEnabled(state == State::Open);
+        consent->setBoxesEnabled(state == State::Open);
     }
 
-    QString typeToConfirm;
     State state = State::Open;
     QWidget* lock = nullptr;
     PlainLabel* lockText = nullptr;
     QCheckBox* keepCopy = nullptr;
-    QList<QCheckBox*> consents = {}; ///< There is one for each kind of harm.
-    QLineEdit* name = nullptr;
+    PlanConsent* consent = nullptr;
     QAction* apply = nullptr;
     QAction* back = nullptr;
 };
 
 PlanDialog::PlanDialog(const PlanText& plan, QWidget* near)
     : Dialog(plan.title, {}, near)
-    , m_parts(std::make_unique<Parts>(plan.typeToConfirm)) {
+    , m_parts(std::make_unique<Parts>()) {
     Parts& parts = *m_parts;
     setHead(planHead(plan, this));
     body()->setContentsMargins(22, 0, 22, 12);
@@ -100,37 +93,12 @@ PlanDialog::PlanDialog(const PlanText& plan, QWidget* near)
         new QSpacerItem(theme::scaled(this, kPlanWidth), 0, QSizePolicy::Preferred, QSizePolicy::Expanding));
     setAccessibleDescription(plan.headline);
 
-    QStringList consents;
-    for (const auto& harm : plan.harms)
-        consents.append(harm.consent);
-    consents.removeDuplicates();
-    for (const auto& text : std::as_const(consents)) {
-        auto* row = new QWidget(this); // A check box ignores the margins that pin() sets.
-        auto* consent = new QCheckBox(text, row);
-        (new QHBoxLayout(row))->addWidget(consent);
-        row->layout()->setContentsMargins({});
-        connect(consent, &QCheckBox::toggled, this, [&parts] { parts.apply->setEnabled(parts.canApply()); });
-        parts.consents.append(consent);
-        pin(row);
-    }
-    if (!plan.typeToConfirm.isEmpty()) {
-        auto* confirmation = new QWidget(this);
-        auto* prompt = new PlainLabel(tr("Type \u201c%1\u201d to confirm.").arg(plan.typeToConfirm), confirmation);
-        prompt->setWordWrap(true);
-        parts.name = new QLineEdit(confirmation);
-        parts.name->setAccessibleName(prompt->text());
-        setMono(parts.name);
-        connect(parts.name, &QLineEdit::textChanged, this, [&parts] {
-            setFieldState(parts.name, parts.isConfirmed() ? FieldState::Valid : FieldState::Neutral);
-            parts.apply->setEnabled(parts.canApply());
-        });
-        auto* row = new QHBoxLayout(confirmation);
-        row->setContentsMargins({});
-        row->setSpacing(theme::kGap);
-        row->addWidget(prompt, 1);
-        row->addWidget(parts.name, 1);
-        pin(confirmation);
-    }
+    parts.consent = new PlanConsent(this);
+    parts.consent->setPlan(plan);
+    connect(parts.consent, &PlanConsent::changed, this, [&parts] { parts.apply->setEnabled(parts.canApply()); });
+    pin(parts.consent);
+    if (!parts.consent->asksAnything())
+        parts.consent->hide();
 
     if (plan.back)
         parts.back = addBack(plan.back);
