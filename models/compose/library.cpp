@@ -15,7 +15,7 @@ constexpr qsizetype kHistoryFormLengthMax = 256 << 10;
 constexpr QLatin1String kSentMessageKey("sentMessage");
 
 QString idOfKind(TemplateKind kind) {
-    return kind == TemplateKind::Compose ? u"compose"_s : u"copy"_s;
+    return kind == TemplateKind::Compose ? u"compose"_s : kind == TemplateKind::Copy ? u"copy"_s : u"repair"_s;
 }
 
 /// A null QString would be stored as NULL.

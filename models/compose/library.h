@@ -10,13 +10,13 @@ class Database;
 
 namespace models::compose {
 
-enum class TemplateKind { Compose, Copy };
+enum class TemplateKind { Compose, Copy, Repair };
 
 struct SavedTemplate {
     qint64 id = 0;
     QString name = {};
     QString topic = {};
-    QJsonObject form = {}; ///< Draft::toJson(), or the Copy page's form.
+    QJsonObject form = {}; ///< Draft::toJson(), the Copy page's form, or the edits of a repair.
     qint64 updatedMs = 0;
     bool operator==(const SavedTemplate&) const = default;
 };

@@ -15,7 +15,6 @@ struct Selection {
     QString what;          ///< translated: "12 messages chosen", "340 messages found by value.amount > 990"
     QList<Range> ranges;   ///< joined
     qint64 messages = 0;
-    bool deadLetters = false; ///< they can go back to where they failed
 };
 
 class SelectionStore {

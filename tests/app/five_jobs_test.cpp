@@ -111,12 +111,12 @@ private slots:
             QVERIFY(!order.isEmpty());
             QVERIFY(!keysOf(u"payments"_s).contains(order));
             user.press(u"Open dead letters"_s);
-            user.select("Failed messages", uR"(^0\|0\|)"_s);
+            user.write("Filter by key, value or login", order);
             user.press(u"Send 1 again…"_s);
             user.read(u"warehouse will get it a second time"_s);
             picture(u"plan"_s);
             user.press(u"Send 1 to orders"_s);
-            user.read(u"^billing\nHas read it"_s);
+            user.read(u"^1 message was read by billing"_s);
             picture(u"result"_s);
             user.press(u"Show the message"_s);
             QVERIFY(shownMessage().contains(order));

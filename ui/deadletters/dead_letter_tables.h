@@ -1,76 +1,113 @@
 #pragma once
-// Rows of the page Dead letters: the groups, and the messages of those that are selected.
+// The rows of the page Dead letters: one for each cause, and one for each message that failed.
 
 #include "models/base/snapshot_table_model.h"
-#include "models/deadletters/dead_letter_analysis.h"
-#include "models/replay/replay_history.h"
-
-#include <QHash>
-#include <QMap>
+#include "models/deadletters/outcomes.h"
+#include "ui/theme/theme.h"
 
 namespace ui::deadletters {
 
-/// When which message was sent back.
-class SentMarks {
-public:
-    /// The newest first, as sentBackFrom() has them.
-    explicit SentMarks(const QList<models::replay::SentBack>& sent = {});
-    /// -1 = it was not. A topic that was made anew has other messages at the same offsets: older than them is no mark.
-    [[nodiscard]] qint64 whenMs(const models::deadletters::Letter& letter) const;
-
-private:
-    struct Mark {
-        qint64 first = 0;
-        qint64 whenMs = -1;
-        qint64 latestTimestampMs = -1; ///< A newer message has only reused the offset.
-    };
-    QHash<int, QMap<qint64, Mark>> m_sent; ///< by partition, and by the offset before which it ends; none overlap
-};
-
-struct GroupRow {
-    int index = 0; ///< of Letters::groups
+struct CauseRow {
+    int index = 0; ///< In Letters::groups.
     models::deadletters::LetterGroup group;
-    qint64 sent = 0;
-    bool operator==(const GroupRow&) const = default;
-};
-
-class GroupTable : public models::SnapshotTableModel<GroupRow> {
-    Q_OBJECT
-public:
-    enum Column { ExceptionColumn, TopicColumn, ConsumerColumn, CountColumn, SentColumn, FirstColumn, LastColumn };
-    explicit GroupTable(QObject* parent);
-
-protected:
-    [[nodiscard]] QString keyOf(const GroupRow& row) const override { return QString::number(row.index); }
+    QString error = {};        ///< The error message of its first dead letter.
+    qsizetype otherErrors = 0; ///< The number of other error messages that its dead letters have.
+    models::deadletters::OutcomeCounts counts = {};
+    bool operator==(const CauseRow&) const = default;
 };
 
 struct LetterRow {
-    models::deadletters::Letter letter;
-    qint64 sentMs = -1;
+    QString key;                        ///< The place of its first dead letter, which stays when it fails again.
+    models::deadletters::Letter letter; ///< The dead letter that stands for the message.
+    models::deadletters::Outcome outcome = models::deadletters::Outcome::Open;
+    QString doubt = {};
+    qint64 firstFailedMs = -1;
+    std::optional<models::deadletters::Resend> resend = {}; ///< The last one.
+    QString note = {};                                      ///< What the plan says about it.
+
+    [[nodiscard]] bool needsSending() const;
     bool operator==(const LetterRow&) const = default;
+};
+
+/// What was read, with its rows. A worker makes it, and nothing changes it afterwards.
+struct Listing {
+    Listing() = default;
+    explicit Listing(models::deadletters::Failures found);
+
+    /// The index of the message that has a dead letter at this place ("0:17"), or -1.
+    [[nodiscard]] qsizetype messageOf(const QString& place) const { return m_messageOfPlace.value(place, -1); }
+    /// The dead letters of a message, the oldest first.
+    [[nodiscard]] QList<models::deadletters::Letter> lettersOf(qsizetype message) const;
+
+    models::deadletters::Failures failures;
+    QList<CauseRow> causes;
+    QList<LetterRow> rows; ///< There is one for each of Failures::messages.
+    bool isMasked = false;
+
+private:
+    QHash<QString, qsizetype> m_messageOfPlace;
+};
+using ListingPtr = std::shared_ptr<const Listing>;
+
+/// "0:17"
+QString placeOf(const models::deadletters::Letter& letter);
+/// "today 09:12" or "4 Jan 23:40"
+QString briefTime(qint64 ms);
+theme::Tone toneOf(models::deadletters::Outcome outcome);
+theme::Ink inkOf(models::deadletters::Outcome outcome);
+qint64 countOf(const models::deadletters::OutcomeCounts& counts, models::deadletters::Outcome outcome);
+
+class CauseTable : public models::SnapshotTableModel<CauseRow> {
+    Q_OBJECT
+public:
+    enum Column {
+        CauseColumn,
+        ExceptionColumn,
+        TopicColumn,
+        ConsumerColumn,
+        BarColumn,
+        OpenColumn,
+        WaitingColumn,
+        ReadColumn,
+        FailedAgainColumn,
+        UnknownColumn,
+        LastColumn
+    };
+    explicit CauseTable(QObject* parent);
+    /// The outcome that a column counts, if it counts one.
+    static std::optional<models::deadletters::Outcome> outcomeOf(int column);
+
+protected:
+    [[nodiscard]] QString keyOf(const CauseRow& row) const override;
 };
 
 class LetterTable : public models::SnapshotTableModel<LetterRow> {
     Q_OBJECT
 public:
     enum Column {
+        TickColumn,
+        KeyColumn,
+        TimeColumn,
+        OutcomeColumn,
+        SenderColumn,
+        SentColumn,
+        NoteColumn,
+        ValueColumn,
+        ErrorColumn,
         PartitionColumn,
         OffsetColumn,
-        TimeColumn,
         FromPartitionColumn,
         FromOffsetColumn,
-        KeyColumn,
-        ValueColumn,
-        MessageColumn,
-        SentColumn,
         MaskColumn
     };
-    explicit LetterTable(QObject* parent);
-    /// "0:17"
-    [[nodiscard]] static QString keyOf(const models::deadletters::Letter& letter);
+    LetterTable(std::function<bool(const LetterRow&)> isTicked, QObject* parent);
+    [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
 
 protected:
-    [[nodiscard]] QString keyOf(const LetterRow& row) const override { return keyOf(row.letter); }
+    [[nodiscard]] QString keyOf(const LetterRow& row) const override { return row.key; }
+
+private:
+    std::function<bool(const LetterRow&)> m_isTicked;
 };
 
 } // namespace ui::deadletters

@@ -1,77 +1,81 @@
-// The commands of the page Dead letters.
+// The commands of the page Dead letters, and how it opens and shows the plan.
 #include "models/base/format.h"
 #include "models/deadletters/dead_letter_topics.h"
-#include "models/session/cluster_session.h"
+#include "models/deadletters/own_headers.h"
+#include "ui/changes/operation_form.h"
 #include "ui/deadletters/dead_letters_page.h"
 #include "ui/deadletters/letter_details.h"
-#include "ui/widgets/many.h"
+#include "ui/deadletters/letter_feed.h"
+#include "ui/deadletters/letter_list.h"
+#include "ui/deadletters/resend_view.h"
+#include "ui/widgets/button.h"
 
 #include <QMenu>
 
 namespace ui::deadletters {
 
 using namespace Qt::StringLiterals;
-using models::session::SessionState;
-namespace format = models::format;
+using models::deadletters::LeftOutLetters;
+
+namespace {
+constexpr QLatin1StringView kActionContext("deadletters");
+}
 
 void DeadLettersPage::makeActions() {
     auto& actions = context().actions();
-    const QString here = QStringLiteral("deadletters");
-    m_send =
-        actions.add({.id = QStringLiteral("deadletters.send"),
-                     .text = tr("Send again…"),
-                     .key = QKeySequence(tr("Ctrl+R")),
-                     .context = here,
-                     .explanation = tr(
-                         "Send the selected messages to their original topic and partition again, unchanged or edited"),
-                     .run = [this] { sendBack(); }},
-                    this);
-    m_edit = actions.add({.id = QStringLiteral("deadletters.edit"),
+    m_send = actions.add({.id = u"deadletters.send"_s,
+                          .text = tr("Send again…"),
+                          .key = QKeySequence(tr("Ctrl+R")),
+                          .context = kActionContext,
+                          .explanation = tr("Plan to send the ticked messages to their original topics again"),
+                          .run = [this] { openPlan(); }},
+                         this);
+    m_edit = actions.add({.id = u"deadletters.edit"_s,
                           .text = tr("Edit as a draft"),
                           .key = QKeySequence(tr("Ctrl+E")),
-                          .context = here,
+                          .context = kActionContext,
                           .explanation = tr("Edit this message and send it to its original topic again"),
                           .run = [this] { editAndSend(); }},
                          this);
-    m_open = actions.add({.id = QStringLiteral("deadletters.open"),
+    m_open = actions.add({.id = u"deadletters.open"_s,
                           .text = tr("Open in Messages"),
                           .key = QKeySequence(tr("Ctrl+M")),
-                          .context = here,
+                          .context = kActionContext,
                           .explanation = tr("Show the message with all its fields, and compare it with others"),
-                          .run =
-                              [this] {
-                                  if (const auto* letter = current())
-                                      context().go({m_place.cluster,
-                                                    QStringLiteral("messages"),
-                                                    m_topic,
-                                                    {{QStringLiteral("partition"), QString::number(letter->partition)},
-                                                     {QStringLiteral("offset"), QString::number(letter->offset)},
-                                                     {QStringLiteral("partitions"), QStringLiteral("all")}}});
-                              }},
+                          .run = [this] { openInMessages(); }},
                          this);
-    m_copy = actions.add({.id = QStringLiteral("deadletters.copy"),
+    m_copy = actions.add({.id = u"deadletters.copy"_s,
                           .text = tr("Copy stack trace"),
                           .key = QKeySequence(tr("Ctrl+Shift+C")),
-                          .context = here,
+                          .context = kActionContext,
                           .explanation = tr("Copy the exception, its message and the stack trace"),
                           .run = [this] { context().copy(m_details->traceText(), tr("the stack trace")); }},
                          this);
-    m_again = actions.add({.id = QStringLiteral("deadletters.again"),
+    m_include = widgets::localAction(this, tr("Include them"), [this] { includeLeftOut(); });
+    makeTopicActions();
+}
+
+void DeadLettersPage::makeTopicActions() {
+    auto& actions = context().actions();
+    m_again = actions.add({.id = u"deadletters.again"_s,
                            .text = tr("Refresh"),
                            .key = QKeySequence(tr("F5")),
-                           .context = here,
+                           .context = kActionContext,
                            .explanation = tr("Read the topic again"),
                            .run =
                                [this] {
-                                   if (m_session->state() == SessionState::Failed)
+                                   if (m_session->state() == models::session::SessionState::Failed)
                                        m_session->refresh();
                                    else
                                        read();
+                                   if (const auto stage = m_resending->stage();
+                                       stage == Resending::Stage::Planned || stage == Resending::Stage::Refused)
+                                       m_resending->replan();
                                }},
                           this);
     m_readAll = actions.add({.id = u"deadletters.readAll"_s,
                              .text = tr("Read the whole topic"),
-                             .context = here,
+                             .context = kActionContext,
                              .explanation = tr("Look for dead letters among all messages of this topic"),
                              .run =
                                  [this] {
@@ -84,10 +88,34 @@ void DeadLettersPage::makeActions() {
     m_related =
         actions.add({.id = u"deadletters.related"_s,
                      .text = tr("Open a dead-letter topic"),
-                     .context = here,
+                     .context = kActionContext,
                      .explanation = tr("Open a topic whose name marks it as this topic's dead-letter or retry topic"),
                      .run = [this] { openRelated(); }},
                     this);
+    m_nameHeaders = actions.add({.id = u"deadletters.headers"_s,
+                                 .text = tr("Name the failure headers…"),
+                                 .context = kActionContext,
+                                 .explanation = tr("Say which headers name the original message and the error"),
+                                 .run = [this] { nameHeaders(); }},
+                                this);
+}
+
+void DeadLettersPage::updateActions() {
+    const qint64 ticked = m_list->tickedCount();
+    m_send->setText(ticked > 0 ? tr("Send %1 again…").arg(models::format::count(ticked)) : tr("Send again…"));
+    m_send->setRefusal(!m_tools.database ? tr("Samsa cannot open its database")
+                       : ticked == 0     ? tr("Tick the messages that you want to send")
+                                         : QString());
+    for (auto* action : {m_edit, m_open})
+        action->setRefusal(m_inspectedLetter.isEmpty() ? tr("Select a single message first") : QString());
+    const auto related = relatedTopics();
+    m_related->setText(related.size() == 1 ? tr("Open %1").arg(related.first()) : tr("Open a dead-letter topic"));
+    m_related->setRefusal(related.isEmpty() ? tr("No topic has a name that marks it as this topic's dead-letter topic")
+                                            : QString());
+    const bool listsOther = m_topic != m_place.name;
+    const bool isSample = m_listing->failures.read.sampled && !m_feed->isReading();
+    m_readAll->setText(listsOther ? tr("Look in %1 itself").arg(m_place.name) : tr("Read the whole topic"));
+    m_readAll->setRefusal(listsOther || isSample ? QString() : tr("The whole topic has been read"));
 }
 
 QStringList DeadLettersPage::relatedTopics() const {
@@ -109,34 +137,99 @@ void DeadLettersPage::openRelated() {
     menu->popup(mapToGlobal(rect().center()));
 }
 
-void DeadLettersPage::sendBack() {
-    const auto letters = chosen();
-    if (letters.isEmpty() || m_tools.selections == nullptr)
-        return;
-    models::replay::Selection selection;
-    selection.topic = m_topic;
-    selection.deadLetters = true;
-    selection.messages = letters.size();
-    selection.what = tr("%1 dead letter(s)", nullptr, widgets::many(letters.size())).arg(format::count(letters.size()));
-    for (const auto& letter : letters)
-        selection.ranges.append({letter.partition, letter.offset, letter.offset + 1});
-    selection.ranges = models::replay::joined(selection.ranges);
-    context().goInNewTab({m_place.cluster,
-                          QStringLiteral("copy"),
-                          m_topic,
-                          {{QStringLiteral("selection"), m_tools.selections->put(selection)}}});
+void DeadLettersPage::openInMessages() {
+    if (const auto letter = current())
+        context().go({m_place.cluster,
+                      u"messages"_s,
+                      m_topic,
+                      {{u"partition"_s, QString::number(letter->partition)},
+                       {u"offset"_s, QString::number(letter->offset)},
+                       {u"partitions"_s, u"all"_s}}});
 }
 
 void DeadLettersPage::editAndSend() {
-    const auto* letter = current();
-    if (letter == nullptr || letter->group >= m_letters.groups.size()) // a long list is a moment behind
+    if (const auto letter = current())
+        context().goInNewTab({m_place.cluster,
+                              u"send"_s,
+                              m_listing->failures.read.groups[letter->group].topic,
+                              {{u"partition"_s, QString::number(letter->partition)},
+                               {u"offset"_s, QString::number(letter->offset)},
+                               {u"from"_s, m_topic}}});
+}
+
+void DeadLettersPage::nameHeaders() {
+    changes::openOperationForm(models::deadletters::kNameHeadersOperation, {}, m_flow, this);
+}
+
+void DeadLettersPage::openPlan() {
+    const Ranges letters = m_list->ticked();
+    m_list->fixTicks(letters);
+    if (m_resending->stage() != Resending::Stage::Planned)
+        m_resending->open(m_topic, letters);
+    showPlanView();
+}
+
+/// A selected letter may be an earlier one of its message, for which another letter stands now.
+void DeadLettersPage::planSelection(const models::replay::Selection& selection) {
+    Ranges letters;
+    const auto& all = m_listing->failures.read.letters;
+    for (const auto& message : m_listing->failures.messages)
+        if (std::ranges::any_of(message.letters, [&](int index) {
+                return models::replay::covers(selection.ranges, all[index].partition, all[index].offset);
+            }))
+            addLetter(letters, all[message.letter].partition, all[message.letter].offset);
+    letters = models::replay::joined(letters);
+    m_include->setVisible(false);
+    m_list->showOnly(letters, tr("These are the dead letters that you selected."));
+    m_list->fixTicks(letters);
+    m_send->trigger();
+}
+
+void DeadLettersPage::showPlanView() {
+    if (m_planView)
+        m_planView->remove();
+    m_planView = isNarrow() ? ResendView::inDialog(m_resending, this) : ResendView::inCard(m_resending, m_side);
+    if (!isNarrow()) {
+        static_cast<QBoxLayout*>(m_side->layout())->addWidget(m_planView->frame(), 1);
+        m_planView->frame()->show();
+    }
+    connect(m_planView, &ResendView::showRequested, this, &DeadLettersPage::showLeftOut);
+    arrangeSide();
+    m_planView->takeFocus();
+}
+
+void DeadLettersPage::followPlan() {
+    m_list->setLeftOut(m_resending->letters().leftOut);
+    if (m_resending->stage() != Resending::Stage::Closed)
         return;
-    context().goInNewTab({m_place.cluster,
-                          QStringLiteral("send"),
-                          m_letters.groups[letter->group].topic,
-                          {{QStringLiteral("partition"), QString::number(letter->partition)},
-                           {QStringLiteral("offset"), QString::number(letter->offset)},
-                           {QStringLiteral("from"), m_topic}}});
+    if (const auto view = std::exchange(m_planView, nullptr)) {
+        m_list->setFocus();
+        view->remove();
+    }
+    m_list->showAll();
+    m_list->releaseTicks();
+    arrangeSide();
+}
+
+void DeadLettersPage::showLeftOut(const LeftOutLetters& letters) {
+    m_shownReason = letters.reason;
+    m_include->setVisible(letters.reason == LeftOutLetters::Reason::NewerValue ||
+                          letters.reason == LeftOutLetters::Reason::AlreadySent);
+    QString sentence = letters.sentence();
+    if (const qsizetype listed = letters.letters.listed.size(); listed < letters.letters.count)
+        sentence += u' ' + tr("These are the first %1.").arg(models::format::count(listed));
+    m_list->showOnly(rangesOf(letters.letters), sentence);
+    if (isNarrow()) // The dialog would cover the rows. The plan stays open, and Send again returns to it.
+        std::exchange(m_planView, nullptr)->remove();
+    m_list->setFocus();
+}
+
+void DeadLettersPage::includeLeftOut() {
+    auto choices = m_resending->choices();
+    (m_shownReason == LeftOutLetters::Reason::NewerValue ? choices.includesNewer : choices.includesSent) = true;
+    m_list->showAll();
+    m_resending->choose(choices);
+    showPlanView();
 }
 
 } // namespace ui::deadletters

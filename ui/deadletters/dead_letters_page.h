@@ -1,43 +1,50 @@
 #pragma once
-// Messages that a consumer could not process: what went wrong, how often, and since when; the stack trace of each; and
-// the way back to where they came from. The Location's name is the topic, or one that has a single dead-letter topic.
-// The view's key "selected" is a letter's partition and offset, as in "0:17", and "in" is its topic if that is another.
+// Messages that a consumer could not process: what went wrong, what became of each, and the way back to their topics.
+// The Location's name is the topic, or one that has a single dead-letter topic. The view's key "selected" is a letter's
+// partition and offset, as in "0:17", and "in" is its topic if that is another. The key "selection" names letters in
+// the SelectionStore, whose plan then opens.
 
-#include "models/base/job.h"
-#include "models/deadletters/letter_reader.h"
+#include "models/deadletters/letter_plan.h"
 #include "models/replay/selection.h"
 #include "ui/deadletters/dead_letter_tables.h"
 #include "ui/shell/page.h"
 
 #include <QPointer>
 
-class QLineEdit;
-
+namespace models::changes {
+class ChangeService;
+}
 namespace models::masking {
 class ClusterMasks;
 }
 namespace models::session {
 class ClusterSession;
 }
+namespace ui::changes {
+class ChangeFlow;
+}
 namespace ui::messages {
 class FetchingInspector;
 }
 namespace ui::widgets {
-class Card;
 class StateStack;
-class TableView;
-} // namespace ui::widgets
+}
 
 namespace ui::deadletters {
 
+class CausesCard;
 class LetterDetails;
+class LetterFeed;
+class LetterList;
+class Resending;
+class ResendView;
 
-/// What app/ gives. Without selections nothing is sent back, without a database nothing is marked.
 struct DeadLettersTools {
     models::JobRunner* jobs = nullptr;
-    models::replay::SelectionStore* selections = nullptr;
-    std::shared_ptr<models::store::Database> database;
-    models::masking::ClusterMasks* masks = nullptr;
+    models::changes::ChangeService* changes = nullptr;
+    const models::replay::SelectionStore* selections = nullptr;
+    std::shared_ptr<models::store::Database> database; ///< Without it nothing is sent, because it could not be resumed.
+    models::masking::ClusterMasks* masks = nullptr;    ///< It is null if the cluster can have no masking rules.
 };
 
 class DeadLettersPage : public shell::Page {
@@ -45,7 +52,6 @@ class DeadLettersPage : public shell::Page {
 public:
     DeadLettersPage(shell::PageContext& context, models::session::ClusterSession* session, DeadLettersTools tools,
                     QWidget* parent = nullptr);
-    ~DeadLettersPage() override;
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
@@ -55,76 +61,74 @@ public:
     [[nodiscard]] shell::Location location() const override;
     [[nodiscard]] QWidget* firstFocus() override;
 
-    /// What was read, and which of it was sent back.
-    void setLetters(const models::deadletters::Letters& letters, const QList<models::replay::SentBack>& sent);
-
-    /// Reloads which letters were sent back.
-    void readMarks();
-
 protected:
     void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void makeActions();
-    void makeLetterList(QWidget* parent);
+    // dead_letters_page.cpp
+    void makeCards();
     void makeDetails(QWidget* parent);
-    void arrangeDetails();
-    void fitColumns(bool anyWasSent);
-    [[nodiscard]] qsizetype leaderlessCount() const;
+    void followCluster();
     /// The topic whose messages are to be listed.
     [[nodiscard]] QString topicToList() const;
     void catchUp();
     /// Drops everything that was read, because the topic or the masking rules have changed.
     void forget();
     void read();
-    [[nodiscard]] models::deadletters::LetterSource sourceNow() const;
-    [[nodiscard]] bool waitsForMasks() const;
+    void takeListing();
+    void showLetter(const QString& place);
+    void showDetails();
+    void arrangeSide();
+    [[nodiscard]] bool isNarrow() const;
+    /// The dead letter in the inspector.
+    [[nodiscard]] std::optional<models::deadletters::Letter> current() const;
+    void showState();
+    void showNoLetters();
+
+    // dead_letters_actions.cpp
+    void makeActions();
+    void makeTopicActions();
+    void updateActions();
     [[nodiscard]] QStringList relatedTopics() const;
     void openRelated();
-    void showNoLetters(const QStringList& related);
-    void refresh();
-    void fillLetters();
-    void showDetails();
-    void sendBack();
+    void openInMessages();
     void editAndSend();
-    [[nodiscard]] QList<models::deadletters::Letter>
-    chosen() const; ///< the selected messages, or those of the selected groups that were not sent back
-    /// Returns null unless exactly one letter is selected.
-    [[nodiscard]] const models::deadletters::Letter* current() const;
+    void nameHeaders();
+    void openPlan();
+    void planSelection(const models::replay::Selection& selection);
+    void showPlanView();
+    void followPlan();
+    void showLeftOut(const models::deadletters::LeftOutLetters& letters);
+    void includeLeftOut();
 
     models::session::ClusterSession* m_session;
     DeadLettersTools m_tools;
     shell::Location m_place;
     QString m_topic; ///< The topic that is listed.
-    QLineEdit* m_filter = nullptr;
-    models::deadletters::Letters m_letters;
-    SentMarks m_marks;
-    GroupTable* m_groups;
-    LetterTable* m_rows;
-    widgets::TableView* m_groupView;
-    widgets::TableView* m_letterView = nullptr;
-    widgets::StateStack* m_stack;
+    changes::ChangeFlow* m_flow;
+    LetterFeed* m_feed;
+    Resending* m_resending;
+    ListingPtr m_listing = std::make_shared<const Listing>(); ///< What the cards show.
+    widgets::StateStack* m_stack = nullptr;
+    CausesCard* m_causes = nullptr;
+    LetterList* m_list = nullptr;
+    QWidget* m_side = nullptr; ///< It holds the inspector, or else the plan.
     LetterDetails* m_details = nullptr;
     messages::FetchingInspector* m_inspector = nullptr;
-    shell::Action* m_readAll = nullptr;
-    shell::Action* m_related = nullptr;
-    shell::Action* m_send = nullptr;
-    shell::Action* m_edit = nullptr;
-    shell::Action* m_open = nullptr;
-    shell::Action* m_copy = nullptr;
-    shell::Action* m_again = nullptr;
-    QPointer<models::Job> m_job;
-    std::optional<models::Error> m_error;
-    QString m_read;                             ///< the topic that the letters are of
-    models::deadletters::LetterSource m_source; ///< How the listed letters were read.
-    QString m_registryUrl;                      ///< The one that the session had when the topic was read.
-    QString m_wantedLetter;                     ///< It is selected as soon as it has been read.
-    QString m_wantedTopic;                      ///< The topic that this letter is in.
-    qsizetype m_leaderless = 0;                 ///< The partitions without a leader when the topics last changed.
+    QPointer<ResendView> m_planView;
+    shell::Action *m_send = nullptr, *m_edit = nullptr, *m_open = nullptr, *m_copy = nullptr;
+    shell::Action *m_again = nullptr, *m_readAll = nullptr, *m_related = nullptr, *m_nameHeaders = nullptr;
+    QAction* m_include = nullptr;
+    models::deadletters::LeftOutLetters::Reason m_shownReason = {}; ///< Why the letters that Show lists are left out.
+    QString m_registryUrl;                                          ///< The session's, when the topic was read.
+    QString m_wantedLetter;                                         ///< It is selected as soon as it has been read.
+    QString m_wantedTopic;                                          ///< The topic that this letter is in.
+    std::optional<models::replay::Selection> m_wantedSelection;     ///< It is planned as soon as it has been read.
+    QString m_chosenLetter;    ///< Among the dead letters of the selected message, the one that the user asked for.
+    QString m_inspectedLetter; ///< The place that the inspector was last given.
     bool m_readsAll = false;
-    bool m_reading = false;
     bool m_showsFailure = false;
-    quint64 m_run = 0; ///< of reading: what an older one still tells is dropped
 };
 
 } // namespace ui::deadletters

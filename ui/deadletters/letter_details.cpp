@@ -2,6 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/serdes/decode.h"
+#include "ui/deadletters/dead_letter_tables.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
@@ -51,6 +52,7 @@ LetterDetails::LetterDetails(QAction* copyTrace, QWidget* parent)
     m_exception->setElide(Qt::ElideLeft); // The class's name follows its package.
     m_said = label(tr("Error message"), theme::Face::Text, theme::Ink::Primary, 2);
     m_facts = label({}, theme::Face::Small, theme::Ink::Secondary, 3);
+    makeLinks();
     m_trace = readOnlyText(tr("Stack trace"), this);
     m_trace->hide();
     body()->addWidget(m_trace, 1);
@@ -58,6 +60,37 @@ LetterDetails::LetterDetails(QAction* copyTrace, QWidget* parent)
         m_trace->setVisible(index == 1);
         emit partChosen();
     });
+}
+
+void LetterDetails::makeLinks() {
+    m_links = new QWidget(this);
+    m_position = new widgets::PlainLabel({}, m_links, theme::Face::Medium);
+    auto* row = new QHBoxLayout(m_links);
+    row->setContentsMargins({});
+    row->setSpacing(theme::kGap / 2);
+    row->addWidget(m_position->shrinkable(), 1);
+    const auto addLink = [this, row](const QString& text) {
+        auto* link = new QAction(text, this);
+        connect(link, &QAction::triggered, this, [this, link] { emit letterChosen(link->data().toString()); });
+        row->addWidget((new widgets::Button(link, theme::ButtonKind::Normal, m_links))->small());
+        return link;
+    };
+    m_earlier = addLink(tr("Earlier letter"));
+    m_later = addLink(tr("Later letter"));
+    m_links->hide();
+    body()->addWidget(m_links);
+}
+
+void LetterDetails::showFailures(const QList<models::deadletters::Letter>& letters, const QString& place) {
+    const qsizetype index = std::ranges::find(letters, place, placeOf) - letters.begin();
+    m_links->setVisible(letters.size() > 1);
+    m_position->setText(tr("Failure %1 of %2").arg(index + 1).arg(letters.size()));
+    for (const auto& [link, target] : {std::pair(m_earlier, index - 1), std::pair(m_later, index + 1)}) {
+        const bool exists = target >= 0 && target < letters.size();
+        link->setEnabled(exists);
+        link->setData(exists ? placeOf(letters[target]) : QString());
+        link->setToolTip(exists ? format::dateTime(letters[target].timestampMs) : QString());
+    }
 }
 
 bool LetterDetails::showsTrace() const {

@@ -1,7 +1,7 @@
 #pragma once
 // Why the selected dead letter failed. The message itself is in the inspector below, unless the stack trace is shown.
 
-#include "models/deadletters/dead_letter.h"
+#include "models/deadletters/dead_letter_analysis.h"
 #include "ui/widgets/card.h"
 
 class QPlainTextEdit;
@@ -14,18 +14,26 @@ public:
     LetterDetails(QAction* copyTrace, QWidget* parent);
 
     void showLetter(const models::deadletters::DeadLetter& letter);
+    /// Links to the dead letters before and after the one at `place`, if its message has several.
+    void showFailures(const QList<models::deadletters::Letter>& letters, const QString& place);
     [[nodiscard]] bool showsTrace() const;
     /// The exception, its message and the stack trace. It is empty if no letter is shown.
     [[nodiscard]] QString traceText() const;
 
 signals:
     void partChosen();
+    void letterChosen(const QString& place);
 
 private:
+    void makeLinks();
+
     widgets::PlainLabel* m_exception;
     widgets::PlainLabel* m_said;
     widgets::PlainLabel* m_facts;
     QPlainTextEdit* m_trace;
+    QWidget* m_links = nullptr;
+    widgets::PlainLabel* m_position = nullptr;
+    QAction *m_earlier = nullptr, *m_later = nullptr; ///< The data of each is the place that it leads to.
 };
 
 } // namespace ui::deadletters

@@ -11,14 +11,10 @@ using namespace Qt::StringLiterals;
 
 QList<shell::PageSpec> pageSpecs(models::workbench::Services& services) {
     const auto make = [&services](shell::PageContext& context, auto* session, QWidget* parent) {
-        auto* page = new DeadLettersPage(
-            context, session, {&services.jobs, &services.selections, services.database, services.masks(session->key())},
-            parent);
-        QObject::connect(services.changes(session->key()), &models::changes::ChangeService::applied, page, [page] {
-            if (page->isVisible()) // A replay that another tab started may have finished.
-                page->readMarks();
-        });
-        return page;
+        return new DeadLettersPage(context, session,
+                                   {&services.jobs, services.changes(session->key()), &services.selections,
+                                    services.database, services.masks(session->key())},
+                                   parent);
     };
     const auto count = [&services](const QString& cluster, const QString& name) {
         const auto* session = services.session(cluster);

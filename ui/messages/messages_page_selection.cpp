@@ -284,12 +284,14 @@ void MessagesPage::replay(const QList<RowId>& ids, const QString& what, bool toO
         selection.ranges.append({id.partition, id.offset, id.offset + 1});
     selection.ranges = models::replay::joined(selection.ranges);
     const int first = rows->rowOf(ids.first());
-    selection.deadLetters = (selection.topic == m_place.name && m_hasDeadLetters) ||
-                            (first >= 0 && models::deadletters::deadLetterOf(rows->row(first).headers));
+    const bool areDeadLetters = (selection.topic == m_place.name && m_hasDeadLetters) ||
+                                (first >= 0 && models::deadletters::deadLetterOf(rows->row(first).headers));
     shell::Location place{
         m_place.cluster, u"copy"_s, selection.topic, {{u"selection"_s, m_tools.selections->put(selection)}}};
     if (toOtherCluster)
         place.view[u"target"_s] = u"other"_s;
+    else if (areDeadLetters)
+        place.kind = u"deadletters"_s;
     context().goInNewTab(place);
 }
 

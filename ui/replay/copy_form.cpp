@@ -12,8 +12,8 @@ namespace {
 /// Templates and links of earlier versions have names of their own for some options.
 QMap<QString, QString> withOptionNames(QMap<QString, QString> view) {
     static const QHash<QString, QString> flags{
-        {u"create=1"_s, u"create-topics"_s},      {u"timestamps=0"_s, u"drop-timestamps"_s},
-        {u"headers=0"_s, u"drop-headers"_s},      {u"schemas=copy"_s, u"copy-schemas"_s},
+        {u"create=1"_s, u"create-topics"_s},       {u"timestamps=0"_s, u"drop-timestamps"_s},
+        {u"headers=0"_s, u"drop-headers"_s},       {u"schemas=copy"_s, u"copy-schemas"_s},
         {u"schemas=keep"_s, u"keep-schema-ids"_s}, {u"partitioner=keep"_s, u"keep-partitions"_s}};
     for (const auto& key : view.keys())
         if (const QString flag = flags.value(key + u'=' + view.value(key)); !flag.isEmpty())
@@ -41,7 +41,6 @@ CopyForm CopyForm::fromLocation(const shell::Location& place) {
     form.query.topics.removeAll(QString());
     form.lostFilter = view.contains(u"filtered"_s) && all.text.isEmpty();
     form.selection = view.value(u"selection"_s);
-    form.sendsBack = view.value(u"back"_s) != u"0";
     form.targetTopic = isHandOver ? QString() : place.name;
     form.masks = view.value(u"mask"_s).split(u'\n', Qt::SkipEmptyParts);
     form.order = models::replay::orderOfTemplate(withOptionNames(view));
@@ -61,7 +60,6 @@ shell::Location CopyForm::toLocation(const QString& target) const {
     set(u"topic"_s, query.topic());
     mark(u"filtered"_s, lostFilter || !query.text.isEmpty(), u"1"_s);
     set(u"selection"_s, selection);
-    mark(u"back"_s, !sendsBack, u"0"_s);
     set(u"mask"_s, masks.join(u'\n'));
     place.view.insert(models::replay::optionsForTemplate(order));
     return place;
@@ -71,7 +69,6 @@ CopyForm CopyForm::forTarget(const QString& target) const {
     CopyForm form = *this;
     const bool isAcross = target != source;
     form.order.options.createTopic = false;
-    form.sendsBack = sendsBack && !isAcross;
     form.order.options.schemaIds = isAcross ? SchemaIds::Copy : SchemaIds::Check;
     if (targetTopic.isEmpty() || targetTopic == query.topic())
         form.targetTopic = isAcross ? query.topic() : QString();

@@ -13,9 +13,8 @@ struct CopyForm {
     query::Query query = {}; ///< Its topics are the source topics.
     bool lostFilter = false; ///< The query had a text that was not saved. Nothing is sent until that is settled.
     QString selection = {};  ///< A name in the SelectionStore. It replaces the query's text and limits.
-    bool sendsBack = true;   ///< Selected dead letters go to the topics where they failed.
     QString targetTopic = {};
-    QStringList masks = {};   ///< "value.iban=last4". A field may be incomplete.
+    QStringList masks = {};           ///< "value.iban=last4". A field may be incomplete.
     models::replay::Order order = {}; ///< It has only the options that SendOption::isInTemplates marks.
 
     /// A Location without `source` is a hand-over from another page, and its name is the source topic.

@@ -56,23 +56,21 @@ std::optional<shell::Location> savedPlace(const QJsonObject& json) {
 
 CopyPage::CopyPage(shell::PageContext& context, const ReplayTools& tools, const QString& cluster, QWidget* parent)
     : ReplayPage(context, tools, cluster, u"copy"_s, parent) {
-    const auto section = [this](const QString& title, bool appliesToDeadLetters, auto make) {
+    const auto section = [this](const QString& title, auto make) {
         auto* layout = addSection(title);
         auto* widget = make(layout->parentWidget());
         layout->addWidget(widget);
-        if (!appliesToDeadLetters)
-            m_copySections << layout;
         return widget;
     };
-    m_source = section(tr("Source"), true, [&tools](QWidget* owner) { return new CopySource(tools, owner); });
+    m_source = section(tr("Source"), [&tools](QWidget* owner) { return new CopySource(tools, owner); });
     makeTargetSection();
     m_messagesSection = addSection(tr("Messages"));
     m_messages = new MessagesSection(m_messagesSection->parentWidget());
     m_messagesSection->addWidget(m_messages);
-    m_schemas = section(tr("Schemas"), false, [](QWidget* owner) { return new SchemasSection(owner); });
-    m_partitioner = section(tr("Partitioner"), false, [](QWidget* owner) { return new PartitionerField(owner); });
-    m_masking = section(tr("Masking"), false, [](QWidget* owner) { return new MaskingSection(owner); });
-    m_edits = section(tr("Changes"), true, [](QWidget* owner) { return new EditsPanel(owner); });
+    m_schemas = section(tr("Schemas"), [](QWidget* owner) { return new SchemasSection(owner); });
+    m_partitioner = section(tr("Partitioner"), [](QWidget* owner) { return new PartitionerField(owner); });
+    m_masking = section(tr("Masking"), [](QWidget* owner) { return new MaskingSection(owner); });
+    m_edits = section(tr("Changes"), [](QWidget* owner) { return new EditsPanel(owner); });
     m_edits->setPreview([this]() -> std::optional<Order> {
         const auto order = sourceOrder(m_source->topics().value(0));
         return order ? std::optional(*order) : std::nullopt;
@@ -112,14 +110,9 @@ CopyPage::CopyPage(shell::PageContext& context, const ReplayTools& tools, const 
 void CopyPage::makeTargetSection() {
     auto* section = addSection(tr("Target"));
     QWidget* owner = section->parentWidget();
-    m_back = new QCheckBox(tr("To the original topics"), owner);
-    m_back->setToolTip(tr("Send each message to the topic and partition where it failed, without its error headers"));
-    m_back->setMinimumHeight(theme::kFieldHeight);
-    m_destination = new QWidget(owner);
-    m_targetBox = new ClusterBox(tr("To cluster"), m_destination);
-    m_topic = new TargetTopicField(m_destination);
+    m_targetBox = new ClusterBox(tr("To cluster"), owner);
+    m_topic = new TargetTopicField(owner);
     auto* row = controlRow();
-    m_destination->setLayout(row);
     row->addWidget(m_targetBox);
     row->addWidget(m_topic, 1);
     m_keepTimestamps = new QCheckBox(tr("Keep timestamps"), owner);
@@ -127,10 +120,9 @@ void CopyPage::makeTargetSection() {
     auto* kept = new widgets::FlowLayout(theme::kPad);
     kept->addWidget(m_keepTimestamps);
     kept->addWidget(m_keepHeaders);
-    section->addWidget(m_back);
-    section->addWidget(m_destination);
+    section->addLayout(row);
     section->addLayout(kept);
-    for (auto* box : {m_back, m_keepTimestamps, m_keepHeaders})
+    for (auto* box : {m_keepTimestamps, m_keepHeaders})
         connect(box, &QCheckBox::toggled, this, &CopyPage::edited);
     connect(m_topic, &TargetTopicField::edited, this, &CopyPage::edited);
     connect(m_targetBox, &QComboBox::activated, this, [this] { moveTo(m_targetBox->currentData().toString()); });
@@ -148,7 +140,7 @@ void CopyPage::open(const shell::Location& place) {
     CopyForm wanted = CopyForm::fromLocation(place);
     // Messages that were found in a topic are most often meant for its own consumers.
     const auto selection = tools().selections != nullptr ? tools().selections->find(wanted.selection) : std::nullopt;
-    if (selection && !selection->deadLetters && !place.view.contains(u"source"_s))
+    if (selection && !place.view.contains(u"source"_s))
         wanted.targetTopic = selection->topic;
     const bool continues =
         keptPlace && place.view.contains(u"source"_s) && hasSameMessages(wanted, CopyForm::fromLocation(*keptPlace));
@@ -176,7 +168,6 @@ void CopyPage::moveTo(const QString& target) {
 CopyForm CopyPage::form() const {
     CopyForm form;
     m_source->store(form);
-    form.sendsBack = m_back->isChecked();
     form.targetTopic = m_topic->topic();
     auto& options = form.order.options;
     options.createTopic = m_topic->isCreationAsked();
@@ -192,7 +183,6 @@ void CopyPage::load(const CopyForm& form, const QList<Edit>& edits) {
     {
         const QScopedValueRollback loading(m_loading, true);
         m_source->load(form);
-        m_back->setChecked(form.sendsBack);
         m_topic->setTopic(form.targetTopic);
         const auto& options = form.order.options;
         m_topic->setCreationAsked(options.createTopic);
@@ -233,14 +223,6 @@ void CopyPage::saveTemplate() {
         [this](const QString& name) { context().notify({tr("Saved the template %1").arg(name), theme::Tone::Good}); });
 }
 
-bool CopyPage::canSendBack() const {
-    return m_source->selection() && m_source->selection()->deadLetters && m_source->cluster() == cluster();
-}
-
-bool CopyPage::sendsBack() const {
-    return canSendBack() && m_back->isChecked();
-}
-
 std::expected<Order, QString> CopyPage::readingOrder(const QString& topic) const {
     if (const QString problem = m_source->problem(); !problem.isEmpty())
         return std::unexpected(problem);
@@ -268,7 +250,7 @@ std::expected<Order, QString> CopyPage::readingOrder(const QString& topic) const
                           query.text};
     }
     options.distinct = wanted.order.options.distinct;
-    for (const auto& text : sendsBack() ? QStringList() : wanted.masks) {
+    for (const auto& text : wanted.masks) {
         const auto rule = models::masking::parseRule(u"*"_s, text);
         if (!rule)
             return std::unexpected(tr("Masking: %1").arg(rule.error().toString()));
@@ -289,7 +271,6 @@ std::expected<Order, QString> CopyPage::sourceOrder(const QString& topic) const 
         return std::unexpected(problem);
     Edits edits;
     edits.list = m_edits->edits();
-    edits.toOriginal = sendsBack();
     if (!edits.list.isEmpty()) {
         edits.key = options.key;
         edits.value = options.value;
@@ -311,16 +292,14 @@ std::expected<models::replay::SendMessages, QString> CopyPage::change() const {
         order.options.allTopics = several ? topics : QStringList();
         order.options.keepTimestamps = m_keepTimestamps->isChecked();
         order.options.keepHeaders = m_keepHeaders->isChecked();
-        if (!sendsBack()) {
-            order.options.createTopic = m_topic->createsTopic();
-            order.options.schemaIds = m_schemas->choice();
-            m_partitioner->applyTo(order);
-        }
+        order.options.createTopic = m_topic->createsTopic();
+        order.options.schemaIds = m_schemas->choice();
+        m_partitioner->applyTo(order);
         orders << order;
     }
     if (several && m_source->cluster() == cluster())
         return std::unexpected(tr("Several topics can only be copied to another cluster. Choose one as the target."));
-    if (!sendsBack() && orders.first().targetTopic.isEmpty())
+    if (orders.first().targetTopic.isEmpty())
         return std::unexpected(tr("Enter the target topic, or choose another cluster."));
     const auto& from = tools().endpoint(m_source->cluster()).changes->target();
     return models::replay::SendMessages{orders.first(), nullptr, from.info(), from.backends(), orders.mid(1)};
@@ -334,10 +313,6 @@ QString CopyPage::followClusters() {
     m_targetBox->setClusters(tools().clusters(), cluster());
     if (to.session != nullptr)
         m_topic->follow(*to.session, topics.size() > 1 ? topics : QStringList());
-    m_back->setVisible(canSendBack());
-    m_destination->setVisible(!sendsBack());
-    for (const auto* section : std::as_const(m_copySections))
-        showSection(section, !sendsBack());
     const QString noDatabase = tools().database ? QString() : tr("Samsa cannot open its database");
     m_templates->setRefusal(isRunning() ? tr("It is running") : noDatabase);
     m_save->setRefusal(topics.isEmpty()        ? tr("Choose a topic first")
@@ -429,7 +404,7 @@ QWidget* CopyPage::firstFocus() {
     if (m_source->topics().isEmpty())
         return m_source;
     m_topic->findChild<QLineEdit*>()->selectAll(); // Typing replaces the topic that is proposed.
-    return sendsBack() ? static_cast<QWidget*>(m_edits) : m_topic;
+    return m_topic;
 }
 
 QString CopyPage::tabTitle() const {

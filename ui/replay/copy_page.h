@@ -1,6 +1,6 @@
 #pragma once
-// The page Copy: messages of any cluster go to this one. It also replays within a cluster, sends selected messages,
-// and sends dead letters back.
+// The page Copy: messages of any cluster go to this one. It also replays within a cluster, and sends selected
+// messages.
 
 #include "models/replay/edits.h"
 #include "ui/replay/copy_form.h"
@@ -51,12 +51,8 @@ private:
     [[nodiscard]] std::expected<models::replay::Order, QString> sourceOrder(const QString& topic) const;
     /// The same without the edits.
     [[nodiscard]] std::expected<models::replay::Order, QString> readingOrder(const QString& topic) const;
-    [[nodiscard]] bool canSendBack() const;
-    [[nodiscard]] bool sendsBack() const;
 
     CopySource* m_source;
-    QCheckBox* m_back = nullptr;
-    QWidget* m_destination = nullptr;
     ClusterBox* m_targetBox = nullptr;
     TargetTopicField* m_topic = nullptr;
     QCheckBox* m_keepTimestamps = nullptr;
@@ -68,7 +64,6 @@ private:
     PartitionerField* m_partitioner;
     MaskingSection* m_masking;
     EditsPanel* m_edits;
-    QList<QVBoxLayout*> m_copySections; ///< They do not apply to dead letters that go back.
     shell::Action* m_save;
     shell::Action* m_templates;
     QString m_fieldsOf; ///< The cluster and topic whose fields are offered.

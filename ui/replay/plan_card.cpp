@@ -93,6 +93,12 @@ void PlanCard::showReason(const QString& reason, theme::Ink ink) {
     m_reason->show();
 }
 
+void PlanCard::replaceBody(QWidget* body) {
+    m_reason->hide();
+    m_body->hide();
+    static_cast<QBoxLayout*>(m_scroll->widget()->layout())->insertWidget(0, body);
+}
+
 void PlanCard::markOutdated(const QString& note) {
     setNote(note);
     for (auto* label : m_scroll->findChildren<widgets::PlainLabel*>())

@@ -79,12 +79,15 @@ shell::TaskProgress statusOf(const ReplayTask& task) {
         return {.share = task.share(),
                 .finished = true,
                 .outcome = {models::changes::outcomeText(task.plan, *outcome), theme::Tone::Warn}};
+    // Dead letters that have arrived may still fail again.
+    const bool isSuccess =
+        task.isFinished() && !std::ranges::any_of(task.context->parts, &models::replay::Prepared::goesBack);
     return {.share = 1,
             .finished = true,
             .outcome = {
                 TaskText::tr("%1: %2").arg(task.isFinished() ? task.plan.doneText : task.plan.title, outcome->verified),
                 task.mayHaveRepeated() ? theme::Tone::Warn
-                : task.isFinished()    ? theme::Tone::Good
+                : isSuccess            ? theme::Tone::Good
                                        : theme::Tone::Neutral}};
 }
 

@@ -50,8 +50,6 @@ QList<widgets::PlanLine> changedLines(const QList<Prepared>& parts) {
                    isSameTopic                         ? CardText::tr("also at its end")
                    : first.withinCluster || from != to ? CardText::tr("also in %1").arg(targets)
                                                        : CardText::tr("on both clusters")});
-    if (first.goesBack())
-        lines.append({CardText::tr("Error headers"), CardText::tr("present"), CardText::tr("left out")});
     for (const auto& rule : models::replay::rulesOf(parts))
         lines.append({rule.field, CardText::tr("original"), models::masking::toTitle(rule.method)});
     if (!order.options.keepTimestamps)
@@ -146,7 +144,7 @@ std::optional<widgets::PlanParty> progressOf(const models::session::Group& group
                                    [&](const auto& each) { return each.partition.topic == place.topic; });
     };
     if (passed > 0 && passed == std::ranges::count_if(arrivals.keys(), readsIt))
-        return widgets::PlanParty{u"check"_s, group.id,
+        return widgets::PlanParty{u"group"_s, group.id,
                                   isOne ? CardText::tr("Has read it.") : CardText::tr("Has read them.")};
     if (group.error)
         return widgets::PlanParty{u"group"_s, group.id,
@@ -202,8 +200,7 @@ widgets::PlanText resultText(const models::operations::Plan& plan, const models:
                                  : CardText::tr("%1, partition %2: offsets %3 to %4")
                                        .arg(place.topic, QString::number(place.partition), format::count(arrival.first),
                                             format::count(arrival.last)));
-    text.details << CardText::tr("A group counts as having read a message once it has committed an offset past it. "
-                                 "Processing may still have failed again.");
+    text.details << CardText::tr("A group counts as having read a message once it has committed an offset past it.");
     text.affectedTitle = isOne ? CardText::tr("Who has read it") : CardText::tr("Who has read them");
     if (groups == nullptr || groups->pending) {
         text.consequences << CardText::tr("Samsa does not know yet which groups have read this topic.");

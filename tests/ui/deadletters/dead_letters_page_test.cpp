@@ -1,246 +1,469 @@
-// Failed messages of Spring and Kafka Connect on a real cluster: grouped by what went wrong, with the stack trace of
-// one, handed over to be sent back, and marked when they were.
-#include "models/masking/cluster_masks.h"
-#include "models/session/cluster_session.h"
-#include "models/store/database.h"
+// The page Dead letters on a real cluster: what it lists, what its ticks send, and what it says became of each message.
+#include "models/audit/audit_log.h"
+#include "models/client/record_reader.h"
+#include "models/masking/saved_masks.h"
+#include "models/workbench/session_target.h"
 #include "tests/support/failed_messages.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/test_registry.h"
+#include "ui/deadletters/causes_card.h"
 #include "ui/deadletters/dead_letters_page.h"
+#include "ui/deadletters/resending.h"
 #include "ui/theme/style.h"
+#include "ui/widgets/dialog.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
 
+#include <QCheckBox>
+#include <QComboBox>
 #include <QLineEdit>
 #include <QMenu>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTreeWidget>
 
 using namespace models;
+using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
+using ui::deadletters::CauseTable;
 using ui::deadletters::DeadLettersPage;
 using ui::deadletters::LetterTable;
+using ui::widgets::TableView;
+using Failed = tests::FailedMessages;
 
 namespace {
+
 constexpr int kWaitMs = 60'000;
+constexpr QSize kWide(1240, 800), kNarrow(824, 596);
+const QByteArray kException = "java.lang.IllegalStateException";
+
+session::SessionConfig settingsOf(const QByteArray& servers, bool isProduction) {
+    session::SessionConfig settings;
+    settings.key = settings.name = u"here"_s;
+    settings.client.bootstrapServers = QString::fromUtf8(servers);
+    settings.cadence = session::Cadence::local();
+    settings.production = settings.readOnly = isProduction;
+    return settings;
 }
+
+/// The page in the window of one user, who has a profile of their own.
+struct Desk {
+    Desk(const QByteArray& servers, const QString& topic, bool isProduction = false)
+        : session(settingsOf(servers, isProduction)) {
+        const auto provide = [database = database, log = log, load = loadMasks](operations::Backends& backends) {
+            backends.provide<store::Database>([database] { return Result<decltype(database)>(database); });
+            backends.provide<audit::AuditLog>([log] { return Result<decltype(log)>(log); });
+            backends.provide<masking::MaskSource>([load]() -> Result<std::shared_ptr<masking::MaskSource>> {
+                return std::make_shared<masking::MaskSource>([load](bool) { return load(); });
+            });
+            backends.provide<masking::Masks>([load]() -> Result<std::shared_ptr<masking::Masks>> {
+                return std::make_shared<masking::Masks>(load());
+            });
+        };
+        changes = std::make_unique<changes::ChangeService>(workbench::targetOf(&session, provide), log.get());
+        page = new DeadLettersPage(context, &session, {&jobs, changes.get(), &selections, database, &masks}, &window);
+        (new QVBoxLayout(&window))->addWidget(page);
+        window.layout()->setSizeConstraint(QLayout::SetNoConstraint);
+        window.resize(kWide);
+        window.show();
+        session.connectToCluster();
+        open(topic);
+    }
+    void open(const QString& topic, const QMap<QString, QString>& view = {}) const {
+        page->open({u"here"_s, u"deadletters"_s, topic, view});
+    }
+    template <class T>
+    [[nodiscard]] T* named(const QString& name, bool mustBeVisible = true) const {
+        for (auto* widget : window.findChildren<T*>())
+            if (widget->accessibleName() == name && (widget->isVisible() || !mustBeVisible))
+                return widget;
+        return nullptr;
+    }
+    [[nodiscard]] TableView* causes() const { return named<TableView>(u"Causes"_s, false); }
+    [[nodiscard]] TableView* letters() const { return named<TableView>(u"Failed messages"_s, false); }
+    [[nodiscard]] QLineEdit* filter() const { return named<QLineEdit>(u"Filter by key, value or login"_s); }
+    [[nodiscard]] QAction* action(const QString& name) { return context.registry.find(u"deadletters."_s + name); }
+    [[nodiscard]] QString said() const {
+        QStringList texts;
+        for (const auto* label : window.findChildren<ui::widgets::PlainLabel*>())
+            if (label->isVisible())
+                texts << label->text();
+        return texts.join(u'\n');
+    }
+    [[nodiscard]] bool comesToSay(const QString& text) const {
+        return QTest::qWaitFor([&] { return said().contains(text); }, kWaitMs);
+    }
+    [[nodiscard]] bool offers(const QString& button) const {
+        const auto* found = named<QPushButton>(button);
+        return found != nullptr && found->isEnabled();
+    }
+    [[nodiscard]] bool press(const QString& button) const {
+        if (!QTest::qWaitFor([&] { return offers(button); }, kWaitMs))
+            return false;
+        named<QPushButton>(button)->click();
+        return true;
+    }
+    [[nodiscard]] QModelIndex cellOf(const QString& key, int column) const {
+        const auto* rows = letters()->model();
+        const auto found =
+            rows->match(rows->index(0, LetterTable::KeyColumn), Qt::DisplayRole, key, 1, Qt::MatchExactly);
+        return found.value(0).siblingAtColumn(column);
+    }
+    [[nodiscard]] QString cell(const QString& key, int column) const { return cellOf(key, column).data().toString(); }
+    void clickTick(const QString& key) const {
+        QTest::mouseClick(letters()->viewport(), Qt::LeftButton, {},
+                          letters()->visualRect(cellOf(key, LetterTable::TickColumn)).center());
+    }
+    void keepPicture(const QString& name) {
+        if (const QString folder = qEnvironmentVariable("SAMSA_TEST_PICTURES"); !folder.isEmpty()) {
+            for (int round = 0; round < 4; ++round) // Each nested layout takes one.
+                QCoreApplication::processEvents();
+            window.grab().save(u"%1/letters-%2.png"_s.arg(folder, name));
+        }
+    }
+
+    QTemporaryDir home;
+    std::shared_ptr<store::Database> database = store::Database::open(home.filePath(u"samsa.db"_s)).value();
+    std::shared_ptr<audit::AuditLog> log = std::make_shared<audit::AuditLog>(database);
+    std::shared_ptr<std::atomic<bool>> hidesAmount = std::make_shared<std::atomic<bool>>(false);
+    std::function<masking::Masks()> loadMasks = [hides = hidesAmount] {
+        masking::Masks loaded{.key = QByteArray(32, 'k')};
+        if (*hides)
+            loaded.rules.append({u"old"_s, u"value.amount"_s});
+        return loaded;
+    };
+    session::ClusterSession session;
+    masking::ClusterMasks masks{u"here"_s, u"here"_s, loadMasks, nullptr};
+    std::unique_ptr<changes::ChangeService> changes;
+    JobRunner jobs;
+    replay::SelectionStore selections;
+    tests::FakePageContext context;
+    QWidget window;
+    DeadLettersPage* page = nullptr;
+};
+
+QString causeCell(const Desk& desk, int row, int column) {
+    return desk.causes()->model()->index(row, column).data().toString();
+}
+
+} // namespace
+
+#define VERIFY_AT(desk, condition) QVERIFY2(condition, qPrintable((desk).said()))
 
 class DeadLettersPageTest : public QObject {
     Q_OBJECT
+    tests::ProcessCluster m_cluster{1, 1};
+    QByteArray m_servers;
+    std::unique_ptr<Failed> m_failed;
+
+    /// What a consumer of the topic's only partition sees.
+    [[nodiscard]] QList<client::Record> contentOf(const QString& topic) const {
+        QList<client::Record> all;
+        auto reader = client::RecordReader::open(settingsOf(m_servers, false).client, topic, true, true);
+        if (!reader || !(*reader)->assign({{0, 0}}))
+            return all;
+        for (const QDeadlineTimer deadline(kWaitMs); !deadline.hasExpired();) {
+            const auto batch = (*reader)->poll(1000, 4 << 20, 200ms);
+            if (batch)
+                all += batch->records;
+            if (!batch || !batch->endReached.isEmpty())
+                break;
+        }
+        return all;
+    }
+
+    /// Writes the dead letter of a message, as the group billing would.
+    bool reject(const QByteArray& topic, const client::Record& message) {
+        auto headers = Failed::spring(topic, 0, message.offset, kException);
+        for (auto& [name, value] : headers)
+            if (name == "kafka_dlt-original-timestamp")
+                value = Failed::big<qint64>(message.timestampMs);
+        return m_failed->send((topic + ".DLT").constData(), *message.key, *message.value, headers);
+    }
+
+    /// Makes a topic with the orders o-0, o-1 and so on, on all of which billing has failed.
+    bool makeFailedOrders(const QByteArray& topic, int count) {
+        bool isDone = m_failed->topic(topic.constData(), 1) && m_failed->topic((topic + ".DLT").constData(), 1);
+        for (int i = 0; i < count; ++i)
+            isDone = isDone && m_failed->send(topic.constData(), "o-" + QByteArray::number(i), "{\"amount\":-1}", {});
+        for (const auto& message : contentOf(QString::fromUtf8(topic)))
+            isDone = isDone && reject(topic, message);
+        return isDone && commit(topic, count);
+    }
+
+    [[nodiscard]] bool commit(const QByteArray& topic, qint64 offset) const {
+        std::array<char, 256> reason{};
+        auto* conf = rd_kafka_conf_new();
+        rd_kafka_conf_set(conf, "bootstrap.servers", m_servers.constData(), reason.data(), reason.size());
+        rd_kafka_conf_set(conf, "group.id", "billing", reason.data(), reason.size());
+        auto* consumer = rd_kafka_new(RD_KAFKA_CONSUMER, conf, reason.data(), reason.size());
+        auto* list = rd_kafka_topic_partition_list_new(1);
+        rd_kafka_topic_partition_list_add(list, topic.constData(), 0)->offset = offset;
+        const bool isDone = QTest::qWaitFor([&] { return rd_kafka_commit(consumer, list, 0) == 0; }, kWaitMs);
+        rd_kafka_topic_partition_list_destroy(list);
+        rd_kafka_destroy(consumer);
+        return isDone;
+    }
+
 private slots:
-    void aLetterAheadOfThisClockKeepsItsMark() {
-        const ui::deadletters::SentMarks marks({replay::SentBack{{0, 0, 1}, 100, {}, 500}});
-        deadletters::Letter letter;
-        letter.offset = 0;
-        letter.timestampMs = 500;
-        QCOMPARE(marks.whenMs(letter), 100);
-        letter.timestampMs = 501;
-        QCOMPARE(marks.whenMs(letter), -1);
-    }
-    void theNewestTimeCounts() {
-        const auto back = [](qint64 first, qint64 until, qint64 whenMs) {
-            return replay::SentBack{{0, first, until}, whenMs, {}};
-        };
-        const ui::deadletters::SentMarks marks({back(5, 7, 300), back(0, 10, 200), back(8, 12, 100)});
-        const auto at = [&marks](qint64 offset, qint64 timestampMs) {
-            deadletters::Letter letter;
-            letter.offset = offset;
-            letter.timestampMs = timestampMs;
-            return marks.whenMs(letter);
-        };
-        QCOMPARE(at(4, 50), 200);
-        QCOMPARE(at(5, 50), 300);
-        QCOMPARE(at(7, 50), 200);
-        QCOMPARE(at(9, 50), 200);
-        QCOMPARE(at(10, 50), 100);
-        QCOMPARE(at(12, 50), -1);
-        QCOMPARE(at(10, 150), -1); // of a topic that was made anew
-    }
-
-    void groupsReadsAndHandsOver() {
+    void initTestCase() {
         ui::theme::install(ui::theme::make(ui::theme::Scheme::Light));
-        tests::ProcessCluster cluster(1, 1);
-        QVERIFY2(cluster.start(), cluster.logs().c_str());
-        const QByteArray servers = QByteArray::fromStdString(cluster.bootstrap());
-        using Failed = tests::FailedMessages;
-        Failed failed(servers);
-        QVERIFY(failed.topic("orders.DLT", 1));
+        QVERIFY2(m_cluster.start(), m_cluster.logs().c_str());
+        m_servers = QByteArray::fromStdString(m_cluster.bootstrap());
+        m_failed = std::make_unique<Failed>(m_servers);
+    }
+    void cleanupTestCase() { m_failed.reset(); }
+
+    void theHeadlineIsCalmOnlyIfEveryMessageWasRead() {
+        const auto headline = [](const deadletters::OutcomeCounts& counts, bool isComplete = true) {
+            ui::deadletters::Listing listing;
+            listing.failures.counts = counts;
+            return ui::deadletters::headlineOf(listing, isComplete);
+        };
+        QCOMPARE(headline({.read = 3}), u"Nothing is left to send."_s);
+        QCOMPARE(headline({.read = 3}, false), u"None of the listed messages is left to send."_s);
+        QCOMPARE(headline({.read = 3, .unknown = 1}), u"The outcome of 1 message is unknown."_s);
+        QCOMPARE(headline({.waiting = 2, .read = 3}), u"2 messages are waiting to be read."_s);
+        QCOMPARE(headline({.open = 2, .waiting = 9}, false), u"At least 2 messages failed."_s);
+    }
+
+    void listsByCauseAndInspects() {
+        QVERIFY(m_failed->topic("orders.DLT", 1));
         for (int i = 0; i < 3; ++i)
-            QVERIFY(failed.send("orders.DLT", "o-" + QByteArray::number(i), "{\"amount\":-1}",
-                                Failed::spring("orders", i, 40 + i, "java.lang.IllegalStateException")));
-        QVERIFY(failed.send("orders.DLT", "o-9", "{}", Failed::connect("orders", 1, 77)));
-        QVERIFY(failed.send("orders.DLT", "fine", "{}", {}));
+            QVERIFY(m_failed->send("orders.DLT", "o-" + QByteArray::number(i), "{\"amount\":-1}",
+                                   Failed::spring("orders", i, 40 + i, kException)));
+        QVERIFY(m_failed->send("orders.DLT", "o-9", "{}", Failed::connect("orders", 1, 77)));
+        QVERIFY(m_failed->send("orders.DLT", "fine", "{}", {}));
+        Desk desk(m_servers, u"orders.DLT"_s);
+        auto* letters = desk.letters();
+        VERIFY_AT(desk, desk.comesToSay(u"4 messages failed."_s));
+        QCOMPARE(causeCell(desk, 0, CauseTable::CauseColumn), u"amount must not be negative"_s);
+        // It is the cause, and not what the container wraps around it.
+        QCOMPARE(causeCell(desk, 0, CauseTable::ExceptionColumn), u"IllegalStateException"_s);
+        QCOMPARE(causeCell(desk, 0, CauseTable::OpenColumn), u"3"_s);
+        QCOMPARE(causeCell(desk, 1, CauseTable::ConsumerColumn), u"orders-sink"_s);
+        QVERIFY(desk.named<ui::widgets::Doubt>(u"Read"_s)->accessibleDescription().contains(u"committed"));
+        QCOMPARE(letters->model()->rowCount(), 3);
+        QCOMPARE(desk.cell(u"o-1"_s, LetterTable::FromOffsetColumn), u"41"_s);
+        const QStringList exported = letters->textOf(TableView::Format::Csv, false).section(u'\n', 1, 1).split(u',');
+        QVERIFY2(QDateTime::fromString(exported[1], Qt::ISODateWithMs).isValid(), qPrintable(exported.join(u'|')));
 
-        QTemporaryDir home;
-        const auto database = store::Database::open(home.filePath(QStringLiteral("samsa.db"))).value();
-        session::SessionConfig settings;
-        settings.key = settings.name = QStringLiteral("here");
-        settings.client.bootstrapServers = QString::fromUtf8(servers);
-        session::ClusterSession session(settings);
-        JobRunner jobs;
-        replay::SelectionStore shelf;
-        tests::FakePageContext context;
-        const auto hidesAmount = std::make_shared<std::atomic<bool>>(false);
-        const auto loadMasks = [hidesAmount] {
-            masking::Masks loaded{.key = QByteArray(32, 'k')};
-            if (*hidesAmount)
-                loaded.rules.append({u"old"_s, u"value.amount"_s});
-            return loaded;
-        };
-        masking::ClusterMasks masks(settings.key, settings.name, loadMasks, nullptr);
-        DeadLettersPage page(context, &session, {&jobs, &shelf, database, &masks});
-        page.resize(1200, 800);
-        page.show();
-        session.connectToCluster();
-        QTRY_COMPARE_WITH_TIMEOUT(session.state(), session::SessionState::Connected, kWaitMs);
-        page.open({QStringLiteral("here"), QStringLiteral("deadletters"), QStringLiteral("orders.DLT"), {}});
-
-        const auto views = page.findChildren<ui::widgets::TableView*>();
-        const auto view = [&views](const char* name) {
-            return *std::find_if(views.begin(), views.end(),
-                                 [name](const auto* one) { return one->accessibleName() == QLatin1String(name); });
-        };
-        auto* groups = view("What went wrong");
-        auto* letters = view("Failed messages");
-        QTRY_COMPARE_WITH_TIMEOUT(groups->model()->rowCount(), 2, kWaitMs);
-        const auto cell = [](const ui::widgets::TableView* table, int row, int column) {
-            return table->source()->index(row, column).data().toString();
-        };
-        QCOMPARE(cell(groups, 0, 0),
-                 QStringLiteral("IllegalStateException")); // the cause, not what the container wraps around it
-        QCOMPARE(cell(groups, 0, 1), QStringLiteral("orders"));
-        QCOMPARE(cell(groups, 0, 2), QStringLiteral("billing"));
-        QCOMPARE(cell(groups, 0, 3), QStringLiteral("3"));
-        QCOMPARE(cell(groups, 1, 2), QStringLiteral("orders-sink"));
-        QTRY_COMPARE(letters->model()->rowCount(), 3);
-        QCOMPARE(cell(letters, 1, LetterTable::FromOffsetColumn), u"41"_s);
-        const QStringList exported =
-            letters->textOf(ui::widgets::TableView::Format::Csv, false).section(u'\n', 2, 2).split(u',');
-        QCOMPARE(exported.first(2), (QStringList{u"0"_s, u"1"_s}));
-        QVERIFY2(QDateTime::fromString(exported[2], Qt::ISODateWithMs).isValid(), qPrintable(exported[2]));
-        const auto text = [&page](const QString& name) {
-            const auto all = page.findChildren<QPlainTextEdit*>();
-            return *std::ranges::find(all, name, &QWidget::accessibleName);
-        };
-        auto* trace = text(u"Stack trace"_s);
-        const auto* payload = page.findChild<QTreeWidget*>();
+        const auto* trace = desk.named<QPlainTextEdit>(u"Stack trace"_s, false);
+        const auto* payload = desk.page->findChild<QTreeWidget*>();
         const auto amount = [payload] {
             const auto found = payload->findItems(u"amount"_s, Qt::MatchRecursive);
             return found.isEmpty() ? QString() : found.first()->text(1);
         };
         // No letter is selected, so none is shown or edited.
         QVERIFY(!payload->isVisible() && trace->toPlainText().isEmpty());
-        for (const auto& id : {u"deadletters.edit"_s, u"deadletters.open"_s, u"deadletters.copy"_s})
-            QVERIFY(!context.registry.find(id)->isEnabled());
-        auto* send = context.registry.find(u"deadletters.send"_s);
+        for (const auto& name : {u"edit"_s, u"open"_s, u"copy"_s})
+            QVERIFY(!desk.action(name)->isEnabled());
+        const auto* send = desk.action(u"send"_s);
         QCOMPARE(send->text(), u"Send 3 again…"_s);
-        // Send back takes only what the filter leaves.
-        const auto fields = page.findChildren<QLineEdit*>();
-        auto* filter = *std::ranges::find_if(fields, &QWidget::isVisible);
-        filter->setText(cell(letters, 1, LetterTable::KeyColumn));
-        QTRY_COMPARE(send->text(), u"Send 1 again…"_s);
-        filter->setText(u"o-9"_s); // It failed in another way than the selected group.
-        QTRY_COMPARE(cell(letters, 0, LetterTable::KeyColumn), u"o-9"_s);
-        filter->setText(u"amount\":-1"_s);
-        QTRY_COMPARE(letters->model()->rowCount(), 3);
-        filter->clear();
-        QTRY_COMPARE(letters->model()->rowCount(), 3);
+        desk.filter()->setText(u"o-9"_s); // It failed in another way than the selected cause.
+        QCOMPARE(desk.cell(u"o-9"_s, LetterTable::OutcomeColumn), u"Open"_s);
+        QCOMPARE(send->text(), u"Send 1 again…"_s);
+        desk.filter()->setText(u"amount\":-1"_s);
+        QCOMPARE(letters->model()->rowCount(), 3);
+        desk.filter()->clear();
+
+        // Reading a letter changes no tick, and Space does.
         letters->selectKey(u"0:1"_s);
         QTRY_VERIFY_WITH_TIMEOUT(payload->isVisible() && amount() == u"-1", kWaitMs);
-        QCOMPARE(page.location().view.value(u"selected"_s), u"0:1"_s);
-        QTRY_VERIFY2_WITH_TIMEOUT(trace->toPlainText().contains(QStringLiteral("Billing.java:41")),
-                                  qPrintable(trace->toPlainText()), kWaitMs);
-        context.registry.find(QStringLiteral("deadletters.copy"))->trigger();
-        QVERIFY(
-            context.copied.startsWith(QLatin1String("java.lang.IllegalStateException\namount must not be negative\n")));
+        QCOMPARE(send->text(), u"Send 3 again…"_s);
+        QTest::keyClick(letters, Qt::Key_Space);
+        QCOMPARE(send->text(), u"Send 2 again…"_s);
+        QCOMPARE(desk.cellOf(u"o-1"_s, LetterTable::TickColumn).data(Qt::CheckStateRole).toInt(), Qt::Unchecked);
+        desk.named<QCheckBox>(u"Tick all"_s)->click();
+        QVERIFY(!send->isEnabled());
+        desk.named<QCheckBox>(u"Tick all"_s)->click();
+        QCOMPARE(send->text(), u"Send 3 again…"_s);
+        QCOMPARE(desk.page->location().view.value(u"selected"_s), u"0:1"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(trace->toPlainText().contains(u"Billing.java:41"), kWaitMs);
+        desk.action(u"copy"_s)->trigger();
+        QVERIFY(desk.context.copied.startsWith(u"java.lang.IllegalStateException\namount must not be negative\n"));
+        desk.action(u"edit"_s)->trigger();
+        QCOMPARE(desk.context.wentInNewTab.name, u"orders"_s);
+        QCOMPARE(desk.context.wentInNewTab.view.value(u"from"_s), u"orders.DLT"_s);
 
-        QTRY_COMPARE(send->text(), u"Send 1 again…"_s);
-        send->trigger();
-        QCOMPARE(context.wentInNewTab.kind, QStringLiteral("copy"));
-        const auto selection = shelf.find(context.wentInNewTab.view.value(QStringLiteral("selection")));
-        QVERIFY(selection && selection->deadLetters);
-        QCOMPARE(selection->ranges, (QList<replay::Range>{{0, 1, 2}}));
-        context.registry.find(QStringLiteral("deadletters.edit"))->trigger();
-        QCOMPARE(context.wentInNewTab.name, QStringLiteral("orders"));
-        QCOMPARE(context.wentInNewTab.view.value(QStringLiteral("from")), QStringLiteral("orders.DLT"));
-
-        // What went back by itself is known from then on, whoever asks.
-        replay::ReplayStore store(database);
-        const auto noted = replay::noteSentBack(store, settings.client, QStringLiteral("orders.DLT"), 0, 1);
-        QVERIFY2(noted.has_value(), noted ? "" : qPrintable(noted.error().toString()));
-        page.open({QStringLiteral("here"), QStringLiteral("deadletters"), QStringLiteral("orders.DLT"), {}});
-        QTRY_COMPARE_WITH_TIMEOUT(cell(groups, 0, 4), QStringLiteral("1"), kWaitMs);
-        QTRY_VERIFY(!cell(letters, 1, LetterTable::SentColumn).isEmpty());
-        QVERIFY(cell(letters, 0, LetterTable::SentColumn).isEmpty());
-
-        // What another tab sent back is marked on returning, and is not offered again.
-        page.hide();
-        QVERIFY(replay::noteSentBack(store, settings.client, u"orders.DLT"_s, 0, 2).has_value());
-        page.show();
-        QTRY_COMPARE_WITH_TIMEOUT(cell(groups, 0, 4), u"2"_s, kWaitMs);
-        QVERIFY(cell(letters, 0, LetterTable::SentColumn).isEmpty() &&
-                !cell(letters, 1, LetterTable::SentColumn).isEmpty() &&
-                !cell(letters, 2, LetterTable::SentColumn).isEmpty());
-        letters->clearSelection();
-        QTRY_COMPARE(send->text(), u"Send 1 again…"_s);
-        send->trigger();
-        QCOMPARE(shelf.find(context.wentInNewTab.view.value(u"selection"_s))->ranges,
-                 (QList<replay::Range>{{0, 0, 1}}));
-
-        // A topic lists the letters of its dead-letter topic, and they go back from there.
-        QVERIFY(failed.topic("orders", 50));
+        // A topic lists the letters of its dead-letter topic, and a link names the topic of its letter.
+        QVERIFY(m_failed->topic("orders", 50));
         for (int i = 0; i < 21; ++i)
-            QVERIFY(failed.send("orders", "one-key", "{}", i == 0 ? Failed::connect("old", 0, 1) : Failed::Headers()));
-        page.open({u"here"_s, u"deadletters"_s, u"orders"_s, {}});
-        QTRY_COMPARE_WITH_TIMEOUT(send->text(), u"Send 1 again…"_s, kWaitMs);
-        QCOMPARE(page.location().name, u"orders"_s);
-        send->trigger();
-        QCOMPARE(shelf.find(context.wentInNewTab.view.value(u"selection"_s))->topic, u"orders.DLT"_s);
-
-        // A link names the topic of its letter, because both topics have this offset.
+            QVERIFY(
+                m_failed->send("orders", "one-key", "{}", i == 0 ? Failed::connect("old", 0, 1) : Failed::Headers()));
+        desk.open(u"orders"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(send->text(), u"Send 3 again…"_s, kWaitMs);
+        QCOMPARE(desk.page->location().name, u"orders"_s);
         letters->selectKey(u"0:0"_s);
-        QCOMPARE(page.location().view.value(u"in"_s), u"orders.DLT"_s);
+        QCOMPARE(desk.page->location().view.value(u"in"_s), u"orders.DLT"_s);
 
         // With several of those, it is only sampled, and points to them.
-        QVERIFY(failed.topic("orders-dlq", 1));
-        const auto says = [&page](const QString& words) {
-            return std::ranges::any_of(page.findChildren<ui::widgets::PlainLabel*>(), [&words](const auto* label) {
-                return label->isVisible() && label->text().contains(words);
-            });
-        };
-        QTRY_VERIFY_WITH_TIMEOUT(says(u"None of its newest 20 messages"_s) && says(u"orders-dlq"_s), kWaitMs);
+        QVERIFY(m_failed->topic("orders-dlq", 1));
+        VERIFY_AT(desk, desk.comesToSay(u"in another topic"_s) && desk.said().contains(u"orders-dlq"));
         QVERIFY(!send->isEnabled() && payload->topLevelItemCount() == 0);
-        context.registry.find(u"deadletters.related"_s)->trigger();
-        auto* menu = page.findChild<QMenu*>();
+        desk.action(u"related"_s)->trigger();
+        auto* menu = desk.page->findChild<QMenu*>();
         menu->actions().first()->trigger();
-        QCOMPARE(context.went.name, menu->actions().first()->text());
+        QCOMPARE(desk.context.went.name, menu->actions().first()->text());
         menu->close();
-        context.registry.find(u"deadletters.readAll"_s)->trigger();
+        QVERIFY(desk.press(u"Read the whole topic"_s));
         QTRY_COMPARE_WITH_TIMEOUT(letters->model()->rowCount(), 1, kWaitMs);
 
-        // A restored tab selects its letter, in whichever group that is.
-        page.open({u"here"_s, u"deadletters"_s, u"orders.DLT"_s, {{u"selected"_s, u"0:3"_s}}});
+        // A restored tab selects its letter, whatever its cause is.
+        desk.open(u"orders.DLT"_s, {{u"selected"_s, u"0:3"_s}});
         QTRY_VERIFY_WITH_TIMEOUT(trace->toPlainText().contains(u"no schema"), kWaitMs);
         QCOMPARE(letters->selectedKeys(), QStringList{u"0:3"_s});
 
         // The inspector follows the masks of the letter's original topic, whatever the two are called.
-        QVERIFY(failed.send("orders-dlq", "o-1", "{\"amount\":4711}", Failed::connect("old", 0, 2)));
-        const ui::shell::Location letter{u"here"_s, u"deadletters"_s, u"orders-dlq"_s, {{u"selected"_s, u"0:0"_s}}};
-        page.open(letter);
+        QVERIFY(m_failed->send("orders-dlq", "o-1", "{\"amount\":4711}", Failed::connect("old", 0, 2)));
+        desk.open(u"orders-dlq"_s, {{u"selected"_s, u"0:0"_s}});
         QTRY_COMPARE_WITH_TIMEOUT(amount(), u"4711"_s, kWaitMs);
-        *hidesAmount = true;
-        masks.reload();
+        *desk.hidesAmount = true;
+        desk.masks.reload();
         QTRY_COMPARE_WITH_TIMEOUT(payload->topLevelItemCount(), 0, kWaitMs);
-        page.open(letter);
+        desk.open(u"orders-dlq"_s, {{u"selected"_s, u"0:0"_s}});
         QTRY_VERIFY_WITH_TIMEOUT(!amount().isEmpty(), kWaitMs);
         QVERIFY(amount() != u"4711");
-        QTRY_COMPARE_WITH_TIMEOUT(cell(letters, 0, LetterTable::MaskColumn), u"value.amount"_s, kWaitMs);
-        QVERIFY(letters->textOf(ui::widgets::TableView::Format::Csv, false).contains(u"maskedFields"));
-        filter->setText(u"4711"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(desk.cell(u"o-1"_s, LetterTable::MaskColumn), u"value.amount"_s, kWaitMs);
+        QVERIFY(letters->textOf(TableView::Format::Csv, false).contains(u"maskedFields"));
+        desk.filter()->setText(u"4711"_s);
         QTRY_COMPARE(letters->model()->rowCount(), 0);
+    }
+
+    void aTrialFailsAgainAndARepairIsRead() {
+        QVERIFY(makeFailedOrders("paid", 12));
+        Desk desk(m_servers, u"paid.DLT"_s);
+        VERIFY_AT(desk, desk.comesToSay(u"12 messages failed in billing."_s) && desk.press(u"Send 12 again…"_s));
+        VERIFY_AT(desk, desk.comesToSay(u"12 messages will be sent to paid again"_s));
+        VERIFY_AT(desk, desk.said().contains(u"o-0, o-1") && desk.said().contains(u"Readers\nbilling"));
+        desk.keepPicture(u"plan"_s);
+        VERIFY_AT(desk, desk.press(u"Try 10 first"_s) && desk.comesToSay(u"10 messages are waiting for billing."_s));
+        QTRY_COMPARE_WITH_TIMEOUT(desk.cell(u"o-0"_s, LetterTable::OutcomeColumn), u"Waiting"_s, kWaitMs);
+        QCOMPARE(desk.cell(u"o-0"_s, LetterTable::SenderColumn), u"you"_s);
+
+        // The group reads all ten, and rejects nine of them. Nobody presses F5.
+        auto messages = contentOf(u"paid"_s);
+        QCOMPARE(messages.size(), 22);
+        for (const auto& message : messages.sliced(13))
+            QVERIFY(reject("paid", message));
+        QVERIFY(commit("paid", messages.last().offset + 1));
+        const QString outcomes = u"9 messages failed again. 1 message was read by billing."_s;
+        VERIFY_AT(desk, desk.comesToSay(outcomes));
+        const auto labels = desk.window.findChildren<ui::widgets::PlainLabel*>();
+        QCOMPARE((*std::ranges::find(labels, outcomes, &QLabel::text))->accessibleDescription(), u"Failed again"_s);
+        VERIFY_AT(desk,
+                  desk.comesToSay(u"11 messages failed in billing. 9 of them were sent again and failed again."_s));
+        QCOMPARE(desk.letters()->model()->rowCount(), 12);
+        QCOMPARE(desk.cell(u"o-0"_s, LetterTable::OutcomeColumn), u"Read"_s);
+        QCOMPARE(desk.cell(u"o-1"_s, LetterTable::OutcomeColumn), u"Failed again"_s);
+        QCOMPARE(desk.cell(u"o-1"_s, LetterTable::NoteColumn), u"Sent unchanged"_s);
+        QCOMPARE(causeCell(desk, 0, CauseTable::FailedAgainColumn), u"9"_s);
+        VERIFY_AT(desk, desk.offers(u"Plan the other 2"_s)); // The new letters have not joined the open plan.
+        desk.keepPicture(u"result"_s);
+
+        // The new letter links to the old one.
+        QVERIFY(desk.press(u"Close"_s));
+        desk.letters()->selectKey(u"0:1"_s);
+        VERIFY_AT(desk, desk.comesToSay(u"Failure 2 of 2"_s));
+        QCOMPARE(desk.page->location().view.value(u"selected"_s), u"0:12"_s);
+        desk.keepPicture(u"inspector"_s);
+        VERIFY_AT(desk, desk.press(u"Earlier letter"_s) && desk.comesToSay(u"Failure 1 of 2"_s));
+        QCOMPARE(desk.page->location().view.value(u"selected"_s), u"0:1"_s);
+
+        QVERIFY(desk.press(u"Send 11 again…"_s) && desk.press(u"Edit…"_s));
+        QTRY_VERIFY(desk.named<QLineEdit>(u"Path"_s) != nullptr);
+        desk.named<QLineEdit>(u"Path"_s)->setText(u"value.amount"_s);
+        desk.named<QLineEdit>(u"New value"_s)->setText(u"12"_s);
+        desk.named<QLineEdit>(u"Name of the repair"_s)->setText(u"Positive amounts"_s);
+        VERIFY_AT(desk, desk.comesToSay(u"Preview of"_s));
+        desk.keepPicture(u"repair"_s);
+        VERIFY_AT(desk, desk.press(u"Use"_s) && desk.comesToSay(u"value.amount = 12"_s));
+        // The saved repair is offered in the next plan, and is not applied unasked.
+        QVERIFY(desk.press(u"Close"_s) && desk.press(u"Send 11 again…"_s));
+        auto* repairs = desk.named<QComboBox>(u"Repair"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(repairs->itemText(1), u"Positive amounts"_s, kWaitMs);
+        QCOMPARE(repairs->currentText(), u"None"_s);
+        QTest::keyClick(repairs, Qt::Key_Down);
+        VERIFY_AT(desk, desk.press(u"Send 11 to paid"_s) && desk.comesToSay(u"11 messages are waiting for billing."_s));
+        messages = contentOf(u"paid"_s);
+        QCOMPARE(messages.size(), 33);
+        for (const auto& message : messages.sliced(22))
+            QCOMPARE(*message.value, "{\"amount\":12}");
+        QVERIFY(commit("paid", messages.last().offset + 1));
+        VERIFY_AT(desk, desk.comesToSay(u"Nothing is left to send."_s));
+        QCOMPARE(desk.cell(u"o-1"_s, LetterTable::NoteColumn), u"Repaired"_s);
+        QVERIFY(!desk.action(u"send"_s)->isEnabled());
+    }
+
+    void whatAColleagueSentGoesOnlyOnRequest() {
+        QVERIFY(makeFailedOrders("shipped", 3));
+        Desk desk(m_servers, u"shipped.DLT"_s);
+        {
+            Desk colleague(m_servers, u"shipped.DLT"_s);
+            const QString selection = colleague.selections.put({u"shipped.DLT"_s, {}, {{0, 0, 1}}, 1});
+            colleague.open(u"shipped.DLT"_s, {{u"selection"_s, selection}});
+            VERIFY_AT(colleague, colleague.press(u"Send 1 to shipped"_s) && colleague.comesToSay(u"is waiting"_s));
+        }
+        QTRY_COMPARE_WITH_TIMEOUT(desk.cell(u"o-0"_s, LetterTable::OutcomeColumn), u"Waiting"_s, kWaitMs);
+        desk.clickTick(u"o-0"_s);
+        desk.clickTick(u"o-2"_s);
+        desk.window.resize(kNarrow);
+        QTRY_VERIFY(desk.causes()->isColumnHidden(CauseTable::BarColumn));
+        VERIFY_AT(desk, desk.press(u"Send 2 again…"_s) && desk.comesToSay(u"1 dead letter is left out because"_s));
+        QVERIFY(desk.window.findChild<ui::widgets::Dialog*>() != nullptr && desk.offers(u"Send 1 to shipped"_s));
+        desk.keepPicture(u"dialog"_s);
+        QVERIFY(desk.press(u"Show"_s));
+        QCOMPARE(desk.letters()->model()->rowCount(), 1);
+        QCOMPARE(desk.cell(u"o-0"_s, LetterTable::OutcomeColumn), u"Waiting"_s);
+        desk.keepPicture(u"left-out"_s);
+        VERIFY_AT(desk, desk.press(u"Include them"_s) && desk.comesToSay(u"2 messages will be sent"_s));
+
+        // The plan moves beside the rows when there is room, and still needs the consent.
+        desk.window.resize(kWide);
+        QTRY_VERIFY(desk.page->findChild<QComboBox*>() != nullptr && desk.named<QPushButton>(u"Send 2 to shipped"_s));
+        QVERIFY(!desk.offers(u"Send 2 to shipped"_s));
+        const auto boxes = desk.page->findChildren<QCheckBox*>();
+        const auto consent =
+            std::ranges::find_if(boxes, [](const auto* box) { return box->text().contains(u"duplicates"); });
+        QVERIFY(consent != boxes.end());
+        (*consent)->click();
+        desk.keepPicture(u"harm"_s);
+        VERIFY_AT(desk, desk.press(u"Send 2 to shipped"_s) && desk.comesToSay(u"2 messages were sent"_s));
+        QByteArrayList keys;
+        for (const auto& message : contentOf(u"shipped"_s).sliced(3))
+            keys << *message.key;
+        QCOMPARE(keys, (QByteArrayList{"o-0", "o-0", "o-1"}));
+    }
+
+    void productionNeedsTheUnlockAndTheName() {
+        QVERIFY(makeFailedOrders("billed", 2));
+        Desk desk(m_servers, u"billed.DLT"_s, true);
+        VERIFY_AT(desk, desk.press(u"Send 2 again…"_s) && desk.comesToSay(u"2 messages will be sent"_s));
+        VERIFY_AT(desk, desk.said().contains(u"read-only until you unlock it") && !desk.offers(u"Send 2 to billed"_s));
+        desk.keepPicture(u"production"_s);
+        desk.session.setReadOnly(false);
+        VERIFY_AT(desk, !desk.offers(u"Send 2 to billed"_s));
+        auto* name = desk.named<QLineEdit>(u"Type \u201cbilled\u201d to confirm."_s);
+        VERIFY_AT(desk, name != nullptr);
+        QTest::keyClicks(name, u"billed"_s);
+        QTest::keyClick(name, Qt::Key_Return);
+        VERIFY_AT(desk, desk.comesToSay(u"2 messages were sent to billed again."_s));
+        QCOMPARE(contentOf(u"billed"_s).size(), 4);
+    }
+
+    void unknownHeadersLeadToNamingThem() {
+        QVERIFY(m_failed->topic("custom.DLT", 1) &&
+                m_failed->send("custom.DLT", "k", "{}", {{"failed-topic", "custom"}}));
+        Desk desk(m_servers, u"custom.DLT"_s);
+        VERIFY_AT(desk,
+                  desk.comesToSay(u"No dead letters in custom.DLT"_s) && desk.offers(u"Name the failure headers…"_s));
+        desk.keepPicture(u"empty"_s);
+        QVERIFY(m_failed->send("custom.DLT", "k", "{}", Failed::connect("custom", 0, 0)));
+        VERIFY_AT(desk, desk.comesToSay(u"1 message failed in orders-sink."_s));
     }
 };
 

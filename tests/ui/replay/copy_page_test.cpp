@@ -634,9 +634,7 @@ private slots:
                  qPrintable(logged));
     }
 
-    /// Repaired on the way, to the topic and partition where they failed, without what was written about the failure;
-    /// and known to have gone.
-    void deadLettersGoBackOnce() {
+    void aSelectionIsChangedOnItsWay() {
         createTopic(QStringLiteral("repaired"), 3);
         using Failed = tests::FailedMessages;
         Failed failed(QByteArray::fromStdString(m_sites[u"here"_s]->cluster.bootstrap()));
@@ -650,13 +648,13 @@ private slots:
         selection.what = QStringLiteral("11 dead letters");
         selection.ranges = {{0, 1, 12}};
         selection.messages = 11;
-        selection.deadLetters = true;
         auto at = open(placeOf(selection));
+        at->named<QLineEdit>("To topic")->setText(u"repaired"_s);
         for (const auto* box : at->page->findChildren<QComboBox*>()) // An arrow key there would discard the selection.
             QVERIFY(!box->accessibleName().startsWith(u"From") || !box->isEnabled());
         at->addChange(u"value.amount"_s, u"12.50"_s);
         VERIFY_ON(at, at->comesToSay(u"first 10 message"_s));
-        VERIFY_ON(at, at->getsPlan() && at->said().contains(u"billing")); // The group that failed is still down.
+        VERIFY_ON(at, at->getsPlan());
         QCOMPARE(at->action("apply")->text(), u"Send 11 to repaired"_s);
         QStringList reached; // Tab leads through the change, and from the form to the button.
         for (auto* each = at->page->nextInFocusChain(); each != at->page; each = each->nextInFocusChain())
@@ -670,55 +668,45 @@ private slots:
         QVERIFY2(all.size() == 11, qPrintable(at->said()));
         for (const auto& record : all) {
             const int id = record.key->sliced(2).toInt();
-            QCOMPARE(record.partition, id % 3);
             QCOMPARE(*record.value, "{\"id\": " + QByteArray::number(id) + ", \"amount\": 12.50}");
-            QCOMPARE(record.headers, (QList<client::Header>{{"trace", QByteArray("t-1")}}));
-            QCOMPARE(record.timestampMs, 1'795'701'900'000);
         }
-        replay::ReplayStore store(m_database);
-        const auto sent = replay::sentBackFrom(store, config(), QStringLiteral("repaired.DLT"));
-        QVERIFY(sent && sent->size() == 1);
-        QCOMPARE(sent->first().range, (replay::Range{0, 1, 12}));
         VERIFY_ON(at, at->said().contains(u"11 message(s) arrived in repaired."));
-        at->action("again")->trigger();
-        VERIFY_ON(at, at->comesToSay(u"already been sent again"_s));
 
         // Another selection gets neither the repair, nor its preview, nor its result.
-        at->page->open(placeOf({selection.topic, u"1 dead letter"_s, {{0, 0, 1}}, 1, true}));
+        at->page->open(placeOf({selection.topic, u"1 dead letter"_s, {{0, 0, 1}}, 1}));
         QVERIFY(at->named<QLineEdit>("Path") == nullptr && !at->action("apply")->isEnabled());
         VERIFY_ON(at, !at->said().contains(u"arrived,") && !at->said().contains(u"Preview of"));
         VERIFY_ON(at, at->getsPlan());
-        QVERIFY(at->page->shownPlan()->change.as<replay::SendMessages>()->order.edits->list.isEmpty());
+        QVERIFY(at->page->shownPlan()->change.as<replay::SendMessages>()->order.edits == nullptr);
     }
 
-    void aDeadLetterIsFollowedUntilItIsRead() {
-        createTopic(u"orders"_s, 3);
+    void aMessageIsFollowedUntilItIsRead() {
+        createTopic(u"orders"_s, 1);
         auto& here = *m_sites[u"here"_s];
         tests::FailedMessages failed(QByteArray::fromStdString(here.cluster.bootstrap()));
         QVERIFY(failed.topic("orders.DLT", 1));
         QVERIFY(failed.send("orders.DLT", "o-7", R"({"id": 7, "amount": -1, "card": "4111111111111111"})",
-                            tests::FailedMessages::spring("orders", 2, 0, "java.lang.IllegalStateException")));
+                            tests::FailedMessages::spring("orders", 0, 0, "java.lang.IllegalStateException")));
         for (const char* group : {"billing", "warehouse", "invoices"})
-            QVERIFY(commit(group, "orders", 2, 0));
+            QVERIFY(commit(group, "orders", 0, 0));
         QVERIFY(commit("elsewhere", "orders.DLT", 0, 0));
         here.rules->rules.append({u"orders"_s, u"value.card"_s, masking::Method::Hide}); // of the original topic
         here.masks->reload();
         QTRY_VERIFY(here.masks->current().appliesTo(u"orders"_s));
 
-        auto at = open(placeOf({u"orders.DLT"_s, u"1 dead letter"_s, {{0, 0, 1}}, 1, true}));
+        auto at = open(placeOf({u"orders.DLT"_s, u"1 dead letter"_s, {{0, 0, 1}}, 1}));
+        at->named<QLineEdit>("To topic")->setText(u"orders"_s);
         VERIFY_ON(at, at->getsPlan() && at->comesToSay(u"Failed in billing: amount must not be negative"_s));
         const QString value = at->named<QPlainTextEdit>("Value of the message")->toPlainText();
         QVERIFY2(value.contains(u"\"amount\": -1") && !value.contains(u"4111"), qPrintable(value));
-        VERIFY_ON(at, at->said().contains(u"1 message will be sent to orders again, and invoices and warehouse will "
-                                          u"get it a second time."));
-        QCOMPARE(at->about(u"billing"_s), u"It failed on this message and will get it again."_s);
-        QCOMPARE(at->about(u"warehouse"_s), u"It reads orders, so it will get the message a second time."_s);
+        VERIFY_ON(at, at->said().contains(u"1 message will be sent to orders on here."));
+        QCOMPARE(at->about(u"warehouse"_s), u"It reads orders, so it will get this message."_s);
         QCOMPARE(at->about(u"elsewhere"_s), QString());
         keepPicture(*at, u"plan"_s);
         const QString id = at->page->shownPlan()->change.as<replay::SendMessages>()->order.id;
 
         VERIFY_ON(at, at->start() && at->ends());
-        VERIFY_ON(at, at->said().contains(u"The message arrived in orders, partition 2, at offset 0."));
+        VERIFY_ON(at, at->said().contains(u"The message arrived in orders, partition 0, at offset 0."));
         VERIFY_ON(at, !at->said().contains(u"duplicated") && !at->action("apply")->isEnabled());
         auto* focused = qobject_cast<QPushButton*>(at->window.focusWidget());
         QVERIFY(focused != nullptr && focused->text() == u"Show the message");
@@ -727,10 +715,10 @@ private slots:
                  (Location{u"here"_s,
                            u"messages"_s,
                            u"orders"_s,
-                           {{u"partition"_s, u"2"_s}, {u"offset"_s, u"0"_s}, {u"partitions"_s, u"all"_s}}}));
-        const auto arrived = contentOf(u"orders"_s, 3);
-        QVERIFY(arrived.size() == 1 && arrived[0].partition == 2 && arrived[0].value->contains("4111"));
-        QVERIFY(commit("billing", "orders", 2, 1));
+                           {{u"partition"_s, u"0"_s}, {u"offset"_s, u"0"_s}, {u"partitions"_s, u"all"_s}}}));
+        const auto arrived = contentOf(u"orders"_s, 1);
+        QVERIFY(arrived.size() == 1 && arrived[0].value->contains("4111"));
+        QVERIFY(commit("billing", "orders", 0, 1));
         QTRY_COMPARE_WITH_TIMEOUT(at->about(u"billing"_s), u"Has read it."_s, kWaitMs);
         VERIFY_ON(at, at->about(u"warehouse"_s).startsWith(u"Has not read it yet."));
         QCOMPARE(at->about(u"elsewhere"_s), QString());

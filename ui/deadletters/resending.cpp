@@ -1,0 +1,221 @@
+#include "ui/deadletters/resending.h"
+
+#include "models/base/flag_hints.h"
+#include "models/base/task.h"
+#include "models/operations/harm.h"
+#include "models/replay/send_messages.h"
+#include "ui/query/chosen_decoding.h"
+#include "ui/shell/error_text.h"
+
+#include <QTimer>
+
+namespace ui::deadletters {
+
+using models::deadletters::RunOutcomes;
+using models::operations::Plan;
+
+namespace {
+constexpr int kReplanDelayMs = 300; ///< Several ticks in a row lead to one plan.
+
+QString refusalText(const models::Error& error) {
+    return error.code == models::ErrorCode::Refused ? models::withoutFlagHints(error.why)
+                                                    : shell::failureSentence(error);
+}
+} // namespace
+
+Resending::Resending(shell::PageContext& context, const replay::Endpoint& cluster,
+                     std::shared_ptr<models::store::Database> database, QObject* parent)
+    : QObject(parent)
+    , m_context(context)
+    , m_cluster(cluster)
+    , m_database(std::move(database))
+    , m_delay(new QTimer(this)) {
+    m_delay->setSingleShot(true);
+    connect(m_delay, &QTimer::timeout, this,
+            [this] { requestPlan(0, [this] { enter(m_plan ? Stage::Planned : Stage::Refused); }); });
+}
+
+Resending::~Resending() {
+    dropPlanning();
+}
+
+void Resending::enter(Stage stage) {
+    m_stage = stage;
+    emit changed();
+}
+
+void Resending::dropPlanning() {
+    m_delay->stop();
+    if (const auto planning = std::exchange(m_planning, nullptr))
+        planning->control.stop();
+}
+
+void Resending::open(const QString& topic, const Ranges& letters) {
+    if (m_task && !m_task->outcome)
+        return enter(Stage::Running);
+    m_topic = topic;
+    m_letters = letters;
+    replan();
+    if (m_delay->isActive())
+        m_delay->start(0);
+}
+
+void Resending::setLetters(const Ranges& letters) {
+    const bool showsPlan = m_stage == Stage::Planning || m_stage == Stage::Planned || m_stage == Stage::Refused;
+    if (std::exchange(m_letters, letters) == letters)
+        return;
+    if (showsPlan)
+        replan();
+    else
+        emit changed();
+}
+
+void Resending::choose(const ResendChoices& choices) {
+    if (std::exchange(m_choices, choices) == choices)
+        return;
+    if (m_stage == Stage::Running)
+        m_task->context->control.setRate(choices.messagesPerSecond);
+    else
+        replan();
+}
+
+void Resending::replan() {
+    dropPlanning();
+    m_task.reset();
+    m_outcomes.reset();
+    if (m_letters.isEmpty()) {
+        m_plan = std::unexpected(tr("Tick the messages that you want to send."));
+        m_parts.clear();
+        return enter(Stage::Refused);
+    }
+    m_delay->start(kReplanDelayMs);
+    enter(Stage::Planning);
+}
+
+void Resending::close() {
+    dropPlanning();
+    m_choices = {};
+    m_plan = std::unexpected(QString());
+    m_parts.clear();
+    enter(Stage::Closed);
+}
+
+models::replay::Order Resending::orderWith(const QList<models::replay::Edit>& edits) const {
+    const auto& session = *m_cluster.session;
+    models::replay::Order order;
+    order.source = order.target = session.config().client;
+    order.sourceTopic = m_topic;
+    order.ranges = m_letters;
+    order.chosen = true;
+    order.messagesPerSecond = m_choices.messagesPerSecond;
+    order.withoutTransactions = m_choices.withoutTransactions;
+    if (m_cluster.masks != nullptr)
+        order.sourceMasks = m_cluster.masks->current();
+    auto& options = order.options;
+    options.onlyOpen = !m_choices.includesSent;
+    options.overwritesNewer = m_choices.includesNewer;
+    options.keepTimestamps = m_choices.keepsTimestamps;
+    // The topic is read as the page Messages reads it.
+    std::tie(options.key, options.value) = query::chosenDecoders(m_context, session.key(), m_topic);
+    if (session.config().local)
+        options.registry =
+            m_context.state({session.key(), QStringLiteral("messages"), {}, {}}, query::kRegistryKey).toString();
+    models::replay::Edits changes;
+    changes.list = edits;
+    changes.toOriginal = true;
+    if (!edits.isEmpty())
+        std::tie(changes.key, changes.value, changes.registry) = std::tie(options.key, options.value, options.registry);
+    order.edits = std::make_shared<const models::replay::Edits>(changes);
+    return order;
+}
+
+void Resending::requestPlan(qint64 limit, const std::function<void()>& planned) {
+    m_planning = std::make_shared<models::replay::ReplayContext>(m_database);
+    models::replay::SendMessages change;
+    change.order = orderWith(m_choices.repair.edits);
+    change.order.options.limit = limit;
+    change.progress = m_planning;
+    change.source = m_cluster.changes->target().info();
+    change.sourceBackends = m_cluster.changes->target().backends();
+    m_cluster.changes->plan(change, this, [this, asked = m_planning, planned](const models::Result<Plan>& plan) {
+        if (asked != m_planning)
+            return;
+        m_planning.reset();
+        m_parts = asked->parts;
+        if (plan)
+            m_plan = *plan;
+        else
+            m_plan = std::unexpected(refusalText(plan.error()));
+        planned();
+    });
+}
+
+models::deadletters::LetterPlan Resending::letters() const {
+    return m_parts.isEmpty() ? models::deadletters::LetterPlan() : m_parts.first().letters;
+}
+
+void Resending::send() {
+    if (m_stage != Stage::Planned)
+        return;
+    m_task = replay::startReplayTask(m_cluster.changes, withHarmsAllowed(*m_plan), m_context, [self = QPointer(this)] {
+        if (self)
+            self->takeEnd();
+    });
+    enter(Stage::Running);
+}
+
+void Resending::tryFirst() {
+    if (m_stage != Stage::Planned)
+        return;
+    const auto allowed = kindsOf(m_plan->harms);
+    enter(Stage::Planning);
+    requestPlan(kTrialMessages, [this, allowed] {
+        enter(m_plan ? Stage::Planned : Stage::Refused);
+        if (m_plan && checkAllowed(m_plan->harms, allowed)) // A harm that is new waits for the user's consent.
+            send();
+    });
+}
+
+void Resending::stop() {
+    if (m_stage == Stage::Running)
+        m_task->context->control.stop();
+}
+
+void Resending::takeEnd() {
+    const Ranges sent = m_task->isFinished() ? m_task->context->report->ranges.value(m_topic) : Ranges();
+    m_plan = std::unexpected(QString());
+    m_parts.clear();
+    if (m_stage == Stage::Running) {
+        enter(Stage::Ended);
+        readOutcomes();
+    }
+    emit ended(sent);
+}
+
+void Resending::readOutcomes() {
+    if (m_stage != Stage::Ended || !*m_task->outcome || m_task->context->report->tally.sent == 0)
+        return;
+    m_needsOutcomes = std::exchange(m_isReadingOutcomes, true);
+    if (m_needsOutcomes)
+        return;
+    models::task::run(
+        this,
+        [config = m_cluster.session->config().client, database = m_database, topic = m_topic,
+         run = m_task->context->report->replayId] {
+            models::JobControl control;
+            return models::deadletters::readRunOutcomes(config, database.get(), topic, run, control);
+        },
+        [this, task = m_task](const models::Result<RunOutcomes>& outcomes) {
+            m_isReadingOutcomes = false;
+            const bool isSame = outcomes && m_outcomes && *m_outcomes && **m_outcomes == *outcomes;
+            if (task == m_task && !isSame) {
+                m_outcomes = outcomes;
+                emit changed();
+            }
+            if (m_needsOutcomes)
+                readOutcomes();
+        },
+        models::task::Lane::Blocking);
+}
+
+} // namespace ui::deadletters
