@@ -49,7 +49,9 @@ protected:
             bytes += record.sizeBytes();
         }
         m_records.resize(count);
-        return Batch{.records = m_records, .endReached = {}, .endOffset = {}, .failed = {}};
+        Batch batch;
+        batch.records = m_records;
+        return batch;
     }
 
 private:

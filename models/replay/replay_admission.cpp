@@ -1,14 +1,14 @@
 #include "models/replay/replay_admission.h"
 
-#include "models/replay/letter_source.h"
 #include "models/base/format.h"
 #include "models/masking/connect_secrets.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edits.h"
+#include "models/replay/letter_source.h"
 #include "models/replay/one_time_source.h"
 #include "models/replay/text.h"
 #include "models/sending/admission.h"
-#include "models/sending/checks.h"
+#include "models/sending/compression.h"
 #include "models/sending/dead_letter_check.h"
 
 #include <algorithm>
@@ -144,6 +144,8 @@ Transfer transferTo(const Prepared& part, const QString& topic, const TargetFact
                                    !part.masking.examples.isEmpty(),
                       .schemaIds = order.options.schemaIds,
                       .checksOnlyLimits = part.blocked() || part.done()};
+    if (!order.options.compression.isEmpty())
+        transfer.config.properties.insert(u"compression.type"_s, order.options.compression);
     // A resumed replay keeps the partitioner and the schema IDs that it was approved with.
     transfer.partitioner.partitioner = client::partitionerOf(producerConfig(order));
     if (part.goesBack()) // A dead letter may not name its partition, and each original topic has its own partitioner.
@@ -160,7 +162,7 @@ QList<sending::Finding> checkRetainedSize(const Transfer& transfer, qint64 bytes
     const auto& target = transfer.target;
     const qint64 retained = target.number(u"retention.bytes"_s).value_or(-1);
     if (retained < 0 || !target.settings.value(u"cleanup.policy"_s).contains(u"delete") ||
-        sending::compresses(transfer.config))
+        sending::codecOf(transfer) != u"none")
         return {};
     const qint64 beyond = bytes / std::max(1, target.partitionCount) - retained;
     if (beyond <= target.number(u"segment.bytes"_s).value_or(beyond))

@@ -1,6 +1,7 @@
 #include "models/replay/same_topic.h"
 
 #include "models/base/reason.h"
+#include "models/sending/batch_gate.h"
 #include "models/wire/fetch_reader.h"
 
 #include <deque>
@@ -67,11 +68,13 @@ private:
         for (qint64 bytes = 0; bytes < kHeldBytesMax; timeout = {}) {
             auto read = TRY(m_source->poll(recordsMax, bytesMax, timeout));
             const Batch& batch = m_held.emplace_back(std::move(read));
-            if (!batch.records.isEmpty() || !batch.endOffset.isEmpty() ||
+            if (batch.hasMessages() || !batch.endOffset.isEmpty() ||
                 std::ranges::any_of(batch.failed, client::RecordReader::isGone))
                 m_isConfirmed = false;
-            if (batch.records.isEmpty() || std::exchange(m_hasJumped, false))
+            if (!batch.hasMessages() || std::exchange(m_hasJumped, false))
                 break;
+            if (batch.whole)
+                bytes += batch.whole->contentBytes();
             for (const auto& record : batch.records)
                 bytes += record.sizeBytes() + qint64{sizeof record};
         }

@@ -5,12 +5,24 @@
 
 #include "models/client/record_reader.h"
 
+namespace models::sending {
+class BatchGate;
+class PassedBatch;
+} // namespace models::sending
+
 namespace models::replay {
 
 class Source {
 public:
     using Start = client::RecordReader::Start;
-    using Batch = client::RecordReader::Batch;
+    struct Batch : client::RecordReader::Batch {
+        Batch() = default;
+        Batch(client::RecordReader::Batch read) // NOLINT(google-explicit-constructor): it adds nothing to it
+            : client::RecordReader::Batch(std::move(read)) {}
+        [[nodiscard]] bool hasMessages() const { return !records.isEmpty() || whole; }
+
+        std::shared_ptr<const sending::PassedBatch> whole; ///< A stored batch in place of `records`.
+    };
     virtual ~Source() = default;
     /// Reads these partitions only, each from its offset.
     virtual Result<void> assign(const QList<Start>& starts) = 0;

@@ -1,7 +1,9 @@
 #include "models/replay/topic_source.h"
 
 #include "embedded-broker/platform/thread.h"
+#include "models/replay/replay_store.h"
 #include "models/replay/same_topic.h"
+#include "models/sending/batch_gate.h"
 #include "models/wire/fetch_reader.h"
 #include "models/wire/record_copy.h"
 #include "models/wire/topic_scan.h"
@@ -33,20 +35,21 @@ public:
     }
 
     /// Messages of one partition. The state is Reading for as long as any are queued.
-    State next(QList<client::Record>& records, int recordsMax, std::chrono::milliseconds timeout) {
+    State next(Batch& batch, int recordsMax, std::chrono::milliseconds timeout) {
         std::unique_lock lock(m_mutex);
         m_changed.wait_for(lock, timeout, [this] { return !m_queue.empty() || m_state != State::Reading; });
         if (m_queue.empty())
             return m_state;
-        auto& [front, bytes] = m_queue.front();
-        if (front.size() <= recordsMax) {
-            records = std::exchange(front, {});
+        Piece& front = m_queue.front();
+        batch.whole = std::move(front.whole);
+        if (front.records.size() <= recordsMax) {
+            batch.records = std::exchange(front.records, {});
         } else {
-            records = front.first(recordsMax);
-            front.remove(0, recordsMax);
+            batch.records = front.records.first(recordsMax);
+            front.records.remove(0, recordsMax);
         }
-        if (front.isEmpty()) {
-            m_bytes -= bytes;
+        if (front.records.isEmpty()) {
+            m_bytes -= front.bytes;
             m_queue.pop_front();
             m_changed.notify_all();
         }
@@ -60,21 +63,35 @@ private:
     static constexpr std::size_t kQueuedBytesMax = 8 << 20;
     static constexpr int kPieceRecords = 1000; ///< The replay asks for so many, and then gets them without a copy.
 
-    Result<void> take(int worker, const wire::ScanBatch& batch) override {
-        std::vector<std::pair<QList<client::Record>, std::size_t>> pieces;
+    /// It has either records or a whole batch.
+    struct Piece {
+        QList<client::Record> records;
+        std::shared_ptr<const sending::PassedBatch> whole;
+        std::size_t bytes = 0;
+    };
+
+    std::vector<Piece> piecesOf(int worker, const wire::ScanBatch& batch) {
+        if (const auto whole = m_owner.passWhole(batch))
+            return {{{}, whole, batch.wire.size() + whole->keys().size() * sizeof(client::Record)}};
+        std::vector<Piece> pieces;
         wire::RecordCursor cursor(batch);
-        bool whole = true;
+        bool isIntact = true;
         for (wire::RawRecord record; cursor.next(record);) {
-            if (pieces.empty() || pieces.back().first.size() == kPieceRecords)
-                pieces.emplace_back().first.reserve(std::min(batch.recordCount, kPieceRecords));
-            auto& [records, bytes] = pieces.back();
-            whole = records.emplace_back(wire::recordOf(batch, record)).headers.size() == record.headerCount && whole;
-            bytes += record.body.size() + sizeof(client::Record);
+            if (pieces.empty() || pieces.back().records.size() == kPieceRecords)
+                pieces.emplace_back().records.reserve(std::min(batch.recordCount, kPieceRecords));
+            const auto& copy = pieces.back().records.emplace_back(wire::recordOf(batch, record));
+            isIntact = isIntact && copy.headers.size() == record.headerCount;
+            pieces.back().bytes += record.body.size() + sizeof(client::Record);
         }
-        if (cursor.broken() || !whole)
+        if (cursor.broken() || !isIntact)
             finish(State::Broken);
-        for (auto& [records, bytes] : pieces) // Meanwhile the replay's thread sends.
-            m_owner.mask(records, m_maskers.at(static_cast<std::size_t>(worker)));
+        for (auto& piece : pieces) // Meanwhile the replay's thread sends.
+            m_owner.mask(piece.records, m_maskers.at(static_cast<std::size_t>(worker)));
+        return pieces;
+    }
+
+    Result<void> take(int worker, const wire::ScanBatch& batch) override {
+        auto pieces = piecesOf(worker, batch);
         std::unique_lock lock(m_mutex);
         m_changed.wait(lock, [this] { return m_bytes < kQueuedBytesMax || m_state != State::Reading; });
         if (m_state == State::Broken) {
@@ -83,7 +100,7 @@ private:
             return {};
         }
         for (auto& piece : pieces)
-            m_bytes += m_queue.emplace_back(std::move(piece)).second;
+            m_bytes += m_queue.emplace_back(std::move(piece)).bytes;
         m_changed.notify_all();
         return {};
     }
@@ -99,27 +116,41 @@ private:
     const std::unique_ptr<wire::TopicScan> m_scan;
     std::array<std::unique_ptr<masking::Masker>, wire::TopicScan::kWorkersMax> m_maskers; ///< By the scan's worker.
     std::condition_variable m_changed;
-    std::mutex m_mutex;                                                ///< guards the three below
-    std::deque<std::pair<QList<client::Record>, std::size_t>> m_queue; ///< pieces with their sizes
+    std::mutex m_mutex; ///< guards the three below
+    std::deque<Piece> m_queue;
     std::size_t m_bytes = 0;
     State m_state = State::Reading;
     std::thread m_thread;
 };
 
-TopicSource::TopicSource(const Order& order, MakeMasker makeMasker, bool scans)
+TopicSource::TopicSource(const Order& order, MakeMasker makeMasker, bool scans,
+                         std::shared_ptr<const sending::BatchGate> gate)
     : m_config(order.source)
     , m_topic(order.sourceTopic)
     , m_ranges(order.ranges)
     , m_makeMasker(std::move(makeMasker))
-    , m_scans(scans) {
+    , m_scans(scans)
+    , m_gate(std::move(gate)) {
     for (const auto& range : order.ranges)
         m_ends[range.partition] = std::max(m_ends.value(range.partition), range.until);
 }
 
 TopicSource::~TopicSource() = default;
 
-Result<std::unique_ptr<Source>> TopicSource::open(const Order& order, const MakeMasker& makeMasker, bool scans) {
-    return ofSameTopic(order, std::unique_ptr<Source>(new TopicSource(order, makeMasker, scans)));
+Result<std::unique_ptr<Source>> TopicSource::open(const Order& order, const MakeMasker& makeMasker, bool scans,
+                                                  std::shared_ptr<const sending::BatchGate> gate) {
+    return ofSameTopic(order, std::unique_ptr<Source>(new TopicSource(order, makeMasker, scans, std::move(gate))));
+}
+
+std::shared_ptr<const sending::PassedBatch> TopicSource::passWhole(const wire::ScanBatch& batch) const {
+    if (!m_gate || m_makeMasker || batch.recordCount > kChunkMessages)
+        return nullptr;
+    const auto range = std::ranges::partition_point(m_ranges, [&batch](const Range& each) {
+        return std::pair(each.partition, each.until) <= std::pair(batch.partition, batch.lastOffset);
+    });
+    const bool isWanted =
+        range != m_ranges.end() && range->partition == batch.partition && range->first <= batch.baseOffset;
+    return isWanted ? m_gate->pass(batch) : nullptr;
 }
 
 void TopicSource::mask(QList<client::Record>& records, std::unique_ptr<masking::Masker>& masker) const {
@@ -164,7 +195,9 @@ Result<Source::Batch> TopicSource::poll(int recordsMax, qint64 bytesMax, std::ch
         return read;
     }
     Batch batch;
-    const auto state = m_scan->next(batch.records, recordsMax, timeout);
+    const auto state = m_scan->next(batch, recordsMax, timeout);
+    if (batch.whole)
+        m_next[batch.whole->batch().partition] = batch.whole->batch().next();
     if (!batch.records.isEmpty())
         m_next[batch.records.last().partition] = batch.records.last().offset + 1;
     if (state == ReadAhead::State::Finished) {

@@ -1,5 +1,5 @@
 samsa_qt_library(models_sending
-  SOURCES admission.cpp batch_gate.cpp contract_rules.cpp dead_letter_check.cpp key_identity.cpp key_index.cpp limit_check.cpp message_summary.cpp newer_values.cpp
+  SOURCES admission.cpp batch_gate.cpp compression.cpp contract_rules.cpp dead_letter_check.cpp key_identity.cpp key_index.cpp limit_check.cpp message_summary.cpp newer_values.cpp
           partitioner_check.cpp partitioner_detection.cpp sampling.cpp schema_check.cpp schema_choice.cpp event_types.cpp sender.cpp
           tombstones.cpp topic_profile.cpp
   LINKS models_base models_client models_operations models_serdes Qt6::Core

@@ -3,6 +3,7 @@
 #include "models/changes/masked_messages.h"
 #include "models/masking/substitute_finder.h"
 #include "models/sending/checks.h"
+#include "models/sending/compression.h"
 #include "models/sending/newer_values.h"
 #include "models/sending/text.h"
 #include "models/sending/tombstones.h"
@@ -11,6 +12,23 @@
 #include <algorithm>
 
 namespace models::sending {
+namespace {
+
+/// Compresses the messages that do not fit otherwise, until it finds one that still does not.
+Result<QList<Finding>> checkCompressedSizes(const Transfer& transfer) {
+    QList<Finding> findings;
+    if (!transfer.visit || !needsCompressionToFit(transfer))
+        return findings;
+    const qint64 limit = transfer.target.messageBytesMax().value_or(INT64_MAX);
+    TRY(transfer.visit([&](const client::Record& record, int) {
+        if (findings.isEmpty() && batchBytesOf(record) > limit)
+            if (const qint64 bytes = limitedBytesOf(record, transfer); bytes > limit)
+                findings.append(oversizedMessage(transfer, bytes));
+    }));
+    return findings;
+}
+
+} // namespace
 
 bool Admission::mayHideSubstitutes(const Transfer& transfer, const operations::ClusterInfo& cluster) {
     return cluster.isProtected && !transfer.areMasked && !transfer.source.isWithinCluster;
@@ -138,6 +156,7 @@ Result<AdmissionPointer> admit(operations::Context& context, Transfer transfer, 
                                const AdmissionPointer& earlier) {
     std::shared_ptr<Admission> admission(new Admission(std::move(transfer)));
     admission->m_findings = checkLimits(admission->m_transfer, QDateTime::currentMSecsSinceEpoch());
+    admission->m_findings += TRY(checkCompressedSizes(admission->m_transfer));
     if (earlier)
         admission->m_inspection = earlier->m_inspection;
     else if (!admission->isBlocked())

@@ -21,7 +21,9 @@ qint64 expiredBeforeMs(const TopicProfile& target, qint64 nowMs);
 /// The harm of sending such messages.
 Finding expiringMessages(const Transfer& transfer);
 
-/// Whether the producer compresses. A broker then applies its limit to a size that Samsa cannot foresee.
-bool compresses(const client::ClientConfig& config);
+/// Whether a message exceeds max.message.bytes unless compression helps, so that only the messages themselves can tell.
+bool needsCompressionToFit(const Transfer& transfer);
+/// The blocker for a message that takes so many bytes in its batch.
+Finding oversizedMessage(const Transfer& transfer, qint64 bytes);
 
 } // namespace models::sending

@@ -2,6 +2,7 @@
 #include "models/base/format.h"
 #include "models/base/names.h"
 #include "models/sending/checks.h"
+#include "models/sending/compression.h"
 #include "models/sending/text.h"
 
 #include <algorithm>
@@ -30,18 +31,19 @@ QList<Finding> checkPartitionCount(const Transfer& transfer) {
                                  .arg(target.partitionCount))};
 }
 
+qint64 largestPlainBatchBytes(const MessageSummary& messages) {
+    if (messages.largestBytes == 0)
+        return 0;
+    return std::max(messages.largestBatchBytes, messages.largestBytes + batchBytesOf({}));
+}
+
 QList<Finding> checkSize(const Transfer& transfer) {
     const auto limit = transfer.target.messageBytesMax();
     if (!limit)
         return {};
-    const auto& messages = transfer.messages;
-    qint64 largest = messages.largestBytes;
-    if (largest > 0 && !compresses(transfer.config))
-        largest = std::max(messages.largestBatchBytes, largest + batchBytesOf({}));
-    if (largest > *limit)
-        return {{Level::Blocker,
-                 Text::tr("%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.")
-                     .arg(transfer.target.topic, format::count(*limit), format::count(largest))}};
+    if (const qint64 largest = largestPlainBatchBytes(transfer.messages);
+        largest > *limit && !isLimitedAfterCompression(transfer))
+        return {oversizedMessage(transfer, largest)};
     if (transfer.source.messageBytesMax > *limit)
         return {{Level::Warning, Text::tr("The topic accepts messages of at most %1 (max.message.bytes), the source up "
                                           "to %2: sending stops at the first one that is larger.")
@@ -120,11 +122,16 @@ Finding expiringMessages(const Transfer& transfer) {
     return Finding::harm(HarmKind::Expiry, fact + u' ' + advice);
 }
 
-bool compresses(const client::ClientConfig& config) {
-    const auto namesCodec = [&config](const QString& name) {
-        return config.properties.value(name, u"none"_s).trimmed() != u"none";
-    };
-    return namesCodec(u"compression.type"_s) || namesCodec(u"compression.codec"_s);
+bool needsCompressionToFit(const Transfer& transfer) {
+    return largestPlainBatchBytes(transfer.messages) > transfer.target.messageBytesMax().value_or(INT64_MAX) &&
+           isLimitedAfterCompression(transfer);
+}
+
+Finding oversizedMessage(const Transfer& transfer, qint64 bytes) {
+    return {Level::Blocker,
+            Text::tr("%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.")
+                .arg(transfer.target.topic, format::count(transfer.target.messageBytesMax().value_or(0)),
+                     format::count(bytes))};
 }
 
 QList<Finding> checkLimits(const Transfer& transfer, qint64 nowMs) {

@@ -3,15 +3,33 @@
 #include "models/base/format.h"
 #include "models/changes/masked_messages.h"
 #include "models/masking/substitute_finder.h"
+#include "models/sending/batch_gate.h"
 #include "models/sending/checks.h"
+#include "models/sending/compression.h"
 #include "models/sending/text.h"
 #include "models/sending/tombstones.h"
+#include "models/wire/batch_producer.h"
+#include "models/wire/packing.h"
 #include "models/wire/short_transaction.h"
 
 #include <QDateTime>
 #include <algorithm>
 
 namespace models::sending {
+namespace {
+
+/// The connection may ask for smaller batches than the topics allow.
+qint64 withinBatchSize(qint64 bytes, const client::ClientConfig& config) {
+    const qint64 own = config.properties.value(QStringLiteral("batch.size")).toLongLong();
+    return own > 0 ? std::min(own, bytes) : bytes;
+}
+
+/// How far a batch of several messages is filled. Compression can make it a little larger.
+qint64 filledBytesMax(const client::BulkProducer::Options& sizes, const Transfer& transfer) {
+    return withinBatchSize(std::min(sizes.batchBytesMax, sizes.messageBytesMax) / 10 * 9, transfer.config);
+}
+
+} // namespace
 
 /// What the messages to one topic have to pass.
 struct Sender::Route {
@@ -22,7 +40,6 @@ struct Sender::Route {
     const Transfer& transfer = admission->transfer();
     const bool needsKeys = transfer.target.isCompacted();
     const bool looksUpKeys = Tombstones::appliesTo(transfer);
-    const bool isCompressed = compresses(transfer.config);
     const qint64 bytesMax = transfer.target.messageBytesMax().value_or(INT64_MAX);
     Tombstones tombstones{transfer, admission->m_inspection.index};
     bool searchesSubstitutes = false;
@@ -74,7 +91,9 @@ client::ClientConfig Sender::producerConfig() const {
     const Transfer& transfer = m_main->transfer;
     const auto partitioner = transfer.partitioner.partitioner;
     const bool isConfigured = !partitioner || partitioner == client::partitionerOf(transfer.config);
-    return isConfigured ? transfer.config : client::withPartitioner(transfer.config, *partitioner);
+    auto config = isConfigured ? transfer.config : client::withPartitioner(transfer.config, *partitioner);
+    config.properties.insert(QStringLiteral("compression.type"), codecOf(transfer));
+    return config;
 }
 
 client::BulkProducer::Options Sender::withSizes(client::BulkProducer::Options options) const {
@@ -109,8 +128,52 @@ Result<void> Sender::checkAdmitted() const {
 Result<void> Sender::open(client::BulkProducer::Options options) {
     TRY(checkAdmitted());
     m_producer.reset();
-    m_producer = TRY(client::BulkProducer::open(m_approved, producerConfig(), withSizes(std::move(options))));
+    options = withSizes(std::move(options));
+    if (wire::compresses(codecOf(m_main->transfer))) {
+        // librdkafka applies its limit for a message before compression. check() applies the topic's after it.
+        constexpr qint64 kUncompressedBytesMax = 32 << 20;
+        options.batchBytesMax = filledBytesMax(options, m_main->transfer);
+        options.messageBytesMax = std::max(options.messageBytesMax, kUncompressedBytesMax);
+    }
+    m_producer = TRY(client::BulkProducer::open(m_approved, producerConfig(), options));
     return {};
+}
+
+bool Sender::openForBatches(const client::BulkProducer::Options& options) {
+    auto sizes = withSizes(options);
+    sizes.batchBytesMax = filledBytesMax(sizes, m_main->transfer);
+    m_producer.reset();
+    if (checkAdmitted())
+        m_producer = wire::BatchProducer::open(m_approved, producerConfig(), sizes);
+    return m_producer != nullptr;
+}
+
+Result<std::shared_ptr<const BatchGate>> Sender::batchGate(bool keepsPartitions) {
+    Route& route = *m_main;
+    const Transfer& transfer = route.transfer;
+    if (dynamic_cast<wire::BatchProducer*>(m_producer.get()) == nullptr || transfer.isStream)
+        return nullptr;
+    if (route.searchesSubstitutes && !route.finder)
+        TRY(openFinder(route));
+    if (route.searchesSubstitutes)
+        return nullptr;
+    const qint64 bytesMax = transfer.target.messageBytesMax().value_or(client::BulkProducer::Options().batchBytesMax);
+    return std::shared_ptr<const BatchGate>(
+        new BatchGate({.partitioner = keepsPartitions ? std::nullopt : client::partitionerOf(producerConfig()),
+                       .partitionCount = transfer.target.partitionCount,
+                       .needsKeys = route.needsKeys,
+                       .routesTombstones = route.looksUpKeys,
+                       .expiredBeforeMs = route.expiredBeforeMs,
+                       .bytesMax = withinBatchSize(bytesMax, transfer.config),
+                       .codec = chosenCodec(transfer.config),
+                       .topicCodec = storedCodec(transfer.target)}));
+}
+
+Result<void> Sender::forward(const PassedBatch& batch) {
+    for (const auto& key : batch.keys())
+        m_main->tombstones.noteValue(key);
+    m_delivered += batch.batch().count;
+    return dynamic_cast<wire::BatchProducer&>(*m_producer).forward(batch.batch());
 }
 
 bool Sender::openShort(const QString& topic, const QString& transactionalId, qint64 batchBytes) {
@@ -243,7 +306,7 @@ Result<void> Sender::check(Route& route, const client::Record& record) {
     constexpr qint64 kOverheadBytesMax = 100, kHeaderOverheadBytesMax = 10;
     const qint64 contentBytes = record.sizeBytes();
     if (contentBytes + kOverheadBytesMax + kHeaderOverheadBytesMax * record.headers.size() > route.bytesMax)
-        if (const qint64 bytes = route.isCompressed ? contentBytes : batchBytesOf(record); bytes > route.bytesMax)
+        if (const qint64 bytes = limitedBytesOf(record, route.transfer); bytes > route.bytesMax)
             return refuse(ErrorCode::Refused,
                           Text::tr("it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)")
                               .arg(format::count(bytes), topic, format::count(route.bytesMax)));

@@ -25,6 +25,7 @@ struct Transfer {
         QString topicId = {};
         KeySample keys = {};
         qint64 messageBytesMax = -1;
+        QString codec = {};           ///< That of its batches, as in compression.type. It may be empty.
         bool isWithinCluster = false; ///< It is not merely a clone of the target's cluster.
     };
 
@@ -45,7 +46,7 @@ struct Transfer {
     MessageSummary messages = {};
     bool isSample = false;              ///< `messages` covers only some of them.
     std::optional<QByteArray> key = {}; ///< Set if there is only one message.
-    /// Shows the messages in their order. admit() calls it once at most, and only if `messages` does not tell enough.
+    /// Shows the messages in their order. admit() calls it only if `messages` does not tell enough.
     std::function<Result<void>(const MessageVisitor&)> visit = {};
     bool visitsAll = false;
     bool hasTimestamps = false; ///< They have their own, instead of the time of sending.

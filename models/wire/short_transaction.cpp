@@ -265,7 +265,7 @@ private:
     std::int64_t m_producerId = -1;
     std::int16_t m_epoch = -1;
     QMap<client::TopicPartition, QList<client::Record>> m_records; ///< What has not left yet.
-    QList<client::StoredAt> m_places; ///< Of the portion, in the order of sending.
+    QList<client::StoredAt> m_places;                              ///< Of the portion, in the order of sending.
     QMap<client::TopicPartition, int> m_sequences;
     client::Arrivals m_arrivals;
 };
@@ -285,23 +285,6 @@ std::unique_ptr<client::PortionProducer> openShortTransaction(const client::Appr
         !WireClient::supportsConfig(config))
         return nullptr;
     return std::make_unique<ShortTransaction>(plan, config, topic, transactionalId);
-}
-
-bool isTransactionalIdDenied(const client::ClientConfig& config, const QString& transactionalId) {
-    if (!WireClient::supportsConfig(config))
-        return false;
-    RequestRouter router(config);
-    const auto brokers = router.brokers();
-    if (!brokers || brokers->isEmpty())
-        return false;
-    // Any broker checks the right before it looks whether it is the coordinator.
-    protocol::DescribeTransactionsRequest request;
-    request.transactionalIds = {transactionalId.toStdString()};
-    const auto answer = router.at<protocol::DescribeTransactionsResponse>(
-        {brokers->first().host, brokers->first().port}, request, Attempt::tr("start transactions"));
-    return answer && !answer->transactionStates.empty() &&
-           answer->transactionStates.front().errorCode ==
-               protocol::code(protocol::KafkaError::TransactionalIdAuthorizationFailed);
 }
 
 } // namespace models::wire
