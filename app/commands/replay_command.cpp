@@ -17,6 +17,8 @@
 #include "app/common/terminal.h"
 #include "embedded-broker/platform/program_end.h"
 #include "models/base/format.h"
+#include "models/deadletters/outcomes.h"
+#include "models/operations/shell_text.h"
 #include "models/replay/piped_input.h"
 #include "models/replay/send_messages.h"
 #include "models/replay/send_option.h"
@@ -210,7 +212,27 @@ private:
         if (m_context->parts.isEmpty())
             return false;
         const auto& part = m_context->parts.first();
-        return part.offsetsLeft() == 0 && (m_parsed.has("open") || !part.letters.leftOut.isEmpty());
+        return part.offsetsLeft() == 0 && part.goesBack() && (!part.order.chosen || !part.letters.leftOut.isEmpty());
+    }
+
+    /// Says what has become of the dead letters that were sent again.
+    void reportOutcomes(const replay::Order& order) {
+        const auto outcomes = models::deadletters::awaitRunOutcomes(order.source, &m_context->store.database(),
+                                                                    order.sourceTopic, order.id);
+        if (!outcomes) {
+            printLines(u"their outcomes are unknown: %1"_s.arg(outcomes.error().toString()));
+            return;
+        }
+        const auto& counts = outcomes->counts;
+        printLines(models::deadletters::describe(*outcomes));
+        if (counts.waiting > 0)
+            printLines(u"To follow them: "_s +
+                       operations::shellLine(QStringList{u"samsa"_s, u"topic"_s, u"dead-letters"_s, order.sourceTopic} +
+                                             m_source->info().commandOptions));
+        m_outcome.insert(u"outcomes"_s, QJsonObject{{u"waiting"_s, counts.waiting},
+                                                    {u"read"_s, counts.read},
+                                                    {u"failedAgain"_s, counts.failedAgain},
+                                                    {u"unknown"_s, counts.unknown}});
     }
 
     /// Names the dead letters that are left out. Returns the exit code.
@@ -301,6 +323,8 @@ private:
                      {u"sentNow"_s, report.sentNow},
                      {u"repeatedMax"_s, report.tally.repeatedMax}};
         printReport(report);
+        if (m_context->parts.first().goesBack() && report.tally.sent > 0 && !m_context->control.stopping())
+            reportOutcomes(m_context->parts.first().order);
         if (report.finished || !m_context->control.stopping())
             return report.finished && report.leftOut.isEmpty() ? kOk : kIncomplete;
         printLines(adviceToContinue(unlock, nullptr).join(u'\n'));

@@ -23,7 +23,7 @@ Syntax replaySyntax() {
                    "options -c, -b and -F name the source. After a crash or an interruption, run the same "
                    "command to continue."_s,
         .examples = {{u"orders"_s, u"--to-topic"_s, u"orders-again"_s, u"--from"_s, u"yesterday"_s, u"--plan"_s},
-                     {u"orders.DLT"_s, u"--to-original"_s, u"--open"_s, u"--set"_s, u"value.currency=EUR"_s}}};
+                     {u"orders.DLT"_s, u"--to-original"_s, u"--set"_s, u"value.currency=EUR"_s}}};
     // A second word is refused, because it might be meant as the target.
     addTopic(syntax, "The topic to read, or a comma-separated list for another cluster.", true).takesMany = false;
     syntax.add("--to-cluster CLUSTER", "The target: a saved connection or a local cluster. The default is the source.");

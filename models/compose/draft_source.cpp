@@ -84,6 +84,17 @@ public:
             replay::describeOriginal(*m_given.original, m_sample.first, cluster, plan);
     }
 
+    [[nodiscard]] std::optional<EditedLetter> editedLetter() const override {
+        const auto& origin = draft().origin;
+        if (!origin || !origin->isDeadLetter || draft().count != 1)
+            return std::nullopt;
+        const client::Record& made = m_sample.first;
+        const auto* stored = m_given.original ? &m_given.original->record : nullptr;
+        const bool isSame = stored != nullptr && stored->key == made.key && stored->value == made.value &&
+                            stored->headers == made.headers;
+        return EditedLetter{{origin->topic, origin->partition}, origin->offset, !isSame};
+    }
+
     void open(replay::ReplayControl&) override {
         m_startedMs = QDateTime::currentMSecsSinceEpoch();
         m_composer.emplace(draft(), destination());
@@ -200,10 +211,6 @@ private:
         transfer.visitsAll = !transfer.isSample;
         if (!isEditOfOriginal())
             findings += checkHeaders(m_sample.first.headers);
-        if (m_given.sentBefore)
-            findings.append(sending::Finding::harm(
-                sending::HarmKind::Duplicates,
-                Text::tr("It has already been sent again. Sending it once more creates a duplicate.")));
         if (!m_sample.unchecked.isEmpty())
             findings.append({sending::Finding::Level::Warning, m_sample.unchecked});
         return findings;

@@ -16,8 +16,7 @@ struct DraftMessages {
     std::optional<QString> historyName = {};
 
     // These describe a draft that started from a stored message.
-    QString basedOn = {};    ///< Names that message, for the plan and the audit log.
-    bool sentBefore = false; ///< It is a dead letter that has been sent back already.
+    QString basedOn = {}; ///< Names that message, for the plan and the audit log.
     std::shared_ptr<const replay::EditedOriginal> original = {};
 
     /// If not empty, each of these texts is the value of one message, without placeholders.

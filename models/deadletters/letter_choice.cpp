@@ -51,6 +51,25 @@ qint64 LetterChoice::leaveOut(const Predicate& isUnwanted, std::optional<LeftOut
     return count;
 }
 
+void LetterChoice::markSent(ResendRecord& record) {
+    const auto identityOfRead = [](const ReadLetter& letter) {
+        return LetterIdentity{letter.partition,
+                              letter.offset,
+                              letter.timestampMs,
+                              letter.original,
+                              {letter.fromTopic, letter.fromPartition},
+                              letter.fromOffset};
+    };
+    for (const auto& letter : m_letters)
+        record.learn(identityOfRead(letter));
+    for (auto& letter : m_letters) {
+        const auto resends = record.resendsOf(identityOfRead(letter));
+        letter.wasSent = !resends.isEmpty();
+        if (letter.wasSent)
+            letter.sentBy = resends.last().sender;
+    }
+}
+
 void LetterChoice::linkOriginals() {
     std::vector<ReadLetter*> sorted;
     for (auto& letter : m_letters)
@@ -77,14 +96,6 @@ qint64 LetterChoice::countSharedOrigins() const {
         if (letter.isChosen && letter.knowsOrigin())
             ++counts[letter.origin()];
     return countChosen([&counts](const ReadLetter& each) { return each.knowsOrigin() && counts[each.origin()] > 1; });
-}
-
-qint64 LetterChoice::newestTimestampMs() const {
-    qint64 newestMs = 0;
-    for (const auto& letter : m_letters)
-        if (letter.isChosen || letter.repeatsChosen())
-            newestMs = std::max(newestMs, letter.timestampMs);
-    return newestMs;
 }
 
 QStringList LetterChoice::causesMatching(const QString& text) const {

@@ -2,7 +2,7 @@
 // Narrows the messages of a dead-letter topic to those that go back. Pure; one thread.
 
 #include "models/deadletters/letter_plan.h"
-#include "models/deadletters/original_id.h"
+#include "models/deadletters/resend_record.h"
 #include "models/sending/offset_range.h"
 
 #include <QSet>
@@ -23,16 +23,14 @@ struct ReadLetter {
     qint64 fromOffset = -1;
     OriginalId original = {};
     bool isChosen = false;
-    bool wasSent = false;
-    bool hasSentOriginal = false;            ///< It, or another dead letter of its original, was sent back.
-    QString sentBy = {};                     ///< Who has sent that original, if that is known.
+    bool wasSent = false; ///< It, or another dead letter about the same message, was sent again.
+    QString sentBy = {};
     const ReadLetter* sentThrough = nullptr; ///< Another dead letter of its original that is chosen.
     bool isOriginalGone = false;
     std::optional<LeftOutLetters::Reason> leftOutFor = {};
 
     [[nodiscard]] auto place() const { return std::tie(partition, offset); }
     [[nodiscard]] bool knowsOrigin() const { return original.has_value(); }
-    [[nodiscard]] bool repeatsChosen() const { return sentThrough != nullptr && sentThrough->isChosen; }
     [[nodiscard]] auto origin() const { return std::tie(fromOffset, fromPartition, fromTopic); }
 };
 
@@ -49,14 +47,13 @@ public:
 
     /// Returns how many chosen messages it has left out. With a `reason`, the plan lists them.
     qint64 leaveOut(const Predicate& isUnwanted, std::optional<LeftOutLetters::Reason> reason = {});
+    void markSent(ResendRecord& record);
     /// Links the dead letters of each original to the oldest chosen one.
     void linkOriginals();
 
     [[nodiscard]] qint64 countChosen(const Predicate& counts) const;
     /// Counts the chosen dead letters that name the same position as another chosen one.
     [[nodiscard]] qint64 countSharedOrigins() const;
-    /// The newest timestamp of the chosen dead letters, and of those that repeat their originals.
-    [[nodiscard]] qint64 newestTimestampMs() const;
     /// The exceptions of chosen letters that `text` names in full, or else those whose names contain it.
     [[nodiscard]] QStringList causesMatching(const QString& text) const;
     /// A range spans the offsets between its messages that hold none, such as transaction markers.

@@ -6,6 +6,7 @@
 #include "models/wire/shared_connections.h"
 
 #include <numeric>
+#include <thread>
 
 namespace models::deadletters {
 namespace {
@@ -263,6 +264,21 @@ Result<RunOutcomes> readRunOutcomes(const client::ClientConfig& config, store::D
         outcomes.doubt = Text::tr("Some of the dead letters were not found any more.");
     }
     return outcomes;
+}
+
+Result<RunOutcomes> awaitRunOutcomes(const client::ClientConfig& config, store::Database* database,
+                                     const QString& topic, const QString& run) {
+    const auto isRunning = [&config](const QString& id) {
+        const auto group = wire::AdminClient(config).group(id);
+        return group && !group->members.isEmpty();
+    };
+    JobControl control;
+    for (const QDeadlineTimer deadline(std::chrono::seconds(5));;) {
+        auto outcomes = TRY(readRunOutcomes(config, database, topic, run, control));
+        if (outcomes.counts.waiting == 0 || deadline.hasExpired() || std::ranges::none_of(outcomes.groups, isRunning))
+            return outcomes;
+        std::this_thread::sleep_for(std::chrono::milliseconds(500));
+    }
 }
 
 QString describe(const RunOutcomes& outcomes) {

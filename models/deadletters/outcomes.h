@@ -71,7 +71,10 @@ struct RunOutcomes {
 /// `topic` is the dead-letter topic, and `run` is the ID of the replay. It blocks. Call it again to follow them.
 Result<RunOutcomes> readRunOutcomes(const client::ClientConfig& config, store::Database* database, const QString& topic,
                                     const QString& run, JobControl& control);
-/// Whole sentences, such as "payment-service has read 8 of them. 2 failed again."
+/// Repeats readRunOutcomes() for a few seconds, while messages wait for a group whose consumers are running.
+Result<RunOutcomes> awaitRunOutcomes(const client::ClientConfig& config, store::Database* database,
+                                     const QString& topic, const QString& run);
+/// Whole sentences, such as "2 messages failed again. 8 messages were read by billing."
 QString describe(const RunOutcomes& outcomes);
 
 } // namespace models::deadletters

@@ -175,6 +175,13 @@ Result<ResendRecord> readResendRecord(const LetterTopic& topic) {
     return resendRecordOf(topic, TRY(readSharedEntries(topic.config, ResendEntry::keyPrefix(topic.name))));
 }
 
+Result<QList<Resend>> readResendsOf(const client::ClientConfig& config, store::Database* database, const QString& topic,
+                                    const client::Record& letter) {
+    const auto metadata = TRY(wire::AdminClient(config).metadata());
+    const auto record = TRY(readResendRecord(letterTopicIn(metadata, config, topic, database)));
+    return record.resendsOf(identityOf(deadLetterOf(letter.headers).value_or(DeadLetter()), letter));
+}
+
 QString senderNameOf(const client::ClientConfig& config) {
     const QString login = changes::principalOf(config);
     // Some services have one fixed login, such as $ConnectionString, which names nobody.

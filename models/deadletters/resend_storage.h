@@ -33,6 +33,9 @@ Result<SharedEntries> readSharedEntries(const client::ClientConfig& config, cons
 /// Joins the shared entries of this topic with those in samsa.db.
 Result<ResendRecord> resendRecordOf(const LetterTopic& topic, const SharedEntries& shared);
 Result<ResendRecord> readResendRecord(const LetterTopic& topic);
+/// ResendRecord::resendsOf() for one letter, as `topic` has it.
+Result<QList<Resend>> readResendsOf(const client::ClientConfig& config, store::Database* database, const QString& topic,
+                                    const client::Record& letter);
 
 /// The name under which a login is recorded as the sender.
 QString senderNameOf(const client::ClientConfig& config);

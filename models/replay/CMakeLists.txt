@@ -1,6 +1,6 @@
 find_package(OpenSSL 3.0 REQUIRED)
 samsa_qt_library(models_replay
-  OPERATIONS list_dead_letters.cpp send_messages.cpp
+  OPERATIONS send_messages.cpp
   SOURCES export_findings.cpp letter_selection.cpp letter_source.cpp piped_input.cpp
           computed_value.cpp duplicates.cpp copy_checks.cpp copy_options.cpp copy_text.cpp edit_preview.cpp
           edits.cpp facts.cpp
@@ -11,7 +11,8 @@ samsa_qt_library(models_replay
           message_step.cpp range_cursor.cpp run_input.cpp run_progress.cpp run_target.cpp
           number_ranges.cpp one_time_ledger.cpp stored_ledger.cpp
           schema_copy.cpp selection.cpp target_topic.cpp
-          topic_source.cpp same_topic.cpp plan_readers.cpp shown_messages.cpp waiting_letters.cpp
+          topic_source.cpp same_topic.cpp plan_readers.cpp shown_messages.cpp
+          resend_plan.cpp resend_run.cpp resend_turn.cpp
           option_bindings.cpp option_table.cpp send_option.cpp
           arrival_log.cpp edited_original.cpp
   LINKS models_base models_changes models_client models_deadletters models_formats models_masking models_messages

@@ -64,10 +64,6 @@ QString toStored(const Order& order) {
         json.insert(u"group"_s, decided.group);
     if (!decided.sourceTopicId.isEmpty())
         json.insert(u"sourceTopicId"_s, decided.sourceTopicId);
-    if (!decided.repeatedLetters.isEmpty())
-        json.insert(u"repeatedLetters"_s, decided.repeatedLetters);
-    if (decided.newestLetterMs > 0)
-        json.insert(u"newestLetterMs"_s, decided.newestLetterMs);
     if (!decided.targetTopicId.isEmpty())
         json.insert(u"targetTopicId"_s, decided.targetTopicId);
     if (decided.undecoded > 0)
@@ -115,8 +111,6 @@ Result<void> readStored(const QString& text, Order& order) {
     decided.schemaIds = json[u"provenSchemaIds"].toVariant().toStringList();
     decided.group = json[u"group"].toString();
     decided.sourceTopicId = json[u"sourceTopicId"].toString();
-    decided.repeatedLetters = json[u"repeatedLetters"].toString();
-    decided.newestLetterMs = json[u"newestLetterMs"].toInteger();
     decided.targetTopicId = json[u"targetTopicId"].toString();
     decided.undecoded = json[u"undecoded"].toInteger();
     decided.expired = json[u"expired"].toString();

@@ -26,7 +26,8 @@ struct CopyOptions {
     QString distinct = {};        ///< A field. Of the messages with the same value in it, only the oldest is sent.
     qint64 limit = 0;             ///< The most messages to send, or 0 for all.
     QString cause = {};           ///< Of dead letters that go back: their exception, or a part of its name.
-    bool onlyOpen = false;        ///< Of dead letters that go back: only those whose original was not sent back before.
+    bool onlyOpen = false;        ///< The request names the default. That is part of its identity.
+    bool includesSent = false;    ///< Of dead letters that go back: also those that were already sent again.
     bool overwritesNewer = false; ///< Of dead letters that go back: also those whose keys have newer values.
 
     bool createTopic = false; ///< A missing target topic is created like the source.
@@ -54,13 +55,10 @@ struct CopyDecisions {
     QStringList schemaIds = {};   ///< The source's IDs that the samples have proven, such as "key:7".
     QString group = {};           ///< Replays of several topics that were started together share it.
     QString sourceTopicId = {};   ///< The topic that the offsets belong to. Empty if the brokers do not report it.
-    /// Dead letters that are left out, because another one brings their original back. See offsetsText().
-    QString repeatedLetters = {};
-    qint64 newestLetterMs = 0;  ///< The newest timestamp of the dead letters that it sends or leaves out as repeats.
-    QString targetTopicId = {}; ///< The topic that gets the messages. Empty if the brokers do not report it.
-    qint64 undecoded = 0;       ///< Messages that are left out, because the filter could not decode them.
-    QString expired = {};       ///< Offsets that the source deleted before they were sent. See offsetsText().
-    QString refusedAt = {};     ///< The message at which a run was refused, so that the next plan's sample has it.
+    QString targetTopicId = {};   ///< The topic that gets the messages. Empty if the brokers do not report it.
+    qint64 undecoded = 0;         ///< Messages that are left out, because the filter could not decode them.
+    QString expired = {};         ///< Offsets that the source deleted before they were sent. See offsetsText().
+    QString refusedAt = {};       ///< The message at which a run was refused, so that the next plan's sample has it.
     bool operator==(const CopyDecisions&) const = default;
 };
 

@@ -543,6 +543,8 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     }
     if (order.id.isEmpty())
         order.id = newReplayId();
+    if (back)
+        prepared.findings += planResend(prepared, *topic, store);
     const auto known = resumes     ? TRY(findReadableRest(prepared, *reader))
                        : selection ? selection->ranges
                                    : without(order.ranges, prepared.heldBack);

@@ -9,6 +9,7 @@
 #include "models/replay/file_source.h"
 #include "models/replay/order.h"
 #include "models/replay/replay_store.h"
+#include "models/replay/resend_plan.h"
 #include "models/replay/schema_copy.h"
 #include "models/sending/finding.h"
 #include "models/sending/message_summary.h"
@@ -46,7 +47,7 @@ struct TargetFacts {
     QString topicId = {};             ///< Empty if the brokers do not report it.
     providers::TopicRules rules = {}; ///< What the cluster's provider allows, if the topic is to be created.
     bool isEmpty = false;             ///< The topic is known to hold no message.
-    bool deniesTransactions = false;  ///< The login may not use the transactional ID. Only an import asks.
+    bool deniesTransactions = false;  ///< The login may not use the transactional ID.
 };
 
 using sending::Finding;
@@ -108,6 +109,7 @@ struct Prepared {
     SchemaCopyPlan schemas;
     MaskingFacts masking;
     bool hasSchemaIds = false;            ///< Sampled messages name schemas.
+    std::optional<ResendPlan> resend;     ///< It is set if the run sends dead letters again.
     QMap<QString, TargetFacts> originals; ///< The topics that dead letters go back to.
     deadletters::LetterPlan letters;      ///< Of dead letters that go back: which are sent, and which are not.
 

@@ -3,13 +3,13 @@
 #include "models/base/format.h"
 #include "models/deadletters/letter_choice.h"
 #include "models/deadletters/letter_reader.h"
+#include "models/deadletters/resend_storage.h"
 #include "models/replay/letter_source.h"
-#include "models/replay/open_letters.h"
-#include "models/replay/replay_history.h"
 #include "models/replay/replay_ranges.h"
 #include "models/replay/rewriter.h"
 #include "models/replay/text.h"
 #include "models/wire/fetch_reader.h"
+#include "models/wire/shared_connections.h"
 
 #include <algorithm>
 
@@ -17,21 +17,11 @@ namespace models::replay {
 namespace {
 
 constexpr std::chrono::seconds kLetterExtentTimeout{15};
-/// Unless only open dead letters are wanted, those that were sent back are read only this near to the chosen ones.
-constexpr qint64 kNearbyOffsets = 5'000;
 constexpr qint64 kUnscannedOffsetsMax = 1'000;
 
 using deadletters::LetterChoice;
 using deadletters::ReadLetter;
 using LeftOutFor = deadletters::LeftOutLetters::Reason;
-
-void markSent(LetterChoice& letters, const QList<SentBack>& sent) {
-    const OpenLetters open(letters.all(), sent);
-    for (auto& letter : letters.all()) {
-        letter.wasSent = open.wasSent(letter);
-        letter.hasSentOriginal = !open.isOpen(letter);
-    }
-}
 
 Finding visibleNote(const QString& text) {
     return {Finding::Level::Note, text};
@@ -54,33 +44,10 @@ Result<void> keepCause(LetterChoice& letters, Prepared& prepared) {
     return {};
 }
 
-Result<void> keepOpen(LetterChoice& letters, Prepared& prepared, ReplayStore& store) {
-    auto& findings = prepared.findings;
-    letters.leaveOut(&ReadLetter::hasSentOriginal, LeftOutFor::AlreadySent);
-    findings.append(visibleNote(Text::tr("Samsa knows only what it has sent again from this computer. Dead letters "
-                                         "that a colleague or another tool has sent still count as open.")));
-    const auto replays = TRY(store.sentBack(prepared.order.sourceCluster, prepared.order.sourceTopic));
-    for (const auto& replay : replays) {
-        if (replay.state == ReplayState::Done)
-            continue;
-        const QString text = Text::tr("Replay %1 of these dead letters is unfinished. Its last batch and the rest "
-                                      "count as open and could arrive twice, so continue or forget it first.")
-                                 .arg(replay.id);
-        const bool mayHaveUnrecordedBatch = replay.state == ReplayState::Running; // It is at work, or has crashed.
-        findings.append(mayHaveUnrecordedBatch ? Finding::harm(HarmKind::Duplicates, text)
-                                               : Finding{Finding::Level::Warning, text});
-    }
-    return {};
-}
-
 void reportDoubts(const LetterChoice& letters, qint64 chosen, QList<Finding>& findings) {
-    const qint64 repeated =
-        letters.countChosen([](const ReadLetter& each) { return each.hasSentOriginal && !each.wasSent; });
-    if (repeated > 0)
-        findings.append(Finding::harm(HarmKind::Duplicates,
-                                      Text::tr("The originals of some dead letters (%1) were already sent again "
-                                               "through other dead letters: they will be duplicated.")
-                                          .arg(format::count(repeated))));
+    if (const qint64 repeated = letters.countChosen(&ReadLetter::wasSent); repeated > 0)
+        findings.append(visibleNote(Text::tr("Dead letters that were already sent again are sent once more (%1).")
+                                        .arg(format::count(repeated))));
     if (const qint64 shared = letters.countSharedOrigins(); shared > 0)
         findings.append(
             {Finding::Level::Warning,
@@ -95,22 +62,10 @@ void reportDoubts(const LetterChoice& letters, qint64 chosen, QList<Finding>& fi
                                         .arg(format::count(unknown))));
 }
 
-/// The dead letters that were sent back and are still in the topic, as far as they are to be compared.
-Result<QList<Range>> sentRangesToRead(const Order& order, const QList<SentBack>& sent, client::RecordReader& reader,
-                                      const client::TopicState& topic) {
-    QList<Range> ranges, nearby;
-    for (const auto& each : sent)
-        ranges.append(each.range);
-    ranges = joined(ranges);
-    const auto within = [](const QList<Range>& all, const QList<Range>& bounds) {
-        return without(all, without(all, joined(bounds)));
-    };
-    if (!order.options.onlyOpen) {
-        for (const auto& range : order.ranges)
-            nearby.append({range.partition, range.first - kNearbyOffsets, range.until + kNearbyOffsets});
-        ranges = within(ranges, nearby);
-    }
-    ranges = without(ranges, order.ranges);
+/// The dead letters beyond the order's ranges that an earlier version has sent and that are still in the topic.
+Result<QList<Range>> sentRangesToRead(const Order& order, const deadletters::ResendRecord& record,
+                                      client::RecordReader& reader, const client::TopicState& topic) {
+    QList<Range> ranges = without(joined(record.earlierRanges()), order.ranges);
     if (ranges.isEmpty())
         return ranges;
     QList<int> partitions;
@@ -121,7 +76,7 @@ Result<QList<Range>> sentRangesToRead(const Order& order, const QList<SentBack>&
     QList<Range> stored;
     for (const auto& [partition, extent] : extents.asKeyValueRange())
         stored.append({partition, extent.first, extent.second});
-    return within(ranges, stored);
+    return without(ranges, without(ranges, joined(stored)));
 }
 
 /// Narrows the ranges by the times and the filter.
@@ -155,10 +110,11 @@ Result<void> applyLimit(Order& order, MessageSelection& selection, ReplayControl
 }
 
 /// Narrows the order's ranges to one dead letter for each wanted original.
-Result<void> keepOnePerOriginal(LetterChoice& letters, Prepared& prepared, ReplayStore& store) {
+Result<void> keepOnePerOriginal(LetterChoice& letters, Prepared& prepared) {
     Order& order = prepared.order;
     auto& findings = prepared.findings;
-    if (order.options.onlyOpen || !order.options.cause.isEmpty())
+    // If none is a dead letter, the plan is refused later, and says why.
+    if (letters.countChosen([](const ReadLetter& each) { return each.exception.has_value(); }) > 0)
         if (const qint64 others = letters.leaveOut([](const ReadLetter& each) { return !each.exception; }); others > 0)
             findings.append(
                 {Finding::Level::Warning,
@@ -166,8 +122,12 @@ Result<void> keepOnePerOriginal(LetterChoice& letters, Prepared& prepared, Repla
     if (!order.options.cause.isEmpty())
         TRY(keepCause(letters, prepared));
     letters.linkOriginals();
-    if (order.options.onlyOpen)
-        TRY(keepOpen(letters, prepared, store));
+    // The letters of a trial stay for now, because `distinct` has to see them.
+    const auto isDone = [&order](const ReadLetter& each) {
+        return each.wasSent && !covers(order.alreadySent, each.partition, each.offset);
+    };
+    if (!order.options.includesSent)
+        letters.leaveOut(isDone, LeftOutFor::AlreadySent);
     letters.leaveOut([](const ReadLetter& each) { return each.sentThrough != nullptr; }, LeftOutFor::SameOriginal);
     order.ranges = letters.rangesOf(&ReadLetter::isChosen);
     return {};
@@ -222,6 +182,9 @@ Result<std::optional<MessageSelection>> chooseLetters(Prepared& prepared, wire::
                                                       client::RecordReader& reader, const client::TopicState& topic,
                                                       ReplayStore& store, ReplayControl& control) {
     Order& order = prepared.order;
+    const deadletters::LetterTopic letterTopic{order.source, order.sourceCluster, topic.name, topic.topicId,
+                                               &store.database()};
+    auto readingRecord = wire::sideBySide([&letterTopic] { return deadletters::readResendRecord(letterTopic); });
     const auto heldBack =
         TRY(awaitTransactions(reader, order.sourceTopic, TRY(fillRanges(order, cluster, reader, topic)), control));
     if (!heldBack.isEmpty())
@@ -229,10 +192,10 @@ Result<std::optional<MessageSelection>> chooseLetters(Prepared& prepared, wire::
     order.needsSelection = false;
     MessageSelection selection;
     TRY(applyFilter(order, selection, control));
-    const auto sent = TRY(sentBackFrom(store, order.sourceCluster, order.sourceTopic, topic.topicId));
+    auto resent = TRY(readingRecord.get());
     Order reading = order;
     if (!order.ranges.isEmpty())
-        reading.ranges = joined(order.ranges + TRY(sentRangesToRead(order, sent, reader, topic)));
+        reading.ranges = joined(order.ranges + TRY(sentRangesToRead(order, resent, reader, topic)));
 
     LetterChoice letters;
     const auto keys = TRY(openKeyReader(order));
@@ -243,13 +206,11 @@ Result<std::optional<MessageSelection>> chooseLetters(Prepared& prepared, wire::
                        return true;
                    }));
     letters.sort();
-    markSent(letters, sent);
-    TRY(keepOnePerOriginal(letters, prepared, store));
+    letters.markSent(resent);
+    TRY(keepOnePerOriginal(letters, prepared));
     TRY(keepSendable(letters, prepared, *keys, control));
     TRY(applyLimit(order, selection, control));
     letters.leaveOut([&order](const ReadLetter& each) { return !covers(order.ranges, each.partition, each.offset); });
-    order.decided.repeatedLetters = offsetsText(letters.rangesOf(&ReadLetter::repeatsChosen));
-    order.decided.newestLetterMs = letters.newestTimestampMs();
 
     selection.ranges = order.ranges;
     selection.messages = letters.countChosen([](const ReadLetter&) { return true; });

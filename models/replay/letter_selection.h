@@ -1,5 +1,6 @@
 #pragma once
-// Chooses the dead letters that go back to their topics, so that each original is sent once (open_letters.h).
+// Chooses the dead letters that go back to their topics, so that each original is sent once
+// (deadletters/resend_record.h).
 
 #include "models/replay/facts.h"
 #include "models/replay/message_selection.h"

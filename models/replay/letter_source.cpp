@@ -75,12 +75,13 @@ private:
 class RestoringSource final : public Source {
 public:
     RestoringSource(std::unique_ptr<Source> letters, const Order& order, std::unique_ptr<masking::Masker> masker,
-                    LetterPlaces& empty)
+                    LetterPlaces& empty, RunLetters::Listener listener)
         : m_letters(std::move(letters))
         , m_originals(order.source)
         , m_ranges(order.ranges)
         , m_masker(std::move(masker))
-        , m_empty(empty) {}
+        , m_empty(empty)
+        , m_listener(std::move(listener)) {}
 
     Result<void> assign(const QList<Start>& starts) override {
         m_held.reset();
@@ -88,8 +89,12 @@ public:
     }
 
     Result<Batch> poll(int recordsMax, qint64 bytesMax, std::chrono::milliseconds timeout) override {
-        if (!m_held)
+        if (!m_held) {
             m_held = TRY(m_letters->poll(recordsMax, bytesMax, timeout));
+            for (const auto& letter : std::as_const(m_held->records))
+                if (m_listener && covers(m_ranges, letter.partition, letter.offset))
+                    m_listener(letter);
+        }
         const auto empty = restoreLetters(m_originals, m_ranges, m_held->records);
         if (!empty && !sending::isTemporary(empty.error()))
             return std::unexpected(empty.error());
@@ -113,6 +118,7 @@ private:
     const QList<Range> m_ranges;
     const std::unique_ptr<masking::Masker> m_masker;
     LetterPlaces& m_empty;
+    const RunLetters::Listener m_listener;
     std::optional<Batch> m_held;
 };
 
@@ -148,7 +154,8 @@ Result<std::unique_ptr<client::RecordReader>> openSampleReader(const Order& orde
 
 Result<std::unique_ptr<Source>> RunLetters::openSource(const Order& order, const MakeMasker& makeMasker, bool scans) {
     auto letters = TRY(TopicSource::open(order, {}, scans));
-    return std::make_unique<RestoringSource>(std::move(letters), order, makeMasker ? makeMasker() : nullptr, m_empty);
+    return std::make_unique<RestoringSource>(std::move(letters), order, makeMasker ? makeMasker() : nullptr, m_empty,
+                                             m_listener);
 }
 
 Result<void> RunLetters::findNewerValues(const Prepared& prepared, const QList<Range>& left,

@@ -23,6 +23,10 @@ Result<std::unique_ptr<client::RecordReader>> openSampleReader(const Order& orde
 /// The dead letters of one run. It leaves out those that have become unsendable since their plan.
 class RunLetters {
 public:
+    using Listener = std::function<void(const client::Record&)>;
+
+    /// `listener` gets each letter that the run wants as the dead-letter topic has it, before the run does.
+    void setListener(Listener listener) { m_listener = std::move(listener); }
     /// It must not outlive this object. The arguments are those of TopicSource::open().
     Result<std::unique_ptr<Source>> openSource(const Order& order, const MakeMasker& makeMasker, bool scans);
     /// Call it when the run has ended any transaction of an earlier run, whose messages would count as newer.
@@ -37,6 +41,7 @@ public:
 private:
     QSet<deadletters::LetterPlace> m_outdated, m_passedOver, m_empty;
     QStringList m_doubts;
+    Listener m_listener;
 };
 
 } // namespace models::replay

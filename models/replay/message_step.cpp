@@ -5,6 +5,15 @@
 #include "models/wire/admin_client.h"
 
 namespace models::replay {
+namespace {
+
+bool isEditOf(const client::Record& made, const client::Record& letter, const Order& order) {
+    const auto editsHeader = [](const Edit& edit) { return edit.place.startsWith(u"headers"); };
+    return made.key != letter.key || made.value != letter.value ||
+           (order.edits && std::ranges::any_of(order.edits->list, editsHeader));
+}
+
+} // namespace
 
 MessageStep::MessageStep(Prepared& prepared, ReplayStore& store, sending::Sender& sender)
     : m_prepared(prepared)
@@ -45,6 +54,7 @@ Result<qint64> MessageStep::send(const client::Record& record, int wishedPartiti
                              "(--offsets %1:%2 --plan) says why.")
                         .arg(record.partition)
                         .arg(record.offset));
+    m_wasEdited = m_prepared.resend && isEditOf(made->record, record, m_order);
     if (m_schemas)
         TRY(m_schemas->rewrite(made->record));
     int partition = partitionFor(made->record, wishedPartition);

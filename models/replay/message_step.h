@@ -21,6 +21,8 @@ public:
 
     /// Whether Samsa itself has refused a message, so that another attempt is of no use.
     [[nodiscard]] bool hasRefused() const { return m_hasRefused || m_sender.hasRefused(); }
+    /// Whether the edits have changed the key, the value or the headers of the last message.
+    [[nodiscard]] bool wasEdited() const { return m_wasEdited; }
     [[nodiscard]] QStringList notes() const { return m_schemas ? m_schemas->warnings() : QStringList(); }
 
 private:
@@ -39,6 +41,7 @@ private:
     std::optional<SchemaCopier> m_schemas; ///< It is empty if the IDs stay.
     QHash<QString, int> m_partitionsOf;
     bool m_hasRefused = false;
+    bool m_wasEdited = false;
 };
 
 } // namespace models::replay

@@ -35,6 +35,8 @@ public:
             report.error().why = failureText(report.error().why);
             m_outcome.failure = report.error();
         }
+        if (m_run.prepared.transactional)
+            (void)m_run.target.forgetPosition(); // Otherwise the group disappears when its offsets expire.
         m_outcome.wasStopped = m_run.control.stopping();
         const QStringList notes = m_source.finish(m_outcome, m_run.target.sender(), m_context);
         if (report)

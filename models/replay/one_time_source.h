@@ -44,6 +44,15 @@ public:
     virtual void describe(const sending::Admission& admission, const operations::ClusterInfo& cluster,
                           operations::Plan& plan) const = 0;
 
+    struct EditedLetter {
+        client::TopicPartition place;
+        qint64 offset = 0;
+        bool isChanged = true;
+    };
+    /// The dead letter that its only message stands for, after inspect(). The run records it as sent again, and uses a
+    /// transaction for that if it may.
+    [[nodiscard]] virtual std::optional<EditedLetter> editedLetter() const { return {}; }
+
     /// The run calls it before assign(). `control` lives until finish().
     virtual void open(ReplayControl& control) = 0;
     /// It hears of warnings during the run. Without it, they become part of the result.

@@ -17,14 +17,11 @@ namespace {
 constexpr int kExaminedMax = 200;
 const QString kForgotten = QStringLiteral("forgotten");
 
-/// What a replay has sent, in order. Once it is finished, that includes the dead letters that it left out as repeats.
+/// What a replay has sent, in order.
 QList<Range> sentRangesOf(const StoredReplay& replay) {
     if (replay.state != ReplayState::Done || replay.detail == kForgotten)
         return without(replay.ranges, leftOf(replay.ranges, replay.positions));
-    const auto stored = fromStored(replay.options);
-    if (!stored || stored->decided.repeatedLetters.isEmpty())
-        return replay.ranges;
-    return joined(replay.ranges + parseOffsets(stored->decided.repeatedLetters).value_or(QList<Range>()));
+    return replay.ranges;
 }
 
 qint64 overlap(const StoredReplay& earlier, const Order& order) {
@@ -128,18 +125,6 @@ bool isFromEarlierTopic(const CopyDecisions& decided, const QString& topicId) {
     return !topicId.isEmpty() && !decided.sourceTopicId.isEmpty() && decided.sourceTopicId != topicId;
 }
 
-/// The timestamp of the order's only message, or 0 if it cannot be read.
-qint64 timestampOfOnlyLetter(const Order& order) {
-    qint64 timestampMs = 0;
-    ReplayControl control;
-    (void)readRanges(order, control, QStringLiteral("%1/%2"), false, [&](const client::Record& record) -> Result<bool> {
-        if (covers(order.ranges, record.partition, record.offset))
-            timestampMs = record.timestampMs;
-        return true;
-    });
-    return timestampMs;
-}
-
 } // namespace
 
 Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const client::ClientConfig& config, const QString& topic) {
@@ -155,7 +140,7 @@ Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const QString& clusterI
         const CopyDecisions decided = fromStored(replay.options).value_or(StoredOptions()).decided;
         if (!isFromEarlierTopic(decided, topicId))
             for (const auto& range : sentRangesOf(replay))
-                all.append({range, replay.updatedMs, replay.id, decided.newestLetterMs});
+                all.append({range, replay.updatedMs, replay.id, 0});
     }
     return all;
 }
@@ -170,7 +155,6 @@ Result<void> noteSentBack(ReplayStore& store, const client::ClientConfig& config
     order.sourceCluster = metadata.clusterId;
     order.decided.sourceTopicId = topicIdIn(metadata, topic);
     order.ranges = {{partition, offset, offset + 1}};
-    order.decided.newestLetterMs = timestampOfOnlyLetter(order);
     auto edits = std::make_shared<Edits>();
     edits->toOriginal = true;
     order.edits = edits;

@@ -449,6 +449,8 @@ Result<operations::Plan> SendMessages::plan(operations::Context& context) const 
     plan.safety = operations::Safety::Disruptive;
     for (auto& part : progress->parts)
         TRY(admitPart(part, context, progress->control, *progress->memory, plan));
+    if (order.oneTimeSource)
+        TRY(planEditedLetter(progress->parts.first(), progress->store, context));
     TRY(sending::addFindings(findingsOf(parts), plan.title, plan));
     if (!order.file.isEmpty() && parts.first().source.file.messages == 0)
         return fail(ErrorCode::NotFound, plan.title, Text::tr("the file contains no messages"));

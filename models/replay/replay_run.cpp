@@ -6,6 +6,7 @@
 #include "models/base/format.h"
 #include "models/replay/message_step.h"
 #include "models/replay/replay_ranges.h"
+#include "models/replay/resend_run.h"
 #include "models/replay/run_input.h"
 #include "models/replay/run_ledger.h"
 #include "models/replay/text.h"
@@ -24,6 +25,7 @@ using Clock = std::chrono::steady_clock;
 constexpr auto kOvertimeMax = 4s; ///< A batch that the rate limit holds up may prolong its portion by so much.
 constexpr qint64 kScaleMax = 16;  ///< A transaction holds at most so many times kChunkMessages and kChunkBytes.
 constexpr int kAttemptsMax = 5;
+constexpr int kFencingsMax = 10; ///< In a row, by other runs that send letters of the same topic.
 
 /// The messages between two commits.
 struct Portion {
@@ -55,6 +57,10 @@ public:
         , m_target(plan, context, m_prepared, control, m_progress) {
         const RunLedger::Parts parts{m_prepared, m_target, m_progress, control, m_arrived, m_cursor.positions()};
         m_ledger = m_order.canBeReadAgain() ? storedLedger(parts, store) : oneTimeLedger(parts, context);
+        if (m_prepared.resend) {
+            m_resend.emplace(plan, m_prepared, store, control, m_progress);
+            m_input.letters().setListener([this](const client::Record& letter) { m_resend->noteLetter(letter); });
+        }
     }
 
     Result<Report> operator()() {
@@ -90,7 +96,7 @@ private:
             TRY(openSource());
             firstRead = wire::sideBySide([this] { m_input.readFirstBatch(); });
         }
-        TRY(openTarget(crashed));
+        TRY(openTarget(crashed, crashed));
         TRY(m_ledger->begin());
         m_hasAborted = crashed && m_prepared.transactional;
         if (crashed && !m_prepared.transactional)
@@ -109,8 +115,12 @@ private:
     }
 
     /// Opens or replaces the producer, and goes back to what has arrived. The caller restarts the input.
-    Result<void> openTarget(bool crashed) {
+    Result<void> openTarget(bool crashed, bool mayHaveOpenTransaction) {
+        if (m_resend)
+            TRY(m_resend->awaitTurn(mayHaveOpenTransaction));
         TRY(m_target.open(m_ledger->hasBegun()));
+        if (m_resend)
+            TRY(m_resend->readRecord());
         m_cursor.setPositions(m_arrived.positions);
         m_tally = m_arrived.tally;
         if (m_prepared.transactional)
@@ -182,7 +192,9 @@ private:
 
     /// Prepares another attempt at a portion that has failed, if that cannot repeat a message.
     Result<void> recover(const Error& error, int failures) {
-        if (!m_target.giveUpIdempotence(error)) {
+        if (m_resend && failures < kFencingsMax && m_resend->noteFencing(error)) {
+            m_hasAborted = m_hasAborted || (m_target.hasOpenPortion() && !m_target.sender().arrivals().isEmpty());
+        } else if (!m_target.giveUpIdempotence(error)) {
             const bool shortCommitFailed = m_target.giveUpShortTransaction() && m_tally.sent != m_arrived.tally.sent;
             const bool mayPass = shortCommitFailed || error.code == ErrorCode::TimedOut ||
                                  error.code == ErrorCode::Unreachable || error.code == ErrorCode::Internal ||
@@ -198,7 +210,7 @@ private:
             m_control.waitFor(500ms * failures);
         }
         m_ledger->notePortionRepeated();
-        TRY(openTarget(false));
+        TRY(openTarget(false, true));
         m_progress.endWaiting();
         return m_input.restart();
     }
@@ -269,13 +281,18 @@ private:
                 return {};
             if (!m_cursor.isReading(record.partition))
                 continue;
-            if (m_cursor.wants(record.partition, record.offset) && !m_input.letters().passesOver(record))
+            if (m_cursor.wants(record.partition, record.offset) && !passesOver(record))
                 TRY(sendMessage(record, portion));
             m_cursor.moveTo(record.partition, record.offset + 1);
         }
         for (const auto& [partition, end] : batch.endOffset.asKeyValueRange())
             m_cursor.reachEnd(partition, end);
         return {};
+    }
+
+    /// A letter that somebody else has sent also has a newer value, so that reason comes first.
+    bool passesOver(const client::Record& record) {
+        return m_resend && (m_resend->wasSent(record.partition, record.offset) || m_input.letters().passesOver(record));
     }
 
     /// At a slow rate a batch takes long, and a transaction must end long before its coordinator aborts it.
@@ -302,6 +319,8 @@ private:
             return std::unexpected(bytes.error());
         }
         m_ledger->noteSent(record.offset);
+        if (m_resend)
+            m_resend->noteSent(record.partition, record.offset, m_step.wasEdited());
         portion.bytes += *bytes;
         ++portion.messages;
         return {};
@@ -322,7 +341,11 @@ private:
         m_tally.bytes += portion.bytes;
         if (!m_target.sender().idempotent())
             noteUnseenRetries(portion.messages);
+        if (m_resend)
+            TRY(m_resend->write(m_target.sender()));
         const auto arrivals = TRY(m_target.commit({m_cursor.positions(), m_tally, m_order.job}));
+        if (m_resend)
+            TRY(m_resend->finishPortion());
         for (const auto& [partition, arrival] : arrivals.asKeyValueRange())
             m_arrivals[partition].add(arrival);
         m_progress.countPortion(portion.messages);
@@ -369,7 +392,10 @@ private:
         report.sentNow = m_tally.sent - m_sentBefore;
         report.transactional = m_prepared.transactional;
         report.elapsedMs = m_progress.elapsedMs();
-        report.notes = m_notes + m_target.sender().notes() + m_target.sender().keyNotes() + m_step.notes() + m_input.letters().notes();
+        report.notes = m_notes + m_target.sender().notes() + m_target.sender().keyNotes() + m_step.notes() +
+                       m_input.letters().notes();
+        if (m_resend)
+            report.notes += m_resend->notes();
         if (m_hasAborted)
             report.notes.append(
                 Text::tr("Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in "
@@ -388,6 +414,7 @@ private:
     RangeCursor& m_cursor = m_input.cursor(); ///< It is past what has been handed to the producer.
     MessageStep m_step{m_prepared, m_store, m_target.sender()};
     std::unique_ptr<RunLedger> m_ledger;
+    std::optional<ResendRun> m_resend;
     Throttle m_throttle;
     Tally m_tally;            ///< It includes the portion that is being committed.
     TargetPosition m_arrived; ///< What the target has acknowledged.

@@ -185,7 +185,7 @@ void warnOfEarlierRuns(Prepared& prepared, ReplayStore& store) {
                                       Text::tr("It continues without a rate limit. The earlier version of Samsa that "
                                                "began it did not record whether it had one.")});
     }
-    if (prepared.earlier || prepared.newTopic)
+    if (prepared.earlier || prepared.newTopic || prepared.goesBack()) // Dead letters have their own record.
         return;
     prepared.findings += checkUnfinishedPipes(prepared, store);
     const auto before = sentBefore(store, prepared.order).value_or(std::nullopt);
@@ -193,14 +193,8 @@ void warnOfEarlierRuns(Prepared& prepared, ReplayStore& store) {
         return;
     const QString count = format::count(before->offsets), when = format::dateTime(before->whenMs);
     const QString text =
-        prepared.goesBack()
-            ? Text::tr("Up to %1 of these messages had already been sent again by %2 (replay %3): they will be "
-                       "duplicated.")
-                      .arg(count, when, before->id) +
-                  u' ' + Text::tr("To avoid that, send only the open dead letters (--open).")
-            : Text::tr("Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be "
-                       "duplicated.")
-                  .arg(count, prepared.order.targetTopic, when, before->id);
+        Text::tr("Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.")
+            .arg(count, prepared.order.targetTopic, when, before->id);
     prepared.findings.prepend(Finding::harm(HarmKind::Duplicates, text));
 }
 

@@ -1,5 +1,6 @@
 #include "models/replay/run_target.h"
 
+#include "models/base/failure_names.h"
 #include "models/replay/one_time_source.h"
 #include "models/replay/text.h"
 #include "models/wire/admin_client.h"
@@ -31,7 +32,9 @@ RunTarget::RunTarget(const client::ApprovedPlan& plan, operations::Context& cont
     , m_isShort(fitsShortTransaction(prepared)) {}
 
 QString RunTarget::transactionalId() const {
-    return m_prepared.transactional ? groupOf(m_order.id) : QString();
+    if (!m_prepared.transactional)
+        return {};
+    return m_prepared.resend ? transactionalIdOfLetters(m_prepared.resend->topic) : groupOf(m_order.id);
 }
 
 Result<void> RunTarget::open(bool hasBegun) {
@@ -44,6 +47,7 @@ Result<void> RunTarget::open(bool hasBegun) {
                            .idempotent = m_isIdempotent,
                            .fillsBatches = m_prepared.transactional || isStream,
                            .reportsArrivals = m_order.offsetCount() <= reportedMax,
+                           .reportsPlaces = m_prepared.resend.has_value(),
                            .groupsMessages = isStream}));
         if (m_prepared.transactional)
             TRY(initTransactions(hasBegun));
@@ -121,14 +125,17 @@ Result<void> RunTarget::begin() {
 }
 
 Result<client::Arrivals> RunTarget::commit(const TargetPosition& position) {
-    if (m_order.canBeReadAgain()) {
+    if (m_order.canBeReadAgain() || m_prepared.transactional) {
         const auto offsets = TRY(toCommitted(position, m_order.targetTopic, m_prepared.target.partitions));
         TRY(m_sender.commit(groupOf(m_order.id), offsets, std::chrono::seconds(m_prepared.transactional ? 60 : 320)));
     } else {
         TRY(awaitAcknowledgements());
     }
     m_hasOpenPortion = false;
-    return m_sender.arrivals();
+    auto arrivals = m_sender.arrivals();
+    if (m_prepared.resend)
+        arrivals.remove({kResendRecordTopic.toString(), 0});
+    return arrivals;
 }
 
 /// It waits in slices, so that a stop does not have to wait for brokers that do not answer.
@@ -153,7 +160,7 @@ Result<void> RunTarget::awaitAcknowledgements() {
 }
 
 void RunTarget::abort() {
-    if (m_hasOpenPortion && m_order.canBeReadAgain())
+    if (m_hasOpenPortion && (m_order.canBeReadAgain() || m_prepared.transactional))
         (void)m_sender.abort(std::chrono::seconds(10));
 }
 

@@ -140,15 +140,18 @@ Result<void> createTargetTopic(const client::ApprovedPlan& approved, Prepared& p
     const auto admin = providers::openAdmin(prepared.order.target);
     wire::AdminClient& cluster = *admin;
     TRY(cluster.createTopic(approved, *prepared.newTopic));
-    const QString what = Text::tr("create topic %1").arg(prepared.order.targetTopic);
+    prepared.order.decided.targetTopicId = TRY(awaitNewTopic(cluster, prepared.order.targetTopic, control));
+    return {};
+}
+
+Result<QString> awaitNewTopic(wire::AdminClient& cluster, const QString& name, ReplayControl& control) {
+    const QString what = Text::tr("create topic %1").arg(name);
     const auto deadline = std::chrono::steady_clock::now() + kNewTopicWaitMax;
     while (std::chrono::steady_clock::now() < deadline) {
         const auto metadata = TRY(cluster.metadata());
-        const auto* topic = topicIn(metadata, prepared.order.targetTopic);
-        if (topic != nullptr && takesMessages(cluster, *topic)) {
-            prepared.order.decided.targetTopicId = topic->topicId;
-            return {};
-        }
+        const auto* topic = topicIn(metadata, name);
+        if (topic != nullptr && takesMessages(cluster, *topic))
+            return topic->topicId;
         if (!control.waitFor(std::chrono::milliseconds(50)))
             return fail(ErrorCode::Cancelled, what, Text::tr("it was stopped before anything was sent"));
     }

@@ -34,4 +34,7 @@ void planTargetTopic(Prepared& prepared);
 /// Creates `prepared.newTopic`, and waits until its partitions have leaders.
 Result<void> createTargetTopic(const client::ApprovedPlan& approved, Prepared& prepared, ReplayControl& control);
 
+/// Waits until a topic that was just created takes messages, and returns its ID.
+Result<QString> awaitNewTopic(wire::AdminClient& cluster, const QString& name, ReplayControl& control);
+
 } // namespace models::replay

@@ -2,6 +2,7 @@
 
 #include "models/base/failure_names.h"
 #include "models/changes/cluster_reads.h"
+#include "models/deadletters/resend_storage.h"
 #include "models/session/observer.h"
 #include "models/store/peek.h"
 #include "models/store/state_paths.h"
@@ -70,7 +71,20 @@ public:
         }
     }
 
-    void linkFailures(const QMap<QString, QList<replay::SentBack>>& letters) {
+    void markSent(const deadletters::ResendEntry& resent) {
+        for (const auto& letter : resent.letters) {
+            const auto found = m_byPlace.find({resent.target.topic, resent.target.partition, letter.arrivedAt});
+            // In a topic that was created again, a later message may have that offset.
+            if (found != m_byPlace.end() &&
+                found->second.step.hit.record.timestampMs <= resent.sentMs + kClockSlackMs) {
+                setSent(found->second, StepKind::SentBack, resent.topic, resent.sentMs, false);
+                m_recordedFrom[found->first] = resent.topic;
+            }
+        }
+        m_loggedSources.insert(resent.topic);
+    }
+
+    void linkFailures(const QMap<QString, deadletters::ResendRecord>& letters) {
         QList<Entry*> failures;
         for (auto& [place, entry] : m_byPlace)
             if (entry.step.failure && !entry.step.isSent())
@@ -79,11 +93,12 @@ public:
         std::ranges::stable_sort(
             failures, {}, [](const Entry* entry) { return std::pair(entry->step.failure->offset, entry->order); });
         for (Entry* letter : std::as_const(failures)) {
-            const auto& record = letter->step.hit.record;
-            for (const auto& sent : letters.value(letter->step.hit.topic))
-                if (sent.range.partition == record.partition && sent.range.first <= record.offset &&
-                    record.offset < sent.range.until)
-                    letter->step.sentBackMs = std::max(letter->step.sentBackMs, sent.whenMs);
+            Step& step = letter->step;
+            const auto record = letters.value(step.hit.topic);
+            const auto identity = deadletters::identityOf(*step.failure, step.hit.record);
+            if (const auto resends = record.resendsOf(identity); !resends.isEmpty())
+                step.sentBackMs = resends.last().sentMs;
+            step.failedAgain = record.causeOf(identity).has_value();
             followCause(*letter);
             precedeCopies(*letter);
         }
@@ -132,7 +147,8 @@ private:
         if (cause == m_byPlace.end())
             return;
         const Step& failed = cause->second.step;
-        step.failedAgain = failed.isSent();
+        // The record of this letter's topic knows neither plain replays nor what was sent from other topics.
+        step.failedAgain = step.failedAgain || (failed.isSent() && m_recordedFrom[cause->first] != step.hit.topic);
         if (step.timeMs <= failed.timeMs) {
             step.timeMs = failed.timeMs;
             step.isTimed = false;
@@ -172,6 +188,7 @@ private:
     std::map<Place, Entry> m_byPlace;
     QHash<QByteArrayList, QList<Entry*>> m_byContent; ///< Each list is in the order of partitions and offsets.
     QSet<QString> m_loggedSources;
+    std::map<Place, QString> m_recordedFrom; ///< The dead-letter topic whose record names the step.
 };
 
 Result<Sendings> sendingsFor(const QList<search::TraceHit>& hits, operations::Context& context) {
@@ -180,17 +197,22 @@ Result<Sendings> sendingsFor(const QList<search::TraceHit>& hits, operations::Co
         hasLetters[hit.topic] = hasLetters.value(hit.topic) || deadletters::deadLetterOf(hit.record.headers);
     Sendings sendings;
     // Opening samsa.db, or creating it, would take a good part of a trace's time.
-    if (const QString path = store::databasePath();
-        hits.isEmpty() || (store::isKnownEmpty(path, "arrival") && store::isKnownEmpty(path, "replay")))
+    const auto isEmpty = [path = store::databasePath()](const char* table) { return store::isKnownEmpty(path, table); };
+    const bool hasLocal = !hits.isEmpty() && !(isEmpty("arrival") && isEmpty("resend") && isEmpty("earlier_resend"));
+    const bool hasAnyLetter = !hasLetters.keys(true).isEmpty();
+    if (!hasLocal && !hasAnyLetter)
         return sendings;
-    auto* database = TRY(context.backend<store::Database>());
-    replay::ReplayStore replays({std::shared_ptr<void>(), database}); // The context owns the database.
+    auto* database = hasLocal ? TRY(context.backend<store::Database>()) : nullptr;
+    const auto& config = context.cluster().config;
     const auto metadata = TRY(changes::metadataOf(context));
+    const bool readsShared = hasAnyLetter && changes::topicIn(metadata, kResendRecordTopic.toString()) != nullptr;
+    const auto shared = readsShared ? TRY(deadletters::readSharedEntries(config)) : deadletters::SharedEntries();
     for (const auto& topic : metadata.topics) {
-        if (hasLetters.contains(topic.name))
+        if (hasLocal && hasLetters.contains(topic.name))
             sendings.arrivals += TRY(replay::arrivalsIn(*database, metadata.clusterId, topic));
         if (hasLetters.value(topic.name))
-            sendings.letters[topic.name] = TRY(replay::sentBackFrom(replays, context.cluster().config, topic.name));
+            sendings.letters[topic.name] = TRY(
+                deadletters::resendRecordOf({config, metadata.clusterId, topic.name, topic.topicId, database}, shared));
     }
     return sendings;
 }
@@ -214,6 +236,9 @@ Story storyOf(const search::TraceResult& found, const Sendings& sendings) {
     Sequencer sequencer(found.hits);
     for (const auto& arrival : sendings.arrivals)
         sequencer.markSent(arrival);
+    for (const auto& record : sendings.letters)
+        for (const auto& entry : record.entries())
+            sequencer.markSent(entry);
     sequencer.linkFailures(sendings.letters);
     return {sequencer.steps(), found.gaps, found.insideWords, found.notes};
 }

@@ -1,9 +1,8 @@
 #pragma once
 // The hits of a trace as the steps of one story, in the order in which they happened.
 
-#include "models/deadletters/dead_letter.h"
+#include "models/deadletters/resend_record.h"
 #include "models/replay/arrival_log.h"
-#include "models/replay/replay_history.h"
 #include "models/search/trace.h"
 #include "models/session/group_snapshot.h"
 
@@ -43,10 +42,10 @@ struct Story {
     bool knowsAllGroups = false;
 };
 
-/// What Samsa has sent on this computer.
+/// What Samsa has sent.
 struct Sendings {
-    QList<replay::LoggedArrival> arrivals = {};
-    QMap<QString, QList<replay::SentBack>> letters = {}; ///< By their dead-letter topic, newest first.
+    QList<replay::LoggedArrival> arrivals = {};            ///< From this computer.
+    QMap<QString, deadletters::ResendRecord> letters = {}; ///< From anywhere, by their dead-letter topic.
 };
 
 /// What Samsa has sent within `times`, for Trace::run. Timestamps would miss it, because they may be kept. It blocks.

@@ -226,7 +226,6 @@ void ComposePage::send(bool all) {
         messages.basedOn =
             tr("%1, partition %2, offset %3")
                 .arg(origin->topic, QString::number(origin->partition), models::format::count(origin->offset));
-        messages.sentBefore = original && original->sentBackMs >= 0;
         messages.original = original ? original->stored : nullptr;
     }
     const auto approved = [this, sent = messages.draft, shown, all](const models::operations::Plan& plan) {

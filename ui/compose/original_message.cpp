@@ -1,10 +1,10 @@
 #include "ui/compose/original_message.h"
 
 #include "models/deadletters/originals.h"
+#include "models/deadletters/resend_storage.h"
 #include "models/masking/masker.h"
 #include "models/messages/comparison.h"
 #include "models/replay/message_fetch.h"
-#include "models/replay/replay_history.h"
 #include "ui/shell/error_text.h"
 
 #include <QCoreApplication>
@@ -15,17 +15,10 @@ namespace {
 
 constexpr qsizetype kChangeTextMax = 200;
 
-qint64 sentBackTime(const OriginalRequest& request) {
-    const auto& origin = request.origin;
-    if (!origin.isDeadLetter || !request.database)
-        return -1;
-    models::replay::ReplayStore store(request.database);
-    const auto all = models::replay::sentBackFrom(store, request.config, origin.topic);
-    for (const auto& sent : all.value_or(QList<models::replay::SentBack>()))
-        if (sent.range.partition == origin.partition && origin.offset >= sent.range.first &&
-            origin.offset < sent.range.until)
-            return sent.whenMs;
-    return -1;
+qint64 sentBackTime(const OriginalRequest& request, const models::client::Record& letter) {
+    const auto resends =
+        models::deadletters::readResendsOf(request.config, request.database.get(), request.origin.topic, letter);
+    return resends && !resends->isEmpty() ? resends->last().sentMs : -1;
 }
 
 /// Replaces a dead letter with the message that goes back for it. An error is a sentence.
@@ -54,10 +47,14 @@ std::expected<void, QString> restoreLetter(models::replay::EditedOriginal& store
 
 OriginalMessage readOriginal(const OriginalRequest& request) {
     const auto& origin = request.origin;
-    OriginalMessage original{.sentBackMs = sentBackTime(request)};
-    if (!request.readsContent)
+    OriginalMessage original;
+    if (!request.readsContent && !origin.isDeadLetter)
         return original;
     auto record = models::replay::fetchMessage(request.config, origin.topic, origin.partition, origin.offset).result();
+    if (record && origin.isDeadLetter)
+        original.sentBackMs = sentBackTime(request, *record);
+    if (!request.readsContent)
+        return original;
     if (!record) {
         original.problem = shell::whatFailed(record.error());
         return original;

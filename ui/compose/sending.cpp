@@ -5,7 +5,6 @@
 #include "models/changes/change_service.h"
 #include "models/changes/outcome_text.h"
 #include "models/replay/arrival_log.h"
-#include "models/replay/replay_history.h"
 #include "ui/shell/error_text.h"
 
 #include <QCoreApplication>
@@ -74,11 +73,6 @@ std::shared_ptr<const Sending> startSending(const models::compose::Draft& draft,
         sending->outcome = sendingNotice(*sending, plan, outcome);
         sending->isFinished = true;
         const auto& origin = sending->draft.origin;
-        if (sending->arrived() > 0 && origin && origin->isDeadLetter && database)
-            models::task::start([database, config = cluster.config, letter = *origin] {
-                models::replay::ReplayStore store(database);
-                (void)models::replay::noteSentBack(store, config, letter.topic, letter.partition, letter.offset);
-            });
         if (const auto arrivals = arrivalsOf(*sending); !arrivals.isEmpty() && origin && database) {
             const models::replay::LoggedArrival arrival{
                 arrivals.firstKey(),  arrivals.first(), origin->topic,

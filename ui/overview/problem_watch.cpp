@@ -24,7 +24,7 @@ constexpr qsizetype kManyTopics = 200;
 constexpr int kCheckManyEveryMs = 20'000;
 constexpr qint64 kCheckFreshMs = 60'000;
 
-bool hasUnknownCount(const QList<models::replay::WaitingLetters>& letters) {
+bool hasUnknownCount(const QList<models::deadletters::WaitingLetters>& letters) {
     return std::ranges::any_of(letters, [](const auto& each) { return each.count.value < 0; });
 }
 
@@ -92,7 +92,7 @@ void ProblemWatch::record(const models::connect::ConnectorList& list, bool wasWa
             log->reportFine(kKind, connector.name, nowMs);
 }
 
-void ProblemWatch::record(const QList<models::replay::WaitingLetters>& letters, bool wasWatching, qint64 nowMs) {
+void ProblemWatch::record(const QList<models::deadletters::WaitingLetters>& letters, bool wasWatching, qint64 nowMs) {
     constexpr auto kKind = Record::Kind::DeadLetters;
     auto* log = m_session->problems();
     QHash<QString, models::Figure> counts;
@@ -157,11 +157,11 @@ void ProblemWatch::pollLetters() {
     m_letters.isRunning = true;
     if (m_sources.masks != nullptr)
         m_letterMasks = m_sources.masks->current();
-    const models::replay::LetterCountSource source{m_session->config().client, m_session->brokers()->clusterId,
-                                                   m_session->topics().data, m_sources.database, m_letterMasks};
+    const models::deadletters::LetterCountSource source{m_session->config().client, m_session->brokers()->clusterId,
+                                                        m_session->topics().data, m_sources.database, m_letterMasks};
     models::task::run(
-        this, [source, before = m_letters.result] { return models::replay::countWaitingLetters(source, before); },
-        [this](const QList<models::replay::WaitingLetters>& letters) {
+        this, [source, before = m_letters.result] { return models::deadletters::countWaitingLetters(source, before); },
+        [this](const QList<models::deadletters::WaitingLetters>& letters) {
             m_letters.isRunning = false;
             // A new rule may mask the names that were read.
             if (m_sources.masks == nullptr || m_sources.masks->current() == m_letterMasks)

@@ -59,7 +59,7 @@ private:
     void finish(Check<T>& check, const T& result);
     /// `wasWatching` says whether a problem that is new has begun since the check before.
     void record(const models::connect::ConnectorList& list, bool wasWatching, qint64 nowMs);
-    void record(const QList<models::replay::WaitingLetters>& letters, bool wasWatching, qint64 nowMs);
+    void record(const QList<models::deadletters::WaitingLetters>& letters, bool wasWatching, qint64 nowMs);
     void record(const QList<models::store::BackupNote>& notes, bool wasWatching, qint64 nowMs);
     [[nodiscard]] int checkEveryMs() const;
     [[nodiscard]] bool hasConnect() const;
@@ -70,7 +70,7 @@ private:
     models::changes::Poller* m_connectPoller;
     QDeadlineTimer m_due;
     Check<models::connect::ConnectorList> m_connectors;
-    Check<QList<models::replay::WaitingLetters>> m_letters;
+    Check<QList<models::deadletters::WaitingLetters>> m_letters;
     models::masking::Masks m_letterMasks; ///< Those that the dead letters were read with.
     Check<QList<models::store::BackupNote>> m_backups;
 };

@@ -19,7 +19,7 @@ namespace {
 using AlertKind = models::alerts::Kind;
 using models::Certainty;
 using models::connect::Connector;
-using models::replay::WaitingLetters;
+using models::deadletters::WaitingLetters;
 using models::session::Group;
 using models::store::BackupNote;
 using shell::Problem;

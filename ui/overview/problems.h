@@ -3,8 +3,8 @@
 
 #include "models/alerts/watched_rule.h"
 #include "models/connect/connect_queries.h"
+#include "models/deadletters/waiting_letters.h"
 #include "models/diagnosis/diagnosis.h"
-#include "models/replay/waiting_letters.h"
 #include "models/store/backup_notes.h"
 #include "models/timeline/problem.h"
 #include "ui/overview/broker_facts.h"
@@ -27,7 +27,7 @@ struct Evidence {
     const models::session::GroupsSnapshot* groups = nullptr;
     std::optional<models::localcluster::LocalCluster> local = {}; ///< A remote cluster has none.
     std::optional<models::connect::ConnectorList> connectors = {};
-    std::optional<QList<models::replay::WaitingLetters>> letters = {};
+    std::optional<QList<models::deadletters::WaitingLetters>> letters = {};
     std::optional<QList<models::store::BackupNote>> backups = {};
     std::optional<QMap<QString, models::alerts::WatchedRule>> alerts = {};
     QList<Record> records = {}; ///< The open ones of the cluster's ProblemLog, oldest first.

@@ -38,7 +38,7 @@ search::TraceHit letterAt(qint64 offset, qint64 failedOffset, const QByteArray& 
 
 Sendings sentBackTo(const client::Arrival& offsets) {
     return {{{{u"orders"_s, 0}, offsets, u"dlq-orders"_s, true, kSentMs, kSentMs + 20}},
-            {{u"dlq-orders"_s, {{{0, 0, 1}, kSentMs + 30, {}}}}}};
+            {{u"dlq-orders"_s, deadletters::ResendRecord({}, {}, {}, {{{0, 0, 1}, {}, kSentMs + 30, kSentMs + 30}})}}};
 }
 
 session::Group groupAt(const QString& id, qint64 committed) {
@@ -84,6 +84,21 @@ private slots:
         const auto story = storyOf(found, sentBackTo({9, 9, 1}));
         QCOMPARE(headline(story, kNowMs), u"Failed in billing, sent again at 14:31, failed again in billing."_s);
         QVERIFY(titles(story).endsWith(u"Sent again | after 14:31:05 Failed in billing"));
+    }
+
+    void aColleaguesResendIsPartOfTheStory() {
+        const deadletters::ResendEntry entry{.topic = u"dlq-orders"_s,
+                                             .topicId = {},
+                                             .sender = u"ann"_s,
+                                             .sentMs = kSentMs,
+                                             .target = {u"orders"_s, 0},
+                                             .ends = {1},
+                                             .letters = {{0, kPlacedMs, {}, 9}}};
+        auto found = m_repaired;
+        found.hits.append(letterAt(1, 9));
+        const Sendings sendings{{}, {{u"dlq-orders"_s, deadletters::ResendRecord({}, {}, {entry})}}};
+        QCOMPARE(headline(storyOf(found, sendings), kNowMs),
+                 u"Failed in billing, sent again at 14:31, failed again in billing."_s);
     }
 
     void aRepairDoesNotCoverAnotherFailure() {

@@ -1,8 +1,8 @@
 // Dead letters on a real broker, from the topic to the problem.
 #include "models/changes/change_service.h"
+#include "models/deadletters/resend_storage.h"
 #include "models/deadletters/waiting_counts.h"
-#include "models/replay/edits.h"
-#include "models/replay/replay_history.h"
+#include "models/replay/message_fetch.h"
 #include "models/session/cluster_session.h"
 #include "models/timeline/problem_log.h"
 #include "models/wire/admin_client.h"
@@ -56,30 +56,26 @@ private slots:
         QCOMPARE(watch.attention().problems[0].names, {u"big-dlq"_s});
         QCOMPARE(watch.attention().problems[1].names, QStringList({u"orders"_s, u"billing"_s}));
 
-        models::replay::ReplayStore store(database);
-        // What was sent from an earlier topic of the same name does not count.
         const auto metadata = models::wire::AdminClient(config.client).metadata();
         QVERIFY(metadata);
-        models::replay::Order earlier;
-        earlier.id = u"earlier"_s;
-        earlier.source = earlier.target = config.client;
-        earlier.sourceTopic = earlier.targetTopic = u"big-dlq"_s;
-        earlier.sourceCluster = metadata->clusterId;
-        earlier.decided.sourceTopicId = u"another"_s;
-        earlier.ranges = {{0, 10, 20}};
-        auto edits = std::make_shared<models::replay::Edits>();
-        edits->toOriginal = true;
-        earlier.edits = edits;
-        QVERIFY(store.begin(earlier, earlier.id, false));
-        QVERIFY(store.setState(earlier.id, models::replay::ReplayState::Done));
+        const auto noteSent = [&](const QString& name, qint64 offset, const QString& topicId = {}) {
+            const auto topic = models::deadletters::letterTopicIn(*metadata, config.client, name, database.get());
+            const auto letter = models::replay::fetchMessage(config.client, name, 0, offset).result();
+            const models::deadletters::ResendEntry entry{.topic = name,
+                                                         .topicId = topicId.isEmpty() ? topic.id : topicId,
+                                                         .letters = {{offset, letter.value().timestampMs}}};
+            return models::deadletters::storeLocally(topic, {entry}, {}).has_value();
+        };
+        // What was sent from an earlier topic of the same name does not count.
+        QVERIFY(noteSent(u"big-dlq"_s, 10, u"another"_s));
         for (const qint64 offset : {0, 1, 1})
             for (const auto& topic : {u"orders.DLT"_s, u"big-dlq"_s})
-                QVERIFY(models::replay::noteSentBack(store, config.client, topic, 0, offset));
+                QVERIFY(noteSent(topic, offset));
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed|orders: 1 failed"_s, kWaitMs);
         QCOMPARE(models::deadletters::WaitingCounts::of(&session).value(u"orders.DLT"_s).value, 1);
         constexpr auto kLetters = ui::overview::Record::Kind::DeadLetters;
         QVERIFY(session.problems()->find(kLetters, u"orders.DLT"_s) != nullptr);
-        QVERIFY(models::replay::noteSentBack(store, config.client, u"orders.DLT"_s, 0, 2));
+        QVERIFY(noteSent(u"orders.DLT"_s, 2));
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed"_s, kWaitMs);
         QCOMPARE(session.problems()->findEnded(kLetters, u"orders.DLT"_s)->amount, 3.0);
 

@@ -1,19 +1,17 @@
-// `topic dead-letters`: dead letters by cause, and how many of them were sent back.
+// `topic dead-letters`: dead letters by cause, and what became of them.
 #include "models/base/failure_names.h"
 #include "models/changes/cluster_reads.h"
-#include "models/deadletters/dead_letter_analysis.h"
+#include "models/deadletters/outcomes.h"
+#include "models/deadletters/text.h"
+#include "models/deadletters/waiting_letters.h"
 #include "models/masking/saved_masks.h"
 #include "models/operations/count_argument.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
 #include "models/registry/registry.h"
-#include "models/replay/open_letters.h"
-#include "models/replay/replay_history.h"
-#include "models/replay/text.h"
-#include "models/replay/waiting_letters.h"
 #include "models/topics/topic_contents.h"
 
-namespace models::replay {
+namespace models::deadletters {
 namespace {
 
 using namespace Qt::StringLiterals;
@@ -76,7 +74,7 @@ Result<Answer> listLetterTopics(operations::Context& context) {
     operations::Section section{u"topics"_s, Text::tr("Dead-letter topics"),
                                 PlainTable{{{u"topic"_s, Text::tr("Topic")},
                                             {u"messages"_s, Text::tr("Messages"), true},
-                                            {u"open"_s, Text::tr("Open"), true}}},
+                                            {u"open"_s, Text::tr("To send"), true}}},
                                 changes::topicVisibility(context)};
     section.emptyText = Text::tr("No topic has a name like orders.DLT or orders-dlq.");
     for (const auto& topic : named->topics) {
@@ -91,28 +89,18 @@ Result<Answer> listLetterTopics(operations::Context& context) {
                        .arg(commandOn(context, {u"topic"_s, u"dead-letters"_s, u"TOPIC"_s}))}};
 }
 
-struct CauseTally {
-    qint64 listed = 0;
-    qint64 sentBack = 0;
-    const deadletters::Letter* example = nullptr; ///< The newest open letter, or else the newest one.
-    bool isExampleOpen = false;
-};
-
-QList<CauseTally> tallyCauses(const deadletters::Letters& read, const QList<SentBack>& sent) {
-    const OpenLetters open(read.letters, sent);
-    QList<CauseTally> tallies(read.groups.size());
-    for (const auto& letter : read.letters) {
-        const bool isOpen = open.isOpen(letter);
-        auto& tally = tallies[letter.group];
-        ++tally.listed;
-        tally.sentBack += isOpen ? 0 : 1;
-        if (tally.example == nullptr ||
-            std::pair(isOpen, letter.timestampMs) >= std::pair(tally.isExampleOpen, tally.example->timestampMs)) {
-            tally.example = &letter;
-            tally.isExampleOpen = isOpen;
-        }
+/// For each cause, its newest message that has to be sent, or else its newest one.
+QList<const Failure*> examplesOf(const Failures& failures) {
+    const auto rankOf = [&failures](const Failure& message) {
+        return std::pair(message.needsSending(), failures.read.letters[message.letter].timestampMs);
+    };
+    QList<const Failure*> examples(failures.read.groups.size());
+    for (const auto& message : failures.messages) {
+        auto& example = examples[failures.read.letters[message.letter].group];
+        if (example == nullptr || rankOf(message) >= rankOf(*example))
+            example = &message;
     }
-    return tallies;
+    return examples;
 }
 
 /// Collects the causes of one or more dead-letter topics.
@@ -125,13 +113,14 @@ public:
         const auto& config = m_context.cluster().config;
         const auto decoder = std::make_shared<serdes::Decoder>(serdes::Choice(), registry::Registry::of(config), topic);
         const auto masks = TRY(masking::masksForReading(m_context, topic, false));
-        const auto depth = isNamedForDeadLetters(topic) ? deadletters::Depth::Whole : deadletters::Depth::NewestFirst;
+        const auto depth = isNamedForDeadLetters(topic) ? Depth::Whole : Depth::NewestFirst;
         JobControl control;
-        const auto letters =
-            TRY(deadletters::readLetters(config, {topic, masks, decoder, decoder, deadline}, depth, control));
-        ReplayStore store(TRY(databaseOf(m_context)));
-        addCauses(topic, letters, tallyCauses(letters, TRY(sentBackFrom(store, config, topic))));
-        addWhatIsMissing(topic, letters);
+        auto* database = TRY(m_context.backend<store::Database>());
+        const auto failures =
+            TRY(readFailures(config, database, {topic, masks, decoder, decoder, deadline}, depth, control));
+        addCauses(topic, failures);
+        addWhatIsMissing(topic, failures.read);
+        addDoubts(failures);
         return {};
     }
 
@@ -139,8 +128,11 @@ public:
         operations::Section causes{u"causes"_s, Text::tr("Dead letters by cause"),
                                    PlainTable{{{u"cause"_s, Text::tr("Cause")},
                                                {u"count"_s, Text::tr("Count"), true},
-                                               {u"open"_s, Text::tr("Open"), true},
-                                               {u"sentBack"_s, Text::tr("Sent again"), true},
+                                               {u"open"_s, titleOf(Outcome::Open), true},
+                                               {u"waiting"_s, titleOf(Outcome::Waiting), true},
+                                               {u"read"_s, titleOf(Outcome::Read), true},
+                                               {u"failedAgain"_s, titleOf(Outcome::FailedAgain), true},
+                                               {u"unknown"_s, titleOf(Outcome::Unknown), true},
                                                {u"first"_s, Text::tr("First")},
                                                {u"last"_s, Text::tr("Last")},
                                                {u"origin"_s, Text::tr("Origin")},
@@ -173,33 +165,52 @@ private:
         QList<PlainCell> cells, example;
     };
 
-    void addCauses(const QString& topic, const deadletters::Letters& letters, const QList<CauseTally>& tallies) {
-        bool hasOpen = false;
-        for (qsizetype i = 0; i < tallies.size(); ++i) {
-            const auto& group = letters.groups[i];
-            const auto& tally = tallies[i];
+    void addCauses(const QString& topic, const Failures& failures) {
+        const Letters& read = failures.read;
+        const auto examples = examplesOf(failures);
+        const auto cellOf = [isCounted = read.count == read.letters.size()](qint64 count) {
+            return countCell(isCounted ? count : -1);
+        };
+        for (qsizetype i = 0; i < read.groups.size(); ++i) {
+            const auto& group = read.groups[i];
+            const auto& counts = failures.byGroup[i];
+            const qint64 count = read.count == read.letters.size() ? counts.total() : group.count;
+            if (count == 0) // Its messages have failed again, for another cause.
+                continue;
             const PlainCell title{.text = group.exception.isEmpty() ? Text::tr("unknown error")
-                                                                    : deadletters::shortName(group.exception),
+                                                                    : shortName(group.exception),
                                   .json = group.exception};
-            const bool isCounted = tally.listed == group.count;
-            const qint64 open = group.count - tally.sentBack;
-            hasOpen = hasOpen || open > 0;
-            Cause cause{group.count,
-                        {title, countCell(group.count), countCell(isCounted ? open : -1),
-                         countCell(isCounted ? tally.sentBack : -1), operations::timeCell(group.firstMs),
+            Cause cause{count,
+                        {title, countCell(count), cellOf(counts.open), cellOf(counts.waiting), cellOf(counts.read),
+                         cellOf(counts.failedAgain), cellOf(counts.unknown), operations::timeCell(group.firstMs),
                          operations::timeCell(group.lastMs), PlainCell{group.topic}, textOrNull(group.consumer)},
                         {}};
-            if (const auto* letter = tally.example)
-                cause.example = {title, PlainCell{topic}, idCell(letter->partition), idCell(letter->offset),
-                                 textOrNull(letter->message)};
+            if (const auto* example = examples[i]) {
+                const Letter& letter = read.letters[example->letter];
+                cause.example = {title, PlainCell{topic}, idCell(letter.partition), idCell(letter.offset),
+                                 textOrNull(letter.message)};
+            }
             m_causes.append(cause);
         }
-        if (hasOpen)
-            m_commands.append(Text::tr("To send the open ones again (--cause TEXT chooses one cause): %1")
-                                  .arg(commandOn(m_context, {u"replay"_s, topic, u"--to-original"_s, u"--open"_s})));
+        if (failures.counts.needSending() > 0)
+            m_commands.append(
+                Text::tr("To send those that are open or failed again (--cause TEXT chooses one cause): %1")
+                    .arg(commandOn(m_context, {u"replay"_s, topic, u"--to-original"_s})));
     }
 
-    void addWhatIsMissing(const QString& topic, const deadletters::Letters& letters) {
+    void addDoubts(const Failures& failures) {
+        if (!failures.doubt.isEmpty() && failures.counts.needSending() > 0)
+            m_notes.append(failures.doubt);
+        QMap<QString, qint64> counts;
+        for (const auto& message : failures.messages)
+            if (message.outcome == Outcome::Unknown)
+                ++counts[message.doubt];
+        for (const auto& [doubt, count] : counts.asKeyValueRange())
+            m_notes.append(describe({.counts = {.unknown = count}, .groups = {}, .doubt = doubt}));
+        m_notes.removeDuplicates();
+    }
+
+    void addWhatIsMissing(const QString& topic, const Letters& letters) {
         for (const auto& [partition, why] : letters.unread.asKeyValueRange())
             m_gaps.append(Text::tr("partition %1 of %2 was not read to its end (%3)")
                               .arg(QString::number(partition), topic, why));
@@ -218,9 +229,6 @@ private:
                 Text::tr("Messages in %1 that have no failure headers: %2.").arg(topic, format::count(letters.others)));
         if (std::ranges::any_of(letters.letters, [](const auto& each) { return !each.maskedFields.isEmpty(); }))
             m_notes.append(Text::tr("The dead letters of %1 are masked, including their error texts.").arg(topic));
-        if (letters.count > 0)
-            m_notes.append(Text::tr("A dead letter counts as sent again only if Samsa sent it from this computer."));
-        m_notes.removeDuplicates();
     }
 
     const operations::Context& m_context;
@@ -261,21 +269,21 @@ Result<Answer> listDeadLetters(const operations::Arguments& arguments, operation
 
 void declareListDeadLetters(operations::Registry& registry) {
     using operations::Parameter;
-    registry.add(
-        {.id = u"topic dead-letters"_s,
-         .title = Text::tr("List dead letters by cause"),
-         .description = Text::tr("It shows how many dead letters each cause has, and how many of them are open, which "
-                                 "means not yet sent again. Without a topic, it lists the dead-letter topics."),
-         .parameters = {{.name = u"topic"_s,
-                         .help = Text::tr("A dead-letter topic, or the topic whose dead letters you want."),
-                         .positional = true,
-                         .completion = Parameter::Names::Topics},
-                        {.name = u"seconds"_s,
-                         .type = Parameter::Type::Integer,
-                         .help = Text::tr("Stop reading after this many seconds."),
-                         .defaultValue = u"60"_s}},
-         .examples = {{}, {u"orders"_s}},
-         .query = listDeadLetters});
+    registry.add({.id = u"topic dead-letters"_s,
+                  .title = Text::tr("List dead letters by cause"),
+                  .description = Text::tr(
+                      "For each cause, it shows how many messages are open, and how many that were sent again "
+                      "are waiting, were read or failed again. Without a topic, it lists the dead-letter topics."),
+                  .parameters = {{.name = u"topic"_s,
+                                  .help = Text::tr("A dead-letter topic, or the topic whose dead letters you want."),
+                                  .positional = true,
+                                  .completion = Parameter::Names::Topics},
+                                 {.name = u"seconds"_s,
+                                  .type = Parameter::Type::Integer,
+                                  .help = Text::tr("Stop reading after this many seconds."),
+                                  .defaultValue = u"60"_s}},
+                  .examples = {{}, {u"orders"_s}},
+                  .query = listDeadLetters});
 }
 
-} // namespace models::replay
+} // namespace models::deadletters

@@ -1,5 +1,5 @@
 #pragma once
-// Counts the dead letters of a cluster that have not been sent again. Dead-letter topics are found by their names. A
+// Counts the messages of a cluster that are open or have failed again. Dead-letter topics are found by their names. A
 // few small ones are read, and the others are counted by their offsets, which gives an upper bound.
 
 #include "models/client/client_config.h"
@@ -7,7 +7,7 @@
 #include "models/session/snapshots.h"
 #include "models/store/database.h"
 
-namespace models::replay {
+namespace models::deadletters {
 
 struct WaitingLetters {
     QString topic;         ///< The dead-letter topic.
@@ -16,7 +16,7 @@ struct WaitingLetters {
     QString origin = {};   ///< The topic that all of them came from. It is empty unless they were read.
     QString consumer = {}; ///< The group or connector that all of them failed in. It is empty unless they were read.
     qint64 sinceMs = 0;    ///< The time of the oldest, or 0 if they were not read.
-    QString basis = {};    ///< The offsets and replays that were counted. While they stay, nothing is read again.
+    QString basis = {};    ///< The offsets and resends that were counted. While they stay, nothing is read again.
     bool isDenied = false; ///< The login may not read the topic, so that is not tried again.
     bool operator==(const WaitingLetters&) const = default;
 };
@@ -25,11 +25,11 @@ struct LetterCountSource {
     client::ClientConfig config;
     QString clusterId;
     std::shared_ptr<const session::TopicsSnapshot> topics;
-    std::shared_ptr<store::Database> database = {}; ///< It knows what was sent again, and may be null.
+    std::shared_ptr<store::Database> database = {}; ///< It may be null.
     masking::Masks masks = {};
 };
 
 /// Has one entry for each dead-letter topic that is not empty. `before` is the last result. The call blocks.
 QList<WaitingLetters> countWaitingLetters(const LetterCountSource& source, const QList<WaitingLetters>& before);
 
-} // namespace models::replay
+} // namespace models::deadletters

@@ -1,12 +1,11 @@
-#include "models/replay/waiting_letters.h"
+#include "models/deadletters/waiting_letters.h"
 
 #include "models/base/failure_names.h"
-#include "models/deadletters/dead_letter_analysis.h"
-#include "models/replay/open_letters.h"
-#include "models/replay/replay_history.h"
-#include "models/replay/text.h"
+#include "models/deadletters/outcomes.h"
+#include "models/deadletters/resend_storage.h"
+#include "models/deadletters/text.h"
 
-namespace models::replay {
+namespace models::deadletters {
 
 namespace {
 
@@ -26,67 +25,76 @@ QString topicListing(const QString& name, const QStringList& letterTopics, const
     return name;
 }
 
-qint64 offsetsNotSent(const session::Topic& topic, QList<SentBack> sent) {
-    std::ranges::sort(sent, {}, [](const SentBack& each) { return each.range.first; });
+qint64 offsetsNotSent(const session::Topic& topic, QList<sending::Range> sent) {
+    std::ranges::sort(sent, {}, &sending::Range::first);
     qint64 count = topic.messages;
     for (const auto& partition : topic.partitions) {
         qint64 next = partition.begin;
-        for (const auto& each : std::as_const(sent)) {
+        for (const auto& range : std::as_const(sent)) {
             // A range beyond the end belongs to an earlier topic of this name.
-            if (each.range.partition != partition.id || each.range.until > partition.end || each.range.until <= next)
+            if (range.partition != partition.id || range.until > partition.end || range.until <= next)
                 continue;
-            count -= each.range.until - std::max(next, each.range.first);
-            next = each.range.until;
+            count -= range.until - std::max(next, range.first);
+            next = range.until;
         }
     }
     return count;
 }
 
-void takeLetters(WaitingLetters& waiting, const deadletters::Letters& read, const QList<SentBack>& sent) {
+void takeLetters(WaitingLetters& waiting, const Letters& read, const ResendRecord& record) {
     waiting.count = {0, {}};
-    const OpenLetters open(read.letters, sent);
-    for (const auto& letter : read.letters) {
-        if (!open.isOpen(letter))
+    for (const auto& message : joinLetters(read, record)) {
+        if (!message.needsSending())
             continue;
-        const auto& group = read.groups[letter.group];
+        const auto& group = read.groups[read.letters[message.letter].group];
         const bool isFirst = waiting.count.value++ == 0;
         waiting.origin = isFirst || waiting.origin == group.topic ? group.topic : QString();
         waiting.consumer = isFirst || waiting.consumer == group.consumer ? group.consumer : QString();
         waiting.sinceMs =
-            std::max<qint64>(0, std::min(letter.timestampMs, isFirst ? letter.timestampMs : waiting.sinceMs));
+            std::max<qint64>(0, isFirst ? message.firstFailedMs : std::min(message.firstFailedMs, waiting.sinceMs));
     }
+    if (!record.doubt.isEmpty() && waiting.count.value > 0)
+        waiting.count.certainty = Certainty::atMost(Text::tr("others may have sent some of them again"));
 }
 
+QString offsetsBasisOf(const session::Topic* topic) {
+    if (topic == nullptr)
+        return {};
+    QString basis = topic->id;
+    for (const auto& partition : topic->partitions)
+        basis += QStringLiteral(" %1-%2").arg(partition.begin).arg(partition.end);
+    return basis;
+}
+
+/// `shared` is read for the first topic that needs it.
 WaitingLetters countLettersIn(const session::Topic& topic, bool mayRead, const LetterCountSource& source,
-                              const WaitingLetters& before) {
+                              const WaitingLetters& before, std::optional<Result<SharedEntries>>& shared) {
     WaitingLetters waiting{.topic = topic.name, .isDenied = before.isDenied};
     if (topic.messages < 0 || !topic.messageCertainty.isUpperBound())
         return waiting;
-    ReplayStore store(source.database);
-    const auto replays = source.database ? store.sentBack(source.clusterId, topic.name) : QList<StoredReplay>();
-    waiting.basis = source.clusterId + topic.id + QString::number(mayRead);
-    for (const auto& partition : topic.partitions)
-        waiting.basis += QStringLiteral(" %1-%2").arg(partition.begin).arg(partition.end);
-    for (const auto& replay : replays.value_or(QList<StoredReplay>()))
-        waiting.basis += QStringLiteral(" %1 %2").arg(replay.updatedMs).arg(toString(replay.state));
-    if (waiting.basis == before.basis)
+    const LetterTopic letterTopic{source.config, source.clusterId, topic.name, topic.id, source.database.get()};
+    const QString basis =
+        QStringList{source.clusterId, QString::number(mayRead), offsetsBasisOf(&topic),
+                    offsetsBasisOf(source.topics->find(kResendRecordTopic.toString())), localRevision(letterTopic)}
+            .join(u';');
+    if (basis == before.basis)
         return before;
 
-    const auto sent =
-        replays && replays->isEmpty() ? QList<SentBack>() : sentBackFrom(store, source.config, topic.name);
-    if (!sent) {
-        waiting.basis.clear();
+    if (!shared)
+        shared = readSharedEntries(source.config);
+    const auto record = *shared ? resendRecordOf(letterTopic, **shared) : std::unexpected(shared->error());
+    if (!record)
         return waiting;
-    }
-    waiting.count = {offsetsNotSent(topic, *sent), Certainty::atMost(Text::tr("the messages were not read"))};
+    waiting.basis = (*shared)->isBehind ? QString() : basis;
+    waiting.count = {offsetsNotSent(topic, record->sentRanges()),
+                     Certainty::atMost(Text::tr("the messages were not read"))};
     if (!mayRead || waiting.isDenied)
         return waiting;
     JobControl control;
-    const auto read =
-        deadletters::readLetters(source.config, {topic.name, source.masks}, deadletters::Depth::Whole, control);
+    const auto read = readLetters(source.config, {topic.name, source.masks}, Depth::Whole, control);
     // A message without failure headers may be a dead letter too, so the upper bound stays.
     if (read && read->withheld == 0 && read->others == 0 && read->unread.isEmpty())
-        takeLetters(waiting, *read, *sent);
+        takeLetters(waiting, *read, *record);
     waiting.isDenied = !read && read.error().code == ErrorCode::NotAuthorized;
     if (read ? !read->unread.isEmpty() : !waiting.isDenied)
         waiting.basis.clear();
@@ -102,16 +110,17 @@ QList<WaitingLetters> countWaitingLetters(const LetterCountSource& source, const
     for (const auto& each : before)
         known.insert(each.topic, each);
     QList<WaitingLetters> all;
+    std::optional<Result<SharedEntries>> shared;
     int small = 0;
     for (const auto& name : std::as_const(names)) {
         const auto& topic = *source.topics->find(name);
         if (topic.messages == 0 && topic.messageCertainty.isUpperBound())
             continue;
         const bool mayRead = isSmallLetterTopic(topic) && ++small <= kLetterTopicsReadMax;
-        all.append(countLettersIn(topic, mayRead, source, known.value(name)));
+        all.append(countLettersIn(topic, mayRead, source, known.value(name), shared));
         all.last().listedAt = topicListing(name, names, *source.topics);
     }
     return all;
 }
 
-} // namespace models::replay
+} // namespace models::deadletters
