@@ -130,6 +130,12 @@ void printReport(const replay::Report& report) {
     }
     if (!report.finished && report.tally.repeatedMax == 0)
         return;
+    if (!report.isConfirmed) {
+        printLines(u"the brokers have acknowledged them, but they could not be compared with the target"_s);
+        if (report.tally.repeatedMax > 0)
+            printLines(u"up to %1 may have arrived twice"_s.arg(format::count(report.tally.repeatedMax)));
+        return;
+    }
     printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived exactly once"_s
                : report.tally.repeatedMax > 0
                    ? u"none is missing; up to %1 may have arrived twice"_s.arg(format::count(report.tally.repeatedMax))
@@ -260,7 +266,7 @@ private:
         if (unfinished.advice.isEmpty() && failure == nullptr)
             lines << u"stopped; run the same command to continue"_s;
         else if (unfinished.advice.isEmpty() && hasBegun && common::exitCodeOf(*failure) == kFailure &&
-                 failure->code != ErrorCode::Corrupt)
+                 replay::isTemporary(*failure))
             lines << u"nothing is lost: run the same command to continue"_s;
         lines.removeAll(QString());
         return lines;
@@ -318,6 +324,7 @@ private:
                      {u"verified"_s, applied->verified},
                      {u"seen"_s, applied->seen},
                      {u"finished"_s, report.finished},
+                     {u"confirmed"_s, report.isConfirmed},
                      {u"leftOut"_s, QJsonArray::fromStringList(report.leftOut)},
                      {u"sent"_s, report.tally.sent},
                      {u"sentNow"_s, report.sentNow},

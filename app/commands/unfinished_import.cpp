@@ -19,8 +19,8 @@ void keepPipedInput(replay::ReplayContext& context, bool isQuiet) {
         return;
     if (const auto kept = replay::keepInput(prepared, context.store); !kept)
         common::printToStderr(
-            u"warning: if this import is interrupted, it can be continued only with exactly the same input (%1)"_s.arg(
-                kept.error().toString()));
+            u"warning: if this import is interrupted, it continues only with input that begins with the same lines (%1)"_s
+                .arg(kept.error().toString()));
     else if (!isQuiet && prepared.order.storesContent)
         common::printToStderr(
             u"until everything has arrived, the input is kept in %1"_s.arg(context.store.inputPath(prepared.order.id)));
@@ -62,7 +62,8 @@ UnfinishedImport settleImport(replay::ReplayContext& context, const models::oper
                 QString::number(replay::kInputKeptDays), command);
         unfinished.json.insert(u"keptInput"_s, kept);
     } else {
-        unfinished.advice = u"the input is not kept; to continue, run the same command with exactly the same input"_s;
+        unfinished.advice =
+            u"the input is not kept; this import continues with input that begins with the same lines"_s;
     }
     return unfinished;
 }

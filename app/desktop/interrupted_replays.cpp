@@ -5,6 +5,7 @@
 #include "models/operations/harm.h"
 #include "models/replay/edits.h"
 #include "models/replay/facts.h"
+#include "models/replay/forget_run.h"
 #include "models/replay/piped_input.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/resume.h"
@@ -290,7 +291,7 @@ void InterruptedReplays::plan(const Copy& copy, bool startOver) {
     for (const auto& stored : copy) {
         replay::Order order = replay::orderToResume(stored);
         if (startOver) // Without an ID of its own, the same request would continue the old replay.
-            order.id = replay::newReplayId();
+            order.replaces = std::exchange(order.id, replay::newReplayId());
         order.source = change.source.config;
         order.target = service->target().info().config;
         change.further.append(order);
@@ -306,12 +307,10 @@ void InterruptedReplays::plan(const Copy& copy, bool startOver) {
             shown.action = startOver ? tr("Start over") : tr("Continue");
             auto* dialog = ui::changes::openPlan(shown, service, m_main, &m_main);
             connect(dialog, &ui::widgets::PlanDialog::approved, this,
-                    [this, service, plan = withHarmsAllowed(*plan), copy, startOver, dialog] {
+                    [this, service, plan = withHarmsAllowed(*plan), copy, dialog] {
                         dialog->dismiss();
                         if (!service)
                             return;
-                        if (startOver)
-                            forget(copy);
                         m_interrupted.removeIf(
                             [&copy](const Copy& each) { return each.first().id == copy.first().id; });
                         m_continued.removeIf([](const auto& each) { return each.expired(); });
@@ -324,6 +323,26 @@ void InterruptedReplays::plan(const Copy& copy, bool startOver) {
 }
 
 void InterruptedReplays::forget(const Copy& copy) {
+    const QString key = keyOf(copy.first().targetServers);
+    const auto* session = key.isEmpty() ? nullptr : m_services.session(key);
+    const bool isConnected = session != nullptr && session->state() == session::SessionState::Connected;
+    const QPointer service = isConnected ? m_services.changes(key) : nullptr;
+    if (!service || service->locked())
+        return forgetLocally(copy);
+    service->plan(replay::ForgetRun{copy.first().id}, this,
+                  [this, service, copy](const Result<operations::Plan>& plan) {
+                      if (!plan || !service)
+                          return forgetLocally(copy);
+                      service->apply(*plan, this, [this, copy](const Result<changes::Applied>& applied) {
+                          if (applied)
+                              look();
+                          else
+                              forgetLocally(copy);
+                      });
+                  });
+}
+
+void InterruptedReplays::forgetLocally(const Copy& copy) {
     task::run(
         this,
         [store = replay::ReplayStore(m_services.database), copy]() mutable -> Result<void> {

@@ -31,6 +31,8 @@ private:
     void waitFor(const QString& key, const Copy& copy, bool startOver);
     void plan(const Copy& copy, bool startOver);
     void forget(const Copy& copy);
+    /// The group that holds its position stays in the target until it expires.
+    void forgetLocally(const Copy& copy);
     /// The only cluster that has one of these addresses; empty = there is none, or more than one.
     [[nodiscard]] QString keyOf(const QString& servers) const;
 

@@ -1,10 +1,10 @@
 find_package(OpenSSL 3.0 REQUIRED)
 samsa_qt_library(models_replay
-  OPERATIONS send_messages.cpp
+  OPERATIONS forget_run.cpp unfinished_runs.cpp send_messages.cpp
   SOURCES export_findings.cpp letter_selection.cpp letter_source.cpp piped_input.cpp
           computed_value.cpp duplicates.cpp copy_checks.cpp copy_options.cpp copy_text.cpp edit_preview.cpp
           edits.cpp facts.cpp
-          file_source.cpp input_digests.cpp
+          file_source.cpp input_digests.cpp earlier_imports.cpp target_marks.cpp target_watch.cpp
           judge.cpp message_fetch.cpp message_selection.cpp order.cpp
           replay_admission.cpp replay_command.cpp replay_control.cpp replay_history.cpp replay_parts.cpp
           replay_plan.cpp replay_position.cpp replay_ranges.cpp replay_run.cpp replay_store.cpp resume.cpp rewriter.cpp

@@ -72,6 +72,10 @@ QString toStored(const Order& order) {
         json.insert(u"expired"_s, decided.expired);
     if (!decided.refusedAt.isEmpty())
         json.insert(u"refusedAt"_s, decided.refusedAt);
+    if (!decided.targetMarks.isEmpty())
+        json.insert(u"targetMarks"_s, decided.targetMarks);
+    if (decided.firstJob != 0)
+        json.insert(u"firstJob"_s, decided.firstJob);
     if (json.isEmpty())
         return {};
     if (!options.registry.isEmpty() && !options.registry.contains(u'@')) // An address may contain a password.
@@ -92,8 +96,8 @@ Result<void> readStored(const QString& text, Order& order) {
     const auto rules = storedRulesOf(json[u"rules"]);
     if (!isKnown || !rules || !readStoredOptions(json, order))
         return fail(ErrorCode::Corrupt, Text::tr("continue the replay"),
-                    Text::tr("its stored options are damaged, or a newer version of Samsa wrote them. Forget it in "
-                             "Running tasks and start a new one"));
+                    Text::tr("its stored options are damaged, or a newer version of Samsa wrote them. Forget it "
+                             "('samsa run forget', or in Running tasks) and start a new one"));
     CopyOptions& options = order.options;
     CopyDecisions& decided = order.decided;
     if (!rules->isEmpty()) {
@@ -115,6 +119,8 @@ Result<void> readStored(const QString& text, Order& order) {
     decided.undecoded = json[u"undecoded"].toInteger();
     decided.expired = json[u"expired"].toString();
     decided.refusedAt = json[u"refusedAt"].toString();
+    decided.targetMarks = json[u"targetMarks"].toString();
+    decided.firstJob = json[u"firstJob"].toInteger();
     return {};
 }
 

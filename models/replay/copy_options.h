@@ -59,6 +59,8 @@ struct CopyDecisions {
     qint64 undecoded = 0;         ///< Messages that are left out, because the filter could not decode them.
     QString expired = {};         ///< Offsets that the source deleted before they were sent. See offsetsText().
     QString refusedAt = {};       ///< The message at which a run was refused, so that the next plan's sample has it.
+    QString targetMarks = {};     ///< See TargetMarks::toText().
+    qint64 firstJob = 0;          ///< The Order::job that an import began with, if it has continued with other input.
     bool operator==(const CopyDecisions&) const = default;
 };
 

@@ -128,6 +128,12 @@ bool isKnownEmpty(const sending::TargetSample& newest) {
     return !newest.error && newest.messages.count == 0;
 }
 
+void decideTransactions(Prepared& prepared, bool areDenied) {
+    const bool wanted = !prepared.order.withoutTransactions && prepared.target.transactions.value_or(true);
+    prepared.target.deniesTransactions = wanted && areDenied;
+    prepared.transactional = wanted && !areDenied;
+}
+
 /// A file instead of a topic: every line is looked at, so nothing of it is a guess.
 Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, ReplayControl& control, PlanMemory& memory) {
     Prepared prepared;
@@ -166,9 +172,7 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
     if (!taken) {
         order.ranges = {{0, 1, file.lines + 1}};
         order.decided.targetTopicId = target.topicId;
-        const bool wanted = !order.withoutTransactions && target.transactions.value_or(true);
-        prepared.target.deniesTransactions = wanted && wire::isTransactionalIdDenied(order.target, groupOf(order.id));
-        prepared.transactional = wanted && !prepared.target.deniesTransactions;
+        decideTransactions(prepared, wire::isTransactionalIdDenied(order.target, groupOf(order.id)));
     }
     planTargetTopic(prepared);
     prepared.findings = judge(order, source, prepared.target, prepared.transactional);
@@ -441,8 +445,8 @@ Result<void> checkSourceIsSame(const Prepared& resumed, const client::TopicState
         resumed.offsetsLeft() == 0)
         return {};
     return fail(ErrorCode::ChangedMeanwhile, Text::tr("continue replay %1").arg(resumed.order.id),
-                Text::tr("%1 was deleted and created again since sending began. Start over under a new name "
-                         "(--id), or forget this task in Running tasks")
+                Text::tr("%1 was deleted and created again since sending began. Forget this run ('samsa run "
+                         "forget', or in Running tasks), or start over under a new name (--id)")
                     .arg(topic.name));
 }
 
@@ -521,9 +525,15 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     TRY(recognizeTimes(order, *reader, *topic));
     const bool resumes = TRY(
         resumeEarlier(prepared, store, source.clusterId.isEmpty() ? order.source.bootstrapServers : source.clusterId));
-    if (resumes) {
+    if (resumes || !asked.storedOptions.isEmpty()) // A stored replay keeps its offsets when it starts over.
         TRY(checkSourceIsSame(prepared, *topic));
-    } else {
+    if (order.id.isEmpty())
+        order.id = newReplayId();
+    // Dead letters have another transactional ID, which planResend() asks about.
+    auto isDenied = wire::sideBySide([config = order.target, id = groupOf(order.id), asks = !resumes && !back] {
+        return asks && wire::isTransactionalIdDenied(config, id);
+    });
+    if (!resumes) {
         order.decided.sourceTopicId = topic->topicId;
         order.decided.targetTopicId = prepared.target.topicId;
     }
@@ -536,13 +546,11 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
     if (!resumes) {
         selection = TRY(back && !order.planned ? chooseLetters(prepared, cluster, *reader, *topic, store, control)
                                                : chooseMessages(prepared, cluster, *reader, *topic, control));
-        prepared.transactional = !order.withoutTransactions && prepared.target.transactions.value_or(true);
+        decideTransactions(prepared, isDenied.get());
         if (order.planned)
             prepared.letters = memory.letters;
         memory.letters = prepared.letters;
     }
-    if (order.id.isEmpty())
-        order.id = newReplayId();
     if (back)
         prepared.findings += planResend(prepared, *topic, store);
     const auto known = resumes     ? TRY(findReadableRest(prepared, *reader))

@@ -67,7 +67,14 @@ struct Order {
 
     // The plan sets these.
     CopyDecisions decided;
-    QString replaces;           ///< The ID of an unfinished replay of the same request whose target topic is gone.
+    QString replaces; ///< The ID of a stored replay that this one starts over. It may be this one's own name.
+    /// Whether it starts over because the target has lost what `replaces` had sent.
+    enum class Restart {
+        None,
+        Clean,     ///< Nothing is sent twice.
+        MayRepeat, ///< Some of those messages may still be there.
+    };
+    Restart restart = Restart::None;
     bool storesContent = false; ///< Whether its filter, edits and piped input may be stored (masking/stored_content.h).
     bool planned = false;       ///< The ranges and decisions are final, even if the ranges are empty.
     bool needsSelection = false; ///< The times, the filter and the limit have yet to be applied to the ranges.

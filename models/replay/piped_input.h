@@ -1,8 +1,7 @@
 #pragma once
-// Imports from a pipe. An import is known by its bytes, and a pipe rarely gives the same bytes twice. So the input is
-// kept in the profile while it is being sent, and importing that file continues the import. If its content may not be
-// stored, only digests of its lines are kept: the same input continues the import, and another one that repeats lines
-// is refused. ReplayStore removes the files when the import is done or forgotten. All functions block.
+// Imports from a pipe. A pipe may not give the same lines twice, so its input is kept in the profile while it is being
+// sent, unless its content may not be stored. Importing that file continues the import. ReplayStore removes it when
+// the import is done or forgotten. All functions block.
 
 #include "models/replay/facts.h"
 
@@ -14,9 +13,12 @@ inline constexpr int kInputKeptDays = 7;
 /// Whether the file is this process's copy of its standard input, or was that of an earlier process.
 bool isPipedInput(const QString& file);
 
-/// Copies the input of a planned import to ReplayStore::inputPath(), or writes its digests.
+/// Whether an unfinished import is so old that its input and its digests are removed.
+bool hasInputExpired(const StoredReplay& stored);
+
+/// Copies the input of a planned import to ReplayStore::inputPath(), if it may be stored.
 Result<void> keepInput(const Prepared& prepared, ReplayStore& store);
-/// Replaces the input that an import has kept, if any, by its digests.
+/// Deletes the input that an import has kept, if any.
 Result<void> withholdInput(const StoredReplay& stored, const ReplayStore& store);
 /// Removes the inputs that have expired, and those that belong to no unfinished import.
 void removeOldInputs(ReplayStore& store);
@@ -40,10 +42,8 @@ QString describe(const ArrivedLines& arrived, formats::Framing framing);
 
 /// One sentence on how to continue an unfinished import from a pipe.
 QString howToContinuePiped(const StoredReplay& stored, const ReplayStore& store);
-/// Says how far an unfinished import from a pipe has come, and how to continue it.
-QString adviceForPiped(const StoredReplay& stored, const ArrivedLines& arrived, const ReplayStore& store);
-/// Warns a new import from a pipe of unfinished ones into the same topic. Unless it has a name of its own, it is
-/// refused if it repeats messages that they have sent.
-QList<Finding> checkUnfinishedPipes(const Prepared& prepared, ReplayStore& store);
+/// Says how far an unfinished import has come, and how to continue it.
+QString adviceForUnfinished(const StoredReplay& stored, const ArrivedLines& arrived, formats::Framing framing,
+                            const ReplayStore& store);
 
 } // namespace models::replay

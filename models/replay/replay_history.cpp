@@ -91,6 +91,10 @@ Result<void> forget(ReplayStore& store, const QString& id) {
     return store.setState(id, ReplayState::Done, kForgotten);
 }
 
+bool isForgotten(const StoredReplay& replay) {
+    return replay.state == ReplayState::Done && replay.detail == kForgotten;
+}
+
 std::optional<formats::ImportOptions> readingOf(const StoredReplay& replay) {
     const auto request = readImportRequest(replay.request);
     return request ? std::optional(request->reading) : std::nullopt;
@@ -100,8 +104,8 @@ Result<std::optional<SentBefore>> sentBefore(ReplayStore& store, const Order& or
     const auto newest = TRY(store.newest(kExaminedMax));
     std::optional<SentBefore> before;
     for (const auto& replay : newest) {
-        if (replay.id == order.id || replay.tally.sent == 0 || !isSimilar(replay, order) ||
-            usedEarlierTopics(replay, order))
+        const bool isRestarted = replay.id == order.replaces && order.restart != Order::Restart::None;
+        if (isRestarted || replay.tally.sent == 0 || !isSimilar(replay, order) || usedEarlierTopics(replay, order))
             continue;
         const auto whole = TRY(store.find(replay.id));
         if (const qint64 offsets = whole ? overlap(*whole, order) : 0; offsets > 0) {

@@ -15,6 +15,7 @@ bool isWorkedAt(const ReplayStore& store, const QString& id);
 QString copyOf(const StoredReplay& replay);
 /// It is not offered any more. What has arrived stays, and stays known.
 Result<void> forget(ReplayStore& store, const QString& id);
+bool isForgotten(const StoredReplay& replay);
 
 /// How the file of an import was read. Nothing: its request does not say (request_text.h).
 std::optional<formats::ImportOptions> readingOf(const StoredReplay& replay);

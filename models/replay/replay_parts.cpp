@@ -1,8 +1,8 @@
 // Carries out a plan: it readies the target, and then runs one replay for each topic.
 
+#include "models/replay/forget_run.h"
 #include "models/replay/message_selection.h"
 #include "models/replay/plan_memory.h"
-#include "models/replay/replay_history.h"
 #include "models/replay/replay_run.h"
 #include "models/replay/target_topic.h"
 #include "models/replay/text.h"
@@ -24,7 +24,7 @@ Result<void> getReady(const client::ApprovedPlan& approved, Prepared& part, Repl
         notes += selection.warnings;
     }
     if (!order.replaces.isEmpty())
-        TRY(forget(store, order.replaces));
+        TRY(removeReplaced(approved, order, store));
     if (!part.schemas.used.isEmpty()) {
         const auto copied =
             TRY(SchemaCopier(order, &approved).copy(part.schemas.used, part.schemas.withEarlierVersions));
@@ -68,7 +68,7 @@ Result<Report> run(const client::ApprovedPlan& approved, operations::Context& co
     elapsed.start();
     Report total;
     total.replayId = parts.first().order.id;
-    total.finished = total.transactional = true;
+    total.finished = total.transactional = total.isConfirmed = true;
     control.setRate(parts.first().order.messagesPerSecond);
     for (auto& part : parts)
         if (!part.done())
@@ -88,12 +88,14 @@ Result<Report> run(const client::ApprovedPlan& approved, operations::Context& co
             part.done() || (several && part.earlier->state == ReplayState::Stopped && part.offsetsLeft() == 0);
         if (several && (isFinished || control.stopping())) {
             total.finished = total.finished && isFinished;
+            total.isConfirmed = false; // This run has not looked at that topic.
             total.leftOut += part.leftOut();
             addTally(total.tally, part.earlier->tally);
         } else {
             part.order.messagesPerSecond = control.rate();
             const auto report = TRY(runTopic(approved, context, part, store, control, others));
             total.finished = total.finished && report.finished;
+            total.isConfirmed = total.isConfirmed && report.isConfirmed;
             total.sentNow += report.sentNow;
             total.result = report.result;
             total.notes += report.notes;

@@ -97,12 +97,12 @@ private:
             firstRead = wire::sideBySide([this] { m_input.readFirstBatch(); });
         }
         TRY(openTarget(crashed, crashed));
-        TRY(m_ledger->begin());
         m_hasAborted = crashed && m_prepared.transactional;
         if (crashed && !m_prepared.transactional)
             noteInterruption();
         m_sentBefore = m_tally.sent;
         markArrived();
+        TRY(m_ledger->begin());
         if (!firstRead.valid())
             return openSource();
         firstRead.get();
@@ -131,9 +131,7 @@ private:
 
     Result<void> takeCommittedPosition(bool crashed) {
         if (const auto found = TRY(m_target.committedPosition())) {
-            auto positions = m_cursor.positions();
-            positions.insert(found->positions);
-            m_cursor.setPositions(positions);
+            m_cursor.setPositions(found->positions);
             m_tally.sent = found->tally.sent;
             m_tally.bytes = found->tally.bytes;
             if (m_order.job == 0)
@@ -142,12 +140,7 @@ private:
             // A group's offsets expire after offsets.retention.minutes. This machine is at most one portion behind.
             if (crashed)
                 m_tally.repeatedMax += std::min(kScaleMax * kChunkMessages, offsetsLeft());
-            m_notes.append(
-                crashed
-                    ? Text::tr("The position saved on the target has expired, so the one saved on this machine was "
-                               "used. The last batch may have arrived twice.")
-                    : Text::tr(
-                          "The position saved on the target has expired, so the one saved on this machine was used."));
+            return m_ledger->noteLostPosition();
         }
         return {};
     }
@@ -196,9 +189,7 @@ private:
             m_hasAborted = m_hasAborted || (m_target.hasOpenPortion() && !m_target.sender().arrivals().isEmpty());
         } else if (!m_target.giveUpIdempotence(error)) {
             const bool shortCommitFailed = m_target.giveUpShortTransaction() && m_tally.sent != m_arrived.tally.sent;
-            const bool mayPass = shortCommitFailed || error.code == ErrorCode::TimedOut ||
-                                 error.code == ErrorCode::Unreachable || error.code == ErrorCode::Internal ||
-                                 error.code == ErrorCode::Refused;
+            const bool mayPass = shortCommitFailed || (isTemporary(error) && error.code != ErrorCode::Storage);
             if (!m_prepared.transactional || !m_target.hasOpenPortion() || m_step.hasRefused() || !mayPass ||
                 failures >= kAttemptsMax) {
                 m_target.abort();
@@ -337,6 +328,7 @@ private:
     }
 
     Result<void> commit(const Portion& portion) {
+        TRY(m_ledger->checkTarget());
         m_tally.sent += portion.messages;
         m_tally.bytes += portion.bytes;
         if (!m_target.sender().idempotent())
@@ -426,6 +418,17 @@ private:
 };
 
 } // namespace
+
+bool isTemporary(const Error& error) {
+    // The brokers will judge the same batch alike next time.
+    constexpr int kRecordListTooLarge = 18, kInvalidTimestamp = 32, kPolicyViolation = 44;
+    const auto isIn = [](auto value, std::initializer_list<decltype(value)> all) {
+        return std::ranges::count(all, value) > 0;
+    };
+    using enum ErrorCode;
+    return isIn(error.code, {TimedOut, Unreachable, Busy, Storage, Internal, Refused}) &&
+           !isIn(error.kafkaCode, {kRecordListTooLarge, kInvalidTimestamp, kPolicyViolation});
+}
 
 Result<Report> runTopic(const client::ApprovedPlan& plan, operations::Context& context, Prepared prepared,
                         ReplayStore& store, ReplayControl& control, const Progress& others) {

@@ -19,6 +19,8 @@ struct Report {
     qint64 sentNow = 0;    ///< of this run
     qint64 elapsedMs = 0;
     bool transactional = false;
+    /// Whether the target was compared with what it had acknowledged. If not, nobody may say that nothing is missing.
+    bool isConfirmed = false;
     QStringList notes;     ///< translated: what was out of the ordinary
     QStringList leftOut;   ///< Sentences about messages that it was asked for and has not sent, except by a stop.
     QMap<QString, QList<Range>> ranges; ///< By source topic: all that it was to send.
@@ -26,6 +28,9 @@ struct Report {
     client::Arrivals arrivals;
     QString result; ///< Only of a one-time source: the outcome for people and for the audit log.
 };
+
+/// Whether a run may get past this failure without anybody changing anything.
+bool isTemporary(const Error& error);
 
 /// Creates the topics and schemas that the target lacks, and sends one topic after the other. It blocks until it is
 /// done, stopped or has failed. Busy: another process runs the same replay. The same order continues after a failure.

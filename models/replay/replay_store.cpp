@@ -74,6 +74,13 @@ QString optionsColumn(const Order& order) {
     return text.isEmpty() ? QStringLiteral("") : text;
 }
 
+Result<void> insertRanges(Connection& connection, const Order& order) {
+    for (const auto& range : order.ranges)
+        TRY(connection.execute("INSERT INTO replay_range VALUES(?,?,?,?)",
+                               {order.id, range.partition, range.first, range.until}));
+    return {};
+}
+
 Result<void> insertReplay(Connection& connection, const Order& order, const QString& request, bool transactional,
                           ReplayState state) {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
@@ -82,9 +89,7 @@ Result<void> insertReplay(Connection& connection, const Order& order, const QStr
         {order.id, request, now, now, toString(state), order.source.bootstrapServers, order.sourceTopic,
          order.target.bootstrapServers, order.targetTopic, order.placement == Placement::Keep, transactional,
          order.messagesPerSecond, optionsColumn(order)}));
-    for (const auto& range : order.ranges)
-        TRY(connection.execute("INSERT INTO replay_range VALUES(?,?,?,?)",
-                               {order.id, range.partition, range.first, range.until}));
+    TRY(insertRanges(connection, order));
     if (!order.edits)
         return {};
     const Edits edits = order.storesContent ? *order.edits : order.edits->withoutValues();
@@ -180,12 +185,34 @@ Result<void> ReplayStore::setOptions(const Order& order) {
     }));
 }
 
+Result<void> ReplayStore::setInput(const Order& order) {
+    return wait(m_database->run<bool>([=](Connection& connection) {
+        return asBool(connection.transaction([&](Connection& c) -> Result<void> {
+            TRY(c.execute("UPDATE replay SET request = ?, source_servers = ?, source_topic = ? WHERE id = ?",
+                          {order.request, order.source.bootstrapServers, order.sourceTopic, order.id}));
+            TRY(c.execute("DELETE FROM replay_range WHERE replay = ?", {order.id}));
+            return insertRanges(c, order);
+        }));
+    }));
+}
+
+Result<void> ReplayStore::remove(const QString& id) {
+    return wait(m_database->run<bool>([=](Connection& connection) {
+        return asBool(connection.transaction([&](Connection& c) -> Result<void> {
+            for (const char* table : {"replay_range", "replay_position", "replay_edits"})
+                TRY(c.execute(QByteArray("DELETE FROM ") + table + " WHERE replay = ?", {id}));
+            return c.execute("DELETE FROM replay WHERE id = ?", {id});
+        }));
+    }));
+}
+
 Result<void> ReplayStore::checkpoint(const QString& id, const QMap<int, qint64>& positions, const Tally& tally) {
     return wait(m_database->run<bool>([=](Connection& connection) {
         return asBool(connection.transaction([&](Connection& c) -> Result<void> {
+            // After a rewind of the target, a partition may have no position any more.
+            TRY(c.execute("DELETE FROM replay_position WHERE replay = ?", {id}));
             for (auto it = positions.cbegin(); it != positions.cend(); ++it)
-                if (auto done = c.execute("INSERT INTO replay_position VALUES(?,?,?) ON CONFLICT(replay, partition) DO UPDATE SET position = excluded.position", {id, it.key(), it.value()}); !done)
-                    return done;
+                TRY(c.execute("INSERT INTO replay_position VALUES(?,?,?)", {id, it.key(), it.value()}));
             return c.execute("UPDATE replay SET sent = ?, bytes = ?, repeated = ?, updated_ms = ? WHERE id = ?",
                 {tally.sent, tally.bytes, tally.repeatedMax, QDateTime::currentMSecsSinceEpoch(), id});
         }));

@@ -67,6 +67,10 @@ public:
     /// Marks all of them as done, or none.
     Result<void> setDone(const QStringList& ids);
     Result<void> setOptions(const Order& order);
+    /// Gives a stored import the file, the request and the ranges of the order.
+    Result<void> setInput(const Order& order);
+    /// Deletes everything about a replay, so that its name can be used again.
+    Result<void> remove(const QString& id);
     Result<void> checkpoint(const QString& id, const QMap<int, qint64>& positions, const Tally& tally);
     Result<void> setRate(const QString& id, qint64 messagesPerSecond);
     Result<void> setState(const QString& id, ReplayState state, const QString& detail = {});
@@ -75,7 +79,7 @@ public:
     [[nodiscard]] QString lockPath(const QString& id) const;
     /// Where an import from a pipe keeps its input.
     [[nodiscard]] QString inputPath(const QString& id) const;
-    /// Where it keeps the digests of the input's lines instead, if their content may not be stored.
+    /// Where any unfinished import keeps the digests of its lines.
     [[nodiscard]] QString digestsPath(const QString& id) const;
     /// Removes both files. setState() calls it when the import is done.
     void removeInput(const QString& id) const;

@@ -1,11 +1,13 @@
 #include "models/replay/resume.h"
 
 #include "models/base/format.h"
+#include "models/replay/earlier_imports.h"
 #include "models/replay/edits.h"
 #include "models/replay/message_selection.h"
 #include "models/replay/piped_input.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/request_text.h"
+#include "models/replay/target_watch.h"
 #include "models/replay/text.h"
 
 #include <QCryptographicHash>
@@ -57,33 +59,111 @@ qint64 jobOf(Order order, const QString& sourceCluster, const QString& targetClu
     return requestOf(order, sourceCluster, targetCluster).left(kHexDigits).toLongLong(nullptr, 16) + 1;
 }
 
+const QString& targetIdentityOf(const Prepared& prepared) {
+    return prepared.target.clusterId.isEmpty() ? prepared.order.target.bootstrapServers : prepared.target.clusterId;
+}
+
+/// If a stored import was asked for as this one is, apart from its input, this returns the job of that request.
+std::optional<qint64> jobOfSameImport(const Prepared& prepared, const StoredReplay& earlier) {
+    const auto then = readImportRequest(earlier.request);
+    if (!then || prepared.order.file.isEmpty())
+        return std::nullopt;
+    Order order = prepared.order;
+    order.sourceTopic = earlier.sourceTopic;
+    order.ranges.clear();
+    const QString input = QString::fromLatin1(then->fingerprint);
+    if (requestOf(order, input, targetIdentityOf(prepared)) != earlier.request)
+        return std::nullopt;
+    return jobOf(order, input, targetIdentityOf(prepared));
+}
+
+bool continuesWithOtherInput(const Prepared& prepared, const StoredReplay& earlier, const ReplayStore& store) {
+    return earlier.state != ReplayState::Done && jobOfSameImport(prepared, earlier) &&
+           beginsWithSentLines(prepared, earlier, store);
+}
+
+/// The stored replay that has the order's ID, or else the unfinished one that the order would continue.
+Result<std::optional<StoredReplay>> findEarlier(const Prepared& prepared, ReplayStore& store) {
+    const Order& order = prepared.order;
+    if (!order.id.isEmpty())
+        return store.find(order.id);
+    auto earlier = TRY(store.unfinished(order.request));
+    if (!earlier && digestOf(order.request) != order.request) // Older requests are the digest alone.
+        earlier = TRY(store.unfinished(digestOf(order.request)));
+    // "1 h ago", asked more than an hour after the interrupted one began, means none of its messages.
+    if (earlier && order.from.agoMs >= 0 && order.from.value > earlier->createdMs)
+        return std::nullopt;
+    if (earlier || order.file.isEmpty())
+        return earlier;
+    const auto imports = TRY(unfinishedImports(order, store));
+    for (const auto& each : imports)
+        if (continuesWithOtherInput(prepared, each, store))
+            return each;
+    return std::nullopt;
+}
+
+/// A replay, and its name, last only as long as its messages are in the target, and until it is forgotten. Returns
+/// whether the order starts over, and notes in it what it replaces.
+bool startsOver(Prepared& prepared, StoredReplay& earlier) {
+    Order& order = prepared.order;
+    const bool hasSameTarget =
+        earlier.targetTopic == order.targetTopic && (digestOf(earlier.request) == digestOf(order.request) ||
+                                                     earlier.targetServers == order.target.bootstrapServers);
+    // For dead letters, the stored target is their own topic. If that is another one now, the offsets mean nothing.
+    const bool isOpenResend = prepared.goesBack() && earlier.state != ReplayState::Done;
+    const auto messages =
+        hasSameTarget && !isOpenResend ? findEarlierMessages(earlier, prepared) : EarlierMessages::Kept;
+    if (messages == EarlierMessages::Kept && !(order.named && isForgotten(earlier)))
+        return false;
+    order.replaces = earlier.id;
+    if (messages != EarlierMessages::Kept)
+        order.restart = messages == EarlierMessages::Gone ? Order::Restart::Clean : Order::Restart::MayRepeat;
+    return true;
+}
+
 /// Says why an import cannot be resumed whose request differs from the stored one.
-QString whyOther(const Order& order, const StoredReplay& earlier) {
-    const auto now = readImportRequest(order.request), then = readImportRequest(earlier.request);
-    if (!now || !then)
+QString whyOther(const Prepared& prepared, const StoredReplay& earlier) {
+    if (!readImportRequest(earlier.request))
         return Text::tr("Samsa cannot tell whether the file is still the same: import it again");
-    if (now->fingerprint != then->fingerprint)
-        return Text::tr("the file has changed since the import began: start a new one");
+    if (jobOfSameImport(prepared, earlier))
+        return Text::tr("the file has changed in the part that was already sent: start a new import");
     return Text::tr("it was started for another cluster or with other settings: start a new one");
 }
 
 /// Says why an order cannot have the name of a stored replay whose request differs.
-QString whyNameIsTaken(const Order& order, const StoredReplay& earlier, const ReplayStore& store) {
+QString whyNameIsTaken(const Prepared& prepared, const StoredReplay& earlier, const ReplayStore& store) {
+    const Order& order = prepared.order;
     if (earlier.edits && earlier.edits->toOriginal)
         return Text::tr("this name belongs to another replay, which sends the dead letters in %1 back to their "
                         "original topics: choose a new name")
             .arg(earlier.sourceTopic);
-    if (!isPipedInput(earlier.sourceServers) || !isPipedInput(order.file) || earlier.targetTopic != order.targetTopic)
+    if (!readImportRequest(earlier.request) || order.file.isEmpty() || earlier.targetTopic != order.targetTopic)
         return Text::tr("this name belongs to another replay, from %1 to %2: choose a new name")
             .arg(earlier.sourceTopic, earlier.targetTopic);
+    if (earlier.targetServers != order.target.bootstrapServers && !jobOfSameImport(prepared, earlier))
+        return Text::tr("this name belongs to an import into another cluster (%1): choose a new name")
+            .arg(earlier.targetServers);
     QStringList sentences{Text::tr("this name belongs to an import with other input or options.")};
-    if (earlier.state != ReplayState::Done) {
-        const bool isSameCluster = earlier.targetServers == order.target.bootstrapServers;
-        sentences << adviceForPiped(earlier,
-                                    isSameCluster ? arrivedLines(earlier, order.target) : arrivedLines(earlier), store);
-    }
+    if (earlier.state != ReplayState::Done)
+        sentences << adviceForUnfinished(earlier, arrivedLines(earlier, order.target),
+                                         prepared.source.file.format.framing, store);
     sentences << Text::tr("If you choose a new name, all of this input is sent, including what has arrived before.");
     return sentences.join(u' ');
+}
+
+void noteRestart(Prepared& prepared) {
+    const Order& order = prepared.order;
+    if (order.restart == Order::Restart::None)
+        return;
+    const QString text =
+        Text::tr("%1 has lost messages that %2 had sent, because it was deleted, rewound or truncated. Sending starts "
+                 "over.")
+            .arg(order.targetTopic, order.replaces);
+    if (order.restart == Order::Restart::MayRepeat && !prepared.target.isEmpty)
+        prepared.findings.prepend(Finding::harm(
+            HarmKind::Duplicates, text + u' ' + Text::tr("Those that are still there will be duplicated.")));
+    else
+        prepared.findings.prepend({Finding::Level::Note, text});
 }
 
 std::unexpected<Error> editsAreMissing(const Order& order) {
@@ -105,29 +185,16 @@ Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString
     if (order.edits && !order.edits->withheld.isEmpty())
         return editsAreMissing(order);
     if (order.request.isEmpty()) {
-        const QString& target =
-            prepared.target.clusterId.isEmpty() ? order.target.bootstrapServers : prepared.target.clusterId;
-        order.request = requestOf(order, sourceIdentity, target);
-        order.job = jobOf(order, sourceIdentity, target);
+        order.request = requestOf(order, sourceIdentity, targetIdentityOf(prepared));
+        order.job = jobOf(order, sourceIdentity, targetIdentityOf(prepared));
     }
-    auto earlier = order.id.isEmpty() ? store.unfinished(order.request) : store.find(order.id);
-    if (earlier && !*earlier && order.id.isEmpty() &&
-        digestOf(order.request) != order.request) // older requests are the digest alone
-        earlier = store.unfinished(digestOf(order.request));
-    if (!earlier)
-        return std::unexpected(earlier.error());
-    prepared.earlier = *earlier;
-    // "1 h ago", asked more than an hour after the interrupted one began, means none of its messages.
-    if (prepared.earlier && order.id.isEmpty() && order.from.agoMs >= 0 &&
-        order.from.value > prepared.earlier->createdMs)
+    prepared.earlier = TRY(findEarlier(prepared, store));
+    if (!prepared.earlier || startsOver(prepared, *prepared.earlier)) {
         prepared.earlier.reset();
-    // What it sent is gone with its topic, so a copy that may create the topic starts over.
-    if (prepared.earlier && order.id.isEmpty() && !prepared.target.exists && order.options.createTopic) {
-        order.replaces = prepared.earlier->id;
-        prepared.earlier.reset();
-    }
-    if (!prepared.earlier)
+        order.decided.targetMarks.clear();
+        order.decided.firstJob = 0;
         return false;
+    }
     const bool same =
         prepared.earlier->request == order.request || prepared.earlier->request == digestOf(order.request);
     const auto& storedEdits = prepared.earlier->edits;
@@ -139,23 +206,28 @@ Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString
                                order.targetTopic == prepared.earlier->targetTopic &&
                                order.source.bootstrapServers == prepared.earlier->sourceServers &&
                                order.target.bootstrapServers == prepared.earlier->targetServers && hasItsEdits;
-    if (order.named && !same && !hasItsOffsets)
+    const bool hasOtherInput = !same && continuesWithOtherInput(prepared, *prepared.earlier, store);
+    if (order.named && !same && !hasItsOffsets && !hasOtherInput)
         return fail(ErrorCode::Invalid, Text::tr("replay %1").arg(order.id),
-                    whyNameIsTaken(order, *prepared.earlier, store));
-    if (!order.file.isEmpty() && !same)
+                    whyNameIsTaken(prepared, *prepared.earlier, store));
+    if (!order.file.isEmpty() && !same && !hasOtherInput)
         return fail(ErrorCode::ChangedMeanwhile, Text::tr("replay %1").arg(order.id),
-                    whyOther(order, *prepared.earlier));
+                    whyOther(prepared, *prepared.earlier));
+    const qint64 job = same ? order.job : jobOfSameImport(prepared, *prepared.earlier).value_or(0);
     if (!storedEdits || storedEdits->withheld.isEmpty())
         order.edits = storedEdits;
     else if (!hasItsEdits)
         return editsAreMissing(order);
     order.id = prepared.earlier->id;
-    order.request = prepared.earlier->request;
-    order.job = same ? order.job : 0;
+    if (!hasOtherInput)
+        order.request = prepared.earlier->request;
     order.storedOptions = prepared.earlier->options;
     TRY(restoreOptions(order));
+    if (hasOtherInput && order.decided.firstJob == 0)
+        order.decided.firstJob = job;
+    order.job = order.decided.firstJob != 0 ? order.decided.firstJob : job;
     order.needsSelection = false;
-    order.ranges = prepared.earlier->ranges;
+    order.ranges = hasOtherInput ? QList<Range>{{0, 1, prepared.source.file.lines + 1}} : prepared.earlier->ranges;
     order.placement = prepared.earlier->keepPartition ? Placement::Keep : Placement::ByKey;
     prepared.positions = prepared.earlier->positions;
     // How it was begun decides: a replay that began in transactions has its position in the target.
@@ -187,7 +259,9 @@ void warnOfEarlierRuns(Prepared& prepared, ReplayStore& store) {
     }
     if (prepared.earlier || prepared.newTopic || prepared.goesBack()) // Dead letters have their own record.
         return;
-    prepared.findings += checkUnfinishedPipes(prepared, store);
+    noteRestart(prepared);
+    const auto ofUnfinished = checkUnfinishedImports(prepared, store);
+    prepared.findings += ofUnfinished;
     const auto before = sentBefore(store, prepared.order).value_or(std::nullopt);
     if (!before || prepared.target.isEmpty)
         return;

@@ -9,7 +9,8 @@ namespace models::replay {
 Result<void> restoreOptions(Order& order);
 
 /// Looks for an unfinished replay with the same ID or request, and makes `prepared` continue it. Returns false if the
-/// replay is a new one. `sourceIdentity` is the source cluster's ID or the file's fingerprint.
+/// replay is a new one, or starts over because its target has lost its messages. `sourceIdentity` is the source
+/// cluster's ID or the file's fingerprint.
 Result<bool> resumeEarlier(Prepared& prepared, ReplayStore& store, const QString& sourceIdentity);
 
 /// Warns of messages that were sent before, and of what differs when a replay is resumed.

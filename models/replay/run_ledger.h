@@ -32,6 +32,10 @@ public:
     [[nodiscard]] virtual bool hasBegun() const = 0;
     /// The producer has got the message with this offset.
     virtual void noteSent(qint64 /*offset*/) {}
+    /// Messages have arrived, but the target has no position for them. It fails if they are known to be gone.
+    virtual Result<void> noteLostPosition() { return {}; }
+    /// A portion is about to be committed. It fails if the target has lost what had arrived.
+    virtual Result<void> checkTarget() { return {}; }
     /// A portion has arrived. Its first message was sent at `firstSentMs`.
     virtual Result<void> noteArrived(const client::Arrivals& arrivals, qint64 firstSentMs) = 0;
     /// A portion has failed without a trace in the topic, and the run sends it again.

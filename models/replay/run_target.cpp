@@ -1,6 +1,7 @@
 #include "models/replay/run_target.h"
 
 #include "models/base/failure_names.h"
+#include "models/base/format.h"
 #include "models/replay/one_time_source.h"
 #include "models/replay/text.h"
 #include "models/wire/admin_client.h"
@@ -115,6 +116,19 @@ Result<std::optional<TargetPosition>> RunTarget::committedPosition() {
                              "command to continue it, or choose a new name to start from the beginning")
                         .arg(m_order.targetTopic));
     return found;
+}
+
+Result<bool> RunTarget::holdsPosition(const Tally& tally) const {
+    if (!m_prepared.transactional || tally.sent == 0)
+        return true;
+    const auto offsets =
+        wire::AdminClient(m_order.target).stableCommitted(groupOf(m_order.id), {{m_order.targetTopic, 0}});
+    const auto found = offsets ? fromCommitted(*offsets, m_order.targetTopic).value_or(std::nullopt) : std::nullopt;
+    if (found && found->tally.sent < tally.sent)
+        return fail(ErrorCode::ChangedMeanwhile, Text::tr("replay %1").arg(m_order.id),
+                    Text::tr("the target has acknowledged %1 messages, but has committed only %2")
+                        .arg(format::count(tally.sent), format::count(found->tally.sent)));
+    return found && found->tally.sent == tally.sent;
 }
 
 Result<void> RunTarget::begin() {

@@ -19,6 +19,10 @@ public:
     /// After open(), no transaction of this run is open, so what the target has committed is final.
     Result<std::optional<TargetPosition>> committedPosition();
 
+    /// ChangedMeanwhile if the position in the target is behind `tally`. Otherwise it returns whether the two are known
+    /// to agree. Another thread may call it.
+    [[nodiscard]] Result<bool> holdsPosition(const Tally& tally) const;
+
     /// Begins a portion, unless one is open.
     Result<void> begin();
     /// Returns when the portion has arrived. With transactions, `position` is committed with it.

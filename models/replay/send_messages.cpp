@@ -125,7 +125,7 @@ Result<QString> SendMessages::apply(const client::ApprovedPlan& approved, operat
 }
 
 Result<operations::Verified> SendMessages::verify(const operations::Plan&, operations::Context&) const {
-    return operations::Verified{{}, true}; // The target has acknowledged every message that was counted.
+    return operations::Verified{{}, true}; // The run compares with the target itself, before it ends.
 }
 
 void declareSendMessages(operations::Registry& registry) {

@@ -1,10 +1,14 @@
-// The ledger of a source that can be read again. It keeps the run's position and state in samsa.db.
+// The ledger of a source that can be read again. It keeps the run's position and state in samsa.db, and compares them
+// with the target.
 
 #include "models/base/format.h"
 #include "models/base/reason.h"
 #include "models/replay/arrival_log.h"
+#include "models/replay/earlier_imports.h"
 #include "models/replay/run_ledger.h"
+#include "models/replay/target_watch.h"
 #include "models/replay/text.h"
+#include "models/wire/shared_connections.h"
 
 #include <QDateTime>
 #include <QLockFile>
@@ -21,6 +25,7 @@ public:
 
     Result<Tally> open() override {
         TRY(takeLock());
+        m_watch.askForStart();
         if (!m_prepared.earlier)
             return Tally();
         // Between the plan and the lock, another process may have continued it.
@@ -40,11 +45,32 @@ public:
     /// A new run is stored only now. A refused one must not take the name, and one whose target has no transactions
     /// can still be asked to do without.
     Result<void> begin() override {
-        if (!m_hasBegun)
-            TRY(m_store.begin(m_order, m_order.request, m_prepared.transactional));
-        m_hasBegun = true;
+        m_watch.start(m_run.arrived.tally.sent);
+        // The next crash must lose neither the position that the target has named nor the count of repeats.
+        TRY(m_hasBegun ? checkpoint() : m_store.begin(m_order, m_order.request, m_prepared.transactional));
+        m_hasBegun = m_isSending = true;
+        if (m_order.file.isEmpty())
+            return {};
+        return adoptInput(m_prepared, m_run.arrived.positions.value(0, 1) - 1, m_store);
+    }
+
+    Result<void> noteLostPosition() override {
+        constexpr qint64 kPositionKeptMs = 24LL * 3'600'000; // No cluster is expected to drop it sooner.
+        TRY(m_watch.compare(m_run.arrived.tally.sent));
+        const bool mayHaveExpired =
+            !m_isSending && m_prepared.earlier &&
+            m_prepared.earlier->updatedMs + kPositionKeptMs < QDateTime::currentMSecsSinceEpoch();
+        if (mayHaveExpired)
+            m_expiryNote =
+                Text::tr("The position saved on the target has expired, so the one saved on this machine was used.");
+        else
+            m_doubt = Text::tr("The target has lost the position of this run. If it was rewound, it may also have "
+                               "lost the messages that arrived before that (%1).")
+                          .arg(format::count(m_run.arrived.tally.sent));
         return {};
     }
+
+    Result<void> checkTarget() override { return m_watch.compareIfDue(m_run.arrived.tally.sent); }
 
     [[nodiscard]] bool hasBegun() const override { return m_hasBegun; }
 
@@ -91,7 +117,10 @@ private:
     Result<void> checkpoint() {
         if (const qint64 rate = m_run.control.rate(); std::exchange(m_storedRate, rate) != rate)
             TRY(m_store.setRate(m_order.id, rate));
-        return m_store.checkpoint(m_order.id, m_run.arrived.positions, m_run.arrived.tally);
+        TRY(m_store.checkpoint(m_order.id, m_run.arrived.positions, m_run.arrived.tally));
+        if (std::exchange(m_storedMarks, m_order.decided.targetMarks) != m_order.decided.targetMarks)
+            TRY(m_store.setOptions(m_order));
+        return {};
     }
 
     /// Messages from a file or another cluster repeat nothing here, so a trace can go by their own timestamps.
@@ -107,10 +136,24 @@ private:
         (void)logArrivals(m_store.database(), m_prepared.target.clusterId, logged); // The messages have arrived anyway.
     }
 
+    /// It fails if the target lacks what it has acknowledged.
+    Result<void> compareWithTarget(Report& report) {
+        auto position = wire::sideBySide([this, tally = report.tally] { return m_run.target.holdsPosition(tally); });
+        const bool hasMessages = TRY(m_watch.compare(report.tally.sent, report.arrivals));
+        const bool hasPosition = TRY(position.get());
+        report.isConfirmed = hasMessages && hasPosition && m_expiryNote.isEmpty() && m_doubt.isEmpty();
+        if (!m_expiryNote.isEmpty())
+            report.notes.append(m_expiryNote);
+        if (!m_doubt.isEmpty())
+            report.leftOut.append(m_doubt);
+        return {};
+    }
+
     Result<void> storeEnd(Report& report) {
+        TRY(compareWithTarget(report));
         TRY(checkpoint());
         // The position of a named replay stays, because another computer may repeat the command.
-        if (report.finished && m_prepared.transactional && !m_order.named)
+        if (report.finished && m_prepared.transactional && !m_order.named && m_order.id.startsWith(u"r-"))
             if (const QString problem = m_run.target.forgetPosition(); !problem.isEmpty())
                 report.notes.append(problem);
         // This comes last. Until then the same request continues this replay, and afterwards it starts a new one.
@@ -124,7 +167,12 @@ private:
     const Order& m_order = m_prepared.order;
     QLockFile m_lock{m_store.lockPath(m_order.id)};
     qint64 m_storedRate = m_order.messagesPerSecond;
+    TargetWatch m_watch{m_prepared};
+    QString m_storedMarks = m_order.decided.targetMarks;
+    QString m_expiryNote;
+    QString m_doubt; ///< Says why messages that had arrived may be missing.
     bool m_hasBegun = false;
+    bool m_isSending = false; ///< This run is past its start.
 };
 
 } // namespace

@@ -85,14 +85,20 @@ QList<Finding> checkTimestamps(const Transfer& transfer, qint64 nowMs) {
     QList<Finding> findings;
     if (messages.oldestMs < expiredBeforeMs(target, nowMs))
         findings.append(expiringMessages(transfer));
-    if (const auto before = target.number(u"message.timestamp.before.max.ms"_s); before && ageMs > *before)
-        findings.append({refusal, Text::tr("%1 refuses messages older than %2 (message.timestamp.before.max.ms).")
-                                      .arg(target.topic, format::duration(*before))});
-    if (const auto after = target.number(u"message.timestamp.after.max.ms"_s);
-        after && messages.newestMs - nowMs > *after)
+    // Before Kafka 3.6, one setting limits both directions.
+    const auto limitOf = [&target](const QString& name) {
+        constexpr qint64 kUnlimited = std::numeric_limits<qint64>::max();
+        const QString used =
+            target.number(name).value_or(kUnlimited) < kUnlimited ? name : u"message.timestamp.difference.max.ms"_s;
+        return std::pair(used, target.number(used));
+    };
+    if (const auto [name, before] = limitOf(u"message.timestamp.before.max.ms"_s); before && ageMs > *before)
         findings.append(
             {refusal,
-             Text::tr("%1 refuses messages from the future (message.timestamp.after.max.ms).").arg(target.topic)});
+             Text::tr("%1 refuses messages older than %2 (%3).").arg(target.topic, format::duration(*before), name)});
+    if (const auto [name, after] = limitOf(u"message.timestamp.after.max.ms"_s);
+        after && messages.newestMs - nowMs > *after)
+        findings.append({refusal, Text::tr("%1 refuses messages from the future (%2).").arg(target.topic, name)});
     return findings;
 }
 

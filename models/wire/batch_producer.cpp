@@ -1,6 +1,8 @@
 #include "models/wire/batch_producer.h"
 
 #include "embedded-broker/protocol/kafka_error.h"
+#include "embedded-broker/protocol/messages/describe_groups_request.h"
+#include "embedded-broker/protocol/messages/describe_groups_response.h"
 #include "embedded-broker/protocol/messages/describe_transactions_request.h"
 #include "embedded-broker/protocol/messages/describe_transactions_response.h"
 #include "models/client/partitioner.h"
@@ -192,7 +194,7 @@ std::unique_ptr<BatchProducer> BatchProducer::open(const client::ApprovedPlan& p
     return std::make_unique<PipelinedProducer>(plan, config, options, *partitioner);
 }
 
-bool isTransactionalIdDenied(const client::ClientConfig& config, const QString& transactionalId) {
+bool isTransactionalIdDenied(const client::ClientConfig& config, const QString& id) {
     if (!WireClient::supportsConfig(config))
         return false;
     RequestRouter router(config);
@@ -200,13 +202,20 @@ bool isTransactionalIdDenied(const client::ClientConfig& config, const QString& 
     if (!brokers || brokers->isEmpty())
         return false;
     // Any broker checks the right before it looks whether it is the coordinator.
+    const auto& broker = brokers->first();
+    const QString what = Attempt::tr("start transactions");
     protocol::DescribeTransactionsRequest request;
-    request.transactionalIds = {transactionalId.toStdString()};
-    const auto answer = router.at<protocol::DescribeTransactionsResponse>(
-        {brokers->first().host, brokers->first().port}, request, Attempt::tr("start transactions"));
-    return answer && !answer->transactionStates.empty() &&
-           answer->transactionStates.front().errorCode ==
-               protocol::code(protocol::KafkaError::TransactionalIdAuthorizationFailed);
+    request.transactionalIds = {id.toStdString()};
+    const auto answer = router.at<protocol::DescribeTransactionsResponse>({broker.host, broker.port}, request, what);
+    if (answer && !answer->transactionStates.empty() &&
+        answer->transactionStates.front().errorCode ==
+            protocol::code(protocol::KafkaError::TransactionalIdAuthorizationFailed))
+        return true;
+    protocol::DescribeGroupsRequest ofGroup;
+    ofGroup.groups = {id.toStdString()};
+    const auto group = router.at<protocol::DescribeGroupsResponse>({broker.host, broker.port}, ofGroup, what);
+    return group && !group->groups.empty() &&
+           group->groups.front().errorCode == protocol::code(protocol::KafkaError::GroupAuthorizationFailed);
 }
 
 } // namespace models::wire

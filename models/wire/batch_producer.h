@@ -22,7 +22,8 @@ public:
     virtual Result<void> forward(const WholeBatch& batch) = 0;
 };
 
-/// Whether a broker says that the login may not use this ID. It changes nothing, and cannot tell before Kafka 3.0.
-bool isTransactionalIdDenied(const client::ClientConfig& config, const QString& transactionalId);
+/// Whether a broker says that the login may not use this transactional ID, or the group of the same name. It changes
+/// nothing. Before Kafka 3.0, it can tell only the latter.
+bool isTransactionalIdDenied(const client::ClientConfig& config, const QString& id);
 
 } // namespace models::wire

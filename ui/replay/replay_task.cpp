@@ -34,8 +34,11 @@ QString reportText(const models::replay::Report& report) {
                                          format::duration(report.elapsedMs))
                               : TaskText::tr("Stopped after %1 message(s). You can continue it.", nullptr, count)
                                     .arg(format::count(report.tally.sent))};
-    if (!report.leftOut.isEmpty()) {
+    if (!report.leftOut.isEmpty() || !report.isConfirmed) {
         sentences += report.leftOut;
+        if (!report.isConfirmed && report.finished)
+            sentences << TaskText::tr("The brokers have acknowledged them, but Samsa could not compare them with the "
+                                      "target.");
         if (report.tally.repeatedMax > 0)
             sentences << TaskText::tr("Up to %1 may have arrived twice.").arg(format::count(report.tally.repeatedMax));
     } else if (report.tally.repeatedMax > 0)
@@ -57,6 +60,8 @@ QString failureText(const models::Error& error, const models::replay::Progress& 
             .arg(shell::whatFailed(error));
     if (last.replayId.isEmpty())
         return TaskText::tr("%1 Nothing was sent.").arg(shell::whatFailed(error));
+    if (!models::replay::isTemporary(error))
+        return shell::whatFailed(error);
     return TaskText::tr("%1 What has arrived stays, and you can continue from there.").arg(shell::whatFailed(error));
 }
 

@@ -1,0 +1,133 @@
+#include "models/replay/earlier_imports.h"
+
+#include "models/base/format.h"
+#include "models/replay/piped_input.h"
+#include "models/replay/replay_history.h"
+#include "models/replay/request_text.h"
+#include "models/replay/target_watch.h"
+#include "models/replay/text.h"
+
+#include <QFile>
+#include <QFileInfo>
+
+namespace models::replay {
+namespace {
+
+constexpr int kUnfinishedExaminedMax = 200;
+
+bool isSameFile(const Order& order, const StoredReplay& earlier) {
+    return !isPipedInput(order.file) && QFileInfo(order.file) == QFileInfo(earlier.sourceServers);
+}
+
+bool hasSameFirstLines(const Prepared& prepared, const QString& id, qint64 count, const ReplayStore& store) {
+    if (count == 0)
+        return true;
+    const auto sent = InputDigests::load(store.digestsPath(id));
+    return sent && !sent->firstDifference(prepared.source.file.digests, count);
+}
+
+/// Counts the messages of the new input that are among the lines that an earlier import has sent.
+qint64 countRepeated(const Prepared& prepared, const QList<InputDigests::Digest>& sortedSent) {
+    const formats::ImportFormat& format = prepared.source.file.format;
+    const auto isSentMessage = [&](const formats::ImportUnit& each) {
+        QStringList caveats;
+        formats::ExportNotes notes;
+        return std::ranges::binary_search(sortedSent, InputDigests::of(each.text)) &&
+               messageOf(each, format, caveats, notes).value_or(std::nullopt) &&
+               notes.transaction == formats::TransactionState::Committed;
+    };
+    qint64 repeated = 0;
+    formats::ImportUnit unit;
+    formats::ImportUnits now(prepared.order.file, format.framing, format.separator);
+    if (!sortedSent.isEmpty() && now.open())
+        while (now.next(unit))
+            repeated += isSentMessage(unit) ? 1 : 0;
+    return repeated;
+}
+
+std::optional<Finding> compareWithUnfinished(const Prepared& prepared, const StoredReplay& earlier,
+                                             const ArrivedLines& arrived, const ReplayStore& store) {
+    const auto sent = InputDigests::load(store.digestsPath(earlier.id));
+    const auto changed = sent ? sent->firstDifference(prepared.source.file.digests, arrived.count) : std::nullopt;
+    const qint64 repeated = sent ? countRepeated(prepared, sent->sorted(arrived.count)) : 0;
+    const bool isOfSameFile = isSameFile(prepared.order, earlier);
+    QStringList sentences{
+        repeated > 0
+            ? Text::tr("This input repeats messages that have already arrived (%1).").arg(format::count(repeated))
+            : Text::tr("This input starts a new import, which may repeat messages of an earlier one."),
+        adviceForUnfinished(earlier, arrived, prepared.source.file.format.framing, store)};
+    if (changed && isOfSameFile && prepared.source.file.format.framing == formats::Framing::Lines)
+        sentences << Text::tr("Line %1 has changed since it was sent.").arg(format::count(*changed));
+    if (repeated > 0 || isOfSameFile)
+        return Finding::harm(HarmKind::Duplicates, sentences.join(u' '));
+    if (isPipedInput(prepared.order.file) && isPipedInput(earlier.sourceServers) && !hasInputExpired(earlier))
+        return Finding{Finding::Level::Warning, sentences.join(u' ')};
+    return std::nullopt;
+}
+
+} // namespace
+
+Result<QList<StoredReplay>> unfinishedImports(const Order& order, ReplayStore& store) {
+    const auto newest = TRY(store.newest(kUnfinishedExaminedMax, true));
+    QList<StoredReplay> found;
+    for (const auto& listed : newest) {
+        const bool isImport = listed.isOfFile() || isPipedInput(listed.sourceServers);
+        if (!isImport || listed.targetTopic != order.targetTopic || isWorkedAt(store, listed.id))
+            continue;
+        if (const auto whole = TRY(store.find(listed.id)))
+            found.append(*whole);
+    }
+    return found;
+}
+
+bool beginsWithSentLines(const Prepared& prepared, const StoredReplay& earlier, const ReplayStore& store) {
+    const qint64 count = arrivedLines(earlier, prepared.order.target).count;
+    // Every input begins with no lines, so an import that has sent nothing belongs only to its own file.
+    if (count == 0 && prepared.order.id != earlier.id && !isSameFile(prepared.order, earlier))
+        return false;
+    return hasSameFirstLines(prepared, earlier.id, count, store);
+}
+
+QList<Finding> checkUnfinishedImports(Prepared& prepared, ReplayStore& store) {
+    Order& order = prepared.order;
+    if (order.file.isEmpty() || !prepared.target.exists)
+        return {};
+    auto unfinished = unfinishedImports(order, store);
+    if (!unfinished)
+        return {{Finding::Level::Warning,
+                 Text::tr("Samsa could not look for unfinished imports: %1").arg(unfinished.error().why)}};
+    QList<Finding> all;
+    for (auto& earlier : *unfinished) {
+        if (earlier.id == order.replaces && order.restart != Order::Restart::None)
+            continue;
+        const ArrivedLines arrived = arrivedLines(earlier, order.target);
+        if (!arrived.isFromTarget && earlier.targetServers != order.target.bootstrapServers)
+            continue;
+        if (order.replaces.isEmpty() && isSameFile(order, earlier))
+            order.replaces = earlier.id;
+        if (arrived.isNothing() || findEarlierMessages(earlier, prepared) == EarlierMessages::Gone)
+            continue;
+        if (const auto finding = compareWithUnfinished(prepared, earlier, arrived, store))
+            all.append(*finding);
+    }
+    return all;
+}
+
+Result<void> adoptInput(const Prepared& prepared, qint64 linesSent, ReplayStore& store) {
+    const Order& order = prepared.order;
+    if (const auto& earlier = prepared.earlier) {
+        if (digestOf(earlier->request) != digestOf(order.request) &&
+            !hasSameFirstLines(prepared, order.id, linesSent, store))
+            return fail(ErrorCode::ChangedMeanwhile, Text::tr("continue import %1").arg(order.id),
+                        Text::tr("the input has changed in the part that was already sent"));
+        if (QFileInfo(order.file) != QFileInfo(store.inputPath(order.id)) ||
+            digestOf(earlier->request) != digestOf(order.request))
+            TRY(store.setInput(order));
+    }
+    // Without digests, only exactly the same input continues the import. That is no reason to refuse it.
+    if (!prepared.source.file.digests.save(store.digestsPath(order.id)))
+        QFile::remove(store.digestsPath(order.id));
+    return {};
+}
+
+} // namespace models::replay
