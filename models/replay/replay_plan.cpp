@@ -126,10 +126,9 @@ void describeEdits(const Edits& edits, const EditPreview& editPreview, operation
 void describeImportedFile(const Prepared& prepared, operations::Plan& plan) {
     const auto& order = prepared.order;
     const auto& file = prepared.source.file;
-    plan.lines.append(
-        {Text::tr("messages"),
-         {},
-         Text::tr("%1 (%2), every line checked").arg(format::count(file.messages), format::bytes(file.bytes))});
+    plan.lines.append({Text::tr("messages"),
+                       {},
+                       Text::tr("%1 (%2), every line checked").arg(describe(file), format::bytes(file.bytes))});
     plan.lines.append({Text::tr("first message"), {}, describe(file.first.first()), {}, true});
     if (!order.reading.keyField.isEmpty())
         plan.lines.append({Text::tr("keys"),
@@ -150,7 +149,7 @@ void describeImportedFile(const Prepared& prepared, operations::Plan& plan) {
     if (prepared.earlier)
         plan.lines.append({Text::tr("lines left"), {}, format::count(prepared.offsetsLeft())});
     const QString name = platform::isScratchPath(order.file.toStdString()) ? order.sourceTopic : order.file;
-    plan.lines.append({Text::tr("from"), {}, Text::tr("%1 (%2)").arg(name, file.format.name)});
+    plan.lines.append({Text::tr("from"), {}, name});
 }
 
 /// "orders on prod (kafka-1:9092)"
