@@ -122,13 +122,13 @@ private slots:
         QStringList causes;
         for (const QJsonValue cause : answer[u"causes"].toArray()) {
             QStringList cells;
-            for (const auto* column : {u"cause", u"count", u"open", u"sentBack", u"origin", u"group"})
+            for (const auto* column : {u"cause", u"count", u"open", u"unknown", u"origin", u"group"})
                 cells.append(cause[QStringView(column)].toVariant().toString());
             causes.append(cells.join(u' '));
         }
         QCOMPARE(causes, (QStringList{u"shop.Late 2 1 1 visits ledger"_s, u"shop.Broken 1 1 0 visits ledger"_s}));
         QCOMPARE(answer[u"examples"][0][u"offset"].toInt(), 1);
-        QVERIFY(answer[u"notes"].toArray().last().toString().contains(u"samsa replay visits.DLT --to-original --open"));
+        QVERIFY(answer[u"notes"].toArray().last().toString().contains(u"samsa replay visits.DLT --to-original -c dev"));
         const auto topics = QJsonDocument::fromJson(run(u"topic dead-letters --json -c dev"_s).out)[u"topics"];
         QCOMPARE(topics.toArray().size(), 1);
         QCOMPARE(topics[0][u"messages"][u"value"].toInt(), 4); // The import's transaction has left a marker.

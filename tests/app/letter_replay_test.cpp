@@ -81,10 +81,10 @@ private slots:
     void cleanupTestCase() { m_home.reset(); }
 
     void allCountsOfOpenLettersAgree() {
-        QVERIFY(add(letter("a", 0)));
+        QVERIFY(add(letter("a", 50)));
         QCOMPARE(sendBack().code, 0);
         // The first repeats an original that was sent back, and the second has only its offset.
-        QVERIFY(add(letter("a", 0) + letter("b", 0)));
+        QVERIFY(add(letter("a", 50) + letter("b", 50)));
         const auto answer = [](const QString& line) {
             return QJsonDocument::fromJson(tests::samsa(line.split(u' ')).out);
         };
@@ -106,20 +106,20 @@ private slots:
                                  "Warning: 2 dead letters name the same partition and offset", "(2) do not name"})
             QVERIFY2(sent.code == 0 && sent.err.contains(text), sent.err);
         const auto repeat = sendBack(u"--offsets 0:2 --plan"_s);
-        QVERIFY2(repeat.err.contains("had already been sent again"), repeat.err);
+        QVERIFY2(repeat.err.contains("already sent it"), repeat.err);
     }
 
     void openOnesAreThoseWhoseOriginalWasNotSentBack() {
-        QVERIFY(add(letter("a", 0) + letter("b", 1) + letter("b", 1) + letter("c", 2) + letter("d", 3)));
+        QVERIFY(add(letter("a", 50) + letter("b", 51) + letter("b", 51) + letter("c", 52) + letter("d", 53)));
         QCOMPARE(sendBack(u"--offsets 0:0"_s).code, 0);
-        QVERIFY(add(letter("a", 0, "Late")));
+        QVERIFY(add(letter("a", 50, "Late")));
         const auto late = sendBack(u"--offsets 0:5 --plan"_s);
-        QVERIFY2(late.err.contains("already sent again through other dead letters"), late.err);
+        QVERIFY2(late.err.contains("already sent it"), late.err);
 
-        const auto first = sendBack(u"--open --limit 2"_s);
-        QVERIFY2(first.code == 0 && first.err.contains("from this computer"), first.err);
+        const auto first = sendBack(u"--limit 2"_s);
+        QVERIFY2(first.code == 0, first.err);
         QCOMPARE(arrived(), "a b c");
-        QVERIFY(add(letter("a", 4))); // What was sent back has failed again.
+        QVERIFY(add(letter("a", 0))); // What was sent back has failed again.
         QCOMPARE(sendBack(u"--open"_s).code, 0);
         const auto none = sendBack(u"--open"_s);
         QVERIFY2(none.code == 0 && none.err.contains("no open dead letter"), none.err);

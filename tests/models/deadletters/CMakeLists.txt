@@ -1,4 +1,4 @@
-samsa_test(models_deadletters_test LABEL unit SOURCES dead_letter_test.cpp letter_reader_test.cpp LIBS models_deadletters)
+samsa_test(models_deadletters_test LABEL unit SOURCES dead_letter_test.cpp letter_reader_test.cpp outcomes_test.cpp LIBS models_deadletters)
 
 if(TARGET samsa-broker)
   samsa_test(models_skip_cluster_test LABEL cluster TIMEOUT 120 SOURCES skip_cluster_test.cpp ../../support/process_cluster.cpp
