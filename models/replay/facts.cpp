@@ -18,8 +18,8 @@
 #include "models/replay/text.h"
 #include "models/sending/sampling.h"
 #include "models/wire/admin_client.h"
+#include "models/wire/batch_producer.h"
 #include "models/wire/fetch_reader.h"
-#include "models/wire/short_transaction.h"
 
 #include <QFileInfo>
 #include <QRandomGenerator>
@@ -574,6 +574,9 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
             prepared.originals[name].configs = configs[name].get();
     }
     source.sample = sampled.sample;
+    source.packing = wire::packingSeenBy(*reader);
+    if (source.packing.codec.isEmpty())
+        source.packing.codec = source.configs.value(QStringLiteral("compression.type"));
     prepared.sampled = sampled.messages;
     if (prepared.editPreview && prepared.editPreview->all)
         prepared.messagesLeft = prepared.editPreview->looked;

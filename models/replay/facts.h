@@ -14,6 +14,7 @@
 #include "models/sending/finding.h"
 #include "models/sending/message_summary.h"
 #include "models/sending/partitioner_detection.h"
+#include "models/wire/packing.h"
 
 #include <QMap>
 #include <optional>
@@ -31,6 +32,7 @@ struct SourceFacts {
     sending::MessageSummary sample; ///< Of the messages as they will be sent.
     FileFacts file; ///< of an order with a file; its sample is then of all messages
     QMap<QString, QString> configs = {}; ///< The topic's settings. Empty if they may not be read.
+    wire::Packing packing = {};          ///< Of the sampled batches.
 };
 
 struct TargetFacts {

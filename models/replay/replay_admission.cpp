@@ -87,6 +87,7 @@ void describeTopicMessages(Prepared& part, Transfer& transfer) {
                        .topicId = order.decided.sourceTopicId,
                        .keys = part.sampled.keys,
                        .messageBytesMax = part.source.messageBytesMax,
+                       .codec = part.source.packing.codec,
                        .isWithinCluster = part.withinCluster};
     const auto lacksPartition = [count = transfer.target.partitionCount](const client::Record& record) {
         return record.partition < 0 || record.partition >= count;
@@ -157,12 +158,15 @@ Transfer transferTo(const Prepared& part, const QString& topic, const TargetFact
     return transfer;
 }
 
-/// A partition keeps at most retention.bytes and one more segment. Compressed messages may still fit.
-QList<sending::Finding> checkRetainedSize(const Transfer& transfer, qint64 bytes) {
+/// A partition keeps at most retention.bytes and one more segment. Only the source shows how well messages
+/// compress, so with another codec they may still fit.
+QList<sending::Finding> checkRetainedSize(const Transfer& transfer, const Prepared& part) {
+    const QString codec = sending::codecOf(transfer);
+    const double ratio = codec == u"none" ? 1 : codec == part.source.packing.codec ? part.source.packing.ratio : 0;
+    const auto bytes = static_cast<qint64>(static_cast<double>(part.bytesGuess()) * ratio);
     const auto& target = transfer.target;
     const qint64 retained = target.number(u"retention.bytes"_s).value_or(-1);
-    if (retained < 0 || !target.settings.value(u"cleanup.policy"_s).contains(u"delete") ||
-        sending::codecOf(transfer) != u"none")
+    if (retained < 0 || !target.settings.value(u"cleanup.policy"_s).contains(u"delete"))
         return {};
     const qint64 beyond = bytes / std::max(1, target.partitionCount) - retained;
     if (beyond <= target.number(u"segment.bytes"_s).value_or(beyond))
@@ -190,8 +194,7 @@ Result<void> admitPart(Prepared& part, operations::Context& context, const Repla
         else
             TRY(describeFileMessages(part, control, transfer));
         transfer.messages.widen(part.source.sample);
-        const auto ofSize =
-            part.goesBack() ? QList<sending::Finding>() : checkRetainedSize(transfer, part.bytesGuess());
+        const auto ofSize = part.goesBack() ? QList<sending::Finding>() : checkRetainedSize(transfer, part);
         const auto admission = TRY(sending::admit(context, std::move(transfer), plan, memory.admissions.value(topic)));
         memory.admissions.insert(topic, admission);
         part.admissions.append(admission);

@@ -11,6 +11,7 @@
 #include "models/replay/run_ledger.h"
 #include "models/replay/text.h"
 #include "models/replay/topic_source.h"
+#include "models/sending/batch_gate.h"
 #include "models/wire/shared_connections.h"
 
 #include <QDateTime>
@@ -24,6 +25,7 @@ using Clock = std::chrono::steady_clock;
 
 constexpr auto kOvertimeMax = 4s; ///< A batch that the rate limit holds up may prolong its portion by so much.
 constexpr qint64 kScaleMax = 16;  ///< A transaction holds at most so many times kChunkMessages and kChunkBytes.
+constexpr qint64 kPortionMessagesMax = (kScaleMax + 1) * kChunkMessages; ///< A whole batch can exceed that.
 constexpr int kAttemptsMax = 5;
 constexpr int kFencingsMax = 10; ///< In a row, by other runs that send letters of the same topic.
 
@@ -111,7 +113,12 @@ private:
 
     Result<void> openSource() {
         TRY(m_step.open(m_plan));
-        return m_input.open(!m_target.isShort());
+        return openInput();
+    }
+
+    Result<void> openInput() {
+        auto gate = TRY(m_target.batchGate());
+        return m_input.open(!m_target.isShort(), std::move(gate));
     }
 
     /// Opens or replaces the producer, and goes back to what has arrived. The caller restarts the input.
@@ -139,7 +146,7 @@ private:
         } else if (m_tally.sent > 0 && offsetsLeft() > 0) {
             // A group's offsets expire after offsets.retention.minutes. This machine is at most one portion behind.
             if (crashed)
-                m_tally.repeatedMax += std::min(kScaleMax * kChunkMessages, offsetsLeft());
+                m_tally.repeatedMax += std::min(kPortionMessagesMax, offsetsLeft());
             return m_ledger->noteLostPosition();
         }
         return {};
@@ -177,7 +184,7 @@ private:
             m_progress.endWaiting();
             if (!isReleased)
                 break;
-            TRY(m_input.open(!m_target.isShort()));
+            TRY(openInput());
             TRY(sendAll());
         }
         return {};
@@ -188,8 +195,10 @@ private:
         if (m_resend && failures < kFencingsMax && m_resend->noteFencing(error)) {
             m_hasAborted = m_hasAborted || (m_target.hasOpenPortion() && !m_target.sender().arrivals().isEmpty());
         } else if (!m_target.giveUpIdempotence(error)) {
-            const bool shortCommitFailed = m_target.giveUpShortTransaction() && m_tally.sent != m_arrived.tally.sent;
-            const bool mayPass = shortCommitFailed || (isTemporary(error) && error.code != ErrorCode::Storage);
+            // librdkafka takes over from a commit that Samsa's own producer has failed at, whatever the cause.
+            const bool ownCommitFailed = m_target.giveUpOwnProducer() && m_tally.sent != m_arrived.tally.sent &&
+                                         error.code != ErrorCode::ChangedMeanwhile;
+            const bool mayPass = ownCommitFailed || (isTemporary(error) && error.code != ErrorCode::Storage);
             if (!m_prepared.transactional || !m_target.hasOpenPortion() || m_step.hasRefused() || !mayPass ||
                 failures >= kAttemptsMax) {
                 m_target.abort();
@@ -266,6 +275,8 @@ private:
     }
 
     Result<void> sendBatch(const Source::Batch& batch, Portion& portion) {
+        if (batch.whole)
+            return forward(*batch.whole, portion);
         for (const auto& record : batch.records) {
             portion.isCut = mustCut(portion);
             if (portion.isCut)
@@ -297,12 +308,29 @@ private:
         return Clock::now() >= portion.end() + kOvertimeMax || (isLimited && m_target.sender().isLocked());
     }
 
+    Result<void> beginIfEmpty(Portion& portion) {
+        if (portion.messages > 0)
+            return {};
+        portion.firstSentMs = QDateTime::currentMSecsSinceEpoch();
+        return m_target.begin();
+    }
+
+    Result<void> forward(const sending::PassedBatch& passed, Portion& portion) {
+        // A rate limit counts single messages, and those are what the input has after its restart.
+        portion.isCut = m_control.rate() > 0;
+        if (portion.isCut)
+            return {};
+        TRY(beginIfEmpty(portion));
+        TRY(m_target.sender().forward(passed));
+        portion.messages += passed.batch().count;
+        portion.bytes += passed.contentBytes();
+        m_cursor.moveTo(passed.batch().partition, passed.batch().next());
+        return {};
+    }
+
     Result<void> sendMessage(const client::Record& record, Portion& portion) {
         TRY(m_step.checkMask(record));
-        if (portion.messages == 0) {
-            TRY(m_target.begin());
-            portion.firstSentMs = QDateTime::currentMSecsSinceEpoch();
-        }
+        TRY(beginIfEmpty(portion));
         awaitTurn();
         const auto bytes = m_step.send(record, m_input.source().placeOf(record));
         if (!bytes) {

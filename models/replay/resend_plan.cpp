@@ -9,8 +9,8 @@
 #include "models/replay/text.h"
 #include "models/wire/access_probes.h"
 #include "models/wire/admin_client.h"
+#include "models/wire/batch_producer.h"
 #include "models/wire/shared_connections.h"
-#include "models/wire/short_transaction.h"
 
 namespace models::replay {
 namespace {

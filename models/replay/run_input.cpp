@@ -25,7 +25,7 @@ RunInput::RunInput(Prepared& prepared, ReplayStore& store, ReplayControl& contro
     m_cursor.setRanges(without(m_order.ranges, prepared.heldBack));
 }
 
-Result<std::unique_ptr<Source>> RunInput::openSource(bool readsAhead) {
+Result<std::unique_ptr<Source>> RunInput::openSource(bool readsAhead, std::shared_ptr<const sending::BatchGate> gate) {
     const auto makeMasker = TRY(maskersFor(m_order, appliedMasks(m_order)));
     if (!m_order.file.isEmpty())
         return FileSource::open(m_order.file, m_prepared.source.file);
@@ -33,15 +33,15 @@ Result<std::unique_ptr<Source>> RunInput::openSource(bool readsAhead) {
     reading.ranges = m_cursor.ranges();
     if (m_prepared.goesBack())
         return m_letters.openSource(reading, makeMasker, readsAhead);
-    return TopicSource::open(reading, makeMasker, readsAhead);
+    return TopicSource::open(reading, makeMasker, readsAhead, std::move(gate));
 }
 
-Result<void> RunInput::open(bool readsAhead) {
+Result<void> RunInput::open(bool readsAhead, std::shared_ptr<const sending::BatchGate> gate) {
     if (const auto& source = m_order.oneTimeSource) {
         source->open(m_control);
         m_source = source;
     } else {
-        m_source = TRY(openSource(readsAhead));
+        m_source = TRY(openSource(readsAhead, std::move(gate)));
     }
     return restart();
 }
@@ -98,7 +98,7 @@ Result<bool> RunInput::passExpired() {
 /// Some errors of partitions end the run at once, and others only when they last.
 Result<void> RunInput::checkErrors(const Source::Batch& batch) {
     constexpr std::chrono::minutes kSilenceMax{2};
-    if (!batch.records.isEmpty() || !m_order.canBeReadAgain()) // Lines may pause for any time.
+    if (batch.hasMessages() || !m_order.canBeReadAgain()) // Lines may pause for any time.
         resetTimeout();
     const auto what = [this] { return Text::tr("read %1").arg(m_order.sourceTopic); };
     for (const auto& [partition, error] : batch.failed.asKeyValueRange()) {

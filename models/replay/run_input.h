@@ -14,8 +14,9 @@ public:
     /// It updates what `prepared` says about held-back and expired offsets.
     RunInput(Prepared& prepared, ReplayStore& store, ReplayControl& control);
 
-    /// Opens or replaces the source. Reading ahead pays only for many messages.
-    Result<void> open(bool readsAhead);
+    /// Opens or replaces the source. Reading ahead pays only for many messages. With `gate`, the batches
+    /// that pass it may come whole until the next restart().
+    Result<void> open(bool readsAhead, std::shared_ptr<const sending::BatchGate> gate);
     /// Starts each partition at its first message that is left.
     Result<void> restart();
     /// Reads the batch that the next poll() returns. Another thread may call it while the target is being opened.
@@ -33,7 +34,7 @@ public:
 
 private:
     using Clock = std::chrono::steady_clock;
-    Result<std::unique_ptr<Source>> openSource(bool readsAhead);
+    Result<std::unique_ptr<Source>> openSource(bool readsAhead, std::shared_ptr<const sending::BatchGate> gate);
     Result<bool> passExpired();
     Result<void> checkErrors(const Source::Batch& batch);
 

@@ -19,6 +19,20 @@ bool fitsShortTransaction(const Prepared& prepared) {
            order.offsetCount() <= kMessagesMax && prepared.messagesLeft && prepared.source.sample.bytes <= kBytesMax;
 }
 
+bool keepsAllPartitions(const Order& order) {
+    return order.placement == Placement::Keep || order.decided.keepsPartitions;
+}
+
+/// Whether stored batches may be right for the target as they are. The sender's gate decides about each one.
+bool mayForwardBatches(const Prepared& prepared) {
+    const Order& order = prepared.order;
+    const CopyOptions& options = order.options;
+    const bool changesMessages = order.edits || !order.decided.rules.isEmpty() || !options.keepTimestamps ||
+                                 !options.keepHeaders || options.schemaIds == SchemaIds::Copy;
+    return prepared.transactional && order.file.isEmpty() && order.messagesPerSecond == 0 && !changesMessages &&
+           (keepsAllPartitions(order) || prepared.source.partitions == prepared.target.partitions);
+}
+
 } // namespace
 
 RunTarget::RunTarget(const client::ApprovedPlan& plan, operations::Context& context, const Prepared& prepared,
@@ -30,7 +44,8 @@ RunTarget::RunTarget(const client::ApprovedPlan& plan, operations::Context& cont
     , m_progress(progress)
     , m_sender(plan, context, prepared.admissions,
                m_order.oneTimeSource ? m_order.oneTimeSource->listener() : sending::Listener())
-    , m_isShort(fitsShortTransaction(prepared)) {}
+    , m_isShort(fitsShortTransaction(prepared))
+    , m_usesOwnProducer(m_isShort || mayForwardBatches(prepared)) {}
 
 QString RunTarget::transactionalId() const {
     if (!m_prepared.transactional)
@@ -38,38 +53,42 @@ QString RunTarget::transactionalId() const {
     return m_prepared.resend ? transactionalIdOfLetters(m_prepared.resend->topic) : groupOf(m_order.id);
 }
 
+client::BulkProducer::Options RunTarget::producerOptions() const {
+    const bool isStream = m_prepared.admissions.first()->transfer().isStream;
+    const qint64 reportedMax = m_order.canBeReadAgain() ? kChunkMessages : 1;
+    return {.topic = m_order.targetTopic,
+            .transactionalId = transactionalId(),
+            .idempotent = m_isIdempotent,
+            .fillsBatches = m_prepared.transactional || isStream,
+            .reportsArrivals = m_order.offsetCount() <= reportedMax,
+            .reportsPlaces = m_prepared.resend.has_value(),
+            .groupsMessages = isStream};
+}
+
 Result<void> RunTarget::open(bool hasBegun) {
-    m_isShort = m_isShort && openShortTransaction();
-    if (!m_isShort) {
-        const bool isStream = m_prepared.admissions.first()->transfer().isStream;
-        const qint64 reportedMax = m_order.canBeReadAgain() ? kChunkMessages : 1;
-        TRY(m_sender.open({.topic = m_order.targetTopic,
-                           .transactionalId = transactionalId(),
-                           .idempotent = m_isIdempotent,
-                           .fillsBatches = m_prepared.transactional || isStream,
-                           .reportsArrivals = m_order.offsetCount() <= reportedMax,
-                           .reportsPlaces = m_prepared.resend.has_value(),
-                           .groupsMessages = isStream}));
-        if (m_prepared.transactional)
-            TRY(initTransactions(hasBegun));
-    }
+    m_usesOwnProducer = m_usesOwnProducer && m_sender.openForBatches(producerOptions(), groupOf(m_order.id));
+    if (!m_usesOwnProducer)
+        TRY(m_sender.open(producerOptions()));
+    if (m_prepared.transactional)
+        TRY(initTransactions(hasBegun));
     m_hasOpenPortion = false;
     return {};
 }
 
-/// A short transaction sends one batch to each partition, and has no way to wait for a cluster that is not ready.
-bool RunTarget::openShortTransaction() {
-    constexpr qint64 kRecordOverheadBytes = 32;
-    const auto& sample = m_prepared.source.sample;
-    const qint64 batchBytes = 2 * sample.bytes + kRecordOverheadBytes * sample.count; // This leaves a margin.
-    return m_sender.openShort(m_order.targetTopic, transactionalId(), batchBytes) &&
-           m_sender.initTransactions(kStartSlice);
+Result<std::shared_ptr<const sending::BatchGate>> RunTarget::batchGate() {
+    if (m_isShort || !mayForwardBatches(m_prepared))
+        return nullptr;
+    return m_sender.batchGate(keepsAllPartitions(m_order));
 }
 
 Result<void> RunTarget::initTransactions(bool hasBegun) {
     const auto until = std::chrono::steady_clock::now() + kStartWaitMax;
     for (;;) {
         auto ready = m_sender.initTransactions(kStartSlice);
+        if (!ready && ready.error().code != ErrorCode::TimedOut && giveUpOwnProducer()) {
+            TRY(m_sender.open(producerOptions()));
+            continue;
+        }
         m_progress.setNoTransactions(!ready && !hasBegun);
         if (ready) {
             m_progress.endWaiting();

@@ -35,8 +35,10 @@ public:
     /// Returns true if the target has refused an idempotent producer. Nothing of the portion has left then, and the
     /// next open() makes a plain one.
     bool giveUpIdempotence(const Error& error);
-    /// Returns whether the short transaction was in use. The next open() uses librdkafka.
-    bool giveUpShortTransaction() { return std::exchange(m_isShort, false); }
+    /// Returns whether Samsa's own producer was in use. The next open() uses librdkafka.
+    bool giveUpOwnProducer() { return std::exchange(m_usesOwnProducer, false); }
+    /// Says which batches the sender takes whole. It is null if it takes none.
+    Result<std::shared_ptr<const sending::BatchGate>> batchGate();
 
     /// Whether the run is so small that connecting and starting a transaction take most of its time.
     [[nodiscard]] bool isShort() const { return m_isShort; }
@@ -46,7 +48,7 @@ public:
 
 private:
     [[nodiscard]] QString transactionalId() const;
-    bool openShortTransaction();
+    [[nodiscard]] client::BulkProducer::Options producerOptions() const;
     Result<void> initTransactions(bool hasBegun);
     Result<void> awaitAcknowledgements();
 
@@ -56,7 +58,8 @@ private:
     ReplayControl& m_control;
     RunProgress& m_progress;
     sending::Sender m_sender;
-    bool m_isShort;
+    const bool m_isShort;
+    bool m_usesOwnProducer; ///< It saves round trips in a short run, and forwards batches in a long one.
     bool m_isIdempotent = true;
     bool m_hasOpenPortion = false;
 };

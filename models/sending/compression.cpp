@@ -10,7 +10,9 @@ namespace models::sending {
 
 QString chosenCodec(const client::ClientConfig& config) {
     const auto& properties = config.properties;
-    return properties.value(u"compression.type"_s, properties.value(u"compression.codec"_s)).trimmed().toLower();
+    const QString usual =
+        config.bootstrapServers.contains(u".servicebus.", Qt::CaseInsensitive) ? u"none"_s : QString();
+    return properties.value(u"compression.type"_s, properties.value(u"compression.codec"_s, usual)).trimmed().toLower();
 }
 
 QString codecOf(const Transfer& transfer) {

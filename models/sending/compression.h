@@ -5,7 +5,8 @@
 
 namespace models::sending {
 
-/// The codec that an option or the connection's settings name, as in compression.type. It is empty if they name none.
+/// The codec that an option or the connection's settings name, as in compression.type. It is empty if they name none,
+/// except that it is "none" for Azure Event Hubs, which refuses most codecs.
 QString chosenCodec(const client::ClientConfig& config);
 /// The chosen codec, or else that of the topic which the messages are copied from, or else "none".
 QString codecOf(const Transfer& transfer);

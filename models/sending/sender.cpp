@@ -10,7 +10,6 @@
 #include "models/sending/tombstones.h"
 #include "models/wire/batch_producer.h"
 #include "models/wire/packing.h"
-#include "models/wire/short_transaction.h"
 
 #include <QDateTime>
 #include <algorithm>
@@ -139,12 +138,12 @@ Result<void> Sender::open(client::BulkProducer::Options options) {
     return {};
 }
 
-bool Sender::openForBatches(const client::BulkProducer::Options& options) {
+bool Sender::openForBatches(const client::BulkProducer::Options& options, const QString& group) {
     auto sizes = withSizes(options);
     sizes.batchBytesMax = filledBytesMax(sizes, m_main->transfer);
     m_producer.reset();
     if (checkAdmitted())
-        m_producer = wire::BatchProducer::open(m_approved, producerConfig(), sizes);
+        m_producer = wire::BatchProducer::open(m_approved, producerConfig(), sizes, group);
     return m_producer != nullptr;
 }
 
@@ -174,14 +173,6 @@ Result<void> Sender::forward(const PassedBatch& batch) {
         m_main->tombstones.noteValue(key);
     m_delivered += batch.batch().count;
     return dynamic_cast<wire::BatchProducer&>(*m_producer).forward(batch.batch());
-}
-
-bool Sender::openShort(const QString& topic, const QString& transactionalId, qint64 batchBytes) {
-    const auto sizes = withSizes({.topic = topic, .transactionalId = transactionalId});
-    m_producer.reset();
-    if (checkAdmitted() && batchBytes < std::min(sizes.batchBytesMax, sizes.messageBytesMax))
-        m_producer = wire::openShortTransaction(m_approved, producerConfig(), topic, transactionalId);
-    return m_producer != nullptr;
 }
 
 Result<void> Sender::initTransactions(std::chrono::milliseconds timeout) {

@@ -31,14 +31,13 @@ public:
     /// Replaces the producer. The sizes in `options` are taken from the topics.
     Result<void> open(client::BulkProducer::Options options);
     /// Replaces the producer by Samsa's own (wire/batch_producer.h). Returns false if only librdkafka will do.
-    bool openForBatches(const client::BulkProducer::Options& options);
+    /// `group` is the one that commit() will name.
+    bool openForBatches(const client::BulkProducer::Options& options, const QString& group);
     /// Says which batches of the first admission's source forward() takes. Unless `keepsPartitions`, both topics must
     /// have the same number of partitions. It is null if all messages have to go through send().
     Result<std::shared_ptr<const BatchGate>> batchGate(bool keepsPartitions);
     /// Sends the batch as it is, in order with the messages of send(). The producer must still be that of the gate.
     Result<void> forward(const PassedBatch& batch);
-    /// Replaces the producer by one for a few messages (wire/short_transaction.h), if that can take them.
-    bool openShort(const QString& topic, const QString& transactionalId, qint64 batchBytes);
 
     /// Applies the rule for masked messages, because the next one is marked as masked.
     Result<void> admitMasked(const QStringList& fields = {});

@@ -20,9 +20,10 @@ using namespace Qt::StringLiterals;
 class PipelinedProducer final : public BatchProducer {
 public:
     PipelinedProducer(client::ApprovedPlan plan, const client::ClientConfig& config,
-                      client::BulkProducer::Options options, client::Partitioner partitioner)
+                      client::BulkProducer::Options options, QString group, client::Partitioner partitioner)
         : m_plan(std::move(plan))
         , m_options(std::move(options))
+        , m_group(std::move(group))
         , m_partitioner(partitioner)
         , m_codec(codecNamed(config.properties.value(u"compression.type"_s)))
         , m_writer(config) {}
@@ -31,7 +32,7 @@ public:
     [[nodiscard]] bool isLocked() const override { return !m_plan.checkUnlocked(); }
 
     Result<void> initTransactions(std::chrono::milliseconds timeout) override {
-        auto producer = m_writer.initTransactions(m_plan, m_options.transactionalId, after(timeout));
+        auto producer = m_writer.initTransactions(m_plan, m_options.transactionalId, m_group, after(timeout));
         if (!producer && BatchWriter::mayPass(producer.error()))
             producer.error().code = ErrorCode::TimedOut;
         if (!producer)
@@ -170,6 +171,7 @@ private:
 
     const client::ApprovedPlan m_plan;
     const client::BulkProducer::Options m_options;
+    const QString m_group;
     const client::Partitioner m_partitioner;
     const protocol::Codec m_codec;
     const int m_keyless = QRandomGenerator::global()->bounded(1 << 30); ///< It places the messages without a key.
@@ -183,7 +185,7 @@ private:
 } // namespace
 
 std::unique_ptr<BatchProducer> BatchProducer::open(const client::ApprovedPlan& plan, const client::ClientConfig& config,
-                                                   const client::BulkProducer::Options& options) {
+                                                   const client::BulkProducer::Options& options, const QString& group) {
     const auto partitioner = client::partitionerOf(config);
     if (!partitioner || options.transactionalId.isEmpty() || !WireClient::supportsConfig(config))
         return nullptr;
@@ -191,7 +193,7 @@ std::unique_ptr<BatchProducer> BatchProducer::open(const client::ApprovedPlan& p
     if (config.properties.value(u"partitioner"_s, usual).trimmed() != usual ||
         config.properties.contains(u"compression.level"_s))
         return nullptr;
-    return std::make_unique<PipelinedProducer>(plan, config, options, *partitioner);
+    return std::make_unique<PipelinedProducer>(plan, config, options, group, *partitioner);
 }
 
 bool isTransactionalIdDenied(const client::ClientConfig& config, const QString& id) {

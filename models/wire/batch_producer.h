@@ -14,9 +14,9 @@ namespace models::wire {
 class BatchProducer : public client::PortionProducer {
 public:
     /// It compresses as compression.type says. Returns null without a transactional ID, or if the settings ask for
-    /// something that only librdkafka does.
+    /// something that only librdkafka does. Naming the `group` of the commits saves a round trip.
     static std::unique_ptr<BatchProducer> open(const client::ApprovedPlan& plan, const client::ClientConfig& config,
-                                               const client::BulkProducer::Options& options);
+                                               const client::BulkProducer::Options& options, const QString& group = {});
 
     /// Sends the batch to its own partition of the producer's topic. It waits while too much is unacknowledged.
     virtual Result<void> forward(const WholeBatch& batch) = 0;

@@ -19,7 +19,6 @@
 #include "models/wire/admin_client_private.h"
 #include "models/wire/conversions.h"
 #include "models/wire/request_router.h"
-#include "models/wire/shared_connections.h"
 
 namespace models::wire {
 
@@ -258,12 +257,13 @@ std::future<BatchWriter::Answers> BatchWriter::startWriting(const TransactionalP
     return answers;
 }
 
-Result<BatchWriter::TransactionalProducer>
-BatchWriter::initTransactions(const client::ApprovedPlan& plan, const QString& transactionalId, Deadline until) {
+Result<BatchWriter::TransactionalProducer> BatchWriter::initTransactions(const client::ApprovedPlan& plan,
+                                                                         const QString& transactionalId,
+                                                                         const QString& group, Deadline until) {
     TRY(plan.checkUnlocked());
-    // The group of a replay has the name of its transactions, and finding it now saves a round trip later.
-    [[maybe_unused]] const auto ofGroup =
-        sideBySide([&] { return m_coordinators->find({Coordinators::Kind::Group, transactionalId}); });
+    [[maybe_unused]] const auto ofGroup = std::async(std::launch::async, [&] {
+        return !group.isEmpty() && m_coordinators->find({Coordinators::Kind::Group, group});
+    });
     protocol::InitProducerIdRequest request;
     request.transactionalId = transactionalId.toStdString();
     request.transactionTimeoutMs = kTransactionTimeoutMs;

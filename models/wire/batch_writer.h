@@ -54,9 +54,10 @@ public:
 
     // These five find the coordinator, and repeat their request until the deadline while its error may pass.
 
-    /// Fences earlier producers with this ID, and ends their transaction.
+    /// Fences earlier producers with this ID, and ends their transaction. Meanwhile it finds the coordinator of
+    /// `group`, unless that is empty.
     Result<TransactionalProducer> initTransactions(const client::ApprovedPlan& plan, const QString& transactionalId,
-                                                   Deadline until);
+                                                   const QString& group, Deadline until);
     Result<void> addPartitions(const TransactionalProducer& producer, const QList<client::TopicPartition>& partitions,
                                Deadline until);
     Result<void> addGroup(const TransactionalProducer& producer, const QString& group, Deadline until);

@@ -163,8 +163,7 @@ private slots:
         QVERIFY(resumed.findings.first().text.contains(u"may miss messages of the time range"));
     }
 
-    /// Event Hubs refuses lz4, and others other codecs: what is copied goes as it is.
-    void whatIsCopiedIsNotCompressed() {
+    void aCopyOfPlainBatchesIsNotCompressed() {
         QVERIFY(sent("abc").startsWith(u"partition "_qs));
         rd_kafka_mock_topic_create(m_cluster, "copy", 1, 1);
         SendMessages change;
@@ -255,6 +254,23 @@ private slots:
         QCOMPARE(m_rig->apply(plan).value().verified, u"partition 1, offset 0"_s);
         QCOMPARE(m_rig->lastEntry().kind, u"ProduceMessage"_s);
         QVERIFY(m_rig->registry.changeFromJson({{u"kind"_s, u"ProduceMessage"_s}, {u"topic"_s, u"orders"_s}}));
+    }
+
+    void librdkafkaTakesOverWhenTheOwnProducerFails() {
+        QVERIFY(sent("abc").startsWith(u"partition "_s));
+        rd_kafka_mock_topic_create(m_cluster, "second-attempt", 1, 1);
+        SendMessages change;
+        change.order.source = change.order.target = m_handle->config();
+        change.order.sourceTopic = u"orders"_s;
+        change.order.targetTopic = u"second-attempt"_s;
+        change.progress = std::make_shared<replay::ReplayContext>(m_rig->database);
+        const auto plan = m_rig->plan(change).value();
+        constexpr std::int16_t kProduce = 0;
+        rd_kafka_mock_push_request_errors(m_cluster, kProduce, 1, RD_KAFKA_RESP_ERR_INVALID_RECORD);
+        const auto applied = m_rig->apply(plan);
+        QVERIFY2(applied, applied ? "" : qPrintable(applied.error().toString()));
+        QVERIFY(change.progress->report->finished);
+        QVERIFY(change.progress->report->notes.join(u' ').contains(u"Sending was interrupted"));
     }
 
     void aCopyNamesBothClustersAndKeepsItsRate() {

@@ -728,8 +728,8 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(here.session->groups()->find(replay::groupOf(id)) == nullptr, kWaitMs);
     }
 
-    /// The headers make the one batch of a short transaction larger than the topic allows.
-    void librdkafkaTakesOverFromAShortTransactionThatFails() {
+    /// The headers would make one batch of both messages larger than the topic allows.
+    void aShortReplayKeepsItsBatchesWithinTheLimit() {
         tests::FailedMessages filler(QByteArray::fromStdString(m_sites[u"here"_s]->cluster.bootstrap()));
         QVERIFY(filler.topic("headed", 1));
         QVERIFY(filler.send("headed", "k", "v", tests::FailedMessages::Headers(200, {"h", ""}), 2));
@@ -737,7 +737,7 @@ private slots:
         auto at = open(placeOf({u"headed"_s, u"2 selected messages"_s, {{0, 0, 2}}, 2}));
         at->named<QLineEdit>("To topic")->setText(u"narrow"_s);
         VERIFY_ON(at, at->start() && at->ends() && at->said().contains(u"2 message(s) arrived in narrow."));
-        VERIFY_ON(at, at->said().contains(u"was interrupted"));
+        VERIFY_ON(at, !at->said().contains(u"was interrupted"));
         const auto all = contentOf(u"narrow"_s, 1);
         QCOMPARE(all.size(), 2);
         at->action("arrival")->trigger();
