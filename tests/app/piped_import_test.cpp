@@ -34,7 +34,7 @@ class PipedImportTest : public QObject {
             .out;
     }
     [[nodiscard]] QFileInfoList keptInputs() const {
-        return QDir(m_home->path() + u"/piped"_s).entryInfoList(QDir::Files);
+        return QDir(m_home->path() + u"/piped"_s).entryInfoList({u"*.input"_s}, QDir::Files);
     }
     static QByteArray numbered(int first, int last) {
         QByteArray lines;
@@ -84,8 +84,8 @@ private slots:
         QVERIFY(!(kept.permissions() & (QFile::ReadGroup | QFile::ReadOther)));
         QVERIFY2(said.contains(kept.filePath().toUtf8()) && !said.contains("same command"), said);
 
-        // The source has grown meanwhile, so the same pipe gives other bytes.
-        const auto again = command(pipe, numbered(1, 5001));
+        // The same pipe now gives the lines at other positions.
+        const auto again = command(pipe, numbered(0, 5000));
         QVERIFY2(again.code != 0 && again.err.contains(kept.filePath().toUtf8()), again.err);
         QStringList continuing = onDev(u"import %1 -t %2"_s.arg(kept.filePath(), topic));
         if (signal == SIGINT) {

@@ -196,8 +196,8 @@ class StoredContentTest : public QObject {
     }
 
     void requireBothContinue() const {
-        const auto grown = attempt(importLine(), linesOf(u"pipe"_s, kMessages + 1));
-        REQUIRE(grown.code != 0 && grown.err.contains("repeats messages that have already arrived"));
+        const auto shifted = attempt(importLine(), linesOf(u"other"_s, 1) + linesOf(u"pipe"_s));
+        REQUIRE(shifted.code != 0 && shifted.err.contains("repeats messages that have already arrived"));
         command(importLine(), linesOf(u"pipe"_s));
         REQUIRE(valuesIn(m_shop, u"piped#"_s).join('\n') + '\n' == linesOf(u"pipe"_s));
         command(copyLine());

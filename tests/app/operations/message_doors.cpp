@@ -241,7 +241,7 @@ const QList<ReadingDoor>& readingDoors() {
 
 bool isSendingDoor(const QString& command) {
     // These cannot be given a message. They write stored ones unchanged, and have tests of their own.
-    const QStringList withoutRow{u"backup restore"_s, u"group skip"_s, u"connector skip"_s};
+    const QStringList withoutRow{u"backup restore"_s, u"group skip"_s, u"connector skip"_s, u"run continue"_s};
     return withoutRow.contains(command) || std::ranges::count(sendingDoors(), command, &SendingDoor::command) > 0;
 }
 

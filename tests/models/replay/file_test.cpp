@@ -216,6 +216,17 @@ private slots:
         QVERIFY(changed.error().code == ErrorCode::ChangedMeanwhile);
     }
 
+    void aLineThatChangesAfterThePlanIsNeverRead() {
+        QTemporaryDir home;
+        ReplayControl control;
+        const QString path = write(home, "{\"value\":1}\n{\"value\":2}\n");
+        const auto source = FileSource::open(path, inspectFile(path, control).value()).value();
+        write(home, "{\"value\":1}\n{\"value\":3}\n");
+        QVERIFY(source->assign({{0, 1}}));
+        const auto batch = source->poll(10, 1 << 20, {});
+        QVERIFY(!batch && batch.error().code == ErrorCode::ChangedMeanwhile);
+    }
+
     void lookingCanBeStopped() {
         QTemporaryDir home;
         ReplayControl control;

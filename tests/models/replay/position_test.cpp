@@ -1,5 +1,6 @@
 // The position of a replay as offsets of a group: there and back, and what others wrote.
 #include "models/replay/replay_position.h"
+#include "models/replay/target_marks.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
@@ -10,6 +11,21 @@ using models::client::CommittedOffset;
 class ReplayPositionTest : public QObject {
     Q_OBJECT
 private slots:
+    void endOffsetsShowWhatATargetHasLost() {
+        using models::replay::TargetMarks;
+        TargetMarks marks{.start = {10, 20}, .latest = {}, .sentAtStart = 0};
+        marks.raise({15, 25});
+        marks.raise({-1, 26});
+        marks = TargetMarks::fromText(marks.toText());
+        QVERIFY(!marks.showLoss({15, 26}, 11) && !marks.showLoss({15, 26, 4}, 15));
+        QVERIFY(marks.showLoss({15, 26}, 12));
+        QVERIFY(marks.showLoss({14, 99}, 11) && !marks.showTotalLoss({14, 99}));
+        QVERIFY(marks.showTotalLoss({10, 3}));
+        // A partition that does not answer proves nothing.
+        QVERIFY(!marks.showLoss({-1, 26}, 99) && !marks.showTotalLoss({-1, 3}));
+        QVERIFY(!TargetMarks::fromText({}).showLoss({0}, 99));
+    }
+
     void thereAndBack() {
         const QString topic = QStringLiteral("again");
         TargetPosition position;

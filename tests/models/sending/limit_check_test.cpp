@@ -46,6 +46,7 @@ private slots:
         row("max.message.bytes=1000", false, "max.message.bytes");
         row("message.timestamp.type=LogAppendTime", false, "Timestamps are not kept");
         row("message.timestamp.before.max.ms=1000", true, "older than");
+        row("message.timestamp.difference.max.ms=1000", true, "(message.timestamp.difference.max.ms)");
     }
     void aSettingObjects() {
         QFETCH(QString, setting);
