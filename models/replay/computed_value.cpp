@@ -2,7 +2,6 @@
 
 #include "models/messages/topic_decoding.h"
 #include "models/replay/text.h"
-#include "models/serdes/editable.h"
 #include "models/serdes/field_lookup.h"
 #include "models/serdes/number_text.h"
 #include "models/sql/value.h"
@@ -45,24 +44,27 @@ private:
     serdes::ValueSink m_to;
 };
 
-std::expected<JsonValue, QString> decoded(const client::Record& record, const serdes::Decoder& decoder, bool ofKey,
-                                          bool seesEnvelope) {
+/// The key or the value as an expression sees it. The result points into `opened` or to `made`.
+std::expected<const JsonValue*, QString> decoded(const client::Record& record, const serdes::Decoder& decoder,
+                                                 bool ofKey, bool seesEnvelope, std::optional<serdes::Editable>& opened,
+                                                 JsonValue& made) {
     const auto& bytes = ofKey ? record.key : record.value;
     if (!bytes || bytes->isEmpty())
-        return bytes ? textOf(*bytes) : JsonValue();
+        return &(made = bytes ? textOf(*bytes) : JsonValue());
     const messages::PartOf whole(record, ofKey);
-    const auto part = serdes::Editable::open(decoder, whole.part(), serdes::SchemaSource::Wait::Yes);
+    if (!opened)
+        opened = serdes::Editable::open(decoder, whole.part(), serdes::SchemaSource::Wait::Yes);
+    const serdes::Editable& part = *opened;
     if (!part.why().isEmpty() && !part.hasFields())
         return std::unexpected(part.why());
     if (!part.hasFields() && !serdes::isUtf8({bytes->begin(), bytes->end()}))
         return std::unexpected(ReplayEditsText::tr("The expression uses a key or value that is not text."));
     if (!part.hasFields())
-        return textOf(*bytes);
+        return &(made = textOf(*bytes));
     if (serdes::isEnvelope(part.value()) ? seesEnvelope : part.format() == serdes::Format::Json)
-        return part.value();
-    JsonValue typed;
-    FormulaInputSink sink(&typed);
-    return decoder.tell(whole.part(), sink, serdes::SchemaSource::Wait::Yes, nullptr).isTold() ? typed : part.value();
+        return &part.value();
+    FormulaInputSink sink(&made);
+    return decoder.tell(whole.part(), sink, serdes::SchemaSource::Wait::Yes, nullptr).isTold() ? &made : &part.value();
 }
 
 /// Names in SQL ignore case. Of a name that is repeated, the first value counts, as in a query.
@@ -92,19 +94,23 @@ JsonValue headersOf(const client::Record& record) {
 }
 
 std::expected<std::vector<JsonValue>, QString> inputsOf(const sql::Formula& formula, const client::Record& record,
-                                                        const messages::Decoders& decoders, bool seesEnvelope) {
+                                                        const messages::Decoders& decoders, bool seesEnvelope,
+                                                        std::optional<serdes::Editable>& openedValue) {
     const auto whole = [seesEnvelope](const JsonValue& part) { return seesEnvelope ? part : serdes::payloadOf(part); };
     std::vector<JsonValue> values;
-    std::optional<JsonValue> value;
+    const JsonValue* value = nullptr;
+    JsonValue madeValue;
     for (const auto& input : formula.inputs()) {
         const QString name = input.name.toLower();
         if (input.isField || name == u"value") {
-            if (!value)
-                value = TRY(decoded(record, *decoders.value, false, seesEnvelope));
+            if (value == nullptr)
+                value = TRY(decoded(record, *decoders.value, false, seesEnvelope, openedValue, madeValue));
             values.push_back(input.isField ? fieldOf(*value, input.name) : whole(*value));
         } else if (name == u"key") {
-            const auto key = TRY(decoded(record, *decoders.key, true, seesEnvelope));
-            values.push_back(whole(key));
+            std::optional<serdes::Editable> openedKey;
+            JsonValue madeKey;
+            const JsonValue* key = TRY(decoded(record, *decoders.key, true, seesEnvelope, openedKey, madeKey));
+            values.push_back(whole(*key));
         } else if (name == u"headers") {
             values.push_back(headersOf(record));
         } else {
@@ -123,10 +129,11 @@ QString usesMaskedFieldText() {
 
 std::expected<JsonValue, QString> computedValue(sql::Formula& formula, const client::Record& record,
                                                 const messages::Decoders& decoders, masking::Masker* hidden,
-                                                bool seesEnvelope) {
-    const auto values = TRY(inputsOf(formula, record, decoders, seesEnvelope));
+                                                bool seesEnvelope, std::optional<serdes::Editable>& openedValue) {
+    const auto values = TRY(inputsOf(formula, record, decoders, seesEnvelope, openedValue));
     if (hidden != nullptr && hidden->appliesTo(record)) {
-        const auto shown = inputsOf(formula, hidden->maskOrWithhold(record), decoders, seesEnvelope);
+        std::optional<serdes::Editable> masked;
+        const auto shown = inputsOf(formula, hidden->maskOrWithhold(record), decoders, seesEnvelope, masked);
         if (!shown || !std::ranges::equal(values, *shown, serdes::same))
             return std::unexpected(usesMaskedFieldText());
     }

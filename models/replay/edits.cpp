@@ -414,7 +414,7 @@ struct Editor::Private {
     std::shared_ptr<masking::Masker> hidden;
 
     /// As in an UPDATE of SQL, every expression sees the message before any change.
-    std::expected<void, QString> compute(const client::Record& record) {
+    std::expected<void, QString> compute(const client::Record& record, std::optional<Editable>& openedValue) {
         for (qsizetype i = 0; i < rules.size(); ++i) {
             auto& rule = rules[i];
             if (!rule.formula)
@@ -423,7 +423,8 @@ struct Editor::Private {
                 rule.literal = Literal(JsonValue()); // A value would bring a deleted key back.
                 continue;
             }
-            auto computed = TRY(computedValue(*rule.formula, record, {key, value}, hidden.get(), rule.seesEnvelope));
+            auto computed =
+                TRY(computedValue(*rule.formula, record, {key, value}, hidden.get(), rule.seesEnvelope, openedValue));
             rule.literal = Literal(std::move(computed));
             rule.timestampMs = rule.literal.raw.toLongLong();
             uses[i].nulls += rule.literal.json.kind == Of::Null ? 1 : 0;
@@ -434,7 +435,8 @@ struct Editor::Private {
         return {};
     }
 
-    std::expected<void, QString> part(client::Record& record, bool ofKey) {
+    /// `opened` is that part of the record, if an expression has parsed it already.
+    std::expected<void, QString> part(client::Record& record, bool ofKey, std::optional<Editable> opened) {
         const auto place = ofKey ? EditedPart::Key : EditedPart::Value;
         auto& bytes = ofKey ? record.key : record.value;
         std::optional<Editable> was; // opened when an edit needs it
@@ -453,8 +455,9 @@ struct Editor::Private {
             }
             if (!was && bytes && !bytes->isEmpty()) {
                 const messages::PartOf part(record, ofKey);
-                was = Editable::open(ofKey ? *key : *value, part.part(), serdes::SchemaSource::Wait::Yes,
-                                     ofKey ? &keyMemory : &valueMemory);
+                was = opened ? std::exchange(opened, {})
+                             : Editable::open(ofKey ? *key : *value, part.part(), serdes::SchemaSource::Wait::Yes,
+                                              ofKey ? &keyMemory : &valueMemory);
                 now = was->value();
             }
             if (was && was->hasFields()) {
@@ -577,10 +580,11 @@ std::expected<Editor::EditedRecord, QString> Editor::edit(const client::Record& 
     const auto letter = m_private->edits.toOriginal ? deadletters::deadLetterOf(record.headers) : std::nullopt;
     if (m_private->edits.toOriginal && (!letter || letter->topic.isEmpty()))
         return std::unexpected(ReplayEditsText::tr("Its headers do not say where it came from."));
-    TRY(m_private->compute(record));
+    std::optional<Editable> openedValue;
+    TRY(m_private->compute(record, openedValue));
     EditedRecord made{record, {}, -1};
-    for (const bool ofKey : {true, false})
-        TRY(m_private->part(made.record, ofKey));
+    TRY(m_private->part(made.record, true, std::nullopt));
+    TRY(m_private->part(made.record, false, std::move(openedValue)));
     m_private->headers(made.record);
     bool timed = false;
     for (qsizetype i = 0; i < m_private->rules.size(); ++i)

@@ -74,6 +74,10 @@ QString hexPreview(const QByteArray& bytes, int charactersMax) {
 bool looksLikeText(const QByteArray& bytes, bool cut) {
     for (qsizetype i = 0; i < bytes.size();) {
         const auto byte = static_cast<unsigned char>(bytes[i]);
+        if (byte >= 0x20 && byte < 0x80) {
+            ++i;
+            continue;
+        }
         if (byte == 0 || (byte < 0x20 && byte != '\t' && byte != '\n' && byte != '\r' && byte != 0x1B && byte != '\f'))
             return false;
         const int length = sequenceLength(bytes, i);

@@ -5,6 +5,7 @@
 #include "models/serdes/json_problem.h"
 #include "models/serdes/json_value.h"
 
+#include <algorithm>
 #include <functional>
 
 namespace models::serdes {
@@ -110,9 +111,15 @@ private:
             }
         }
     }
+    /// Moves to the next character that means something in a string, and returns false if there is none.
+    bool skipOrdinaryCharacters() {
+        const auto isSpecial = [](char c) { return c == '"' || c == '\\' || static_cast<unsigned char>(c) < 0x20; };
+        m_at = std::find_if(m_bytes.begin() + m_at, m_bytes.end(), isSpecial) - m_bytes.begin();
+        return m_at < m_bytes.size();
+    }
     bool string() {
         ++m_at;
-        while (m_at < m_bytes.size()) {
+        while (skipOrdinaryCharacters()) {
             const auto c = static_cast<unsigned char>(m_bytes[m_at]);
             if (c == '"') {
                 ++m_at;
@@ -325,6 +332,9 @@ struct TreeBuilder : Visitor {
 
 /// A string without its quotes, as it is meant.
 std::string meaningOf(const QByteArray& bytes, qsizetype begin, qsizetype end) {
+    const std::string_view written(bytes.constData() + begin + 1, static_cast<std::size_t>(end - begin - 2));
+    if (std::ranges::all_of(written, [](char c) { return c != '\\' && static_cast<unsigned char>(c) < 0x80; }))
+        return std::string(written);
     std::string text;
     const auto unit = [&bytes](qsizetype at) {
         return static_cast<char16_t>(bytes.sliced(at, 4).toUShort(nullptr, 16));
@@ -362,14 +372,17 @@ struct ValueBuilder : Visitor {
     const qsizetype offset;
     JsonValue* top;
     std::vector<JsonValue*> path; ///< the open groups: a parent only grows while no child is open
-    JsonValue pending;            ///< has the name of the next member
 
+    JsonValue& addChild() {
+        constexpr std::size_t kFirstCapacity = 4;
+        auto& children = path.back()->children;
+        children.reserve(kFirstCapacity);
+        return children.emplace_back();
+    }
     JsonValue* next(qsizetype begin) {
         auto* value = top;
-        if (!path.empty()) {
-            path.back()->children.push_back(std::exchange(pending, {}));
-            value = &path.back()->children.back();
-        }
+        if (!path.empty()) // A member was added with its name.
+            value = path.back()->kind == JsonValue::Kind::Object ? &path.back()->children.back() : &addChild();
         value->begin = offset + begin;
         return value;
     }
@@ -384,9 +397,10 @@ struct ValueBuilder : Visitor {
         return true;
     }
     bool name(qsizetype begin, qsizetype end) override {
-        pending.name = meaningOf(bytes, begin, end);
-        pending.nameBegin = offset + begin;
-        pending.nameEnd = offset + end;
+        JsonValue& member = addChild();
+        member.name = meaningOf(bytes, begin, end);
+        member.nameBegin = offset + begin;
+        member.nameEnd = offset + end;
         return true;
     }
     bool leaf(JsonNode::Kind kind, qsizetype begin, qsizetype end) override {
