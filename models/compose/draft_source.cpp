@@ -49,7 +49,7 @@ public:
 
     [[nodiscard]] QStringList command() const override {
         if (m_given.isVerbatim)
-            return topicSendWords(draft());
+            return topicSendWords(draft(), loadedDestination());
         QStringList words = QStringList{u"message"_s, u"send"_s} + sendOptions(draft(), loadedDestination(), false);
         if (m_given.values.isEmpty())
             return words;

@@ -7,6 +7,7 @@
 #include "models/compose/header_text.h"
 #include "models/compose/library.h"
 #include "models/compose/text.h"
+#include "models/formats/import_encoder.h"
 #include "models/formats/mask_mark.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
@@ -279,12 +280,8 @@ Result<void> readFormat(const Arguments& arguments, const sending::TopicProfile&
         part.format = format == u"text"     ? PartFormat::Text
                       : format == u"base64" ? PartFormat::Base64
                                             : PartFormat::Schema;
-    else if (isNew && profile.registryError)
-        return fail(profile.registryError->code, Text::tr("find out whether %1 has a schema").arg(profile.topic),
-                    Text::tr("%1 (to send plain text anyway, use --%2 text)")
-                        .arg(profile.registryError->why, option(u"format")));
     else if (isNew)
-        part.format = profile.part(ofKey).subject.isEmpty() ? PartFormat::Text : PartFormat::Schema;
+        part.format = TRY(formats::encodesByDefault(profile, ofKey)) ? PartFormat::Schema : PartFormat::Text;
     return {};
 }
 

@@ -15,8 +15,8 @@ Result<void> readFormat(const operations::Arguments& arguments, const sending::T
 /// Whether the seed makes a difference.
 bool usesPlaceholders(const Draft& draft);
 
-/// The `samsa topic send` command for a verbatim message.
-QStringList topicSendWords(const Draft& draft);
+/// The `samsa topic send` command for a message without placeholders. `destination` may be null.
+QStringList topicSendWords(const Draft& draft, const Destination* destination);
 
 /// The options of `samsa send`. Without content, as for the audit log, texts are named as files.
 QStringList sendOptions(const Draft& draft, const Destination* destination, bool withContent);

@@ -1,9 +1,14 @@
-// `samsa topic send`: a SendMessages for one message whose bytes are given.
+// `samsa topic send`: a SendMessages for one message without placeholders.
 #include "models/base/moment.h"
+#include "models/client/registry_settings.h"
 #include "models/compose/draft_source.h"
+#include "models/compose/editing.h"
 #include "models/compose/header_text.h"
 #include "models/compose/send_command.h"
 #include "models/compose/text.h"
+#include "models/formats/json_message.h"
+#include "models/messages/topic_decoding.h"
+#include "models/serdes/json_text.h"
 #include "models/topics/topic_plans.h"
 
 using namespace Qt::StringLiterals;
@@ -11,7 +16,44 @@ using namespace Qt::StringLiterals;
 namespace models::compose {
 namespace {
 
-Result<operations::Change> makeTopicSend(const operations::Arguments& arguments, operations::Context&) {
+/// Gives the key or the value of a verbatim draft the format that `samsa send` would give it.
+Result<void> chooseGivenFormat(const operations::Arguments& arguments, const sending::TopicProfile& profile,
+                               const client::Record& given, bool ofKey, DraftPart& part) {
+    const auto& bytes = ofKey ? given.key : given.value;
+    if (!bytes)
+        return {};
+    const messages::PartOf whole(given, ofKey);
+    const bool isEncoded = serdes::framingOf(whole.part()).id || !serdes::isUtf8(formats::viewOfBytes(*bytes));
+    DraftPart chosen{PartFormat::Text};
+    TRY(readFormat(arguments, profile, ofKey, !isEncoded, chosen));
+    if (chosen.format == PartFormat::Text || (isEncoded && chosen.format == PartFormat::Schema))
+        return {};
+    chosen.text = escapePlaceholders(QString::fromUtf8(*bytes));
+    part = chosen;
+    return {};
+}
+
+Result<void> chooseGivenFormats(const operations::Arguments& arguments, const client::ClientConfig& config,
+                                const client::Record& given, DraftMessages& message) {
+    const bool hasRegistry = !client::registryOf(config).url.isEmpty();
+    const auto profile =
+        hasRegistry ? TRY(sending::profileTopic(config, message.draft.topic)) : sending::TopicProfile();
+    for (const bool ofKey : {false, true})
+        TRY(chooseGivenFormat(arguments, profile, given, ofKey, message.draft.part(ofKey)));
+    if (hasRegistry)
+        message.destination = loadDestination(config, message.draft, profile);
+    return {};
+}
+
+QStringList givenFormatWords(const DraftPart& part, const Destination* destination, bool ofKey) {
+    if (part.format == PartFormat::Schema)
+        return sending::toOptions(part.schema, ofKey);
+    if (part.format == PartFormat::Null || destination == nullptr || destination->profile.part(ofKey).subject.isEmpty())
+        return {};
+    return {ofKey ? u"--key-format"_s : u"--format"_s, u"text"_s};
+}
+
+Result<operations::Change> makeTopicSend(const operations::Arguments& arguments, operations::Context& context) {
     const auto given = [&arguments](const QString& name) { return arguments.has(name) ? 1 : 0; };
     const auto part = [&arguments](const QString& name) -> std::optional<QByteArray> {
         for (const auto& parameter : {name, QString(name + u"-file"_s)})
@@ -27,13 +69,18 @@ Result<operations::Change> makeTopicSend(const operations::Arguments& arguments,
     if (arguments.integer(u"partition"_s, 0) < 0)
         return fail(ErrorCode::Invalid, what, Text::tr("a partition cannot be negative"));
     QStringList warnings;
-    auto message = verbatimMessage(arguments.text(u"topic"_s), arguments.integer(u"partition"_s), part(u"key"_s),
-                                   part(u"value"_s), TRY(headersOf(arguments, warnings)));
+    client::Record record;
+    record.key = part(u"key"_s);
+    record.value = part(u"value"_s);
+    record.headers = TRY(headersOf(arguments, warnings));
+    auto message = verbatimMessage(arguments.text(u"topic"_s), arguments.integer(u"partition"_s), record.key,
+                                   record.value, record.headers);
     message.warnings = warnings;
     message.isFromFile = arguments.has(u"value-file"_s);
     message.draft.partitioner = client::partitionerFromId(arguments.text(u"partitioner"_s));
     if (arguments.has(u"timestamp"_s))
         message.draft.timestampMs = TRY(parseMoment(arguments.text(u"timestamp"_s)));
+    TRY(chooseGivenFormats(arguments, context.cluster().config, record, message));
     return sendDraft(std::move(message));
 }
 
@@ -54,13 +101,14 @@ DraftMessages verbatimMessage(const QString& topic, int partition, const std::op
     return message;
 }
 
-QStringList topicSendWords(const Draft& draft) {
+QStringList topicSendWords(const Draft& draft, const Destination* destination) {
     // The audit log keeps commands, so the content is named as files.
     QStringList words{u"topic"_s, u"send"_s, draft.topic};
     if (draft.key.format != PartFormat::Null)
         words << u"--key-file"_s << u"<key.bin>"_s;
     words += draft.value.format != PartFormat::Null ? QStringList{u"--value-file"_s, u"<value.bin>"_s}
                                                     : QStringList{u"--tombstone"_s};
+    words += givenFormatWords(draft.value, destination, false) + givenFormatWords(draft.key, destination, true);
     if (!draft.headers.isEmpty())
         words << u"--headers-file"_s << u"<headers.txt>"_s;
     if (draft.partition >= 0)
@@ -77,30 +125,33 @@ void declareTopicSend(operations::Registry& registry) {
     registry.add(
         {.id = u"topic send"_s,
          .title = Text::tr("Send one message"),
-         .description = Text::tr("The key and the value are sent as they are given. To encode them with a schema or to "
-                                 "generate test data, use "
+         .description = Text::tr("The key and the value are encoded with the topic's schemas, if it has any. Binary "
+                                 "data and bytes that name a schema are sent as they are. To generate test data, use "
                                  "samsa send. To send lines or a file, use samsa produce or samsa import."),
          .parameters =
-             {topics::topicParameter(Text::tr("The topic.")),
-              {.name = u"value"_s, .help = Text::tr("The value, as text."), .positional = true},
-              {.name = u"value-file"_s, .type = Type::File, .help = Text::tr("A file whose bytes are the value.")},
-              {.name = u"tombstone"_s,
-               .type = Type::Flag,
-               .help = Text::tr("Send a null value, which deletes the key in a compacted topic.")},
-              {.name = u"key"_s, .help = Text::tr("The key, as text. Without one, the key is null.")},
-              {.name = u"key-file"_s, .type = Type::File, .help = Text::tr("A file whose bytes are the key.")},
-              {.name = u"header"_s, .help = Text::tr("A header as NAME=VALUE."), .repeated = true},
-              {.name = u"headers-file"_s,
-               .type = Type::File,
-               .help = Text::tr("A file with one header on each line, as NAME=VALUE.")},
-              {.name = u"partition"_s,
-               .type = Type::Integer,
-               .help = Text::tr("The partition. Without it, the key decides.")},
-              {.name = u"partitioner"_s,
-               .help = Text::tr("How a key decides. Without it, as the keys in the topic show."),
-               .choices = {u"murmur2"_s, u"crc32"_s, u"fnv1a"_s}},
-              {.name = u"timestamp"_s,
-               .help = Text::tr("The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.")}},
+             QList<operations::Parameter>{
+                 topics::topicParameter(Text::tr("The topic.")),
+                 {.name = u"value"_s, .help = Text::tr("The value, as text."), .positional = true},
+                 {.name = u"value-file"_s, .type = Type::File, .help = Text::tr("A file whose bytes are the value.")},
+                 {.name = u"tombstone"_s,
+                  .type = Type::Flag,
+                  .help = Text::tr("Send a null value, which deletes the key in a compacted topic.")},
+                 {.name = u"key"_s, .help = Text::tr("The key, as text. Without one, the key is null.")},
+                 {.name = u"key-file"_s, .type = Type::File, .help = Text::tr("A file whose bytes are the key.")},
+                 {.name = u"header"_s, .help = Text::tr("A header as NAME=VALUE."), .repeated = true},
+                 {.name = u"headers-file"_s,
+                  .type = Type::File,
+                  .help = Text::tr("A file with one header on each line, as NAME=VALUE.")},
+                 {.name = u"partition"_s,
+                  .type = Type::Integer,
+                  .help = Text::tr("The partition. Without it, the key decides.")},
+                 {.name = u"partitioner"_s,
+                  .help = Text::tr("How a key decides. Without it, as the keys in the topic show."),
+                  .choices = {u"murmur2"_s, u"crc32"_s, u"fnv1a"_s}},
+                 {.name = u"timestamp"_s,
+                  .help =
+                      Text::tr("The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.")}} +
+             schemaParameters(false) + schemaParameters(true),
          .examples = {{u"payments"_s, uR"({"amount": 12.5})"_s, u"--key"_s, u"A-1042"_s, u"--header"_s,
                        u"source=web"_s},
                       {u"customers"_s, u"--key"_s, u"C-17"_s, u"--tombstone"_s}},

@@ -18,6 +18,7 @@ struct ExportNotes {
     TransactionState transaction = TransactionState::Committed;
     QString topic = {};
     std::optional<QByteArray> decodedKey = {}, decodedValue = {}; ///< JSON, as it is written.
+    bool hasStoredBytes = false; ///< The line gives the exact bytes of the message, as an export does.
 };
 
 struct LineCount {
@@ -27,6 +28,10 @@ struct LineCount {
     void add(qint64 line) {
         if (lines++ == 0)
             first = line;
+    }
+    void add(const LineCount& later) {
+        first = lines > 0 ? first : later.first;
+        lines += later.lines;
     }
 };
 
@@ -39,6 +44,13 @@ struct ExportCounts {
     LineCount differsInText;  ///< The bytes are plain text, so the edit is probably in them.
     LineCount undecodable;    ///< The bytes cannot be decoded here, so nothing could be compared.
     LineCount rounded;        ///< A long number has lost digits in the decoded form, and keeps those of the bytes.
+
+    void add(const ExportCounts& later) {
+        using Counts = ExportCounts;
+        for (const auto count : {&Counts::aborted, &Counts::open, &Counts::reencoded, &Counts::differsInBytes,
+                                 &Counts::differsInText, &Counts::undecodable, &Counts::rounded})
+            (this->*count).add(later.*count);
+    }
 };
 
 } // namespace models::formats

@@ -1,5 +1,6 @@
 #include "models/formats/import_encoder.h"
 
+#include "models/client/registry_settings.h"
 #include "models/formats/text.h"
 #include "models/messages/topic_decoding.h"
 #include "models/serdes/encoder.h"
@@ -25,6 +26,12 @@ bool isAlreadyEncoded(const client::Record& record, bool ofKey, const serdes::En
     return !bytes.startsWith('{') || !serdes::checkJson(bytes);
 }
 
+bool isNumberText(const QByteArray& text) {
+    bool isNumber = false;
+    (void)text.toDouble(&isNumber);
+    return isNumber;
+}
+
 /// The first cell whose number may be a spreadsheet's serial date, which counts days from 1900; null if there is none.
 const serdes::JsonValue* serialDateIn(const serdes::JsonValue& row, const serdes::Outline& outline) {
     using Kind = serdes::OutlineType::Kind;
@@ -48,11 +55,15 @@ const serdes::JsonValue* serialDateIn(const serdes::JsonValue& row, const serdes
 } // namespace
 
 QString encodingWord(const ImportOptions& options) {
-    if (!options.encodes() && !options.usesDecoded)
+    if (!options.asksForEncoding() && !options.usesDecoded && !options.valuesAsText && !options.keysAsText)
         return {};
     QJsonObject json{{u"encode"_s, options.encode}};
     if (options.usesDecoded)
         json.insert(u"decoded", true);
+    if (options.valuesAsText)
+        json.insert(u"valuesAsText", true);
+    if (options.keysAsText)
+        json.insert(u"keysAsText", true);
     if (options.valueSchema)
         json.insert(u"value", toJson(*options.valueSchema));
     if (options.keySchema)
@@ -67,34 +78,74 @@ void readEncodingWord(const QString& word, ImportOptions& options) {
     };
     options.encode = json[u"encode"].toBool();
     options.usesDecoded = json[u"decoded"].toBool();
+    options.valuesAsText = json[u"valuesAsText"].toBool();
+    options.keysAsText = json[u"keysAsText"].toBool();
     options.valueSchema = choice(u"value");
     options.keySchema = choice(u"key");
 }
 
+Result<bool> encodesByDefault(const sending::TopicProfile& profile, bool ofKey) {
+    if (!profile.registryError)
+        return !profile.part(ofKey).subject.isEmpty();
+    return fail(profile.registryError->code, Text::tr("find out whether %1 has a schema").arg(profile.topic),
+                Text::tr("%1 (to send plain text anyway, use --%2 text)")
+                    .arg(profile.registryError->why, ofKey ? u"key-format"_s : u"format"_s));
+}
+
 Result<std::shared_ptr<const ImportEncoder>>
 ImportEncoder::open(const ImportTarget& target, const ImportOptions& options, const ImportFormat& format) {
-    const QString what = Text::tr("encode messages for %1").arg(target.topic);
+    if ((options.valuesAsText && options.valueSchema) || (options.keysAsText && options.keySchema))
+        return fail(ErrorCode::Invalid, Text::tr("encode messages for %1").arg(target.topic),
+                    Text::tr("the format text cannot be combined with the options of a schema"));
+    const bool followsTopic = options.encode || !format.hasStoredBytes;
+    const bool hasRegistry = !target.topic.isEmpty() && !client::registryOf(target.config).url.isEmpty();
+    if (!options.asksForEncoding() && !(followsTopic && hasRegistry))
+        return nullptr;
     const auto profile =
         TRY(sending::profileTopic(target.config, target.topic, true)); // The plan reports a missing topic.
-    if (options.encode && profile.registryError)
-        return fail(profile.registryError->code, what, profile.registryError->why);
+    // If the registry does not answer, text for the values covers the keys too, because many files have no keys.
+    const bool mayIgnoreRegistry = profile.registryError && options.valuesAsText && !options.encode;
     const auto load = [&](bool ofKey) -> Result<std::optional<sending::LoadedSchema>> {
         const auto& choice = ofKey ? options.keySchema : options.valueSchema;
-        if (!choice && (!options.encode || profile.part(ofKey).subject.isEmpty()))
+        const bool isText = (ofKey ? options.keysAsText : options.valuesAsText) || mayIgnoreRegistry;
+        if (!choice && (isText || !followsTopic))
+            return std::nullopt;
+        if (!choice && !TRY(encodesByDefault(profile, ofKey)))
             return std::nullopt;
         return TRY(sending::loadSchema(target.config, profile, choice.value_or(SchemaChoice()), ofKey));
     };
-    auto key = TRY(load(true));
     auto value = TRY(load(false));
+    auto key = TRY(load(true));
+    if (!key && !value && !options.encode)
+        return nullptr;
     if (!key && !value) // This fails, and says whether the registry or the subject is missing.
         value = TRY(sending::loadSchema(target.config, profile, {}, false));
     return std::make_shared<const ImportEncoder>(std::move(key), std::move(value),
                                                  format.content == ImportFormat::Content::Cells);
 }
 
-std::expected<bool, QString> ImportEncoder::encode(client::Record& record, QStringList& caveats) const {
-    const bool keyHadSchema = TRY(encodePart(record, true, caveats));
+std::optional<QByteArray> ImportEncoder::fieldOfEncodedValue(const client::Record& record, const QString& path) const {
+    if (!m_value || !record.value)
+        return std::nullopt;
+    const messages::PartOf part(record, false);
+    std::string json;
+    serdes::JsonWriter writer(json);
+    const serdes::Schema& schema = m_value->encoder->schema();
+    if (schema.kind() == serdes::SchemaKind::Json || schema.walk(serdes::framingOf(part.part()).payload, writer))
+        return std::nullopt;
+    return fieldOfJson(json, path);
+}
+
+std::expected<bool, QString> ImportEncoder::encode(client::Record& record, QStringList& caveats,
+                                                   const QString& keyField) const {
     const bool valueHadSchema = TRY(encodePart(record, false, caveats));
+    if (!keyField.isEmpty() && !valueHadSchema) {
+        // A number stays a number, although the decoder shows some as dates or as symbols of an enum.
+        auto key = fieldOfEncodedValue(record, keyField);
+        if (key && (isNumberText(*key) || !isNumberText(*record.key)))
+            record.key = std::move(key);
+    }
+    const bool keyHadSchema = TRY(encodePart(record, true, caveats));
     return keyHadSchema || valueHadSchema;
 }
 

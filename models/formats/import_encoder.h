@@ -6,9 +6,14 @@
 
 namespace models::formats {
 
+/// Whether keys, or values, are encoded if the user has chosen no format for them. Every command and page asks this. It
+/// fails if the registry has not said whether the topic has a subject.
+Result<bool> encodesByDefault(const sending::TopicProfile& profile, bool ofKey);
+
 class ImportEncoder {
 public:
-    /// Loads the schemas that the options ask for. It blocks.
+    /// Loads the schemas that the options name, or else the topic's. It returns null if nothing is to be encoded. It
+    /// blocks.
     static Result<std::shared_ptr<const ImportEncoder>> open(const ImportTarget& target, const ImportOptions& options,
                                                              const ImportFormat& format);
     ImportEncoder(std::optional<sending::LoadedSchema> key, std::optional<sending::LoadedSchema> value, bool hasCells)
@@ -22,9 +27,13 @@ public:
     }
     /// Encodes the key and the value in place. Null parts, and parts that name a schema already, stay as they are; it
     /// returns whether there was one of the latter. An error is a sentence without the number of the line.
-    std::expected<bool, QString> encode(client::Record& record, QStringList& caveats) const;
+    /// If the key was taken from the value's `keyField`, it follows that field: 1001.0 becomes 1001 for a long.
+    std::expected<bool, QString> encode(client::Record& record, QStringList& caveats,
+                                        const QString& keyField = {}) const;
 
 private:
+    [[nodiscard]] std::optional<QByteArray> fieldOfEncodedValue(const client::Record& record,
+                                                                const QString& path) const;
     std::expected<bool, QString> encodePart(client::Record& record, bool ofKey, QStringList& caveats) const;
 
     std::optional<sending::LoadedSchema> m_key, m_value;

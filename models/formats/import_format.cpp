@@ -193,16 +193,18 @@ MessageRead messageAsItIs(const ImportUnit& unit, const ImportFormat& format, QS
         record.value = QByteArray(unit.text.data(), static_cast<qsizetype>(unit.text.size()));
         return record;
     case Content::Json:
-        record.value = TRY(bytesOfJson(unit.text));
+        record.value = TRY(bytesOfJson(unit.text, unit.isKnownValid));
         return record;
     case Content::Console:
         return messageOfConsoleLine(unit.text, format, caveats);
     case Content::Tool:
+        // kcat names the schema's ID only if it has decoded the message.
+        notes.hasStoredBytes = format.shape == JsonShape::Kcat && !unit.text.contains("_schema_id\":");
         return TRY(parseToolMessage(unit.text, format.shape, caveats));
     default:
         break;
     }
-    auto message = TRY(parseJsonMessage(unit.text));
+    auto message = TRY(parseJsonMessage(unit.text, unit.isKnownValid));
     notes = std::move(message.notes);
     return std::move(message.record);
 }
@@ -213,6 +215,22 @@ bool mayBeOrdinaryData(const client::Record& record, const ImportFormat& format)
         return false;
     return format.content == Content::Own ? record.timestampMs >= 0
                                           : format.content == Content::Tool && format.shape == JsonShape::OtherTool;
+}
+
+/// The first message decides for the whole file.
+bool beginsWithStoredBytes(const QString& path, const ImportFormat& format) {
+    if (format.content != Content::Own && format.content != Content::Tool)
+        return false;
+    ImportUnits units(path, format.framing, format.separator);
+    if (!units.open())
+        return false;
+    QStringList caveats;
+    for (ImportUnit unit; units.number() < kUnitsSeen && units.next(unit);) {
+        ExportNotes notes;
+        if (const auto message = messageAsItIs(unit, format, caveats, notes); message && *message)
+            return notes.hasStoredBytes;
+    }
+    return false;
 }
 
 } // namespace
@@ -241,6 +259,7 @@ Result<ImportFormat> recognise(const QString& path, const ImportOptions& options
                     Text::tr("%1. To send each line as it is, read the file as lines (--lines)").arg(format.error()));
     if (!file.form().isEmpty())
         format->name += QStringLiteral(", ") + file.form();
+    format->hasStoredBytes = beginsWithStoredBytes(path, *format);
     return std::move(*format);
 }
 
@@ -253,6 +272,7 @@ static void noteMaskMark(client::Record& record, const ImportUnit& unit, const I
 }
 
 MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, QStringList& caveats, ExportNotes& notes) {
+    const qsizetype knownCaveats = caveats.size();
     auto message = messageAsItIs(unit, format, caveats, notes);
     if (message && *message && !(*message)->mask && format.framing != Framing::Rows)
         noteMaskMark(**message, unit, format);
@@ -263,20 +283,9 @@ MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, QStrin
         if (!caveats.contains(onlyValue))
             caveats.append(onlyValue);
     }
-    if (caveats.size() > 1)
+    if (caveats.size() > knownCaveats)
         caveats.removeDuplicates();
     return message;
-}
-
-void takeKeyFromValue(client::Record& record, const ImportOptions& options, QStringList& caveats) {
-    if (options.keyField.isEmpty() || record.key || !record.value)
-        return;
-    record.key = fieldOfJson(viewOfBytes(*record.value), options.keyField);
-    if (record.key)
-        return;
-    caveats.append(
-        Text::tr("Messages without the field “%1” are sent without a key. Check its spelling.").arg(options.keyField));
-    caveats.removeDuplicates();
 }
 
 } // namespace models::formats

@@ -56,6 +56,7 @@ struct ImportFormat {
     bool spaced = false;         ///< of Rows: cells are padded with spaces
     int headerRow = 0;           ///< of Rows, from 1 on
     QString name;                ///< translated: "kcat -J", "JSON list", "semicolon-separated values, gzip"
+    bool hasStoredBytes = false; ///< It is an export with the exact bytes of its messages, so it is not encoded.
     bool operator==(const ImportFormat&) const = default;
 };
 
@@ -71,8 +72,5 @@ Result<ImportFormat> recognise(const QString& path, const ImportOptions& options
 /// Reads one unit of the file. The message's partition is -1 unless the file names one. Where the file is ambiguous, a
 /// sentence that says how it was read is added to `caveats`, once.
 MessageRead messageOf(const ImportUnit& unit, const ImportFormat& format, QStringList& caveats, ExportNotes& notes);
-
-/// Gives a message without a key the one in ImportOptions::keyField.
-void takeKeyFromValue(client::Record& record, const ImportOptions& options, QStringList& caveats);
 
 } // namespace models::formats

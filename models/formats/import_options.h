@@ -18,14 +18,17 @@ struct ImportOptions {
     QString keyField;        ///< "customer.id": a message without a key takes it from this field of its value
     bool valuesOnly = false; ///< each JSON value, row or line is a value by itself, whatever it looks like
     bool lines = false;      ///< each line is a value, and no format is detected
-    /// Encode values and keys with the topic's subjects, where it has them and no choice below says otherwise.
+    /// By default, keys and values are encoded with the topic's subjects, unless the file is an export with stored
+    /// bytes. This encodes such an export too, and makes a topic without a subject an error.
     bool encode = false;
-    std::optional<SchemaChoice> valueSchema = {}; ///< If set, values are encoded, even without `encode`.
+    std::optional<SchemaChoice> valueSchema = {}; ///< If set, values are encoded with it.
     std::optional<SchemaChoice> keySchema = {};
-    bool hasHeader = false;   ///< The file is a table with a header row, even if that row could be data.
-    bool usesDecoded = false; ///< Where an export's decoded key or value differs from its bytes, it is what gets sent.
+    bool hasHeader = false;    ///< The file is a table with a header row, even if that row could be data.
+    bool usesDecoded = false;  ///< Where an export's decoded key or value differs from its bytes, it is what gets sent.
+    bool valuesAsText = false; ///< Values are not encoded, whatever the topic has.
+    bool keysAsText = false;
 
-    [[nodiscard]] bool encodes() const { return encode || valueSchema || keySchema; }
+    [[nodiscard]] bool asksForEncoding() const { return encode || valueSchema || keySchema; }
     bool operator==(const ImportOptions&) const = default;
 };
 

@@ -3,12 +3,11 @@
 #include "models/base/csv.h"
 #include "models/formats/import_header.h"
 #include "models/formats/import_tools.h"
+#include "models/formats/json_object_text.h"
 #include "models/formats/text.h"
 #include "models/masking/mask_column.h"
 
 #include <QHash>
-#include <QJsonArray>
-#include <QJsonDocument>
 #include <QRegularExpression>
 #include <QSet>
 #include <algorithm>
@@ -43,13 +42,27 @@ QString cellText(std::string_view bytes) {
                : text;
 }
 
+bool isBlankCell(QStringView cell) {
+    return cell.trimmed().isEmpty();
+}
+
+/// The characters from `at` on that mean nothing special, either between quotes or outside them.
+std::string_view ordinaryRun(std::string_view text, std::size_t at, bool isQuoted, char separator) {
+    text.remove_prefix(at);
+    if (isQuoted)
+        return text.substr(0, text.find('"'));
+    const auto end =
+        std::ranges::find_if(text, [separator](char c) { return c == separator || c == '\r' || c == '\n'; });
+    return {text.begin(), end};
+}
+
 struct TableRow {
     QStringList cells;
     QSet<qsizetype> indented; ///< The cells that have spaces before their opening quote.
     bool badQuotes = false;   ///< a quoted cell is not closed, or text follows its closing quote
     bool filler = false;      ///< it is blank, or a rule or a fence of Markdown
     [[nodiscard]] qsizetype filled() const {
-        return std::ranges::count_if(cells, [](const QString& cell) { return !cell.trimmed().isEmpty(); });
+        return std::ranges::count_if(cells, [](const QString& cell) { return !isBlankCell(cell); });
     }
     /// Whether a space follows each separator, as in prose.
     [[nodiscard]] bool spaced() const {
@@ -64,6 +77,8 @@ struct TableRow {
 /// ImportUnits.
 TableRow takeRow(std::string_view& text, char separator) {
     TableRow row;
+    constexpr qsizetype kUsualCellsMax = 16;
+    row.cells.reserve(kUsualCellsMax);
     std::string cell;
     enum { Start, Plain, Quoted, Closed } state = Start;
     std::size_t i = 0;
@@ -76,7 +91,8 @@ TableRow takeRow(std::string_view& text, char separator) {
             else
                 cell += c == '"' ? text[++i] : c;
         } else if (c == separator) {
-            row.cells.append(cellText(std::exchange(cell, {})));
+            row.cells.append(cellText(cell));
+            cell.clear();
             state = Start;
         } else if (state == Closed) {
             row.badQuotes = row.badQuotes || (c != ' ' && c != '\r');
@@ -88,13 +104,18 @@ TableRow takeRow(std::string_view& text, char separator) {
             cell += c;
             state = state == Start && c == ' ' ? Start : Plain;
         }
+        if (state == Plain || state == Quoted) {
+            const auto run = ordinaryRun(text, i + 1, state == Quoted, separator);
+            cell += run;
+            i += run.size();
+        }
     }
     row.cells.append(cellText(cell));
     row.badQuotes = row.badQuotes || state == Quoted;
     const auto line = withoutBlanks(text.substr(0, i));
     const bool rule = separator == '|' && line.find("--") != std::string_view::npos &&
                       line.find_first_not_of("-|+: ") == std::string_view::npos;
-    row.filler = row.filled() == 0 || rule || line.starts_with("```");
+    row.filler = std::ranges::all_of(row.cells, isBlankCell) || rule || line.starts_with("```");
     text.remove_prefix(std::min(i + 1, text.size()));
     return row;
 }
@@ -310,15 +331,13 @@ QString whyUnreadableExport(const QList<ImportColumn>& columns) {
 }
 
 QByteArray rowAsJson(const QStringList& cells, const QList<ImportColumn>& columns) {
-    const auto text = [](const QString& value) {
-        const QByteArray list = QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact);
-        return list.sliced(1, list.size() - 2);
-    };
-    QByteArray json = "{"; // by hand: an object of Qt's would sort the columns
-    for (qsizetype i = 0; i < columns.size(); ++i)
-        if (columns[i].name != masking::kMaskColumn && (!columns[i].unnamed || !cells.value(i).isEmpty()))
-            json += (json.size() > 1 ? "," : "") + text(columns[i].name) + ':' + text(cells.value(i));
-    return json + '}';
+    JsonObjectText json;
+    for (qsizetype i = 0; i < columns.size(); ++i) {
+        const QStringView cell = i < cells.size() ? QStringView(cells[i]) : QStringView();
+        if (columns[i].name != masking::kMaskColumn && (!columns[i].unnamed || !cell.isEmpty()))
+            json.add(columns[i].name, cell);
+    }
+    return std::move(json).finish();
 }
 
 /// Reads JSON, or "name=value; name=value" as Samsa exports it.
@@ -373,7 +392,8 @@ std::expected<std::optional<QByteArray>, QString> bytesOfCell(const QString& tex
 }
 
 std::shared_ptr<const client::MaskNote> maskNoteOfRow(const QStringList& cells, const QList<ImportColumn>& columns) {
-    const auto column = std::ranges::find(columns, QString(masking::kMaskColumn), &ImportColumn::name);
+    const auto column =
+        std::ranges::find_if(columns, [](const ImportColumn& each) { return each.name == masking::kMaskColumn; });
     const QString cell = column == columns.end() ? QString() : cells.value(column - columns.begin());
     return cell.isEmpty()
                ? nullptr
@@ -392,6 +412,7 @@ MessageRead messageOfCells(const QStringList& cells, const QList<ImportColumn>& 
     }
     notes.transaction = TRY(transactionStateOf(given.value(ColumnRole::Transaction).trimmed()));
     const bool own = given.contains(ColumnRole::ValueEncoding);
+    notes.hasStoredBytes = own;
     client::Record record;
     record.partition = -1;
     record.mask = maskNoteOfRow(cells, columns);

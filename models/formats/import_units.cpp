@@ -9,6 +9,31 @@ bool isBlank(char c) {
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
 }
 constexpr std::size_t kOversizePrefixBytes = 64;
+
+qint64 countLineBreaks(std::string_view text) {
+    qint64 count = 0;
+    for (auto at = text.find('\n'); at != std::string_view::npos; at = text.find('\n', at + 1))
+        ++count;
+    return count;
+}
+
+/// The line break that ends the row at `begin`. It is npos if a cell in quotes may go on beyond that line break.
+std::size_t endOfSimpleRow(std::string_view text, std::size_t begin, char separator) {
+    constexpr auto kNone = std::string_view::npos;
+    const std::size_t end = text.find('\n', begin);
+    if (end == kNone)
+        return kNone;
+    const std::string_view line = text.substr(begin, end - begin);
+    for (auto opening = line.find('"'); opening != kNone;) {
+        // A doubled quote counts as one that closes the cell and one that opens it again.
+        const bool opensCell = opening == 0 || line[opening - 1] == separator || line[opening - 1] == '"';
+        const std::size_t closing = line.find('"', opening + 1);
+        if (!opensCell || closing == kNone)
+            return kNone;
+        opening = line.find('"', closing + 1);
+    }
+    return end;
+}
 } // namespace
 
 /// Whether the JSON value ends with this character, or before it.
@@ -89,6 +114,8 @@ bool ImportUnits::next(ImportUnit& unit) {
             end = m_buffer.find('\n', scanned);
             scanned = m_buffer.size();
         } else {
+            if (m_framing == Framing::Rows && scanned == m_at)
+                end = endOfSimpleRow(m_buffer, m_at, m_separator);
             while (scanned < m_buffer.size() && end == std::string::npos)
                 if (isOver(m_buffer[scanned++]))
                     end = scanned - (m_keep ? 0 : 1);
@@ -103,7 +130,7 @@ bool ImportUnits::next(ImportUnit& unit) {
             unit.line = m_line;
             unit.tooLong = cut;
             unit.number = ++m_number;
-            m_line += std::count(unit.text.begin(), unit.text.end(), '\n');
+            m_line += m_framing == Framing::Lines ? 0 : countLineBreaks(unit.text);
             const bool ofLines = m_framing == Framing::Lines || m_framing == Framing::Rows;
             m_at = std::min(end + (ofLines ? 1 : 0), m_buffer.size());
             m_line += ofLines ? 1 : 0;

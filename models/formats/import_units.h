@@ -18,10 +18,11 @@ enum class Framing {
 };
 
 struct ImportUnit {
-    std::string_view text; ///< without the end of its line; until the next one is asked for
-    qint64 number = 0;     ///< from 1 on: of a line, blank ones count; else of a message
-    qint64 line = 0;       ///< where it begins in the file
-    bool tooLong = false;  ///< more than kLineBytesMax: the text is cut
+    std::string_view text;     ///< without the end of its line; until the next one is asked for
+    qint64 number = 0;         ///< from 1 on: of a line, blank ones count; else of a message
+    qint64 line = 0;           ///< where it begins in the file
+    bool tooLong = false;      ///< more than kLineBytesMax: the text is cut
+    bool isKnownValid = false; ///< The same text has been read before, so its JSON need not be checked again.
 };
 
 class ImportUnits {

@@ -5,12 +5,12 @@
 #include "models/masking/mask_column.h"
 #include "models/serdes/json_reader.h"
 
-#include <QHash>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
 #include <QSet>
 #include <algorithm>
+#include <bitset>
 #include <limits>
 #include <simdjson.h>
 #include <utility>
@@ -247,29 +247,55 @@ enum class Role {
     PassedOver
 };
 
-Role roleOf(const QString& name) {
-    static const QHash<QString, Role> own{{QStringLiteral("key"), Role::Key},
-                                          {QStringLiteral("value"), Role::Value},
-                                          {QStringLiteral("headers"), Role::Headers},
-                                          {QStringLiteral("timestamp"), Role::Timestamp},
-                                          {QStringLiteral("partition"), Role::Partition},
-                                          {QStringLiteral("keyEncoding"), Role::KeyEncoding},
-                                          {QStringLiteral("valueEncoding"), Role::ValueEncoding},
-                                          {QStringLiteral("topic"), Role::Topic},
-                                          {QStringLiteral("offset"), Role::Offset},
-                                          {QStringLiteral("decodedKey"), Role::DecodedKey},
-                                          {QStringLiteral("decodedValue"), Role::DecodedValue},
-                                          {QStringLiteral("transaction"), Role::Transaction},
-                                          {QStringLiteral("masked"), Role::Masked},
-                                          {masking::kMaskColumn, Role::Masked},
-                                          {QStringLiteral("withheld"), Role::Withheld},
-                                          {QStringLiteral("keyDoubt"), Role::PassedOver},
-                                          {QStringLiteral("valueDoubt"), Role::PassedOver},
-                                          {QStringLiteral("keyProblem"), Role::PassedOver},
-                                          {QStringLiteral("valueProblem"), Role::PassedOver}};
-    static const QStringList ofTrace = QStringLiteral("matched step sentAt sentFrom inferred sentBackAt").split(u' ');
-    const Role role = own.value(name, Role::Unknown);
-    return role == Role::Unknown && ofTrace.contains(name) ? Role::OfTrace : role;
+struct OwnField {
+    std::string_view name;
+    Role role;
+    QString title = QString::fromLatin1(name.data(), std::ssize(name));
+};
+
+constexpr std::size_t kOwnFieldsMax = 32;
+
+const std::vector<OwnField>& ownFields() {
+    using enum Role;
+    static const std::vector<OwnField> all{
+        {"topic", Topic},
+        {"partition", Partition},
+        {"offset", Offset},
+        {"timestamp", Timestamp},
+        {"key", Key},
+        {"headers", Headers},
+        {"value", Value},
+        {"keyEncoding", KeyEncoding},
+        {"valueEncoding", ValueEncoding},
+        {"decodedKey", DecodedKey},
+        {"decodedValue", DecodedValue},
+        {"transaction", Transaction},
+        {"masked", Masked},
+        {masking::kMaskColumn.data(), Masked},
+        {"withheld", Withheld},
+        {"keyDoubt", PassedOver},
+        {"valueDoubt", PassedOver},
+        {"keyProblem", PassedOver},
+        {"valueProblem", PassedOver},
+        {"matched", OfTrace},
+        {"step", OfTrace},
+        {"sentAt", OfTrace},
+        {"sentFrom", OfTrace},
+        {"inferred", OfTrace},
+        {"sentBackAt", OfTrace},
+    };
+    return all;
+}
+
+Role roleOf(std::string_view name) {
+    const auto found = std::ranges::find(ownFields(), name, &OwnField::name);
+    return found == ownFields().end() ? Role::Unknown : found->role;
+}
+
+QString notAField(const QString& name) {
+    return Text::tr("“%1” is not a field of a message. Fields are key, value, headers, timestamp, partition, "
+                    "keyEncoding and valueEncoding.")
+        .arg(name);
 }
 
 /// One field of the line into the message; empty = fine.
@@ -337,9 +363,27 @@ QString take(JsonMessage& message, QString& keyEncoding, QString& valueEncoding,
     case Role::Unknown:
         break;
     }
-    return Text::tr("“%1” is not a field of a message. Fields are key, value, headers, timestamp, partition, "
-                    "keyEncoding and valueEncoding.")
-        .arg(name);
+    return notAField(name);
+}
+
+/// simdjson is several times faster than serdes::checkJson(), but it also refuses huge numbers and bytes that are not
+/// UTF-8. So only its approval counts.
+bool passesQuickCheck(std::string_view text) {
+    constexpr std::size_t kBytesMax = 1 << 20, kLevelsMax = 100;
+    thread_local simdjson::dom::parser parser(kBytesMax);
+    if (!text.starts_with('{') || text.size() > kBytesMax) // Newer versions would skip a byte order mark.
+        return false;
+    if (parser.max_depth() != kLevelsMax && parser.allocate(text.size(), kLevelsMax) != simdjson::SUCCESS)
+        return false;
+    return parser.parse(text.data(), text.size()).error() == simdjson::SUCCESS;
+}
+
+Read<void> requireJson(std::string_view text) {
+    QString problem;
+    if (passesQuickCheck(text) || serdes::checkJson(QByteArray::fromRawData(text.data(), std::ssize(text)), &problem))
+        return {};
+    return std::unexpected(problem.isEmpty() ? Text::tr("It is not valid JSON.")
+                                             : Text::tr("It is not valid JSON: %1.").arg(problem));
 }
 
 bool appendField(JsonFields& fields, QByteArray name, simdjson::ondemand::value value) {
@@ -384,7 +428,7 @@ std::expected<qint64, QString> timestampOf(const QString& text) {
 }
 
 bool isJson(std::string_view text) {
-    return serdes::checkJson(QByteArray::fromRawData(text.data(), static_cast<qsizetype>(text.size())));
+    return passesQuickCheck(text) || serdes::checkJson(QByteArray::fromRawData(text.data(), std::ssize(text)));
 }
 
 std::optional<QByteArray> bytesOfBase64(const QByteArray& text) {
@@ -422,8 +466,8 @@ std::optional<JsonFields> fieldsOfJson(std::string_view json) {
 
 bool hasOwnFields(const JsonFields& fields) {
     const auto has = [&fields](Role role) {
-        return std::ranges::any_of(
-            fields, [role](const JsonField& each) { return roleOf(QString::fromUtf8(each.name)) == role; });
+        return std::ranges::any_of(fields,
+                                   [role](const JsonField& each) { return roleOf(viewOfBytes(each.name)) == role; });
     };
     const bool hasOtherTransaction = std::ranges::any_of(fields, [](const JsonField& each) {
         return each.name == "transaction" && !transactionStateOf(QString::fromUtf8(each.bytes.value_or(QByteArray())));
@@ -434,17 +478,15 @@ bool hasOwnFields(const JsonFields& fields) {
            (!has(Role::OfTrace) || (has(Role::Topic) && has(Role::Offset))); // Ordinary data has a "step", too.
 }
 
-std::expected<std::optional<QByteArray>, QString> bytesOfJson(std::string_view json) {
-    // As the only element of a list, so that one way reads objects, texts and numbers.
-    QString problem;
-    if (!serdes::checkJson(QByteArray::fromRawData(json.data(), static_cast<qsizetype>(json.size())), &problem))
-        return std::unexpected(problem.isEmpty() ? Text::tr("It is not valid JSON.")
-                                                 : Text::tr("It is not valid JSON: %1.").arg(problem));
+std::expected<std::optional<QByteArray>, QString> bytesOfJson(std::string_view json, bool isKnownValid) {
+    if (!isKnownValid)
+        TRY(requireJson(json));
     const std::string_view inside = withoutBlanks(json);
     if (inside == "null")
         return std::nullopt;
     if (inside.find('\n') == std::string_view::npos && inside.front() != '"')
         return bytesOf(inside);
+    // As the only element of a list, so that one way reads objects, texts and numbers.
     thread_local simdjson::ondemand::parser parser;
     const simdjson::padded_string padded('[' + std::string(inside) + ']');
     simdjson::ondemand::document document;
@@ -478,12 +520,9 @@ std::optional<QByteArray> fieldOfJson(std::string_view json, const QString& path
     return found ? field(at, path).value_or(std::nullopt) : std::nullopt;
 }
 
-std::expected<JsonMessage, QString> parseJsonMessage(std::string_view line) {
-    // The whole line strictly first: the quick reader looks only where it is asked to.
-    if (QString problem;
-        !serdes::checkJson(QByteArray::fromRawData(line.data(), static_cast<qsizetype>(line.size())), &problem))
-        return std::unexpected(problem.isEmpty() ? Text::tr("It is not valid JSON.")
-                                                 : Text::tr("It is not valid JSON: %1.").arg(problem));
+std::expected<JsonMessage, QString> parseJsonMessage(std::string_view line, bool isKnownValid) {
+    if (!isKnownValid) // The reader below looks only where it is asked to.
+        TRY(requireJson(line));
     thread_local simdjson::ondemand::parser parser;
     const simdjson::padded_string padded(line);
     simdjson::ondemand::document document;
@@ -494,20 +533,26 @@ std::expected<JsonMessage, QString> parseJsonMessage(std::string_view line) {
     auto& record = message.record;
     record.partition = -1;
     QString keyEncoding, valueEncoding;
-    QSet<QString> seen;
-    bool hasValue = false;
+    std::bitset<kOwnFieldsMax> seen;
+    bool hasValue = false, isValueString = false, hasOffset = false;
     for (auto entry : object) {
         std::string_view raw;
         simdjson::ondemand::value value;
         if (entry.unescaped_key().get(raw))
             return std::unexpected(Text::tr("It is not valid JSON."));
-        const QString name = shown(raw);
+        const auto known = std::ranges::find(ownFields(), raw, &OwnField::name);
+        if (known == ownFields().end())
+            return std::unexpected(notAField(shown(raw)));
+        const QString& name = known->title;
+        const Role role = known->role;
         if (entry.value().get(value))
             return std::unexpected(Text::tr("“%1” is not valid JSON.").arg(name));
-        if (seen.contains(name))
+        const auto index = static_cast<std::size_t>(known - ownFields().begin());
+        if (seen.test(index))
             return std::unexpected(Text::tr("It has “%1” twice.").arg(name));
-        seen.insert(name);
-        const Role role = roleOf(name);
+        seen.set(index);
+        isValueString = isValueString || (role == Role::Value && value.raw_json_token().starts_with('"'));
+        hasOffset = hasOffset || role == Role::Offset;
         if (const QString problem = take(message, keyEncoding, valueEncoding, name, role, value); !problem.isEmpty())
             return std::unexpected(problem);
         hasValue = hasValue || role == Role::Value;
@@ -518,6 +563,7 @@ std::expected<JsonMessage, QString> parseJsonMessage(std::string_view line) {
     auto value = TRY(decoded(record.value, valueEncoding, QStringLiteral("value")));
     record.key = std::move(key);
     record.value = std::move(value);
+    message.notes.hasStoredBytes = (hasOffset || !valueEncoding.isEmpty()) && (isValueString || !record.value);
     return message;
 }
 

@@ -7,8 +7,8 @@
 //
 // "value" must be there; null is a tombstone. What is not a text is taken as it is written: {"n": 1}. "keyEncoding",
 // "valueEncoding" and, in a header, "keyEncoding" and "encoding" may say "base64". "topic", "transaction",
-// "decodedKey" and "decodedValue" become notes. "offset" and what `samsa trace` adds are ignored. Any other name is
-// refused, because it may be misspelt.
+// "decodedKey" and "decodedValue" become notes. "offset" marks an export. What `samsa trace` adds is ignored. Any other
+// name is refused, because it may be misspelt.
 // import_tools.h reads the JSON of other tools.
 
 #include "models/client/kafka_types.h"
@@ -26,7 +26,7 @@ struct JsonMessage {
 };
 
 /// The error is a sentence without the number of the line: "\"valeu\" is not a field of a message."
-std::expected<JsonMessage, QString> parseJsonMessage(std::string_view line);
+std::expected<JsonMessage, QString> parseJsonMessage(std::string_view line, bool isKnownValid = false);
 
 /// A member of a JSON object, or an element of an array.
 struct JsonField {
@@ -58,7 +58,7 @@ std::string_view withoutBlanks(std::string_view text);
 
 /// A JSON value as the bytes of a message: a text without its quotes, null as none, anything else as it is written, in
 /// one line.
-std::expected<std::optional<QByteArray>, QString> bytesOfJson(std::string_view json);
+std::expected<std::optional<QByteArray>, QString> bytesOfJson(std::string_view json, bool isKnownValid = false);
 
 /// The bytes of the field at "customer.id" of a JSON object; none = it is not there, or null.
 std::optional<QByteArray> fieldOfJson(std::string_view json, const QString& path);

@@ -5,8 +5,9 @@
 namespace models::formats {
 
 QStringList takeMaskMark(QByteArray& json) {
-    // This runs for every message, and is several times faster than QByteArray's search.
-    if (!std::string_view(json.constData(), static_cast<std::size_t>(json.size())).contains("masked"))
+    // This runs for every message. The search stops at each first letter of its word, and k is rarer than m.
+    const std::string_view text(json.constData(), static_cast<std::size_t>(json.size()));
+    if (!text.contains("ked") || !text.contains("masked"))
         return {};
     static const QRegularExpression mark(QStringLiteral(
         R"re((,\s*)?(?<!\\)"masked(?:(Fields)"\s*:|"\s*:\s*\[?)\s*"((?:key|value|headers)\b(?:[^"\\]|\\.)*)"(\s*,)?)re"));

@@ -4,7 +4,7 @@ samsa_qt_library(models_replay
   SOURCES export_findings.cpp letter_selection.cpp letter_source.cpp piped_input.cpp
           computed_value.cpp duplicates.cpp copy_checks.cpp copy_options.cpp copy_text.cpp edit_preview.cpp
           edits.cpp facts.cpp
-          file_source.cpp input_digests.cpp earlier_imports.cpp target_marks.cpp target_watch.cpp
+          file_check.cpp file_source.cpp input_digests.cpp earlier_imports.cpp target_marks.cpp target_watch.cpp
           judge.cpp message_fetch.cpp message_selection.cpp order.cpp
           replay_admission.cpp replay_command.cpp replay_control.cpp replay_history.cpp replay_parts.cpp
           replay_plan.cpp replay_position.cpp replay_ranges.cpp replay_run.cpp replay_store.cpp resume.cpp rewriter.cpp
@@ -19,4 +19,4 @@ samsa_qt_library(models_replay
         models_operations models_sending models_serdes models_store Qt6::Core
   PRIVATE_LINKS models_audit models_topics models_registry models_search models_session models_sql models_wire
                 OpenSSL::Crypto)
-samsa_warm(models_replay EXCEPT computed_value.cpp edits.cpp file_source.cpp topic_source.cpp)
+samsa_warm(models_replay EXCEPT computed_value.cpp edits.cpp file_check.cpp file_source.cpp topic_source.cpp)

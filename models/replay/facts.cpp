@@ -1,6 +1,7 @@
 #include "models/replay/facts.h"
 
 #include "models/base/format.h"
+#include "models/base/language.h"
 #include "models/client/registry_settings.h"
 #include "models/providers/provider_admin.h"
 #include "models/replay/copy_checks.h"
@@ -154,7 +155,8 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
         }
     }
     TRY(restoreOptions(order));
-    auto file = TRY(inspectFile(order.file, control, order.reading, {order.target, order.targetTopic}));
+    auto file = TRY(inspectFile(order.file, control, order.reading, {order.target, order.targetTopic}, memory.file));
+    memory.file = file;
     auto target = TRY(targetFacts(order));
     prepared.target = target;
     auto& source = prepared.source;
@@ -465,13 +467,25 @@ Result<QList<Range>> findReadableRest(Prepared& resumed, client::RecordReader& r
     return without(without(rest, unavailable.expired), unavailable.heldBack);
 }
 
-Result<EditPreview> tryEdits(const Order& order, const QList<Range>& ranges, bool areAll,
-                             const ReplayControl& control) {
+Result<EditPreview> tryEdits(const Order& order, const QList<Range>& ranges, const ReplayControl& control) {
     const auto reader = TRY(openSampleReader(order, ranges));
-    auto preview = TRY(previewEdits(*reader, ranges, order,
-                                    order.planningOffsetsMax > 0 ? kPreviewedQuicklyMax : kPreviewedMax, &control));
-    preview.all = preview.all && areAll;
-    return preview;
+    return previewEdits(*reader, ranges, order, order.planningOffsetsMax > 0 ? kPreviewedQuicklyMax : kPreviewedMax,
+                        &control);
+}
+
+/// Tries the edits on another thread, unless an earlier plan has tried them on the same messages. Dead letters are
+/// always tried again, because their originals may have expired.
+std::future<Result<EditPreview>> startTryingEdits(const Order& order, const QList<Range>& ranges,
+                                                  const ReplayControl& control, PlanMemory& memory) {
+    if (!order.edits)
+        return {};
+    const TriedEdits wanted{order.sourceTopic,     order.decided.sourceTopicId, ranges,
+                            order.edits->toJson(), order.sourceMasks,           !language::differsFromEnglish()};
+    if (memory.editPreview && memory.triedEdits == wanted && !order.edits->toOriginal)
+        return std::async(std::launch::deferred, [known = memory.editPreview] { return Result<EditPreview>(*known); });
+    memory.triedEdits = wanted;
+    memory.editPreview.reset();
+    return wire::sideBySide([order, ranges, &control] { return tryEdits(order, ranges, control); });
 }
 
 } // namespace
@@ -557,16 +571,17 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
                        : selection ? selection->ranges
                                    : without(order.ranges, prepared.heldBack);
     const bool areAllKnown = !order.needsSelection && prepared.heldBack.isEmpty();
-    auto previewing = order.edits ? wire::sideBySide([order, &known, areAllKnown, &control] {
-        return tryEdits(order, known, areAllKnown, control);
-    })
-                                  : std::future<Result<EditPreview>>();
+    auto previewing = startTryingEdits(order, known, control, memory);
     // What the target will get decides what it takes, so the sample is of masked and edited messages.
     if (back)
         reader = TRY(openSampleReader(order, known));
     const auto sampled = TRY(sampleTopic(*reader, prepared, known));
-    if (order.edits)
-        prepared.editPreview = std::make_shared<const EditPreview>(TRY(previewing.get()));
+    if (order.edits) {
+        auto preview = TRY(previewing.get());
+        memory.editPreview = control.stopping() ? nullptr : std::make_shared<const EditPreview>(preview);
+        preview.all = preview.all && areAllKnown;
+        prepared.editPreview = std::make_shared<const EditPreview>(std::move(preview));
+    }
     if (back) {
         findOriginals(prepared, metadata, memory, newest);
         askConfigs(configs, cluster, prepared.originals.keys());

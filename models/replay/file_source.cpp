@@ -1,11 +1,11 @@
 #include "models/replay/file_source.h"
 
 #include "models/base/format.h"
+#include "models/base/language.h"
 #include "models/base/task.h"
-#include "models/client/bulk_producer.h"
-#include "models/formats/decoded_edits.h"
 #include "models/formats/import_encoder.h"
-#include "models/registry/registry.h"
+#include "models/formats/unit_reader.h"
+#include "models/replay/file_check.h"
 #include "models/replay/piped_input.h"
 #include "models/replay/text.h"
 #include "models/serdes/decode.h"
@@ -16,67 +16,16 @@
 #include <QHash>
 #include <QPromise>
 #include <algorithm>
-#include <set>
 
 namespace models::replay {
 
 namespace {
-
-constexpr qint64 kProgressInterval = 20'000; ///< messages
-constexpr std::size_t kMaskedFieldsMax = 100;
 
 std::unexpected<Error> unreadable(const QString& path, const QString& why) { return fail(ErrorCode::Storage, Text::tr("read %1").arg(path), why); }
 std::unexpected<Error> anotherFile(const QString& path) {
     return fail(ErrorCode::ChangedMeanwhile, Text::tr("read %1").arg(path),
                 Text::tr("the file has changed since the plan was made"));
 }
-
-void count(const client::Record& record, FileFacts& facts) {
-    ++facts.messages;
-    const qint64 bytes = record.sizeBytes();
-    facts.bytes += bytes;
-    facts.largestBytes = std::max(facts.largestBytes, bytes);
-    facts.keyless += record.key ? 0 : 1;
-    facts.tombstones += record.value ? 0 : 1;
-    facts.placed += record.partition >= 0 ? 1 : 0;
-    facts.highestPartition = std::max(facts.highestPartition, record.partition);
-    if (record.timestampMs >= 0) {
-        facts.oldestMs = facts.oldestMs < 0 ? record.timestampMs : std::min(facts.oldestMs, record.timestampMs);
-        facts.newestMs = std::max(facts.newestMs, record.timestampMs);
-    }
-}
-
-/// Makes the messages that are to be sent of a file's units. The plan and the run use it alike.
-class UnitReader {
-public:
-    UnitReader(const FileFacts& facts, bool looksAtDecoded)
-        : m_format(facts.format)
-        , m_options(facts.options) {
-        if (looksAtDecoded)
-            m_decoded.emplace(registry::Registry::of(facts.target.config), facts.target.topic, m_options.usesDecoded);
-    }
-
-    /// It returns no message for one whose transaction was not committed.
-    formats::MessageRead read(const formats::ImportUnit& unit, formats::ExportCounts& counts, QStringList& caveats) {
-        formats::ExportNotes notes;
-        auto message = messageOf(unit, m_format, caveats, notes);
-        if (!message || !*message)
-            return message;
-        if (notes.transaction != formats::TransactionState::Committed) {
-            (notes.transaction == formats::TransactionState::Aborted ? counts.aborted : counts.open).add(unit.line);
-            return std::nullopt;
-        }
-        if (m_decoded)
-            TRY(m_decoded->apply(**message, notes, unit.line, counts, caveats));
-        formats::takeKeyFromValue(**message, m_options, caveats);
-        return message;
-    }
-
-private:
-    const formats::ImportFormat m_format;
-    const formats::ImportOptions m_options;
-    std::optional<formats::DecodedEdits> m_decoded;
-};
 
 /// A program that is killed leaves whole buffers of its output behind.
 constexpr qint64 kPipeBufferBytes = 4096;
@@ -89,60 +38,54 @@ bool mayBeCutShort(const FileFacts& facts, char lastByte) {
     return isText && lastByte != '\n' && facts.sizeBytes >= kPipeBufferBytes;
 }
 
-/// A message that was made a tombstone has lost the substitutes of its value.
-bool holdsSubstitutes(const client::Record& record) {
-    const auto isStillThere = [&record](const QString& field) { return record.value || !field.startsWith(u"value"); };
-    return record.mask && std::ranges::any_of(record.mask->fields, isStillThere);
+/// Whether a file is read as it was for an earlier plan, and nothing has touched it since.
+bool isReadAlike(const FileFacts& now, const FileFacts& earlier) {
+    const auto basisOf = [](const FileFacts& facts) {
+        return std::tie(facts.sizeBytes, facts.modifiedMs, facts.metadataChangedMs, facts.format, facts.options,
+                        facts.target.topic, facts.valueEncoding, facts.keyEncoding, facts.isInEnglish);
+    };
+    return basisOf(now) == basisOf(earlier);
 }
 
-/// Empty = the unit is a message that can be sent, or nothing at all.
-QString judge(const formats::ImportUnit& unit, UnitReader& reader, FileFacts& facts, std::set<QString>& maskedFields) {
-    auto message = reader.read(unit, facts.exported, facts.caveats);
-    if (!message)
-        return message.error();
-    if (!*message)
-        return {};
-    if (const auto refused = client::BulkProducer::cannotSend(**message))
-        return refused->why;
-    client::Record encoded = **message;
-    if (encoded.mask && maskedFields.size() < kMaskedFieldsMax)
-        maskedFields.insert(encoded.mask->fields.begin(), encoded.mask->fields.end());
-    facts.isMasked = facts.isMasked || holdsSubstitutes(encoded);
-    if (facts.encoder) {
-        const auto hadSchema = facts.encoder->encode(encoded, facts.caveats);
-        if (!hadSchema)
-            return hadSchema.error();
-        facts.alreadyEncoded += *hadSchema ? 1 : 0;
+/// What can be said without reading the whole file.
+Result<FileFacts> firstFacts(const QString& path, const formats::ImportOptions& options,
+                             const formats::ImportTarget& target) {
+    FileFacts facts;
+    facts.format = TRY(formats::recognise(path, options));
+    facts.options = options;
+    facts.target = target;
+    facts.isInEnglish = !language::differsFromEnglish();
+    facts.encoder = TRY(formats::ImportEncoder::open(target, options, facts.format));
+    for (const bool ofKey : {true, false}) {
+        if (!facts.encoder || !facts.encoder->schema(ofKey))
+            continue;
+        const auto& schema = *facts.encoder->schema(ofKey);
+        (ofKey ? facts.keyEncoding : facts.valueEncoding) = schema.description();
+        facts.findings += schema.findings;
     }
-    count(encoded, facts);
-    if (facts.first.size() < FileFacts::kFirstMax)
-        facts.first.append(std::move(**message));
-    return {};
+    const QFileInfo info(path);
+    facts.sizeBytes = info.size();
+    facts.modifiedMs = info.lastModified().toMSecsSinceEpoch();
+    facts.metadataChangedMs = info.metadataChangeTime().toMSecsSinceEpoch();
+    return facts;
+}
+
+void reportProgress(formats::ImportUnits& units, qint64 sizeBytes, ReplayControl& control) {
+    const double share =
+        static_cast<double>(units.text().bytesRead()) / static_cast<double>(std::max<qint64>(sizeBytes, 1));
+    Progress progress;
+    progress.waitingFor = Text::tr("%1 lines checked, %2").arg(format::count(units.number()), format::percent(share));
+    control.tell(progress);
 }
 
 } // namespace
 
 Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const formats::ImportOptions& options,
-                              const formats::ImportTarget& target) {
-    auto format = formats::recognise(path, options);
-    if (!format)
-        return std::unexpected(format.error());
-    const QFileInfo info(path);
-    FileFacts facts;
-    facts.format = std::move(*format);
-    facts.options = options;
-    facts.target = target;
-    if (options.encodes()) {
-        facts.encoder = TRY(formats::ImportEncoder::open(target, options, facts.format));
-        for (const bool ofKey : {true, false}) {
-            if (const auto& schema = facts.encoder->schema(ofKey)) {
-                (ofKey ? facts.keyEncoding : facts.valueEncoding) = schema->description();
-                facts.findings += schema->findings;
-            }
-        }
-    }
-    facts.sizeBytes = info.size();
-    facts.modifiedMs = info.lastModified().toMSecsSinceEpoch();
+                              const formats::ImportTarget& target, const std::optional<FileFacts>& earlier) {
+    constexpr qint64 kProgressInterval = 20'000; // lines
+    auto facts = TRY(firstFacts(path, options, target));
+    if (earlier && isReadAlike(facts, *earlier))
+        return *earlier;
     formats::ImportUnits units(path, facts.format.framing, facts.format.separator);
     if (!units.open())
         return unreadable(path, units.error());
@@ -152,28 +95,16 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
         fingerprint.add(bytes, size);
         lastByte = size > 0 ? bytes[size - 1] : lastByte;
     };
-    UnitReader reader(facts, !target.topic.isEmpty());
-    std::set<QString> maskedFields;
-    formats::ImportUnit unit;
-    while (units.next(unit)) {
-        facts.digests.add(unit.text);
+    FileCheck check(facts);
+    for (formats::ImportUnit unit; units.next(unit);) {
         if (unit.number % kProgressInterval == 0) {
             if (control.stopping())
                 return fail(ErrorCode::Cancelled, Text::tr("read %1").arg(path), Text::tr("stopped"));
-            Progress progress;
-            progress.waitingFor =
-                (unit.number == 1 ? Text::tr("%1 line checked, %2") : Text::tr("%1 lines checked, %2"))
-                    .arg(format::count(unit.number),
-                         format::percent(
-                             facts.sizeBytes > 0 ? double(units.text().bytesRead()) / double(facts.sizeBytes) : 1));
-            control.tell(progress);
+            reportProgress(units, facts.sizeBytes, control);
         }
-        if (const QString problem = judge(unit, reader, facts, maskedFields); !problem.isEmpty()) {
-            ++facts.problemCount;
-            if (facts.problems.size() < FileFacts::kProblemsMax)
-                facts.problems.append({unit.line, problem});
-        }
+        check.add(unit);
     }
+    check.finish();
     if (!units.error().isEmpty())
         return unreadable(path, units.error());
     if (isPipedInput(path) && units.text().form().isEmpty() && mayBeCutShort(facts, lastByte)) {
@@ -184,15 +115,6 @@ Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const
         else
             facts.caveats.append(text);
     }
-    const QString fieldList = QStringList(maskedFields.begin(), maskedFields.end()).join(u", ");
-    if (facts.isMasked)
-        facts.caveats.append(Text::tr("The file was exported with masks, so these fields have substitutes in place of "
-                                      "their real values: %1.")
-                                 .arg(fieldList));
-    else if (!maskedFields.empty())
-        facts.caveats.append(Text::tr("The file was exported with masks in %1. Its tombstones have no values, so that "
-                                      "matters only if their keys were taken from there.")
-                                 .arg(fieldList));
     facts.lines = units.number();
     facts.fingerprint = fingerprint.hexadecimal();
     return facts;
@@ -230,8 +152,8 @@ QString describe(const client::Record& record) {
 struct FileSource::Private {
     QString path;
     formats::ImportFormat format;
-    std::optional<UnitReader> reader;
-    std::shared_ptr<const formats::ImportEncoder> encoder;
+    std::optional<formats::UnitReader> reader;
+    bool isChecked = false; ///< The plan has found no problem in any line.
     qint64 last = 0;
     InputDigests planned;
     std::unique_ptr<formats::ImportUnits> units;
@@ -251,8 +173,9 @@ Result<std::unique_ptr<Source>> FileSource::open(const QString& path, const File
     auto made = std::make_unique<Private>();
     made->path = path;
     made->format = facts.format;
-    made->reader.emplace(facts, facts.options.usesDecoded);
-    made->encoder = facts.encoder;
+    made->reader.emplace(facts.format, facts.options,
+                         facts.options.usesDecoded ? facts.target : formats::ImportTarget(), facts.encoder);
+    made->isChecked = facts.problemCount == 0;
     made->last = facts.lines;
     made->planned = facts.digests;
     return std::unique_ptr<Source>(new FileSource(std::move(made)));
@@ -272,8 +195,7 @@ Result<Source::Batch> FileSource::poll(int recordsMax, qint64 bytesMax, std::chr
     d->places.clear();
     qint64 bytes = 0;
     formats::ImportUnit unit;
-    QStringList caveats; // the plan has shown them
-    formats::ExportCounts counts;
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     while (batch.records.size() < recordsMax && bytes < bytesMax) {
         if (d->units->number() == d->last || !d->units->next(unit)) {
             if (!d->units->error().isEmpty())
@@ -288,19 +210,21 @@ Result<Source::Batch> FileSource::poll(int recordsMax, qint64 bytesMax, std::chr
             continue;
         if (!d->planned.matches(unit.number, unit.text))
             return anotherFile(d->path);
-        auto message = d->reader->read(unit, counts, caveats);
+        unit.isKnownValid = d->isChecked;
+        auto message = d->reader->read(unit);
         if (!message)
             return fail(ErrorCode::Invalid, Text::tr("line %1 of %2").arg(unit.line).arg(d->path), message.error());
         if (!*message)
             continue;
         auto& record = **message;
-        if (const auto encoded = d->encoder ? d->encoder->encode(record, caveats) : false; !encoded)
+        if (const auto encoded = d->reader->encode(record); !encoded)
             return fail(ErrorCode::Invalid, Text::tr("line %1 of %2").arg(unit.line).arg(d->path), encoded.error());
-        d->places.insert(unit.number, record.partition);
+        if (record.partition >= 0)
+            d->places.insert(unit.number, record.partition);
         record.partition = 0; // the file is one partition
         record.offset = unit.number;
         if (record.timestampMs < 0) // as a producer does it: retention would take a message without a time for the oldest of all
-            record.timestampMs = QDateTime::currentMSecsSinceEpoch();
+            record.timestampMs = nowMs;
         bytes += record.sizeBytes();
         batch.records.append(std::move(record));
     }

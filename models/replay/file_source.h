@@ -1,6 +1,6 @@
 #pragma once
 // The messages of a file, whatever wrote it (import_format.h). It is looked through once before anything is sent: all
-// of it must be messages. It needs memory for one message, and for the digests of all lines. Workers only.
+// of it must be messages. It needs memory for a few megabytes of them, and for the digests of all lines. Workers only.
 
 #include "models/formats/import_format.h"
 #include "models/replay/input_digests.h"
@@ -42,6 +42,8 @@ struct FileFacts {
     InputDigests digests;
     qint64 sizeBytes = 0;
     qint64 modifiedMs = 0;
+    qint64 metadataChangedMs = 0;               ///< Unlike modifiedMs, a program cannot set it back.
+    bool isInEnglish = true;                    ///< It refers to the sentences among these facts.
     QList<std::pair<qint64, QString>> problems; ///< line, sentence; at most kProblemsMax
     qint64 problemCount = 0;
     QStringList caveats; ///< what the file leaves open, and how it is read; each becomes a warning of the plan
@@ -56,9 +58,10 @@ struct FileFacts {
 };
 
 /// Storage: it cannot be read. Unsupported: it holds something else. Cancelled: `control` was stopped. A line that is
-/// no message, or that does not fit the schema, is a problem among the facts.
+/// no message, or that does not fit the schema, is a problem among the facts. The `earlier` facts of the same path
+/// are returned if nothing has changed since, so that two plans read a file only once.
 Result<FileFacts> inspectFile(const QString& path, ReplayControl& control, const formats::ImportOptions& options = {},
-                              const formats::ImportTarget& target = {});
+                              const formats::ImportTarget& target = {}, const std::optional<FileFacts>& earlier = {});
 
 /// The same on another thread, for the window.
 QFuture<Result<FileFacts>> inspectFileAsync(const QString& path, const formats::ImportOptions& options,

@@ -259,11 +259,20 @@ Binding valuesOnly() {
             [](const Order& order) { return valuesOfFlag(order.reading.valuesOnly && !order.reading.lines); }};
 }
 
-Binding encode() {
-    return {flag(&formats::ImportOptions::encode, true).read, [](const Order& order) {
-                const auto& reading = order.reading;
-                return valuesOfFlag(reading.encode || reading.keySchema == SchemaChoice() ||
-                                    reading.valueSchema == SchemaChoice());
+Binding partFormat(bool ofKey) {
+    using Options = formats::ImportOptions;
+    const auto schema = ofKey ? &Options::keySchema : &Options::valueSchema;
+    const auto isText = ofKey ? &Options::keysAsText : &Options::valuesAsText;
+    return {[=](const QStringList& values, Order& order) -> Result<void> {
+                order.reading.*isText = values.value(0) == u"text";
+                if (values.value(0) == u"schema" && !(order.reading.*schema))
+                    order.reading.*schema = SchemaChoice();
+                return {};
+            },
+            [=](const Order& order) {
+                if (order.reading.*isText)
+                    return QStringList{u"text"_s};
+                return order.reading.*schema == SchemaChoice() ? QStringList{u"schema"_s} : QStringList();
             }};
 }
 

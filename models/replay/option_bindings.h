@@ -77,7 +77,7 @@ Binding filter(MessageFilter::Kind kind);
 JsonForm filterJson();
 Binding distinct();
 Binding valuesOnly();
-Binding encode();
+Binding partFormat(bool ofKey);
 Binding partitioner();
 Binding replayName();
 

@@ -202,11 +202,11 @@ QList<SendOption> fileOptions() {
          .binding = bindings::flag(&ImportOptions::usesDecoded, true),
          .excludes = "values,lines"},
         {.usage = u"--encode"_s,
-         .help = Text::tr("Encode JSON values and keys with the topic's subjects. Messages that name a schema pass "
-                          "unchanged."),
+         .help = Text::tr("Encode the plain values and keys of an export too, which otherwise keep their bytes. Fail "
+                          "if the topic has no schema."),
          .commands = Command::Import,
          .scope = Scope::Positioned,
-         .binding = bindings::encode()},
+         .binding = bindings::flag(&ImportOptions::encode, true)},
     };
 }
 
@@ -232,6 +232,9 @@ QList<SendOption> schemaOptions(bool ofKey) {
         option(u"framing "_s + framings.join(u'|'),
                Text::tr("Where the schema's ID goes. Without it, as in the topic's newest messages."),
                bindings::framing(ofKey)),
+        option(u"format schema|text"_s,
+               Text::tr("How the value is written. Without it, with a schema if the topic has one, and else as text."),
+               bindings::partFormat(ofKey)),
     };
 }
 

@@ -94,13 +94,12 @@ private slots:
         const auto binary = onDev(u"send -t plain -y"_s, "\x08\x96\x01");
         QVERIFY2(binary.code == 2 && binary.err.contains("binary data"), binary.err);
 
-        // Plain text has to be asked for, and an import encodes only when it is asked to.
+        // Plain text has to be asked for.
         const auto text = onDev(u"send -t people hello -y"_s);
         QVERIFY2(text.code == 2 && text.err.contains("--format text"), text.err);
         QVERIFY(onDev(u"send -t people hello --format text --plan"_s).out.contains("(--allow unreadable): people has"));
         const QByteArray line = "{'id':5,'email':'c'}\n";
-        QVERIFY(onDev(u"import - -t people --plan"_s, line).err.contains("--encode"));
-        QCOMPARE(onDev(u"import - -t people --encode -y"_s, line).code, 0);
+        QCOMPARE(onDev(u"import - -t people -y"_s, line).code, 0);
         QVERIFY(onDev(u"search -q -t people --where value.id==5"_s).out.contains("\"value\":\"\\u0000"));
         const auto withheld =
             onDev(u"import - -t plain -y"_s, "{'topic':'a','partition':0,'offset':1,'withheld':'why'}\n");
@@ -117,6 +116,47 @@ private slots:
                                QLocale(QLocale::English).toString(count(u"plain"_s, u"value"_s)).toUtf8() +
                                " of 100,000"),
                  said);
+    }
+
+    void everyCommandEncodesJsonUnlessItIsAnExportOrText() {
+        ClusterHome home;
+        qunsetenv("SAMSA_BROKER");
+        const auto up =
+            command(u"cluster up dev --brokers 1 --registry --topic ids:1 --port %1"_s.arg(ClusterHome::freePorts()));
+        QVERIFY2(up.code == 0, up.err);
+        const auto onDev = [](QString line, QByteArray input = {}) {
+            return command(line.replace(u'\'', u'"') + u" -c dev"_s, input.replace('\'', '"'));
+        };
+        const auto newest = [&onDev] { return onDev(u"consume ids --tail 1 --json"_s).out; };
+        const auto encoded = [](int zigzag) {
+            return R"("value":"\u0000\u0000\u0000\u0000\u0001\u000)" + QByteArray::number(zigzag);
+        };
+        QCOMPARE(
+            onDev(u"schema add ids-value - -y"_s, "{'type':'record','name':'R','fields':[{'name':'id','type':'long'}]}")
+                .code,
+            0);
+
+        QCOMPARE(onDev(u"topic send ids {'id':1} -y"_s).code, 0);
+        QVERIFY2(newest().contains(encoded(2)), newest());
+        QCOMPARE(onDev(u"import - -t ids -y"_s, "{'key':'k','value':{'id':2}}\n").code, 0);
+        QVERIFY2(newest().contains(encoded(4)), newest());
+        QCOMPARE(onDev(u"import - -t ids --header-row --key-field id -y"_s, "id\n3.0\n").code, 0);
+        QVERIFY2(newest().contains(encoded(6)) && newest().contains(R"("key":"3",)"), newest());
+
+        const QByteArray exported = R"({'topic':'a','partition':0,'offset':7,'value':'{\'id\':1}'})"
+                                    "\n";
+        const QList<std::pair<QString, QByteArray>> asTheyAre{{u"import - -t ids"_s, exported},
+                                                              {u"import - -t ids --format text"_s, "{'id':1}\n"},
+                                                              {u"topic send ids {'id':1} --format text"_s, {}}};
+        for (const auto& [line, input] : asTheyAre) {
+            QCOMPARE(onDev(u"topic send ids {'id':2} -y"_s).code, 0);
+            const auto refused = onDev(line + u" -y"_s, input);
+            QVERIFY2(refused.code == 3 && refused.err.contains("--allow unreadable"), refused.err);
+            QCOMPARE(onDev(line + u" --allow unreadable -y"_s, input).code, 0);
+            QVERIFY2(newest().contains(R"("value":"{\"id\":1}")"), newest());
+        }
+        QCOMPARE(onDev(u"import - -t ids --encode --allow duplicates -y"_s, exported).code, 0);
+        QVERIFY2(newest().contains(encoded(2)), newest());
     }
 
     /// The broker stores the first batch but loses its response, so the producer sends it again.

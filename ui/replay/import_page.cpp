@@ -23,25 +23,8 @@ namespace {
 
 const QString kImportFormKey = u"import/form"_s;
 
-struct TopicSubjects {
-    QStringList all;
-    QString value, key; ///< The topic's own.
-    QString problem;
-};
-
-TopicSubjects readSubjects(const models::client::ClientConfig& config, const QString& topic, bool exists) {
-    const auto all = models::sending::listSubjects(config);
-    TopicSubjects found{all.value_or(QStringList()), {}, {}, all ? QString() : shell::whatFailed(all.error())};
-    if (const auto profile = exists ? models::sending::profileTopic(config, topic) : models::sending::TopicProfile()) {
-        found.value = profile->value.subject;
-        found.key = profile->key.subject;
-    }
-    if (found.value.isEmpty() && found.all.contains(topic + u"-value"_s))
-        found.value = topic + u"-value"_s;
-    if (found.key.isEmpty() && found.all.contains(topic + u"-key"_s))
-        found.key = topic + u"-key"_s;
-    return found;
-}
+// The entries of a box of subjects begin with these.
+constexpr int kAsTopicIndex = 0, kAsTextIndex = 1, kFirstSubjectIndex = 2;
 
 } // namespace
 
@@ -82,7 +65,7 @@ ImportPage::ImportPage(shell::PageContext& context, const ReplayTools& tools, co
             if (m_restored.contains(name))
                 kept.insert(name, m_restored[name]);
             else if (m_subjectsShown == m_subjectsWanted && !m_subjectsShown.isEmpty())
-                kept.insert(name, toJson(choiceOf(encoding).value_or(models::sending::SchemaChoice())).toVariantMap());
+                kept.insert(name, stateOf(encoding));
         this->context().setTabState(kImportFormKey, kept);
     });
     finishForm(m_rate);
@@ -143,8 +126,10 @@ ImportPage::Encoding ImportPage::addEncoding(QVBoxLayout* section, bool ofKey) {
     QWidget* owner = section->parentWidget();
     const Encoding encoding{new widgets::ChoiceBox(owner), new widgets::NumberBox(owner), new QLineEdit(owner)};
     encoding.subject->setAccessibleName(ofKey ? tr("Key subject") : tr("Value subject"));
-    encoding.subject->setChoices({ofKey ? tr("Keys as they are") : tr("Values as they are")});
-    encoding.subject->setCurrentIndex(0);
+    encoding.subject->setChoices(
+        {ofKey ? tr("Keys with the topic's schema, if any") : tr("Values with the topic's schema, if any"),
+         ofKey ? tr("Keys as they are") : tr("Values as they are")});
+    encoding.subject->setCurrentIndex(kAsTopicIndex);
     limitWidth(encoding.subject);
     encoding.version->setAccessibleName(ofKey ? tr("Key version") : tr("Value version"));
     encoding.version->setRange(0, 999'999);
@@ -158,8 +143,8 @@ ImportPage::Encoding ImportPage::addEncoding(QVBoxLayout* section, bool ofKey) {
     row->addWidget(encoding.message, 1);
     section->addLayout(row);
     const auto follow = [encoding] {
-        encoding.version->setVisible(encoding.subject->currentIndex() > 0);
-        encoding.message->setVisible(encoding.subject->currentIndex() > 0);
+        encoding.version->setVisible(encoding.subject->currentIndex() >= kFirstSubjectIndex);
+        encoding.message->setVisible(encoding.subject->currentIndex() >= kFirstSubjectIndex);
     };
     follow();
     connect(encoding.subject, &QComboBox::currentIndexChanged, this, [this, encoding, follow] {
@@ -210,11 +195,32 @@ models::formats::ImportOptions ImportPage::reading() const {
 }
 
 std::optional<models::sending::SchemaChoice> ImportPage::choiceOf(const Encoding& encoding) {
-    if (encoding.subject->currentIndex() <= 0)
+    if (encoding.subject->currentIndex() < kFirstSubjectIndex)
         return std::nullopt;
     return models::sending::SchemaChoice{encoding.subject->currentText(),
                                          encoding.version->value() > 0 ? encoding.version->value() : -1,
                                          encoding.message->text().trimmed()};
+}
+
+QVariantMap ImportPage::stateOf(const Encoding& encoding) {
+    auto state = toJson(choiceOf(encoding).value_or(models::sending::SchemaChoice())).toVariantMap();
+    state.insert(u"isText"_s, encoding.subject->currentIndex() == kAsTextIndex);
+    return state;
+}
+
+void ImportPage::showEncoding(const Encoding& encoding, QStringList subjects, const QVariantMap& state) {
+    const auto choice = state.isEmpty() ? models::sending::SchemaChoice()
+                                        : models::sending::schemaChoiceFromJson(QJsonObject::fromVariantMap(state));
+    if (!choice.subject.isEmpty() && !subjects.contains(choice.subject))
+        subjects << choice.subject;
+    encoding.subject->setChoices(
+        QStringList{encoding.subject->itemText(kAsTopicIndex), encoding.subject->itemText(kAsTextIndex)} + subjects);
+    if (choice.subject.isEmpty())
+        encoding.subject->setCurrentIndex(state[u"isText"_s].toBool() ? kAsTextIndex : kAsTopicIndex);
+    else
+        encoding.subject->setCurrentIndex(kFirstSubjectIndex + static_cast<int>(subjects.indexOf(choice.subject)));
+    encoding.version->setValue(std::max(0, choice.version));
+    encoding.message->setText(choice.message);
 }
 
 std::expected<models::replay::SendMessages, QString> ImportPage::change() const {
@@ -230,6 +236,8 @@ std::expected<models::replay::SendMessages, QString> ImportPage::change() const 
     order.reading = reading();
     order.reading.valueSchema = choiceOf(m_value);
     order.reading.keySchema = choiceOf(m_key);
+    order.reading.valuesAsText = m_value.subject->currentIndex() == kAsTextIndex;
+    order.reading.keysAsText = m_key.subject->currentIndex() == kAsTextIndex;
     order.options.createTopic = m_topic->createsTopic();
     order.options.schemaIds =
         m_keepIds->isChecked() ? models::replay::SchemaIds::Keep : models::replay::SchemaIds::Check;
@@ -252,40 +260,25 @@ void ImportPage::loadSubjects() {
     const QString wanted = m_topic->topic() + u'\n' + registry;
     if (std::exchange(m_subjectsWanted, wanted) == wanted)
         return;
-    const auto show = [this, wanted, hasRegistry = !registry.isEmpty()](const TopicSubjects& found) {
+    const auto show = [this, wanted, hasRegistry = !registry.isEmpty()](const models::Result<QStringList>& found) {
         if (wanted != m_subjectsWanted)
             return;
         const QScopedValueRollback loading(m_loading, true);
-        for (const auto& [name, encoding, own] :
-             {std::tuple(u"value"_s, m_value, found.value), std::tuple(u"key"_s, m_key, found.key)}) {
-            const auto choice =
-                m_restored.contains(name)
-                    ? models::sending::schemaChoiceFromJson(QJsonObject::fromVariantMap(m_restored[name].toMap()))
-                    : models::sending::SchemaChoice{own};
-            QStringList choices = QStringList(encoding.subject->itemText(0)) + found.all;
-            if (!choice.subject.isEmpty() && !choices.contains(choice.subject))
-                choices << choice.subject;
-            encoding.subject->setChoices(choices);
-            encoding.subject->setCurrentIndex(
-                static_cast<int>(std::max<qsizetype>(0, choices.indexOf(choice.subject))));
-            encoding.version->setValue(std::max(0, choice.version));
-            encoding.message->setText(choice.message);
-        }
+        showEncoding(m_value, found.value_or(QStringList()), m_restored.value(u"value"_s).toMap());
+        showEncoding(m_key, found.value_or(QStringList()), m_restored.value(u"key"_s).toMap());
         m_restored.clear();
         m_encodingNote->setText(
-            !found.problem.isEmpty() ? found.problem
-            : hasRegistry ? tr("JSON is encoded with the subject. Messages that name a schema already pass unchanged.")
-                          : tr("This cluster has no schema registry, so nothing can be encoded."));
+            !found ? shell::whatFailed(found.error())
+            : hasRegistry
+                ? tr("Messages that name a schema pass unchanged, and so do exports unless you choose a subject.")
+                : tr("This cluster has no schema registry, so nothing can be encoded."));
         m_subjectsShown = wanted;
     };
     if (registry.isEmpty())
         return show({});
     models::task::run(
-        this,
-        [config, topic = m_topic->topic(), exists = !m_topic->isMissing() && !m_topic->topic().isEmpty()] {
-            return readSubjects(config, topic, exists);
-        },
-        [this, show](const TopicSubjects& found) {
+        this, [config] { return models::sending::listSubjects(config); },
+        [this, show](const models::Result<QStringList>& found) {
             show(found);
             replan();
         },

@@ -43,6 +43,9 @@ private:
     void makeFileSection();
     Encoding addEncoding(QVBoxLayout* section, bool ofKey);
     [[nodiscard]] static std::optional<models::sending::SchemaChoice> choiceOf(const Encoding& encoding);
+    /// The choice as the tab keeps it.
+    [[nodiscard]] static QVariantMap stateOf(const Encoding& encoding);
+    static void showEncoding(const Encoding& encoding, QStringList subjects, const QVariantMap& state);
     [[nodiscard]] models::formats::ImportOptions reading() const;
     void loadSubjects();
     void edited();

@@ -210,7 +210,7 @@ const QList<SendingDoor>& sendingDoors() {
     static const QList<SendingDoor> doors{
         {.name = u"send"_s, .command = u"send"_s, .encodes = true, .send = throughSend},
         {.name = u"message send -"_s, .command = u"message send"_s, .encodes = true, .send = throughPipedSend},
-        {.name = u"topic send"_s, .command = u"topic send"_s, .send = throughTopicSend},
+        {.name = u"topic send"_s, .command = u"topic send"_s, .encodes = true, .send = throughTopicSend},
         {.name = u"produce"_s, .command = u"produce"_s, .encodes = true, .send = throughProduce},
         {.name = u"import FILE"_s, .command = u"import"_s, .send = throughImport},
         {.name = u"import -"_s, .command = u"import"_s, .send = throughPipedImport},

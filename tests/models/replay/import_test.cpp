@@ -1,11 +1,14 @@
 // Files as people have them: each form gives the same messages, and says what it was taken for.
 #include "models/formats/import_encoder.h"
+#include "models/formats/json_object_text.h"
 #include "models/messages/message_export.h"
 #include "models/replay/file_source.h"
 #include "models/serdes/encoder.h"
 #include "tests/support/test_registry.h"
 
 #include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QStringEncoder>
 #include <QTemporaryDir>
 #include <QTest>
@@ -259,6 +262,66 @@ private slots:
         QVERIFY(problemOf(R"({"n":"1","day":"","at":"46352"})", true).contains(u"at is a number"));
         QCOMPARE(problemOf(R"({"n":1,"day":20783,"at":46352})", false), QString());
     }
+
+    void aKeyFromAFieldIsThatFieldAsItIsEncoded() {
+        const serdes::SchemaPointer schema = *serdes::parseAvro(
+            R"({"type":"record","name":"R","fields":[{"name":"id","type":["null","long"]},{"name":"code","type":"string"},
+                {"name":"at","type":{"type":"long","logicalType":"timestamp-millis"}}]})");
+        const ImportEncoder encoder(
+            std::nullopt, sending::LoadedSchema{.encoder = serdes::Encoder::make(schema, {.ids = {7}}).value()}, true);
+        const auto keyOf = [&encoder](const QString& field) {
+            client::Record record;
+            record.value = R"({"id":"1001.0","code":"7.0","at":"1795701900000"})";
+            record.key = fieldOfJson(viewOfBytes(*record.value), field);
+            QStringList caveats;
+            return encoder.encode(record, caveats, field) ? *record.key : QByteArray();
+        };
+        QCOMPARE(keyOf(u"id"_s), "1001");
+        QCOMPARE(keyOf(u"code"_s), "7.0");
+        QCOMPARE(keyOf(u"at"_s), "1795701900000");
+    }
+
+    void aRowIsEscapedAsQtEscapesIt() {
+        QString text = u"Zürich 東京 😀"_s.repeated(100);
+        for (char16_t unit = 0; unit < 0x100; ++unit)
+            text += QChar(unit);
+        JsonObjectText row;
+        row.add(text, text);
+        QCOMPARE(std::move(row).finish(), QJsonDocument(QJsonObject{{text, text}}).toJson(QJsonDocument::Compact));
+    }
+
+    void theFactsOfALargeFileAreInTheOrderOfItsLines() {
+        QByteArray text;
+        for (int line = 1; line <= 70'000; ++line) {
+            const QByteArray state = line % 30'000 == 1 ? "aborted" : "committed";
+            text += line % 5'000 == 0
+                        ? QByteArray("{\"value\":\n")
+                        : R"({"key":"k","value":)" + QByteArray::number(line) + R"(,"transaction":")" + state + "\"}\n";
+        }
+        ReplayControl control;
+        const auto facts = inspectFile(write(text), control).value();
+        QCOMPARE(facts.messages, 70'000 - 14 - 3);
+        QCOMPARE(facts.problemCount, 14);
+        QCOMPARE(facts.problems.size(), FileFacts::kProblemsMax);
+        QCOMPARE(facts.problems.last().first, 50'000);
+        QCOMPARE(facts.exported.aborted.lines, 3);
+        QCOMPARE(facts.exported.aborted.first, 1);
+        QCOMPARE(facts.first.size(), FileFacts::kFirstMax);
+        QCOMPARE(*facts.first.last().value, "6");
+        QVERIFY(facts.digests.matches(70'000, "{\"value\":"));
+    }
+
+    void aSecondPlanReadsTheFileOnlyIfSomethingHasChanged() {
+        ReplayControl control;
+        const QString path = write("{\"n\":1}\n");
+        auto earlier = inspectFile(path, control).value();
+        earlier.messages = 99; // It shows where the facts come from.
+        QCOMPARE(inspectFile(path, control, {}, {}, earlier)->messages, 99);
+        QCOMPARE(inspectFile(path, control, {.keyField = u"n"_s}, {}, earlier)->messages, 1);
+        write("{\"n\":1}\n{\"n\":2}\n");
+        QCOMPARE(inspectFile(path, control, {}, {}, earlier)->messages, 2);
+    }
+
     void aHeadAloneIsNoMessage() {
         ReplayControl control;
         QCOMPARE(inspectFile(write("sku,n\n", "head.csv"), control)->messages, 0);
