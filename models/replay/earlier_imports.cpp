@@ -4,7 +4,7 @@
 #include "models/replay/piped_input.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/request_text.h"
-#include "models/replay/target_watch.h"
+#include "models/replay/run/target_watch.h"
 #include "models/replay/text.h"
 
 #include <QFile>

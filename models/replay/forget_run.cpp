@@ -3,7 +3,7 @@
 #include "models/changes/cluster_reads.h"
 #include "models/operations/operation.h"
 #include "models/replay/replay_history.h"
-#include "models/replay/replay_position.h"
+#include "models/replay/run/replay_position.h"
 #include "models/replay/target_topic.h"
 #include "models/replay/text.h"
 #include "models/topics/topic_plans.h"

@@ -3,7 +3,7 @@
 #include "models/base/format.h"
 #include "models/client/producer.h"
 #include "models/replay/facts.h"
-#include "models/replay/replay_position.h"
+#include "models/replay/run/replay_position.h"
 #include "models/replay/text.h"
 
 #include <limits>

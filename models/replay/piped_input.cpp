@@ -4,8 +4,8 @@
 #include "models/base/file_writer.h"
 #include "models/base/format.h"
 #include "models/replay/replay_history.h"
-#include "models/replay/replay_position.h"
 #include "models/replay/resume.h"
+#include "models/replay/run/replay_position.h"
 #include "models/replay/text.h"
 #include "models/wire/admin_client.h"
 

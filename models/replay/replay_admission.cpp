@@ -4,7 +4,7 @@
 #include "models/masking/connect_secrets.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edits.h"
-#include "models/replay/letter_source.h"
+#include "models/replay/letters/letter_source.h"
 #include "models/replay/one_time_source.h"
 #include "models/replay/text.h"
 #include "models/sending/admission.h"

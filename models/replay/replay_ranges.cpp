@@ -4,7 +4,7 @@
 #include "models/base/task.h"
 #include "models/base/time_as_offset.h"
 #include "models/replay/edit_preview.h"
-#include "models/replay/letter_source.h"
+#include "models/replay/letters/letter_source.h"
 #include "models/replay/message_selection.h"
 #include "models/replay/replay_control.h"
 #include "models/replay/text.h"

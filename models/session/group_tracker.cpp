@@ -13,8 +13,8 @@ namespace {
 
 constexpr qint64 kGroupMissingMs = 5000;
 
-/// A replay keeps its position in the metadata of a group's offsets (models/replay/replay_position.h). Those offsets
-/// are of the source, so their distance to the target's end is no lag.
+/// A replay keeps its position in the metadata of a group's offsets (models/replay/run/replay_position.h). Those
+/// offsets are of the source, so their distance to the target's end is no lag.
 bool holdsReplayPosition(const QString& group, const QList<client::CommittedOffset>& committed) {
     return group.startsWith(client::kReplayGroupPrefix) && std::ranges::any_of(committed, [](const auto& offset) {
                return offset.metadata.startsWith(client::kReplayPositionMark);

@@ -1,5 +1,5 @@
 // The position of a replay as offsets of a group: there and back, and what others wrote.
-#include "models/replay/replay_position.h"
+#include "models/replay/run/replay_position.h"
 #include "models/replay/target_marks.h"
 #include "tests/support/test_registry.h"
 

@@ -6,7 +6,7 @@
 #include "models/client/record_reader.h"
 #include "models/masking/saved_masks.h"
 #include "models/replay/replay_history.h"
-#include "models/replay/replay_position.h"
+#include "models/replay/run/replay_position.h"
 #include "models/replay/send_option.h"
 #include "models/session/cluster_session.h"
 #include "models/store/database.h"

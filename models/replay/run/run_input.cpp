@@ -1,4 +1,4 @@
-#include "models/replay/run_input.h"
+#include "models/replay/run/run_input.h"
 
 #include "models/replay/one_time_source.h"
 #include "models/replay/replay_ranges.h"

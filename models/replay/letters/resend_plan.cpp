@@ -1,10 +1,10 @@
-#include "models/replay/resend_plan.h"
+#include "models/replay/letters/resend_plan.h"
 
 #include "models/deadletters/resend_storage.h"
 #include "models/replay/facts.h"
 #include "models/replay/message_fetch.h"
 #include "models/replay/one_time_source.h"
-#include "models/replay/replay_position.h"
+#include "models/replay/run/replay_position.h"
 #include "models/replay/target_topic.h"
 #include "models/replay/text.h"
 #include "models/wire/access_probes.h"

@@ -1,4 +1,4 @@
-#include "models/replay/resend_run.h"
+#include "models/replay/letters/resend_run.h"
 
 #include "models/deadletters/letter_plan.h"
 #include "models/replay/target_topic.h"

@@ -1,4 +1,4 @@
-#include "models/replay/run_target.h"
+#include "models/replay/run/run_target.h"
 
 #include "models/base/failure_names.h"
 #include "models/base/format.h"

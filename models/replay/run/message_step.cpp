@@ -1,4 +1,4 @@
-#include "models/replay/message_step.h"
+#include "models/replay/run/message_step.h"
 
 #include "models/replay/one_time_source.h"
 #include "models/replay/text.h"

@@ -1,4 +1,4 @@
-#include "models/replay/resend_turn.h"
+#include "models/replay/letters/resend_turn.h"
 
 #include "embedded-broker/protocol/kafka_error.h"
 #include "models/replay/text.h"

@@ -3,7 +3,7 @@
 // The calls block.
 
 #include "models/replay/facts.h"
-#include "models/replay/run_progress.h"
+#include "models/replay/run/run_progress.h"
 #include "models/sending/sender.h"
 
 namespace models::replay {

@@ -4,7 +4,7 @@
 // first waits for one that is at work. The calls block.
 
 #include "models/replay/facts.h"
-#include "models/replay/run_progress.h"
+#include "models/replay/run/run_progress.h"
 
 #include <QLockFile>
 

@@ -7,7 +7,7 @@
 // The calls block, and the run's worker makes them.
 
 #include "models/replay/replay_run.h"
-#include "models/replay/run_target.h"
+#include "models/replay/run/run_target.h"
 
 namespace models::replay {
 

@@ -3,9 +3,9 @@
 // that an open transaction holds back. The calls block.
 
 #include "models/replay/facts.h"
-#include "models/replay/letter_source.h"
-#include "models/replay/range_cursor.h"
+#include "models/replay/letters/letter_source.h"
 #include "models/replay/replay_control.h"
+#include "models/replay/run/range_cursor.h"
 
 namespace models::replay {
 

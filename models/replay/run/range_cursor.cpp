@@ -1,4 +1,4 @@
-#include "models/replay/range_cursor.h"
+#include "models/replay/run/range_cursor.h"
 
 #include "models/replay/topic_source.h"
 

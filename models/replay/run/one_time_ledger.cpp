@@ -3,7 +3,7 @@
 #include "models/base/format.h"
 #include "models/replay/edited_original.h"
 #include "models/replay/one_time_source.h"
-#include "models/replay/run_ledger.h"
+#include "models/replay/run/run_ledger.h"
 #include "models/replay/text.h"
 #include "models/topics/topic_plans.h"
 

@@ -1,4 +1,4 @@
-#include "models/replay/letter_source.h"
+#include "models/replay/letters/letter_source.h"
 
 #include "models/replay/edit_preview.h"
 #include "models/replay/facts.h"

@@ -1,4 +1,4 @@
-#include "models/replay/replay_position.h"
+#include "models/replay/run/replay_position.h"
 
 #include "models/base/reason.h"
 #include "models/client/replay_group.h"

@@ -5,8 +5,8 @@
 #include "models/base/reason.h"
 #include "models/replay/arrival_log.h"
 #include "models/replay/earlier_imports.h"
-#include "models/replay/run_ledger.h"
-#include "models/replay/target_watch.h"
+#include "models/replay/run/run_ledger.h"
+#include "models/replay/run/target_watch.h"
 #include "models/replay/text.h"
 #include "models/wire/shared_connections.h"
 

@@ -2,7 +2,7 @@
 // Tells a ReplayControl how far the run of one topic is. The run's worker uses it.
 
 #include "models/replay/replay_control.h"
-#include "models/replay/replay_position.h"
+#include "models/replay/run/replay_position.h"
 
 namespace models::replay {
 

@@ -1,10 +1,10 @@
-#include "models/replay/letter_selection.h"
+#include "models/replay/letters/letter_selection.h"
 
 #include "models/base/format.h"
 #include "models/deadletters/letter_choice.h"
 #include "models/deadletters/letter_reader.h"
 #include "models/deadletters/resend_storage.h"
-#include "models/replay/letter_source.h"
+#include "models/replay/letters/letter_source.h"
 #include "models/replay/replay_ranges.h"
 #include "models/replay/rewriter.h"
 #include "models/replay/text.h"

@@ -1,4 +1,4 @@
-#include "models/replay/run_progress.h"
+#include "models/replay/run/run_progress.h"
 
 #include "models/replay/topic_source.h"
 

@@ -1,6 +1,6 @@
-#include "models/replay/target_watch.h"
+#include "models/replay/run/target_watch.h"
 
-#include "models/replay/replay_position.h"
+#include "models/replay/run/replay_position.h"
 #include "models/replay/target_topic.h"
 #include "models/replay/text.h"
 #include "models/wire/shared_connections.h"

@@ -6,7 +6,7 @@
 //     for each portion:  { noteLetter();  wasSent();  send;  noteSent(); } x N;  write();  commit;  finishPortion();
 
 #include "models/deadletters/resend_storage.h"
-#include "models/replay/resend_turn.h"
+#include "models/replay/letters/resend_turn.h"
 #include "models/sending/sender.h"
 
 namespace models::replay {
