@@ -13,9 +13,9 @@
 #include "embedded-broker/platform/terminal.h"
 #include "models/base/file_writer.h"
 #include "models/changes/outcome_text.h"
+#include "models/compose/draft_options.h"
 #include "models/compose/header_text.h"
 #include "models/compose/line_source.h"
-#include "models/compose/send_command.h"
 #include "models/operations/shell_text.h"
 
 #include <QDir>
@@ -126,7 +126,6 @@ models::Result<LineFeed::Options> lineOptionsOf(const Parsed& parsed, QStringLis
     if (given.contains(u"key.separator"_s) && !parsesKey)
         return invalid(Text::tr("key.separator needs --property parse.key=true"));
     LineFeed::Options options{.headers = TRY(models::compose::headersOf(parsed.own, warnings)),
-                              .compression = parsed.text("compression"),
                               .takesAnyText = parsed.has("format"),
                               .listener = printProduceWarning};
     if (parsed.has("only-lines"))
@@ -170,18 +169,15 @@ struct Producing {
 models::Result<Producing> producingOf(const Parsed& parsed, const models::operations::ClusterInfo& cluster,
                                       LineFeed::Options options, const QStringList& warnings) {
     using namespace models::compose;
-    Draft draft{.topic = parsed.text("topic"),
-                .partition = static_cast<int>(std::min<qint64>(parsed.number("partition", -1), INT32_MAX)),
-                .partitioner = models::client::partitionerFromId(parsed.text("partitioner"))};
+    Draft draft{.topic = parsed.text("topic")};
+    const auto order = TRY(readDraftOptions(models::replay::Command::Produce, parsed.own, draft));
     const auto profile = TRY(models::sending::profileTopic(cluster.config, draft.topic));
     if (options.key || !options.keySeparator.isEmpty())
         draft.key.format = PartFormat::Text;
     for (const bool ofKey : {false, true})
         TRY(readFormat(parsed.own, profile, ofKey, true, draft.part(ofKey)));
+    TRY(chooseEventTypes(cluster.config, profile, false, draft));
     const auto destination = loadDestination(cluster.config, draft, profile);
-    for (const bool ofKey : {false, true})
-        if (const auto& schema = destination->part(ofKey).schema; schema && !schema->question.isEmpty())
-            return models::fail(models::ErrorCode::Invalid, {}, schema->question);
     const auto read = [](char* into, std::size_t size) {
         const std::int64_t count = platform::read(platform::kStandardInput, into, size);
         if (count == 0)
@@ -189,7 +185,7 @@ models::Result<Producing> producingOf(const Parsed& parsed, const models::operat
         return count;
     };
     const auto lines = std::make_shared<LineFeed>(std::move(options), read, draft, *destination);
-    return Producing{lines, sendLines(lines, draft, destination, warnings)};
+    return Producing{lines, sendLines(lines, draft, destination, order, warnings)};
 }
 
 } // namespace
@@ -211,13 +207,11 @@ Syntax produceSyntax() {
     syntax.add("--null-marker TEXT", "Send keys and values with this text as null.");
     syntax.add("-H,--header NAME=VALUE...", "A header for all messages.");
     syntax.add("-p,--partition NUMBER", "The partition. Without it, the key decides.");
-    syntax.add("--partitioner murmur2|crc32|fnv1a", "How a key decides. Without it, as the keys in the topic show.");
-    syntax.add("-z,--compression none|gzip|snappy|lz4|zstd", "How batches are compressed.")
-        .alias("--compression-codec");
     syntax.add("--property NAME=VALUE...", "parse.key, key.separator or null.marker, as for Kafka's console producer.")
         .alias("--reader-property");
-    for (const auto& parameter : models::compose::schemaParameters(false) + models::compose::schemaParameters(true))
+    for (const auto& parameter : models::compose::formatParameters())
         syntax.addParameter(parameter);
+    addSending(syntax, models::replay::Command::Produce);
     syntax.add("--only-lines LIST", "Send only these lines, such as 5-9,12,40-, to continue after a failure. A "
                                     "checksum at its end makes sure that the input is the same. @FILE reads the list "
                                     "from a file.");

@@ -10,9 +10,10 @@ ComposedSource::ComposedSource(Draft draft, DestinationPointer destination, QStr
     , m_destination(std::move(destination))
     , m_warnings(std::move(warnings)) {}
 
-replay::SendMessages ComposedSource::changeOf(const std::shared_ptr<ComposedSource>& source) {
+replay::SendMessages ComposedSource::changeOf(const std::shared_ptr<ComposedSource>& source,
+                                              const replay::Order& order) {
     const Draft& draft = source->draft();
-    replay::SendMessages change{{}, std::make_shared<replay::ReplayContext>(nullptr)};
+    replay::SendMessages change{order, std::make_shared<replay::ReplayContext>(nullptr)};
     change.order.oneTimeSource = source;
     change.order.targetTopic = draft.topic;
     change.order.placement = draft.partition >= 0 ? replay::Placement::Keep : replay::Placement::ByKey;

@@ -12,8 +12,8 @@ public:
     /// If `destination` is null or does not cover the draft, the first plan loads one. `warnings` are for the plan.
     ComposedSource(Draft draft, DestinationPointer destination, QStringList warnings);
 
-    /// The change that sends the messages of this source.
-    static replay::SendMessages changeOf(const std::shared_ptr<ComposedSource>& source);
+    /// The change that sends the messages of this source. `order` has the options that a draft does not hold.
+    static replay::SendMessages changeOf(const std::shared_ptr<ComposedSource>& source, const replay::Order& order);
 
     Result<QList<sending::Finding>> inspect(sending::Transfer& transfer) final;
     [[nodiscard]] int placeOf(const client::Record&) const final { return m_draft.partition; }

@@ -49,8 +49,9 @@ public:
 
     [[nodiscard]] QStringList command() const override {
         if (m_given.isVerbatim)
-            return topicSendWords(draft(), loadedDestination());
-        QStringList words = QStringList{u"message"_s, u"send"_s} + sendOptions(draft(), loadedDestination(), false);
+            return topicSendWords(draft(), loadedDestination(), m_given.order);
+        QStringList words =
+            QStringList{u"message"_s, u"send"_s} + sendOptions(draft(), loadedDestination(), m_given.order, false);
         if (m_given.values.isEmpty())
             return words;
         for (const auto& option : {u"--value-file"_s, u"--generate"_s})
@@ -273,7 +274,8 @@ private:
 replay::SendMessages sendDraft(DraftMessages messages) {
     if (!messages.values.isEmpty())
         messages.draft.count = messages.values.size();
-    return ComposedSource::changeOf(std::make_shared<DraftSource>(std::move(messages)));
+    const replay::Order order = messages.order;
+    return ComposedSource::changeOf(std::make_shared<DraftSource>(std::move(messages)), order);
 }
 
 } // namespace models::compose

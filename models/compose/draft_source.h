@@ -24,6 +24,7 @@ struct DraftMessages {
     bool isFromFile = false; ///< A file or a pipe has supplied the values.
     bool areValuesMasked = false;
     bool isVerbatim = false;   ///< It is that of `samsa topic send`, which has its own kind in the audit log.
+    replay::Order order = {};  ///< The options of sending that a draft does not hold.
     QStringList warnings = {}; ///< About the options of the command, for the plan.
 };
 

@@ -21,7 +21,6 @@ public:
         /// Keys and values with one of these texts are null.
         QByteArrayList nullMarkers = {};
         QList<client::Header> headers = {};
-        QString compression = {};
         bool takesAnyText = false; ///< Whether exported messages and pieces of JSON are sent instead of being refused.
         QStringList words = {};    ///< The same as options of the command, without the content of messages.
         NumberRanges wanted = NumberRanges::from(1); ///< Other lines are passed over.

@@ -79,8 +79,6 @@ private:
         const auto& options = m_lines->options();
         transfer.origin = sending::Transfer::Origin::Lines;
         transfer.isStream = true;
-        if (!options.compression.isEmpty())
-            transfer.config.properties.insert(u"compression.type"_s, options.compression);
         auto& messages = transfer.messages; // One message stands for all of them.
         messages.count = 1;
         ++(draft().key.format == PartFormat::Null ? messages.keyless : messages.keyed);
@@ -107,8 +105,10 @@ private:
 } // namespace
 
 replay::SendMessages sendLines(std::shared_ptr<LineFeed> lines, const Draft& draft,
-                               const DestinationPointer& destination, const QStringList& warnings) {
-    return ComposedSource::changeOf(std::make_shared<LineSource>(std::move(lines), draft, destination, warnings));
+                               const DestinationPointer& destination, const replay::Order& order,
+                               const QStringList& warnings) {
+    return ComposedSource::changeOf(std::make_shared<LineSource>(std::move(lines), draft, destination, warnings),
+                                    order);
 }
 
 } // namespace models::compose

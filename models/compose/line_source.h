@@ -6,8 +6,10 @@
 
 namespace models::compose {
 
-/// The draft gives only the topic, the partition and the formats. `warnings` are for the plan.
+/// The draft gives the topic, the partition, the rate and the formats, and `order` the other options. `warnings` are
+/// for the plan.
 replay::SendMessages sendLines(std::shared_ptr<LineFeed> lines, const Draft& draft,
-                               const DestinationPointer& destination, const QStringList& warnings);
+                               const DestinationPointer& destination, const replay::Order& order,
+                               const QStringList& warnings);
 
 } // namespace models::compose

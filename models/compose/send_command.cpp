@@ -1,17 +1,15 @@
 // `samsa message send`, whose short name is `samsa send`: from options to a draft, and back.
 #include "models/compose/send_command.h"
 
-#include "models/base/moment.h"
 #include "models/compose/composer.h"
+#include "models/compose/draft_options.h"
 #include "models/compose/draft_source.h"
 #include "models/compose/header_text.h"
 #include "models/compose/library.h"
 #include "models/compose/text.h"
-#include "models/formats/import_encoder.h"
 #include "models/formats/mask_mark.h"
 #include "models/operations/operation.h"
 #include "models/operations/shell_text.h"
-#include "models/sending/event_types.h"
 #include "models/serdes/json_reader.h"
 #include "models/store/database.h"
 
@@ -53,7 +51,7 @@ Result<Draft> templateDraft(const QString& name, operations::Context& context) {
         names.append(saved.name);
     }
     return fail(ErrorCode::NotFound, Text::tr("template %1").arg(name),
-                names.isEmpty() ? Text::tr("this cluster has no templates; save one on the Send page")
+                names.isEmpty() ? Text::tr("this cluster has no templates; save one on the page Compose")
                                 : Text::tr("this cluster's templates are: %1").arg(names.join(u", ")));
 }
 
@@ -87,14 +85,8 @@ Result<QByteArrayList> valuesOfInput(const Arguments& arguments) {
 
 Result<void> readSendOptions(const Arguments& arguments, Draft& draft, QStringList& warnings) {
     draft.count = TRY(wholeNumber(arguments, u"generate"_s, 1, 1, kCountMax));
-    draft.rate = TRY(wholeNumber(arguments, u"rate"_s, draft.rate, 0, INT32_MAX));
     draft.seed = static_cast<quint32>(TRY(wholeNumber(arguments, u"seed"_s, newSeed(), 0, UINT32_MAX)));
     draft.skip = TRY(wholeNumber(arguments, u"skip"_s, 0, 0, kCountMax * 1000));
-    draft.partition = static_cast<int>(TRY(wholeNumber(arguments, u"partition"_s, draft.partition, 0, INT32_MAX)));
-    if (arguments.has(u"partitioner"_s))
-        draft.partitioner = client::partitionerFromId(arguments.text(u"partitioner"_s));
-    if (arguments.has(u"timestamp"_s))
-        draft.timestampMs = TRY(parseMoment(arguments.text(u"timestamp"_s)));
     const auto headers = TRY(headersOf(arguments, warnings));
     for (const auto& header : headers) {
         const QString text = QString::fromUtf8(*header.value);
@@ -127,19 +119,6 @@ Result<void> checkSources(const Arguments& arguments) {
         return badOptions(Text::tr("--input cannot be combined with --generate or --format base64; use --value-file"));
     if (arguments.text(u"topic"_s).isEmpty() && (arguments.has(u"topic"_s) || !arguments.has(u"template"_s)))
         return badOptions(Text::tr("name the topic with --topic"));
-    return {};
-}
-
-/// The text of a part can only decide its event type if all messages have that very text.
-Result<void> chooseEventTypes(const client::ClientConfig& config, const sending::TopicProfile& profile, bool hasOneText,
-                              Draft& draft) {
-    for (const bool ofKey : {false, true}) {
-        DraftPart& part = draft.part(ofKey);
-        const bool isFixed = hasOneText && part.field.isEmpty() && !part.text.contains(u"{{");
-        if (part.format == PartFormat::Schema)
-            part.schema = TRY(sending::chooseEventType(config, profile, part.schema, ofKey,
-                                                       isFixed ? std::optional(part.text.toUtf8()) : std::nullopt));
-    }
     return {};
 }
 
@@ -185,6 +164,7 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
         draft.key.format = PartFormat::Null;
     }
 
+    messages.order = TRY(readDraftOptions(replay::Command::Send, arguments, draft));
     const auto& config = context.cluster().config;
     const auto profile = TRY(sending::profileTopic(config, draft.topic));
     TRY(readFormat(arguments, profile, false, isValueNew, draft.value));
@@ -206,7 +186,7 @@ Result<operations::Change> makeSendMessages(const Arguments& arguments, operatio
     return sendDraft(std::move(messages));
 }
 
-/// The options for a part's format, with the schema as it was loaded.
+/// The option for a part's format, where the other options do not imply it.
 QStringList formatOptions(const Draft& draft, const Destination* destination, bool ofKey) {
     const DraftPart& part = draft.part(ofKey);
     const QString option = ofKey ? u"--key-format"_s : u"--format"_s;
@@ -215,75 +195,12 @@ QStringList formatOptions(const Draft& draft, const Destination* destination, bo
     if (part.format == PartFormat::Text &&
         (destination == nullptr || !destination->profile.part(ofKey).subject.isEmpty()))
         return {option, u"text"_s};
-    if (part.format != PartFormat::Schema)
-        return {};
-    auto choice = part.schema;
-    if (destination != nullptr && destination->part(ofKey).schema) {
-        choice = destination->part(ofKey).schema->choice;
-        choice.placement = part.schema.placement;
-    }
-    return choice == sending::SchemaChoice() ? QStringList{option, u"schema"_s} : sending::toOptions(choice, ofKey);
+    const bool namesSchema =
+        part.schema != sending::SchemaChoice() || (destination != nullptr && destination->part(ofKey).schema);
+    return part.format == PartFormat::Schema && !namesSchema ? QStringList{option, u"schema"_s} : QStringList();
 }
 
 } // namespace
-
-QList<operations::Parameter> schemaParameters(bool ofKey) {
-    using Parameter = operations::Parameter;
-    const auto name = [ofKey](QStringView option) { return (ofKey ? u"key-"_s : QString()).append(option); };
-    const auto help = [ofKey](QStringView option, const QString& text) {
-        return ofKey ? Text::tr("Like --%1, for the key.").arg(option) : text;
-    };
-    QStringList placements;
-    for (const auto placement : serdes::kIdPlacements)
-        placements.append(serdes::toId(placement));
-    return {
-        {.name = name(u"subject"),
-         .help = help(u"subject", Text::tr("The subject whose schema encodes the value. Without it, the topic's.")),
-         .completion = Parameter::Names::Subjects},
-        {.name = name(u"version"),
-         .type = Parameter::Type::Integer,
-         .help = help(u"version", Text::tr("The version of the subject. Without it, the latest."))},
-        {.name = name(u"message"),
-         .help = help(u"message", Text::tr("The Protobuf message type, such as shop.Order."))},
-        {.name = name(u"framing"),
-         .help =
-             help(u"framing", Text::tr("Where the schema's ID goes. Without it, as in the topic's newest messages.")),
-         .choices = placements},
-        {.name = name(u"format"),
-         .help = help(
-             u"format",
-             Text::tr("How the value is written. Without it, with a schema if the topic has one, and else as text.")),
-         .choices = {u"schema"_s, u"text"_s, u"base64"_s}}};
-}
-
-Result<void> readFormat(const Arguments& arguments, const sending::TopicProfile& profile, bool ofKey, bool isNew,
-                        DraftPart& part) {
-    const QString prefix = ofKey ? u"key-"_s : QString();
-    const auto option = [&](QStringView name) { return QString(prefix).append(name); };
-    const bool namesSchema =
-        countGiven(arguments, {option(u"subject"), option(u"version"), option(u"message"), option(u"framing")}) > 0;
-    const QString format = arguments.text(option(u"format"));
-    if (namesSchema && !format.isEmpty() && format != u"schema")
-        return badOptions(
-            Text::tr("--%1 %2 cannot be combined with the options of a schema").arg(option(u"format"), format));
-    if (part.format == PartFormat::Null)
-        return {};
-    if (arguments.has(option(u"subject")))
-        part.schema = {arguments.text(option(u"subject"))};
-    part.schema.version =
-        static_cast<int>(TRY(wholeNumber(arguments, option(u"version"), part.schema.version, 1, INT32_MAX)));
-    if (arguments.has(option(u"message")))
-        part.schema.message = arguments.text(option(u"message"));
-    if (arguments.has(option(u"framing")))
-        part.schema.placement = serdes::idPlacementFromId(arguments.text(option(u"framing")));
-    if (namesSchema || !format.isEmpty())
-        part.format = format == u"text"     ? PartFormat::Text
-                      : format == u"base64" ? PartFormat::Base64
-                                            : PartFormat::Schema;
-    else if (isNew)
-        part.format = TRY(formats::encodesByDefault(profile, ofKey)) ? PartFormat::Schema : PartFormat::Text;
-    return {};
-}
 
 bool usesPlaceholders(const Draft& draft) {
     const auto has = [](PartFormat format, const QString& text) {
@@ -295,7 +212,8 @@ bool usesPlaceholders(const Draft& draft) {
                                [&has](const DraftHeader& header) { return has(header.format, header.text); });
 }
 
-QStringList sendOptions(const Draft& draft, const Destination* destination, bool withContent) {
+QStringList sendOptions(const Draft& draft, const Destination* destination, const replay::Order& order,
+                        bool withContent) {
     QStringList words{u"--topic"_s, draft.topic};
     const auto add = [&words](bool applies, const QString& option, const QString& value) {
         if (applies)
@@ -304,7 +222,6 @@ QStringList sendOptions(const Draft& draft, const Destination* destination, bool
     const bool generatesValue =
         draft.value.format == PartFormat::Schema && draft.value.text.trimmed() == kWholeValueGenerated;
     add(draft.count != 1 || generatesValue, u"--generate"_s, QString::number(draft.count));
-    add(draft.count != 1 && draft.rate > 0, u"--rate"_s, QString::number(draft.rate));
     add(usesPlaceholders(draft), u"--seed"_s, QString::number(draft.seed));
     add(usesPlaceholders(draft) && draft.skip > 0, u"--skip"_s, QString::number(draft.skip));
     const auto hasBraces = [](const auto& part) { return part.text.contains(u"{{"); };
@@ -325,11 +242,7 @@ QStringList sendOptions(const Draft& draft, const Destination* destination, bool
     for (const auto& header : draft.headers)
         add(withContent, u"--header"_s, header.name + u'=' + header.text);
     add(!withContent && !draft.headers.isEmpty(), u"--headers-file"_s, u"<headers.txt>"_s);
-    add(draft.partition >= 0, u"--partition"_s, QString::number(draft.partition));
-    if (draft.partitioner)
-        words << u"--partitioner"_s << client::toId(*draft.partitioner);
-    if (draft.timestampMs >= 0)
-        words << u"--timestamp"_s << momentText(draft.timestampMs);
+    words += draftOptionWords(replay::Command::Send, draft, destination, order);
     if (draft.value.format == PartFormat::Null)
         words << u"--tombstone"_s;
     else if (!generatesValue)
@@ -375,7 +288,7 @@ Result<QString> sendCommand(const Draft& draft, const Destination& destination,
             Text::tr(
                 "a command cannot take the key from an edited message; save a template and use samsa send --template"));
     return operations::shellLine(QStringList{u"samsa"_s, u"send"_s} + cluster.commandOptions +
-                                 sendOptions(plain, &destination, true));
+                                 sendOptions(plain, &destination, {}, true));
 }
 
 void declareSendCommand(operations::Registry& registry) {
@@ -383,7 +296,8 @@ void declareSendCommand(operations::Registry& registry) {
     using Type = Parameter::Type;
     const QList<Parameter> content{
         {.name = u"value"_s,
-         .help = Text::tr("The value: JSON for a schema, or any text. It may have placeholders such as {{uuid}}."),
+         .help = Text::tr("The value: JSON for a schema, or any text. It may have placeholders such as {{uuid}}, and "
+                          "so may the key and the headers."),
          .positional = true},
         {.name = u"topic"_s,
          .help = Text::tr("The topic. A template has its own."),
@@ -391,13 +305,12 @@ void declareSendCommand(operations::Registry& registry) {
         {.name = u"generate"_s,
          .type = Type::Integer,
          .help = Text::tr("Send this many messages. Without a value, they are made up from the schema.")},
-        {.name = u"rate"_s, .type = Type::Integer, .help = Text::tr("Send at most this many messages per second.")},
         {.name = u"seed"_s,
          .help = Text::tr("A number. The same seed gives the same messages; without it, they differ each time.")},
         {.name = u"skip"_s,
          .help = Text::tr("Pass over this many messages of the seed or the input, to continue an earlier run.")},
         {.name = u"template"_s,
-         .help = Text::tr("Start from this template of the Send page. Other options override it.")},
+         .help = Text::tr("Start from this template of the page Compose. Other options override it.")},
         {.name = u"value-file"_s, .type = Type::File, .help = Text::tr("A file whose text is the value.")},
         {.name = u"input"_s,
          .type = Type::File,
@@ -417,27 +330,12 @@ void declareSendCommand(operations::Registry& registry) {
         {.name = u"no-key"_s,
          .type = Type::Flag,
          .help = Text::tr("Send a null key with made-up values or with a template.")}};
-    const QList<Parameter> rest{
-        {.name = u"header"_s,
-         .help = Text::tr("A header as NAME=VALUE. The value may have placeholders."),
-         .repeated = true},
-        {.name = u"headers-file"_s,
-         .type = Type::File,
-         .help = Text::tr("A file with one header on each line, as NAME=VALUE.")},
-        {.name = u"partition"_s,
-         .type = Type::Integer,
-         .help = Text::tr("The partition. Without it, the key decides.")},
-        {.name = u"partitioner"_s,
-         .help = Text::tr("How a key decides. Without it, as the keys in the topic show."),
-         .choices = {u"murmur2"_s, u"crc32"_s, u"fnv1a"_s}},
-        {.name = u"timestamp"_s,
-         .help = Text::tr("The messages' timestamp, such as 2026-11-26T14:00. Without it, the time is now.")}};
     registry.add(
         {.id = u"message send"_s,
          .title = Text::tr("Send messages or test data"),
          .description = Text::tr("Values and keys are encoded with the topic's schemas, if it has any. The short "
                                  "name, samsa send, reads standard input if no value is given."),
-         .parameters = content + schemaParameters(false) + key + schemaParameters(true) + rest,
+         .parameters = content + key + draftParameters(replay::Command::Send),
          .examples = {{u"--topic"_s, u"orders"_s, u"--generate"_s, u"100"_s, u"--seed"_s, u"42"_s},
                       {u"--topic"_s, u"payments"_s, uR"({"id": "P-7", "amount": 12.5})"_s, u"--key-field"_s, u"id"_s},
                       {u"--topic"_s, u"clicks"_s, uR"({"user": "{{email}}", "at": "{{now}}"})"_s, u"--generate"_s,

@@ -1,6 +1,6 @@
 // `samsa topic send`: a SendMessages for one message without placeholders.
-#include "models/base/moment.h"
 #include "models/client/registry_settings.h"
+#include "models/compose/draft_options.h"
 #include "models/compose/draft_source.h"
 #include "models/compose/editing.h"
 #include "models/compose/header_text.h"
@@ -24,7 +24,7 @@ Result<void> chooseGivenFormat(const operations::Arguments& arguments, const sen
         return {};
     const messages::PartOf whole(given, ofKey);
     const bool isEncoded = serdes::framingOf(whole.part()).id || !serdes::isUtf8(formats::viewOfBytes(*bytes));
-    DraftPart chosen{PartFormat::Text};
+    DraftPart chosen{.format = PartFormat::Text, .schema = part.schema};
     TRY(readFormat(arguments, profile, ofKey, !isEncoded, chosen));
     if (chosen.format == PartFormat::Text || (isEncoded && chosen.format == PartFormat::Schema))
         return {};
@@ -40,15 +40,15 @@ Result<void> chooseGivenFormats(const operations::Arguments& arguments, const cl
         hasRegistry ? TRY(sending::profileTopic(config, message.draft.topic)) : sending::TopicProfile();
     for (const bool ofKey : {false, true})
         TRY(chooseGivenFormat(arguments, profile, given, ofKey, message.draft.part(ofKey)));
+    TRY(chooseEventTypes(config, profile, true, message.draft));
     if (hasRegistry)
         message.destination = loadDestination(config, message.draft, profile);
     return {};
 }
 
 QStringList givenFormatWords(const DraftPart& part, const Destination* destination, bool ofKey) {
-    if (part.format == PartFormat::Schema)
-        return sending::toOptions(part.schema, ofKey);
-    if (part.format == PartFormat::Null || destination == nullptr || destination->profile.part(ofKey).subject.isEmpty())
+    const bool isGivenBytes = part.format != PartFormat::Null && part.format != PartFormat::Schema;
+    if (!isGivenBytes || destination == nullptr || destination->profile.part(ofKey).subject.isEmpty())
         return {};
     return {ofKey ? u"--key-format"_s : u"--format"_s, u"text"_s};
 }
@@ -66,20 +66,15 @@ Result<operations::Change> makeTopicSend(const operations::Arguments& arguments,
         return fail(ErrorCode::Invalid, what, Text::tr("give exactly one of VALUE, --value-file and --tombstone"));
     if (given(u"key"_s) + given(u"key-file"_s) > 1)
         return fail(ErrorCode::Invalid, what, Text::tr("give only one of --key and --key-file"));
-    if (arguments.integer(u"partition"_s, 0) < 0)
-        return fail(ErrorCode::Invalid, what, Text::tr("a partition cannot be negative"));
     QStringList warnings;
     client::Record record;
     record.key = part(u"key"_s);
     record.value = part(u"value"_s);
     record.headers = TRY(headersOf(arguments, warnings));
-    auto message = verbatimMessage(arguments.text(u"topic"_s), arguments.integer(u"partition"_s), record.key,
-                                   record.value, record.headers);
+    auto message = verbatimMessage(arguments.text(u"topic"_s), -1, record.key, record.value, record.headers);
     message.warnings = warnings;
     message.isFromFile = arguments.has(u"value-file"_s);
-    message.draft.partitioner = client::partitionerFromId(arguments.text(u"partitioner"_s));
-    if (arguments.has(u"timestamp"_s))
-        message.draft.timestampMs = TRY(parseMoment(arguments.text(u"timestamp"_s)));
+    message.order = TRY(readDraftOptions(replay::Command::TopicSend, arguments, message.draft));
     TRY(chooseGivenFormats(arguments, context.cluster().config, record, message));
     return sendDraft(std::move(message));
 }
@@ -101,7 +96,7 @@ DraftMessages verbatimMessage(const QString& topic, int partition, const std::op
     return message;
 }
 
-QStringList topicSendWords(const Draft& draft, const Destination* destination) {
+QStringList topicSendWords(const Draft& draft, const Destination* destination, const replay::Order& order) {
     // The audit log keeps commands, so the content is named as files.
     QStringList words{u"topic"_s, u"send"_s, draft.topic};
     if (draft.key.format != PartFormat::Null)
@@ -111,13 +106,7 @@ QStringList topicSendWords(const Draft& draft, const Destination* destination) {
     words += givenFormatWords(draft.value, destination, false) + givenFormatWords(draft.key, destination, true);
     if (!draft.headers.isEmpty())
         words << u"--headers-file"_s << u"<headers.txt>"_s;
-    if (draft.partition >= 0)
-        words << u"--partition"_s << QString::number(draft.partition);
-    if (draft.partitioner)
-        words << u"--partitioner"_s << client::toId(*draft.partitioner);
-    if (draft.timestampMs >= 0)
-        words << u"--timestamp"_s << momentText(draft.timestampMs);
-    return words;
+    return words + draftOptionWords(replay::Command::TopicSend, draft, destination, order);
 }
 
 void declareTopicSend(operations::Registry& registry) {
@@ -137,21 +126,8 @@ void declareTopicSend(operations::Registry& registry) {
                   .type = Type::Flag,
                   .help = Text::tr("Send a null value, which deletes the key in a compacted topic.")},
                  {.name = u"key"_s, .help = Text::tr("The key, as text. Without one, the key is null.")},
-                 {.name = u"key-file"_s, .type = Type::File, .help = Text::tr("A file whose bytes are the key.")},
-                 {.name = u"header"_s, .help = Text::tr("A header as NAME=VALUE."), .repeated = true},
-                 {.name = u"headers-file"_s,
-                  .type = Type::File,
-                  .help = Text::tr("A file with one header on each line, as NAME=VALUE.")},
-                 {.name = u"partition"_s,
-                  .type = Type::Integer,
-                  .help = Text::tr("The partition. Without it, the key decides.")},
-                 {.name = u"partitioner"_s,
-                  .help = Text::tr("How a key decides. Without it, as the keys in the topic show."),
-                  .choices = {u"murmur2"_s, u"crc32"_s, u"fnv1a"_s}},
-                 {.name = u"timestamp"_s,
-                  .help =
-                      Text::tr("The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.")}} +
-             schemaParameters(false) + schemaParameters(true),
+                 {.name = u"key-file"_s, .type = Type::File, .help = Text::tr("A file whose bytes are the key.")}} +
+             draftParameters(replay::Command::TopicSend),
          .examples = {{u"payments"_s, uR"({"amount": 12.5})"_s, u"--key"_s, u"A-1042"_s, u"--header"_s,
                        u"source=web"_s},
                       {u"customers"_s, u"--key"_s, u"C-17"_s, u"--tombstone"_s}},

@@ -8,9 +8,9 @@ namespace models::replay {
 namespace {
 
 constexpr Commands kResumableCommands = Command::Replay | Command::Import;
-constexpr Commands kEncodingCommands = Command::Import | Command::Produce | Command::Send;
 constexpr Commands kStreamingCommands = kResumableCommands | Command::Produce | Command::Send;
 constexpr Commands kAllCommands = kStreamingCommands | Command::TopicSend;
+constexpr Commands kEncodingCommands = Command::Import | Command::Produce | Command::Send | Command::TopicSend;
 
 QList<SendOption> changeOptions() {
     return {
@@ -212,10 +212,11 @@ QList<SendOption> fileOptions() {
 
 /// The options that choose the schema of the keys or of the values.
 QList<SendOption> schemaOptions(bool ofKey) {
-    const auto option = [ofKey](const QString& usage, const QString& help, const Binding& binding) {
+    const auto option = [ofKey](const QString& usage, const QString& help, const Binding& binding,
+                                Commands commands = kEncodingCommands) {
         return SendOption{.usage = (ofKey ? u"--key-"_s : u"--"_s) + usage,
                           .help = ofKey ? Text::tr("Like --%1, for the key.").arg(usage.section(u' ', 0, 0)) : help,
-                          .commands = kEncodingCommands,
+                          .commands = commands,
                           .scope = Scope::Positioned,
                           .binding = binding};
     };
@@ -232,9 +233,10 @@ QList<SendOption> schemaOptions(bool ofKey) {
         option(u"framing "_s + framings.join(u'|'),
                Text::tr("Where the schema's ID goes. Without it, as in the topic's newest messages."),
                bindings::framing(ofKey)),
+        // The commands that write a draft also take base64; see formatParameters() in models/compose.
         option(u"format schema|text"_s,
                Text::tr("How the value is written. Without it, with a schema if the topic has one, and else as text."),
-               bindings::partFormat(ofKey)),
+               bindings::partFormat(ofKey), Command::Import),
     };
 }
 

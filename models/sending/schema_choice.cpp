@@ -24,17 +24,4 @@ SchemaChoice schemaChoiceFromJson(const QJsonObject& json) {
             serdes::idPlacementFromId(json[u"framing"].toString())};
 }
 
-QStringList toOptions(const SchemaChoice& choice, bool ofKey) {
-    QStringList words;
-    const auto add = [&](QStringView name, const QString& value) {
-        if (!value.isEmpty())
-            words << (ofKey ? u"--key-"_s : u"--"_s).append(name) << value;
-    };
-    add(u"subject", choice.subject);
-    add(u"version", choice.version >= 0 ? QString::number(choice.version) : QString());
-    add(u"message", choice.message);
-    add(u"framing", choice.placement ? serdes::toId(*choice.placement) : QString());
-    return words;
-}
-
 } // namespace models::sending

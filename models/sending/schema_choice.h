@@ -26,7 +26,5 @@ enum class SchemaIds {
 
 QJsonObject toJson(const SchemaChoice& choice);
 SchemaChoice schemaChoiceFromJson(const QJsonObject& json);
-/// The options of `samsa send` and `samsa import` that say the same, such as {"--key-subject", "orders-key"}.
-QStringList toOptions(const SchemaChoice& choice, bool ofKey);
 
 } // namespace models::sending

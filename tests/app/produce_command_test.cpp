@@ -325,6 +325,22 @@ private slots:
         QCOMPARE(liveKeys(u"grown"_s), QByteArrayList());
     }
 
+    /// The message fits its topic only if it is compressed.
+    void everyCommandTakesACodec() {
+        const QByteArray value(20'000, 'x');
+        QVERIFY(create(u"roomy"_s));
+        QCOMPARE(command(u"produce roomy --rate 100 -c dev"_s, value).code, 0);
+        QCOMPARE(command(u"topic create tight --partitions 1 --set max.message.bytes=2000 -y -c dev"_s).code, 0);
+        const QStringList lines{u"send -t tight"_s, u"topic send tight --value-file -"_s, u"produce tight"_s,
+                                u"import - --lines -t tight"_s, u"replay roomy --to-topic tight"_s};
+        for (const auto& line : lines) {
+            QVERIFY2(command(line + u" --compression none -y -c dev"_s, value).code != 0, qPrintable(line));
+            const auto sent = command(line + u" -z gzip -y -c dev"_s, value);
+            QVERIFY2(sent.code == 0, sent.err);
+        }
+        QCOMPARE(stored(u"tight"_s, u"%S"_s), QByteArray("20000\n").repeated(lines.size()));
+    }
+
     void anEventTypeIsNotGuessed() {
         QVERIFY(create(u"events"_s));
         for (const QByteArray name : {"Created", "Cancelled"}) {
@@ -335,7 +351,8 @@ private slots:
             QCOMPARE(command(u"schema add %1 - -y -c dev"_s.arg(subject), schema).code, 0);
             QCOMPARE(command(u"produce events --subject %1 -c dev"_s.arg(subject), "{\"id\":1}\n").code, 0);
         }
-        for (const auto& line : {u"send -t events"_s, u"produce events"_s, u"import - -t events --encode"_s}) {
+        for (const auto& line : {u"send -t events"_s, u"produce events"_s, u"import - -t events"_s,
+                                 u"topic send events --value-file -"_s}) {
             const auto asked = command(line + u" -y -c dev"_s, "{\"id\":2}\n");
             QVERIFY2(asked.code != 0 && asked.err.contains("(--subject): events-Cancelled, events-Created"), asked.err);
         }
