@@ -2,6 +2,7 @@
 #include "models/base/failure_names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/deadletters/outcomes.h"
+#include "models/deadletters/own_headers.h"
 #include "models/deadletters/text.h"
 #include "models/deadletters/waiting_letters.h"
 #include "models/masking/saved_masks.h"
@@ -137,7 +138,7 @@ public:
                                                {u"last"_s, Text::tr("Last")},
                                                {u"origin"_s, Text::tr("Origin")},
                                                {u"group"_s, Text::tr("Group")}}}};
-        causes.emptyText = Text::tr("No dead letters were found.");
+        causes.emptyText = m_emptyText;
         if (!m_gaps.isEmpty())
             causes.certainty = Certainty::atLeast(m_gaps.join(u"; "));
         operations::Section examples{u"examples"_s, Text::tr("An example of each cause"),
@@ -224,7 +225,10 @@ private:
         if (letters.sampled)
             m_gaps.append(
                 Text::tr("%1 is not named as a dead-letter topic, so only its newest messages were read").arg(topic));
-        else if (letters.others > 0)
+        else if (letters.others > 0 && letters.count == 0 && isNamedForDeadLetters(topic))
+            m_emptyText = Text::tr("The messages of %1 have no failure headers that Samsa knows.").arg(topic) + u' ' +
+                          adviceWithoutHeaders();
+        if (!letters.sampled && letters.others > 0)
             m_notes.append(
                 Text::tr("Messages in %1 that have no failure headers: %2.").arg(topic, format::count(letters.others)));
         if (std::ranges::any_of(letters.letters, [](const auto& each) { return !each.maskedFields.isEmpty(); }))
@@ -234,6 +238,7 @@ private:
     const operations::Context& m_context;
     QList<Cause> m_causes;
     QStringList m_gaps, m_notes, m_commands;
+    QString m_emptyText = Text::tr("No dead letters were found.");
 };
 
 Result<Answer> listDeadLetters(const operations::Arguments& arguments, operations::Context& context) {

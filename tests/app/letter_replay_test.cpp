@@ -206,6 +206,24 @@ private slots:
         QCOMPARE(arrived(), "second");
     }
 
+    void aContinuedRunLooksForNewerValuesAgain() {
+        constexpr int kKeys = 300;
+        QByteArray letters;
+        for (int i = 1; i <= kKeys; ++i)
+            letters += springLetter(u"k%1"_s.arg(i), u"old"_s, 1000 + i, 1);
+        QVERIFY(compact() && add(letters));
+        QProcess slow;
+        slow.start(QStringLiteral(SAMSA_TEST_PROGRAM),
+                   u"replay %1.DLT --to-original --id late --rate 2 -c dev -y"_s.arg(m_topic).split(u' '));
+        QTRY_VERIFY_WITH_TIMEOUT(!arrived().isEmpty(), 60'000);
+        slow.kill();
+        QVERIFY(slow.waitForFinished());
+        QVERIFY(addOriginals(message(u"k%1"_s.arg(kKeys), u"new"_s, 2)));
+        const auto rest = sendBack(u"--id late --rate 100000"_s);
+        QVERIFY2(rest.code == 0 && rest.err.contains("1 dead letter is left out because its key has"), rest.err);
+        QCOMPARE(arrived().count("old"), kKeys - 1);
+    }
+
     void ownHeadersMakeDeadLetters() {
         QVERIFY(addOriginals(message(u"ann@example.com"_s, u"whole"_s, 1)));
         auto headers = originOf(u"failed-"_s, 0);

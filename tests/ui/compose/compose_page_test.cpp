@@ -24,7 +24,9 @@ class ComposePageTest : public QObject {
 private slots:
     void initTestCase() {
         m_cluster = std::make_unique<tests::ComposeCluster>();
-        QVERIFY(m_cluster->start({"_schemas", "orders", "notes", "bills", "bills.DLT", "wide", "people", "rejects"}));
+        QVERIFY(m_cluster->start(
+            {"_schemas", "orders", "notes", "bills", "bills.DLT", "wide", "people", "rejects", "stock.DLT"},
+            {"stock"}));
     }
     void cleanupTestCase() { m_cluster.reset(); }
 
@@ -209,6 +211,22 @@ private slots:
         ComposeTab again(*m_cluster);
         QVERIFY(again.open(u"bills"_s, place));
         QVERIFY2(again.said().contains(u"creates a duplicate"), qPrintable(again.said()));
+    }
+
+    void aRepairStartsFromTheOriginalAndNoticesANewerValue() {
+        const QByteArray partition = m_cluster->store("stock", "tea", "whole")[u"partition"_s].toUtf8();
+        QVERIFY(m_cluster->producer->send("stock", "tea", "newer", {}));
+        auto place = m_cluster->store(
+            "stock.DLT", "tea", "half",
+            {{"dead-letter-topic", "stock"}, {"dead-letter-partition", partition}, {"dead-letter-offset", "0"}});
+        place[u"from"_s] = u"stock.DLT"_s;
+        ComposeTab tab(*m_cluster);
+        QVERIFY(tab.open(u"stock"_s, place));
+        QCOMPARE(tab.value(), u"whole"_s);
+        tab.write(u"repaired"_s);
+        QVERIFY(tab.settles());
+        tab.action(u"message"_s)->trigger();
+        QVERIFY2(soon([&] { return tab.said().contains(u"would replace a newer value"); }), qPrintable(tab.said()));
     }
 
     void aMaskedMessageNeedsPermissionAndIsNeverSaved() {
