@@ -1,12 +1,8 @@
 #include "models/replay/replay_history.h"
 
 #include "embedded-broker/platform/process.h"
-#include "models/replay/edits.h"
 #include "models/replay/facts.h"
-#include "models/replay/message_selection.h"
-#include "models/replay/replay_control.h"
 #include "models/replay/request_text.h"
-#include "models/wire/admin_client.h"
 
 #include <QLockFile>
 #include <algorithm>
@@ -115,57 +111,6 @@ Result<std::optional<SentBefore>> sentBefore(ReplayStore& store, const Order& or
         }
     }
     return before;
-}
-
-namespace {
-
-/// It is empty if the brokers do not report it.
-QString topicIdIn(const client::ClusterMetadata& metadata, const QString& topic) {
-    const auto found = std::ranges::find(metadata.topics, topic, &client::TopicState::name);
-    return found == metadata.topics.end() ? QString() : found->topicId;
-}
-
-bool isFromEarlierTopic(const CopyDecisions& decided, const QString& topicId) {
-    return !topicId.isEmpty() && !decided.sourceTopicId.isEmpty() && decided.sourceTopicId != topicId;
-}
-
-} // namespace
-
-Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const client::ClientConfig& config, const QString& topic) {
-    const auto metadata = TRY(wire::AdminClient(config).metadata());
-    return sentBackFrom(store, metadata.clusterId, topic, topicIdIn(metadata, topic));
-}
-
-Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const QString& clusterId, const QString& topic,
-                                     const QString& topicId) {
-    const auto replays = TRY(store.sentBack(clusterId, topic));
-    QList<SentBack> all;
-    for (const auto& replay : replays) {
-        const CopyDecisions decided = fromStored(replay.options).value_or(StoredOptions()).decided;
-        if (!isFromEarlierTopic(decided, topicId))
-            for (const auto& range : sentRangesOf(replay))
-                all.append({range, replay.updatedMs, replay.id, 0});
-    }
-    return all;
-}
-
-Result<void> noteSentBack(ReplayStore& store, const client::ClientConfig& config, const QString& topic, int partition,
-                          qint64 offset) {
-    const auto metadata = TRY(wire::AdminClient(config).metadata());
-    Order order;
-    order.id = newReplayId();
-    order.source = order.target = config;
-    order.sourceTopic = order.targetTopic = topic;
-    order.sourceCluster = metadata.clusterId;
-    order.decided.sourceTopicId = topicIdIn(metadata, topic);
-    order.ranges = {{partition, offset, offset + 1}};
-    auto edits = std::make_shared<Edits>();
-    edits->toOriginal = true;
-    order.edits = edits;
-    TRY(store.begin(order, order.id, false));
-    if (auto kept = store.checkpoint(order.id, {{partition, offset + 1}}, {1, 0, 0}); !kept)
-        return kept;
-    return store.setState(order.id, ReplayState::Done);
 }
 
 } // namespace models::replay

@@ -30,23 +30,4 @@ struct SentBefore {
 /// its request.
 Result<std::optional<SentBefore>> sentBefore(ReplayStore& store, const Order& order);
 
-/// Dead letters that were sent back to where they had failed.
-struct SentBack {
-    Range range;
-    qint64 whenMs = 0;
-    QString id;                ///< of the replay
-    qint64 newestLetterMs = 0; ///< The replay's newest dead letter may be ahead of this computer's clock.
-
-    /// A dead letter with a later timestamp has only reused an offset, as it does after a rewind.
-    [[nodiscard]] qint64 latestTimestampMs() const { return std::max(whenMs, newestLetterMs); }
-};
-/// All of a topic, the newest first. Asks the cluster who it is: an address may be another one's by now.
-Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const client::ClientConfig& config, const QString& topic);
-/// The same for a caller that knows both IDs. `topicId` is empty if the brokers do not report it.
-Result<QList<SentBack>> sentBackFrom(ReplayStore& store, const QString& clusterId, const QString& topic,
-                                     const QString& topicId);
-/// One that was sent back by itself, as a message that was edited.
-Result<void> noteSentBack(ReplayStore& store, const client::ClientConfig& config, const QString& topic, int partition,
-                          qint64 offset);
-
 } // namespace models::replay

@@ -134,24 +134,6 @@ Result<QList<StoredReplay>> ReplayStore::newest(int count, bool onlyOpen) {
         .result();
 }
 
-Result<QList<StoredReplay>> ReplayStore::sentBack(const QString& sourceCluster, const QString& topic) {
-    return m_database
-        ->run<QList<StoredReplay>>([=](Connection& connection) -> Result<QList<StoredReplay>> {
-            auto rows =
-                TRY(connection.query("SELECT replay FROM replay_edits JOIN replay ON id = replay WHERE to_original AND "
-                                     "source_cluster = ? AND source_topic = ? ORDER BY updated_ms DESC",
-                                     {sourceCluster, topic}));
-            QList<StoredReplay> all;
-            for (const auto& row : rows) {
-                auto replay = TRY(one(connection, "id = ?", row[0].toString()));
-                if (replay)
-                    all.append(*replay);
-            }
-            return all;
-        })
-        .result();
-}
-
 Result<void> ReplayStore::begin(const Order& order, const QString& request, bool transactional) {
     return wait(m_database->run<bool>([=](Connection& connection) {
         return asBool(connection.transaction(

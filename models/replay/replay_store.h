@@ -58,8 +58,6 @@ public:
     Result<std::optional<StoredReplay>> find(const QString& id);
     /// The newest `count`, newest first, without ranges and positions. `onlyOpen`: those that are not done.
     Result<QList<StoredReplay>> newest(int count, bool onlyOpen = false);
-    /// Those that sent messages of a topic back to where they had failed, newest first.
-    Result<QList<StoredReplay>> sentBack(const QString& sourceCluster, const QString& topic);
 
     Result<void> begin(const Order& order, const QString& request, bool transactional);
     /// Stores orders, each with whether it is transactional, as replays that have not started: all of them or none.

@@ -417,11 +417,11 @@ private:
             const bool isTraced = !letters.origin.isEmpty() && !letters.consumer.isEmpty();
             return Problem{
                 .label = Text::tr("Dead letters"),
-                .sentence = isTraced
-                                ? Text::tr("%1 message(s) of %2 failed in %3 and have not been sent again.", nullptr, n)
-                                      .arg(count, letters.origin, letters.consumer)
-                                : Text::tr("%1 holds %2 dead letter(s) that have not been sent again.", nullptr, n)
-                                      .arg(letters.topic, count),
+                .sentence =
+                    isTraced ? Text::tr("%1 message(s) of %2 failed in %3 and are still to be sent again.", nullptr, n)
+                                   .arg(count, letters.origin, letters.consumer)
+                             : Text::tr("%1 holds %2 dead letter(s) that are still to be sent again.", nullptr, n)
+                                   .arg(letters.topic, count),
                 .names = isTraced ? QStringList{letters.origin, letters.consumer} : QStringList{letters.topic},
                 .sinceMs = letters.sinceMs,
                 .button = Text::tr("Open dead letters"),

@@ -261,8 +261,8 @@ private slots:
                                {u"sent.DLT"_s, u"sent"_s, {0, {}}},
                                {u"silent.DLT"_s, u"silent"_s}}};
         QCOMPARE(sentences(),
-                 QStringList({u"12 messages of orders failed in billing and have not been sent again."_s,
-                              u"big-dlq holds at most 480 dead letters that have not been sent again."_s}));
+                 QStringList({u"12 messages of orders failed in billing and are still to be sent again."_s,
+                              u"big-dlq holds at most 480 dead letters that are still to be sent again."_s}));
         QCOMPARE(assess().problems[0].place.toText(), u"samsa:shop/deadletters/orders"_s);
         QCOMPARE(assess().problems[0].badge, u"12 failed"_s);
         QCOMPARE(assess().unchecked, {u"dead letters"_s});
