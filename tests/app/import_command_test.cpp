@@ -129,7 +129,7 @@ private slots:
         };
         const auto newest = [&onDev] { return onDev(u"consume ids --tail 1 --json"_s).out; };
         const auto encoded = [](int zigzag) {
-            return R"("value":"\u0000\u0000\u0000\u0000\u0001\u000)" + QByteArray::number(zigzag);
+            return "\"value\":\"\\u0000\\u0000\\u0000\\u0000\\u0001\\u000" + QByteArray::number(zigzag);
         };
         QCOMPARE(
             onDev(u"schema add ids-value - -y"_s, "{'type':'record','name':'R','fields':[{'name':'id','type':'long'}]}")
@@ -141,10 +141,9 @@ private slots:
         QCOMPARE(onDev(u"import - -t ids -y"_s, "{'key':'k','value':{'id':2}}\n").code, 0);
         QVERIFY2(newest().contains(encoded(4)), newest());
         QCOMPARE(onDev(u"import - -t ids --header-row --key-field id -y"_s, "id\n3.0\n").code, 0);
-        QVERIFY2(newest().contains(encoded(6)) && newest().contains(R"("key":"3",)"), newest());
+        QVERIFY2(newest().contains(encoded(6)) && newest().contains("\"key\":\"3\","), newest());
 
-        const QByteArray exported = R"({'topic':'a','partition':0,'offset':7,'value':'{\'id\':1}'})"
-                                    "\n";
+        const QByteArray exported = "{'topic':'a','partition':0,'offset':7,'value':'{\\'id\\':1}'}\n";
         const QList<std::pair<QString, QByteArray>> asTheyAre{{u"import - -t ids"_s, exported},
                                                               {u"import - -t ids --format text"_s, "{'id':1}\n"},
                                                               {u"topic send ids {'id':1} --format text"_s, {}}};
@@ -153,7 +152,7 @@ private slots:
             const auto refused = onDev(line + u" -y"_s, input);
             QVERIFY2(refused.code == 3 && refused.err.contains("--allow unreadable"), refused.err);
             QCOMPARE(onDev(line + u" --allow unreadable -y"_s, input).code, 0);
-            QVERIFY2(newest().contains(R"("value":"{\"id\":1}")"), newest());
+            QVERIFY2(newest().contains("\"value\":\"{\\\"id\\\":1}\""), newest());
         }
         QCOMPARE(onDev(u"import - -t ids --encode --allow duplicates -y"_s, exported).code, 0);
         QVERIFY2(newest().contains(encoded(2)), newest());
