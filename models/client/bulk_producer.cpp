@@ -135,7 +135,8 @@ Result<std::unique_ptr<BulkProducer>> BulkProducer::open(const ApprovedPlan& pla
         // By default this follows linger.ms, and a whole file of messages without keys would go to one partition.
         {QStringLiteral("sticky.partitioning.linger.ms"), QStringLiteral("10")},
         {QStringLiteral("queue.buffering.max.kbytes"), QStringLiteral("65536")},
-        {QStringLiteral("queue.buffering.max.messages"), QStringLiteral("100000")},
+        {QStringLiteral("queue.buffering.max.messages"),
+         transactional ? QStringLiteral("100000") : QStringLiteral("200000")},
         {QStringLiteral("message.max.bytes"),
          QString::number(std::clamp<qint64>(options.messageBytesMax, 1000, 1'000'000'000))},
         // A transaction's messages must have arrived before the coordinator gives the transaction up.

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <numeric>
 
 namespace models::compose {
 namespace {
@@ -51,10 +52,15 @@ bool endsWithNull(std::string_view value, std::string_view separator, std::strin
     return value.ends_with(marker) && value.substr(0, value.size() - marker.size()).ends_with(separator);
 }
 
-/// Removes the first line from `text`, and returns its share of a checksum.
-quint32 takeLineHash(std::string_view& text) {
+/// Removes the first line from `text`, and returns it.
+std::string_view takeLine(std::string_view& text) {
     const auto line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(line.size() + 1, text.size()));
+    return line;
+}
+
+/// A checksum is the sum of these.
+quint32 hashOfLine(std::string_view line) {
     return static_cast<quint32>(std::hash<std::string_view>()(line));
 }
 
@@ -104,9 +110,9 @@ LineFeed::~LineFeed() {
 Result<bool> LineFeed::fill(std::chrono::milliseconds wait) {
     if (m_read)
         platform::startThread("lines", [inbox = m_inbox, read = std::exchange(m_read, {})] { inbox->receive(read); });
-    m_buffer.erase(0, m_confirmed);
-    m_at -= m_confirmed;
-    m_scanned -= std::exchange(m_confirmed, 0);
+    m_buffer.erase(0, m_kept);
+    m_at -= m_kept;
+    m_scanned -= std::exchange(m_kept, 0);
     std::unique_lock lock(m_inbox->mutex);
     if (!m_inbox->changed.wait_for(lock, wait, [this] { return m_inbox->isClosed || !m_inbox->bytes.empty(); }))
         return false;
@@ -123,11 +129,13 @@ Result<bool> LineFeed::fill(std::chrono::milliseconds wait) {
 
 std::optional<quint32> LineFeed::checksumFor(const NumberRanges& wanted) const {
     quint32 checksum = m_confirmedChecksum;
-    auto rest = std::string_view(m_buffer).substr(m_confirmed);
+    auto rest = std::string_view(m_buffer).substr(m_at);
     for (qint64 line = m_confirmedLines + 1; line < wanted.lastStart(); ++line) {
-        if (m_isClosed ? rest.empty() : !rest.contains('\n'))
+        const bool isRead = line <= m_line;
+        if (!isRead && (m_isClosed ? rest.empty() : !rest.contains('\n')))
             return std::nullopt;
-        const quint32 hash = takeLineHash(rest);
+        const quint32 hash =
+            isRead ? m_hashes[static_cast<std::size_t>(line - m_confirmedLines - 1)] : hashOfLine(takeLine(rest));
         checksum += wanted.contains(line) ? 0 : hash;
     }
     return checksum;
@@ -153,11 +161,19 @@ Result<bool> LineFeed::verifyInput(std::chrono::milliseconds wait) {
     return true;
 }
 
+void LineFeed::beginBatch() {
+    const bool awaitsNothing = m_lastMessageLine <= m_confirmedLines;
+    if (awaitsNothing) // Lines that were passed over need no acknowledgement.
+        confirmUpTo(m_line);
+    if (awaitsNothing || m_hasArrivals) {
+        m_kept = m_at;
+        m_droppedLines = m_line;
+    }
+}
+
 Result<bool> LineFeed::next(client::Record& record, std::chrono::milliseconds wait, replay::ReplayControl& control) {
     constexpr int kStepsMax = 1000; // The caller gets its turn even if only empty lines come.
     constexpr std::chrono::milliseconds kSignalDelay{50};
-    if (m_lastMessageLine <= m_confirmedLines) // Lines that were passed over need no acknowledgement.
-        confirm(m_line + 1);
     for (int step = 0; step < kStepsMax && !hasEnded(); ++step) {
         if (m_awaitsChecksum && (m_line + 1 >= m_options.wanted.first() || isDrained())) {
             if (control.stopping() || !TRY(verifyInput(wait)))
@@ -181,6 +197,7 @@ Result<bool> LineFeed::next(client::Record& record, std::chrono::milliseconds wa
             return false;
         std::string_view line(m_buffer.data() + m_at, m_scanned - m_at);
         m_at = m_scanned += isWhole ? 1 : 0;
+        m_hashes.push_back(hashOfLine(line));
         if (line.ends_with('\r'))
             line.remove_suffix(1);
         if (++m_line == 1) {
@@ -288,15 +305,22 @@ Error LineFeed::refusalOf(qint64 line, Error error) {
 
 std::unexpected<Error> LineFeed::refuse(const QString& why) {
     m_at = m_scanned = m_lineStart;
+    m_hashes.resize(static_cast<std::size_t>(m_line - 1 - m_confirmedLines));
     return std::unexpected(refusalOf(m_line--, fail(ErrorCode::Invalid, {}, why).error()));
 }
 
 void LineFeed::confirm(qint64 next) {
-    const qint64 last = next > m_lastMessageLine ? m_line : next - 1;
-    auto lines = std::string_view(m_buffer).substr(m_confirmed, m_at - m_confirmed);
-    for (; m_confirmedLines < last; ++m_confirmedLines)
-        m_confirmedChecksum += takeLineHash(lines);
-    m_confirmed = m_at - lines.size();
+    confirmUpTo(next > m_lastMessageLine ? m_line : next - 1);
+    m_hasArrivals = true;
+}
+
+void LineFeed::confirmUpTo(qint64 line) {
+    if (line <= m_confirmedLines)
+        return;
+    const auto end = m_hashes.begin() + (line - m_confirmedLines);
+    m_confirmedChecksum = std::accumulate(m_hashes.begin(), end, m_confirmedChecksum);
+    m_hashes.erase(m_hashes.begin(), end);
+    m_confirmedLines = line;
 }
 
 void LineFeed::finish(const Remainder& lost, qint64 uncertain, bool wasInterrupted) {
@@ -317,9 +341,10 @@ NumberRanges LineFeed::linesToContinue() const {
 void LineFeed::goBackTo(qint64 line) {
     if (line > m_lastMessageLine)
         return;
-    auto rest = std::string_view(m_buffer).substr(m_confirmed);
-    for (m_line = m_confirmedLines; m_line + 1 < line; ++m_line)
-        takeLineHash(rest);
+    auto rest = std::string_view(m_buffer).substr(m_kept);
+    for (m_line = m_droppedLines; m_line + 1 < line; ++m_line)
+        takeLine(rest);
+    m_hashes.resize(static_cast<std::size_t>(m_line - m_confirmedLines));
     m_at = m_scanned = m_buffer.size() - rest.size();
     m_lastMessageLine = m_line;
 }

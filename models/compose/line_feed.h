@@ -1,6 +1,6 @@
 #pragma once
-// Turns the lines of a stream into messages as they come, for `samsa produce`. It holds the lines that are not yet
-// acknowledged, and a few megabytes beyond them. One thread uses it.
+// Turns the lines of a stream into messages as they come, for `samsa produce`. It holds a few megabytes of the input,
+// and a hash of each line that is not yet acknowledged. One thread uses it.
 
 #include "models/compose/destination.h"
 #include "models/formats/import_encoder.h"
@@ -35,6 +35,8 @@ public:
     LineFeed(Options options, Read read, const Draft& draft, const Destination& destination);
     ~LineFeed();
 
+    /// The lines so far have been handed to the producer. If a message has arrived before, their text is dropped.
+    void beginBatch();
     /// Makes the next line's message, and reuses the memory of `record`, whose offset is the line's number. Returns
     /// false if none has come within `wait`. After a failure, the next call tries the same line again.
     Result<bool> next(client::Record& record, std::chrono::milliseconds wait, replay::ReplayControl& control);
@@ -42,7 +44,7 @@ public:
     static Error refusalOf(qint64 line, Error error);
     /// Notes that the brokers have acknowledged the messages of all lines before `next`.
     void confirm(qint64 next);
-    /// Puts back the messages from this line on, unless they are confirmed.
+    /// Puts back the messages from this line on. It reaches back to beginBatch(), or to the start if none has arrived.
     void goBackTo(qint64 line);
     /// Ends the sending. `lost` are the lines that were handed over, but not acknowledged.
     /// After an interrupt, the input may have been cut short, so its end does not count.
@@ -71,6 +73,7 @@ private:
     [[nodiscard]] bool isDrained() const { return m_isClosed && m_at == m_buffer.size(); }
     /// Puts back the line that was read last, and returns an error that names it.
     std::unexpected<Error> refuse(const QString& why);
+    void confirmUpTo(qint64 line);
     /// Returns false if it has to wait for more of the input.
     Result<bool> verifyInput(std::chrono::milliseconds wait);
     Result<bool> fill(std::chrono::milliseconds wait);
@@ -85,17 +88,20 @@ private:
     std::optional<formats::ImportEncoder> m_encoder;
     std::shared_ptr<Inbox> m_inbox;
     std::string m_buffer;
-    std::size_t m_confirmed = 0, m_lineStart = 0;
+    std::size_t m_kept = 0; ///< The text before it is no longer needed.
+    std::size_t m_lineStart = 0;
     std::size_t m_at = 0, m_scanned = 0; ///< The next line begins at the first, and has no end before the second.
     qint64 m_line = 0, m_confirmedLines = 0;
-    qint64 m_lastMessageLine = 0; ///< No later line has become a message.
+    qint64 m_droppedLines = 0;     ///< So many lines end before `m_kept`.
+    std::vector<quint32> m_hashes; ///< Of the lines that were read and are not confirmed.
+    qint64 m_lastMessageLine = 0;  ///< No later line has become a message.
     qint64 m_firstMaskedLine = INT64_MAX;
     std::optional<qint64> m_linesBeforeLoss;
     quint32 m_confirmedChecksum = 0; ///< Of all confirmed lines.
     bool m_awaitsChecksum = m_options.checksum.has_value();
     Remainder m_remainder{.notSent = m_options.wanted};
     qint64 m_uncertain = 0;
-    bool m_isClosed = false;
+    bool m_isClosed = false, m_hasArrivals = false;
     bool m_hasMessages = false, m_hasWarnedOfJson = false;
 };
 

@@ -38,6 +38,7 @@ public:
 
     /// It waits only for the first line, so that a slow input is sent as it comes.
     Result<Batch> poll(int recordsMax, qint64 bytesMax, std::chrono::milliseconds timeout) override {
+        m_lines->beginBatch();
         qint64 nowMs = 0;
         auto batch = TRY(makeBatch(recordsMax, bytesMax, [&](client::Record& record, bool isFirst) {
             const qsizetype notes = m_lines->notes.size();

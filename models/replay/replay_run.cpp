@@ -192,6 +192,8 @@ private:
 
     /// Prepares another attempt at a portion that has failed, if that cannot repeat a message.
     Result<void> recover(const Error& error, int failures) {
+        if (!m_order.canBeReadAgain() && m_arrived.tally.sent > 0) // The source has not kept this portion.
+            return std::unexpected(error);
         if (m_resend && failures < kFencingsMax && m_resend->noteFencing(error)) {
             m_hasAborted = m_hasAborted || (m_target.hasOpenPortion() && !m_target.sender().arrivals().isEmpty());
         } else if (!m_target.giveUpIdempotence(error)) {
@@ -221,8 +223,10 @@ private:
     }
 
     [[nodiscard]] Portion newPortion() const {
-        if (!m_order.canBeReadAgain()) // It fits the producer's queue, so sending never waits.
-            return {80'000, 24 << 20, 250ms};
+        // It fits the producer's queue, so sending never waits. The first one is small, because the source has to keep
+        // it until the target has accepted the producer.
+        if (!m_order.canBeReadAgain())
+            return {m_arrived.tally.sent == 0 ? 2'000 : 160'000, 48 << 20, 250ms};
         return {m_prepared.transactional ? m_scale * kChunkMessages : kPlainChunkMessages, m_scale * kChunkBytes, 1s};
     }
 
