@@ -114,32 +114,35 @@ void printLeftOut(const QStringList& sentences) {
         printLines(u"incomplete: "_s + sentence);
 }
 
+/// What is known of missing and repeated messages. It is empty if there is nothing to promise or to warn of.
+QString verdictOf(const replay::Report& report) {
+    const qint64 repeated = report.tally.repeatedMax;
+    QStringList clauses;
+    if (report.leftOut.isEmpty() && (report.finished || repeated > 0))
+        clauses << (!report.isConfirmed
+                        ? u"the brokers have acknowledged them, but they could not be compared with the target"_s
+                    : repeated > 0         ? u"none is missing"_s
+                    : report.transactional ? u"each arrived exactly once"_s
+                                           : u"none is missing, none was sent twice"_s);
+    if (repeated > 0)
+        clauses << u"up to %1 may have arrived twice"_s.arg(format::count(repeated));
+    return clauses.join(u"; ");
+}
+
 void printReport(const replay::Report& report) {
     for (const auto& note : report.notes)
         printLines(note);
-    const double seconds = static_cast<double>(std::max<qint64>(1, report.elapsedMs)) / 1000;
-    printLines(u"%1 arrived, %2; %3 in this run, in %4 (%5)"_s.arg(
+    QStringList clauses{u"%1 arrived, %2"_s.arg(
         report.tally.sent == 1 ? u"1 message"_s : u"%1 messages"_s.arg(format::count(report.tally.sent)),
-        format::bytes(report.tally.bytes), format::count(report.sentNow), format::duration(report.elapsedMs),
-        format::rate(static_cast<double>(report.sentNow) / seconds)));
-    if (!report.leftOut.isEmpty()) {
-        printLeftOut(report.leftOut);
-        if (report.tally.repeatedMax > 0)
-            printLines(u"up to %1 may have arrived twice"_s.arg(format::count(report.tally.repeatedMax)));
-        return;
-    }
-    if (!report.finished && report.tally.repeatedMax == 0)
-        return;
-    if (!report.isConfirmed) {
-        printLines(u"the brokers have acknowledged them, but they could not be compared with the target"_s);
-        if (report.tally.repeatedMax > 0)
-            printLines(u"up to %1 may have arrived twice"_s.arg(format::count(report.tally.repeatedMax)));
-        return;
-    }
-    printLines(report.transactional && report.tally.repeatedMax == 0 ? u"each arrived exactly once"_s
-               : report.tally.repeatedMax > 0
-                   ? u"none is missing; up to %1 may have arrived twice"_s.arg(format::count(report.tally.repeatedMax))
-                   : u"none is missing, none was sent twice"_s);
+        format::bytes(report.tally.bytes))};
+    if (report.sentNow != report.tally.sent)
+        clauses << u"%1 in this run"_s.arg(format::count(report.sentNow));
+    if (const QString verdict = verdictOf(report); !verdict.isEmpty())
+        clauses << verdict;
+    const double seconds = static_cast<double>(std::max<qint64>(1, report.elapsedMs)) / 1000;
+    printLines(u"%1 (%2, %3)"_s.arg(clauses.join(u"; "), format::duration(report.elapsedMs),
+                                    format::rate(static_cast<double>(report.sentNow) / seconds)));
+    printLeftOut(report.leftOut);
 }
 
 /// One replay, from its plan to its report.
