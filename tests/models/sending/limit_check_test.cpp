@@ -1,5 +1,6 @@
 // What a topic refuses or alters, whichever command the messages come from.
 #include "models/sending/checks.h"
+#include "models/sending/compression.h"
 #include "models/sending/newer_values.h"
 #include "tests/support/test_registry.h"
 
@@ -82,6 +83,20 @@ private slots:
         QVERIFY(said(tight, Level::Blocker).contains(u"takes 150"));
         tight.config.properties.insert(u"compression.type"_s, u"zstd"_s);
         QCOMPARE(said(tight, Level::Blocker), QString());
+    }
+
+    void aCopyKeepsItsCodecWhereTheTargetTakesIt() {
+        auto transfer = copyTo({{u"max.message.bytes"_s, u"149"_s}});
+        transfer.source.codec = u"lz4"_s;
+        QCOMPARE(codecOf(transfer), u"lz4");
+        QCOMPARE(said(transfer, Level::Blocker), QString());
+        auto unpacked = transfer;
+        unpacked.target.settings.insert(u"compression.type"_s, u"uncompressed"_s);
+        QVERIFY(said(unpacked, Level::Blocker).contains(u"takes 150"));
+        transfer.config.bootstrapServers = u"shop.servicebus.windows.net:9093"_s;
+        QCOMPARE(codecOf(transfer), u"none");
+        transfer.config.properties.insert(u"compression.codec"_s, u"gzip"_s);
+        QCOMPARE(codecOf(transfer), u"gzip");
     }
 
     void keysAndPartitionsMustExist() {
