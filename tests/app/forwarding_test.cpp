@@ -88,7 +88,8 @@ class ForwardingTest : public QObject {
                  RD_KAFKA_RESP_ERR_NO_ERROR);
     }
     static QByteArray order(int number, qsizetype bytes = 400) {
-        return R"({"id":)" + QByteArray::number(number) + R"(,"note":")" + QByteArray(bytes, 'x') + R"("})";
+        const QJsonObject json{{u"id"_s, number}, {u"note"_s, QString(bytes, u'x')}};
+        return QJsonDocument(json).toJson(QJsonDocument::Compact);
     }
     void putOrders(const Producer& to, int count) {
         for (const int end = m_numbers + count; m_numbers < end; ++m_numbers)
