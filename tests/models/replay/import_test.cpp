@@ -296,7 +296,7 @@ private slots:
             const QByteArray state = line % 30'000 == 1 ? "aborted" : "committed";
             text += line % 5'000 == 0
                         ? QByteArray("{\"value\":\n")
-                        : R"({"key":"k","value":)" + QByteArray::number(line) + R"(,"transaction":")" + state + "\"}\n";
+                        : R"({"key":"k","value":)" + QByteArray::number(line) + ",\"transaction\":\"" + state + "\"}\n";
         }
         ReplayControl control;
         const auto facts = inspectFile(write(text), control).value();
