@@ -94,8 +94,17 @@ void describeLetters(const Prepared& prepared, operations::Plan& plan) {
 
 constexpr qsizetype kChangesShown = 4; ///< of one message
 
+/// A dead letter is named by its key, and any other message by its place.
+QString exampleTitle(const EditPreview::Example& example, const deadletters::LetterList& letters) {
+    for (const auto& letter : letters.listed)
+        if (letter.partition == example.partition && letter.offset == example.offset && !letter.key.isEmpty())
+            return letter.key;
+    return Text::tr("partition %1, offset %2").arg(example.partition).arg(format::count(example.offset));
+}
+
 /// What the edits are, and what they make of the first messages.
-void describeEdits(const Edits& edits, const EditPreview& editPreview, operations::Plan& plan) {
+void describeEdits(const Prepared& prepared, operations::Plan& plan) {
+    const Edits& edits = *prepared.order.edits;
     if (edits.list.isEmpty())
         return;
     QStringList places; // The audit log gets these, but not the values.
@@ -105,9 +114,8 @@ void describeEdits(const Edits& edits, const EditPreview& editPreview, operation
     }
     places.removeDuplicates();
     plan.lines.append({Text::tr("changed fields"), {}, places.join(u", ")});
-    for (const auto& example : editPreview.examples) {
-        const QString where =
-            Text::tr("partition %1, offset %2").arg(example.partition).arg(format::count(example.offset));
+    for (const auto& example : prepared.editPreview->examples) {
+        const QString where = exampleTitle(example, prepared.letters.sent);
         for (const auto& change : example.changes.mid(0, kChangesShown))
             plan.lines.append(
                 {QStringLiteral("%1: %2").arg(where, change.path), change.before, change.after, {}, true});
@@ -160,7 +168,7 @@ QString topicOnCluster(const QString& topic, const QString& cluster, const QStri
 
 void describeSourceTopic(const Prepared& prepared, const QString& cluster, operations::Plan& plan) {
     const auto& order = prepared.order;
-    const bool wasAskedToCount = order.chosen || !order.options.filter.text.isEmpty() ||
+    const bool wasAskedToCount = order.chosen || prepared.goesBack() || !order.options.filter.text.isEmpty() ||
                                  !order.options.distinct.isEmpty() || order.options.limit > 0;
     const QString count = wasAskedToCount && prepared.messagesLeft
                               ? format::count(*prepared.messagesLeft)
@@ -268,7 +276,7 @@ void describeCopy(const Prepared& prepared, const QString& source, const QString
     for (const auto& rule : order.decided.rules)
         plan.lines.append({Text::tr("mask %1").arg(rule.field), {}, masking::toTitle(rule.method)});
     if (order.edits)
-        describeEdits(*order.edits, *prepared.editPreview, plan);
+        describeEdits(prepared, plan);
     if (back) {
         describeLetters(prepared, plan);
         plan.consequences.append(

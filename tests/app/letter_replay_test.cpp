@@ -147,7 +147,7 @@ private slots:
         QVERIFY(add(springLetter(u"k-1"_s, u"{\"id\":1}"_s, 0, 1) +
                     springLetter(u"k-2"_s, u"{\"old\":1,\"id\":9}"_s, 1, 0)));
         const auto sent = sendBack(u"--set value.id=7"_s);
-        for (const char* text : {"k-1, k-2", "1 dead letter is sent as it is"})
+        for (const char* text : {"k-1, k-2", "k-2: value.id", "1 dead letter is sent as it is"})
             QVERIFY2(sent.code == 0 && sent.err.contains(text), sent.err);
         QCOMPARE(arrived(u"-o 2 -f %k/%h/%s\\n"_s),
                  "k-1/trace=t/{\"id\":7,\"note\":\"kept\"} k-2//{\"old\":1,\"id\":7}");
