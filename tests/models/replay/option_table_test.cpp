@@ -22,7 +22,7 @@ QStringList exampleValuesOf(const SendOption& option) {
     static const QHash<QString, QStringList> byUsage{{u""_s, {u"true"_s}},
                                                      {u"COUNT"_s, {u"3"_s}},
                                                      {u"NUMBER,..."_s, {u"2"_s}},
-                                                     {u"TIME|OFFSET"_s, {u"2026-11-26T14:00:00.000Z"_s}},
+                                                     {u"TIME|OFFSET"_s, {u"120"_s}},
                                                      {u"RANGES"_s, {u"0:5-9,2:17"_s}},
                                                      {u"PLACE=VALUE..."_s, {u"value.amount=12.5"_s}},
                                                      {u"PLACE=SQL..."_s, {u"value.cents=amount * 100"_s}},
@@ -186,6 +186,22 @@ private slots:
                  "--partitioner crc32"_s);
         QVERIFY(stored.options.registry == u"http://r" && stored.decided.group == u"r-1");
         QVERIFY(fromStored(uR"({"keepSchemaIds":true,"version":1})"_s)->options.schemaIds == SchemaIds::Keep);
+    }
+
+    void anImportOfAnEarlierVersionIsFoundAndRead() {
+        auto asked = betweenClusters(
+            orderWith(Command::Import,
+                      {{u"values"_s, u"true"_s}, {u"header-row"_s, u"true"_s}, {u"key-field"_s, u"id"_s}}),
+            Command::Import);
+        Order begun = betweenClusters({}, Command::Import).order;
+        begun.id = u"r-1"_s;
+        const QString digest = digestOfText("3f09\norders\nB\nagain\nkey\n\n\n1 id\nheader");
+        auto store = newStore();
+        QVERIFY(store.begin(begun, digest + u" file=3f09 values header key=id"_s, true));
+        QVERIFY(resumeEarlier(asked, store, u"3f09"_s).value());
+        QCOMPARE(asked.order.id, begun.id);
+        const auto reading = orderToResume(*store.find(begun.id).value()).reading;
+        QVERIFY(reading.valuesOnly && reading.hasHeader && reading.keyField == u"id");
     }
 
     void editsAreFollowedByTheirDecoders() {
