@@ -101,9 +101,10 @@ private slots:
             }
             return true;
         };
-        constexpr int kVersionBefore = 14;
-        QVERIFY(
-            store::Database::open(path, store::migrations().first(kVersionBefore)).value()->run<bool>(fill).result());
+        constexpr int kVersionOfRecord = 15;
+        auto earlier = store::migrations();
+        earlier.removeIf([](const store::Migration& each) { return each.version >= kVersionOfRecord; });
+        QVERIFY(store::Database::open(path, earlier).value()->run<bool>(fill).result().has_value());
         const auto database = store::Database::open(path, store::migrations()).value();
         const auto sentLetters = [&database](const QString& topicId, qint64 timestampMs) {
             const auto record =
