@@ -52,9 +52,12 @@ QStringList maskConnectSecrets(client::Record& record) {
 }
 
 bool lacksConnectSecrets(const client::Record& record) {
-    const QByteArray mask(connect::kMask.data(), connect::kMask.size());
-    if (!record.value || !record.value->contains(mask) || record.key.value_or(QByteArray()).startsWith("status-"))
+    // This runs for every message of a file, and is several times faster than QByteArray's search.
+    if (!record.value ||
+        !std::string_view(record.value->begin(), record.value->end()).contains(connect::kMask.data()) ||
+        record.key.value_or(QByteArray()).startsWith("status-"))
         return false;
+    const QByteArray mask(connect::kMask.data(), connect::kMask.size());
     // Asterisks stand for a secret wherever other text would be masked.
     client::Record probe = record;
     probe.value->replace(mask, "x");

@@ -3,8 +3,11 @@
 #include "models/base/language.h"
 #include "models/client/bulk_producer.h"
 #include "models/formats/unit_reader.h"
+#include "models/masking/connect_secrets.h"
 #include "models/replay/text.h"
+#include "models/sending/dead_letter_check.h"
 
+#include <QDateTime>
 #include <algorithm>
 #include <thread>
 
@@ -21,23 +24,49 @@ void widenFileTimes(FileFacts& facts, qint64 timestampMs) {
     facts.newestMs = std::max(facts.newestMs, timestampMs);
 }
 
-void countFileMessage(const client::Record& record, FileFacts& facts) {
-    ++facts.messages;
-    const qint64 bytes = record.sizeBytes();
-    facts.bytes += bytes;
-    facts.largestBytes = std::max(facts.largestBytes, bytes);
-    facts.keyless += record.key ? 0 : 1;
-    facts.tombstones += record.value ? 0 : 1;
+void countFileMessage(client::Record record, qint64 nowMs, FileFacts& facts) {
     facts.placed += record.partition >= 0 ? 1 : 0;
     facts.highestPartition = std::max(facts.highestPartition, record.partition);
     widenFileTimes(facts, record.timestampMs);
+    facts.lacksConnectSecrets = facts.lacksConnectSecrets || masking::lacksConnectSecrets(record);
+    if (facts.deadLetterWarning.isEmpty())
+        facts.deadLetterWarning = sending::deadLetterWarning(record.headers, facts.target.topic);
+    if (record.timestampMs < 0)
+        record.timestampMs = nowMs;
+    facts.summary.add(record);
+}
+
+void addLaterSchemaUse(sending::SchemaUse& use, const sending::SchemaUse& later) {
+    use.withId += later.withId;
+    use.withoutId += later.withoutId;
+    use.hasMoreIds = use.hasMoreIds || later.hasMoreIds;
+    for (const auto& [id, example] : later.examples) {
+        if (const auto known = use.examples.find(id); known != use.examples.end())
+            known->second.mayBeNumber = known->second.mayBeNumber && example.mayBeNumber;
+        else if (use.examples.size() < sending::SchemaUse::kIdsMax)
+            use.examples.emplace(id, example);
+        else
+            use.hasMoreIds = true;
+    }
+}
+
+void addLaterSummary(sending::MessageSummary& summary, const sending::MessageSummary& later) {
+    using Summary = sending::MessageSummary;
+    for (const auto sum : {&Summary::count, &Summary::keyed, &Summary::keyless, &Summary::tombstones, &Summary::bytes})
+        summary.*sum += later.*sum;
+    summary.widen(later);
+    addLaterSchemaUse(summary.keys, later.keys);
+    addLaterSchemaUse(summary.values, later.values);
 }
 
 void addLaterFacts(FileFacts& facts, const FileFacts& later) {
-    for (const auto sum : {&FileFacts::messages, &FileFacts::bytes, &FileFacts::keyless, &FileFacts::tombstones,
-                           &FileFacts::placed, &FileFacts::problemCount, &FileFacts::alreadyEncoded})
-        facts.*sum += later.*sum;
-    facts.largestBytes = std::max(facts.largestBytes, later.largestBytes);
+    addLaterSummary(facts.summary, later.summary);
+    facts.placed += later.placed;
+    facts.problemCount += later.problemCount;
+    facts.alreadyEncoded += later.alreadyEncoded;
+    facts.lacksConnectSecrets = facts.lacksConnectSecrets || later.lacksConnectSecrets;
+    if (facts.deadLetterWarning.isEmpty())
+        facts.deadLetterWarning = later.deadLetterWarning;
     facts.highestPartition = std::max(facts.highestPartition, later.highestPartition);
     widenFileTimes(facts, later.oldestMs);
     widenFileTimes(facts, later.newestMs);
@@ -57,7 +86,7 @@ bool holdsSubstitutes(const client::Record& record) {
 }
 
 /// It succeeds if the unit is a message that can be sent, or nothing at all.
-std::expected<void, QString> checkFileUnit(const formats::ImportUnit& unit, formats::UnitReader& reader,
+std::expected<void, QString> checkFileUnit(const formats::ImportUnit& unit, qint64 nowMs, formats::UnitReader& reader,
                                            FileFacts& facts, std::set<QString>& maskedFields) {
     auto message = reader.read(unit);
     if (!message)
@@ -73,7 +102,7 @@ std::expected<void, QString> checkFileUnit(const formats::ImportUnit& unit, form
     const auto readable = facts.first.size() < FileFacts::kFirstMax ? *message : std::nullopt;
     const bool hadSchema = TRY(reader.encode(record));
     facts.alreadyEncoded += hadSchema ? 1 : 0;
-    countFileMessage(record, facts);
+    countFileMessage(std::move(record), nowMs, facts);
     if (readable)
         facts.first.append(*readable);
     return {};
@@ -101,6 +130,11 @@ void FileCheck::finish() {
     startPiece(std::launch::deferred);
     while (!m_running.empty())
         collectOldestPiece();
+    m_facts.messages = m_facts.summary.count;
+    m_facts.bytes = m_facts.summary.bytes;
+    m_facts.largestBytes = m_facts.summary.largestBytes;
+    m_facts.keyless = m_facts.summary.keyless;
+    m_facts.tombstones = m_facts.summary.tombstones;
     const QString fieldList = QStringList(m_maskedFields.begin(), m_maskedFields.end()).join(u", ");
     if (m_facts.isMasked)
         m_facts.caveats.append(
@@ -121,12 +155,14 @@ FileCheck::CheckedPiece FileCheck::check(Piece piece, const FileFacts& reading, 
     CheckedPiece checked;
     FileFacts& facts = checked.facts;
     formats::UnitReader reader(reading.format, reading.options, reading.target, reading.encoder);
+    facts.target.topic = reading.target.topic;
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     std::string_view rest = piece.text;
     for (auto& [unit, size] : piece.units) {
         unit.text = rest.substr(0, size);
         rest.remove_prefix(size);
         facts.digests.add(unit.text);
-        const auto isMessage = checkFileUnit(unit, reader, facts, checked.maskedFields);
+        const auto isMessage = checkFileUnit(unit, nowMs, reader, facts, checked.maskedFields);
         if (!isMessage && facts.problemCount++ < FileFacts::kProblemsMax)
             facts.problems.append({unit.line, isMessage.error()});
     }

@@ -7,6 +7,7 @@
 #include "models/replay/replay_control.h"
 #include "models/replay/source.h"
 #include "models/sending/finding.h"
+#include "models/sending/message_summary.h"
 
 #include <QFuture>
 #include <QList>
@@ -53,6 +54,9 @@ struct FileFacts {
     std::shared_ptr<const formats::ImportEncoder> encoder;
     QString valueEncoding, keyEncoding; ///< LoadedSchema::description(); empty for a part that is sent as it is
     qint64 alreadyEncoded = 0;          ///< messages that name a schema already, and so pass unchanged
+    sending::MessageSummary summary;    ///< Of the messages as they are sent, so each has a timestamp.
+    bool lacksConnectSecrets = false;
+    QString deadLetterWarning; ///< It is set if the file has dead letters of the target topic.
     static constexpr int kProblemsMax = 10;
     static constexpr int kFirstMax = 5;
 };

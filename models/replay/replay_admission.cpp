@@ -1,7 +1,6 @@
 #include "models/replay/replay_admission.h"
 
 #include "models/base/format.h"
-#include "models/masking/connect_secrets.h"
 #include "models/replay/copy_checks.h"
 #include "models/replay/edits.h"
 #include "models/replay/letters/letter_source.h"
@@ -9,7 +8,6 @@
 #include "models/replay/text.h"
 #include "models/sending/admission.h"
 #include "models/sending/compression.h"
-#include "models/sending/dead_letter_check.h"
 
 #include <algorithm>
 
@@ -19,28 +17,24 @@ namespace {
 using namespace Qt::StringLiterals;
 using sending::Transfer;
 
-constexpr qint64 kFileSampleMessages = 100'000;
-
 /// Whether each message asks for its partition.
 bool keepsPartitions(const Prepared& part) {
     return part.goesBack() || part.order.placement == Placement::Keep || part.order.decided.keepsPartitions;
 }
 
-Result<void> visitFile(const Prepared& part, qint64 firstLine, qint64 messagesMax, const ReplayControl& control,
+Result<void> visitFile(const Prepared& part, qint64 firstLine, const ReplayControl& control,
                        const sending::MessageVisitor& visit) {
     const auto source = TRY(FileSource::open(part.order.file, part.source.file));
     TRY(source->assign({{0, firstLine}}));
-    for (qint64 count = 0; count < messagesMax;) {
+    for (;;) {
         if (control.stopping())
             return fail(ErrorCode::Cancelled, Text::tr("read %1").arg(part.order.file), Text::tr("stopped"));
         const auto batch = TRY(source->poll(1000, 4 << 20, std::chrono::milliseconds(0)));
         for (const auto& record : batch.records)
             visit(record, keepsPartitions(part) ? source->placeOf(record) : -1);
-        count += batch.records.size();
         if (!batch.endReached.isEmpty())
-            break;
+            return {};
     }
-    return {};
 }
 
 Result<void> describeFileMessages(Prepared& part, const ReplayControl& control, Transfer& transfer) {
@@ -51,23 +45,15 @@ Result<void> describeFileMessages(Prepared& part, const ReplayControl& control, 
     transfer.encodesKeys = transfer.areEncoded && !file.keyEncoding.isEmpty();
     if (transfer.checksOnlyLimits)
         return {};
-    bool lacksSecrets = false;
-    QString ofDeadLetters;
-    TRY(visitFile(part, 1, kFileSampleMessages, control, [&](const client::Record& record, int) {
-        transfer.messages.add(record);
-        lacksSecrets = lacksSecrets || masking::lacksConnectSecrets(record);
-        if (ofDeadLetters.isEmpty())
-            ofDeadLetters = sending::deadLetterWarning(record.headers, transfer.target.topic);
-    }));
-    if (!ofDeadLetters.isEmpty())
-        part.findings.append({Finding::Level::Warning, ofDeadLetters});
-    transfer.isSample = transfer.messages.count < file.messages;
+    transfer.messages = file.summary;
+    if (!file.deadLetterWarning.isEmpty())
+        part.findings.append({Finding::Level::Warning, file.deadLetterWarning});
     transfer.visit = [&part, &control](const sending::MessageVisitor& visit) {
-        return visitFile(part, part.positions.value(0, 1), INT64_MAX, control, visit);
+        return visitFile(part, part.positions.value(0, 1), control, visit);
     };
     transfer.visitsAll = true;
     part.hasSchemaIds = transfer.messages.keys.mostlyNamesSchemas() || transfer.messages.values.mostlyNamesSchemas();
-    if (lacksSecrets)
+    if (file.lacksConnectSecrets)
         part.findings.append(
             Finding::harm(HarmKind::Masked, Text::tr("The file has masks in place of Kafka Connect's secrets, so "
                                                      "connectors cannot work with it. Export the originals, or copy "

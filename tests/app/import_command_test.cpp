@@ -128,7 +128,9 @@ private slots:
             return command(line.replace(u'\'', u'"') + u" -c dev"_s, input.replace('\'', '"'));
         };
         const auto newest = [&onDev] { return onDev(u"consume ids --tail 1 --json"_s).out; };
-        const auto encoded = [](int zigzag) { return "\"value\":\"\\u0000\\u0000\\u0000\\u0000\\u0001\\u000"; };
+        const auto encoded = [](int zigzag) {
+            return "\"value\":\"\\u0000\\u0000\\u0000\\u0000\\u0001\\u000" + QByteArray::number(zigzag);
+        };
         QCOMPARE(
             onDev(u"schema add ids-value - -y"_s, "{'type':'record','name':'R','fields':[{'name':'id','type':'long'}]}")
                 .code,
