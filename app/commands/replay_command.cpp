@@ -269,7 +269,7 @@ private:
         if (unfinished.advice.isEmpty() && failure == nullptr)
             lines << u"stopped; run the same command to continue"_s;
         else if (unfinished.advice.isEmpty() && hasBegun && common::exitCodeOf(*failure) == kFailure &&
-                 replay::isTemporary(*failure))
+                 replay::mayPassByItself(*failure))
             lines << u"nothing is lost: run the same command to continue"_s;
         lines.removeAll(QString());
         return lines;

@@ -82,9 +82,10 @@ Result<QList<StoredReplay>> unfinishedImports(const Order& order, ReplayStore& s
 
 bool beginsWithSentLines(const Prepared& prepared, const StoredReplay& earlier, const ReplayStore& store) {
     const qint64 count = arrivedLines(earlier, prepared.order.target).count;
-    // Every input begins with no lines, so an import that has sent nothing belongs only to its own file.
+    // An import that has committed nothing may have left a transaction open, which only its continuation ends. Under
+    // another path, it is recognized by the first lines that it was going to send.
     if (count == 0 && prepared.order.id != earlier.id && !isSameFile(prepared.order, earlier))
-        return false;
+        return hasSameFirstLines(prepared, earlier.id, std::clamp<qint64>(prepared.source.file.lines, 1, 100), store);
     return hasSameFirstLines(prepared, earlier.id, count, store);
 }
 

@@ -200,7 +200,7 @@ private:
             // librdkafka takes over from a commit that Samsa's own producer has failed at, whatever the cause.
             const bool ownCommitFailed = m_target.giveUpOwnProducer() && m_tally.sent != m_arrived.tally.sent &&
                                          error.code != ErrorCode::ChangedMeanwhile;
-            const bool mayPass = ownCommitFailed || (isTemporary(error) && error.code != ErrorCode::Storage);
+            const bool mayPass = ownCommitFailed || (mayPassByItself(error) && error.code != ErrorCode::Storage);
             if (!m_prepared.transactional || !m_target.hasOpenPortion() || m_step.hasRefused() || !mayPass ||
                 failures >= kAttemptsMax) {
                 m_target.abort();
@@ -451,7 +451,7 @@ private:
 
 } // namespace
 
-bool isTemporary(const Error& error) {
+bool mayPassByItself(const Error& error) {
     // The brokers will judge the same batch alike next time.
     constexpr int kRecordListTooLarge = 18, kInvalidTimestamp = 32, kPolicyViolation = 44;
     const auto isIn = [](auto value, std::initializer_list<decltype(value)> all) {

@@ -30,7 +30,7 @@ struct Report {
 };
 
 /// Whether a run may get past this failure without anybody changing anything.
-bool isTemporary(const Error& error);
+bool mayPassByItself(const Error& error);
 
 /// Creates the topics and schemas that the target lacks, and sends one topic after the other. It blocks until it is
 /// done, stopped or has failed. Busy: another process runs the same replay. The same order continues after a failure.

@@ -60,7 +60,7 @@ QString failureText(const models::Error& error, const models::replay::Progress& 
             .arg(shell::whatFailed(error));
     if (last.replayId.isEmpty())
         return TaskText::tr("%1 Nothing was sent.").arg(shell::whatFailed(error));
-    if (!models::replay::isTemporary(error))
+    if (!models::replay::mayPassByItself(error))
         return shell::whatFailed(error);
     return TaskText::tr("%1 What has arrived stays, and you can continue from there.").arg(shell::whatFailed(error));
 }

@@ -38,12 +38,10 @@ class Job:
         move()
 
     def compare(self, wanted: list[str], optional: frozenset[str] = frozenset(), repeats: int = 0) -> None:
-        """A commit becomes visible a moment after it has been acknowledged, so a shortfall is read again."""
-        for _ in range(10):
-            found = Counter(self.rig.read(self.target))
-            missing = Counter(wanted) - found
-            if not missing:
-                break
+        # A transaction that is being completed, or that a killed run has left open, hides the messages behind it.
+        wait_until(lambda: not self.rig.has_open_transaction(self.target))
+        found = Counter(self.rig.read(self.target))
+        missing = Counter(wanted) - found
         extra = found - Counter(wanted) - Counter(optional)
         foreign = set(extra) - set(wanted) - optional
         assert not missing and not foreign and extra.total() <= repeats, (
@@ -298,7 +296,7 @@ class Replay(Transfer):
 
 
 class Resend(Job):
-    """Sends dead letters back to their topic. The letters lack a part of their originals."""
+    """Sends dead letters back to their topic. The letters have only headers, as Kafka Streams may write them."""
 
     def __init__(self, rig: Rig, seed: int, dice: random.Random) -> None:
         super().__init__(rig, seed, dice)
@@ -317,9 +315,9 @@ class Resend(Job):
     def fail_more(self) -> None:
         for _ in range(2):
             offset = self.unfailed.pop(self.dice.randrange(len(self.unfailed)))
-            headers = {"topic": self.target, "partition": 0, "offset": offset, "exception.class.name": "example.Timeout"}
-            options = [word for name, value in headers.items() for word in ("-H", f"__connect.errors.{name}={value}")]
-            self.rig.write(self.letters, [(self.originals[offset][0], f'{{"id":{offset}}}')], *options)
+            headers = {"topic": self.target, "partition": 0, "offset": offset, "exception": "example.Timeout"}
+            options = [word for name, value in headers.items() for word in ("-H", f"__streams.errors.{name}={value}")]
+            self.rig.write(self.letters, [("", "")], "-Z", *options)
             self.open.append(offset)
 
     def overwrite_key(self) -> None:
@@ -328,9 +326,19 @@ class Resend(Job):
         self.values.append(f'{{"id":{offset},"amount":"newer"}}')
         self.rig.write(self.target, [(self.originals[offset][0], self.values[-1])])
 
+    def start(self, profile: str, *options: str) -> Process:
+        return self.rig.start("replay", self.letters, "--to-original", "--open", "-y", "-b", self.rig.servers, *options,
+                              profile=profile)
+
+    def kill_colleague(self) -> None:
+        before = len(self.rig.read(self.target, committed=False))
+        run = self.start(self.colleague, "--rate", "1")
+        wait_until(lambda: run.has_ended() or len(self.rig.read(self.target, committed=False)) > before)
+        run.send(signal.SIGKILL)
+        run.wait()
+
     def resend(self, *profiles: str) -> None:
-        runs = [self.rig.start("replay", self.letters, "--to-original", "--open", "-y", "-b", self.rig.servers,
-                               profile=profile) for profile in profiles]
+        runs = [self.start(profile) for profile in profiles]
         results = [run.wait() for run in runs]
         self.story += [f"({ended.code})" for ended in results]
         if len(profiles) > 1 and any(ended.code != 0 for ended in results):  # One has fenced the other.
@@ -361,6 +369,6 @@ class Resend(Job):
 
     def moves(self) -> list[Move]:
         sending = [self.finish, self.colleague_resends, self.race_in_one_profile, self.race_with_colleague,
-                   self.send_and_rewind]
+                   self.send_and_rewind, self.kill_colleague]
         return [self.dice.choice(sending), self.dice.choice([self.fail_more, self.overwrite_key]),
                 self.dice.choice(sending)]

@@ -131,6 +131,9 @@ class Rig:
         return self.kcat("-C", "-e", "-t", topic, "-X", f"isolation.level={level}",
                          "-X", "fetch.wait.max.ms=5").splitlines()
 
+    def has_open_transaction(self, topic: str) -> bool:
+        return topic in self.must("transaction", "list", "--json").out
+
     def open_transaction(self, topic: str, messages: list[tuple[str, str]]) -> Callable[[bool], None]:
         """Returns the function that commits it, or else aborts it."""
         before = len(self.read(topic, committed=False))
