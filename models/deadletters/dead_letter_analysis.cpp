@@ -15,6 +15,7 @@ using Clock = std::chrono::steady_clock;
 
 constexpr auto kWaitTimeout = 15s;
 constexpr auto kProgressInterval = 400ms;
+constexpr int kReadingPerTelling = 10;
 constexpr int kShownMax = 160;
 constexpr qsizetype kValueBytesMax = 64 << 10, kAllValuesMax = 16 << 20;
 constexpr qint64 kSampleMessages = 1000;
@@ -120,7 +121,8 @@ Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSour
         return study.all;
     TRY(reader->assign(starts));
     QHash<int, Error> failed;
-    auto lastTold = Clock::now(), lastRead = lastTold;
+    auto lastRead = Clock::now();
+    auto tellAt = lastRead + kProgressInterval;
     while (!ends.isEmpty()) {
         if (control.cancelled())
             return JobControl::cancelledError();
@@ -155,9 +157,11 @@ Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSour
             for (const int partition : std::exchange(ends, {}).keys())
                 study.all.unread.insert(partition, Text::tr("the time limit was reached"));
         control.setProgress(std::min(done, total), total);
-        if (told && now - lastTold > kProgressInterval) {
+        if (told && now > tellAt) {
             told(study.all);
-            lastTold = Clock::now();
+            // Telling takes longer as the letters grow, and must not slow the reading down.
+            const auto toldAt = Clock::now();
+            tellAt = toldAt + kProgressInterval + kReadingPerTelling * (toldAt - now);
         }
     }
     return study.all;

@@ -279,9 +279,8 @@ void describeCopy(const Prepared& prepared, const QString& source, const QString
         describeEdits(prepared, plan);
     if (back) {
         describeLetters(prepared, plan);
-        plan.consequences.append(
-            Text::tr("The headers that describe the failure are left out. The dead letters stay in %1.")
-                .arg(order.sourceTopic));
+        plan.details.append(Text::tr("The headers that describe the failure are left out. The dead letters stay in %1.")
+                                .arg(order.sourceTopic));
     }
 }
 

@@ -83,7 +83,7 @@ CausesCard::CausesCard(QWidget* parent)
                                {u"open"_s, 80},
                                {u"waiting"_s, 80},
                                {u"read"_s, 80},
-                               {u"last"_s, 116}},
+                               {u"last"_s, 120}},
                               u"exception"_s);
     widgets::doubtColumn(m_table, CauseTable::ReadColumn,
                          tr("The consumer has committed an offset past the message, and has written no new dead "
@@ -120,7 +120,9 @@ void CausesCard::styleCells() {
             look.ink = countOf(counts, *outcome) == 0 ? theme::Ink::Tertiary
                        : *outcome == Outcome::Open    ? theme::Ink::Primary
                                                       : inkOf(*outcome);
-        } else if (index.column() != CauseTable::CauseColumn) {
+        } else if (index.column() == CauseTable::CauseColumn) {
+            look.face = theme::Face::Strong;
+        } else {
             look.ink = theme::Ink::Secondary;
         }
         return look;
@@ -151,11 +153,11 @@ void CausesCard::fitTable() {
             m_table->setColumnHidden(column, !isShown);
     m_isUseful = isUseful;
     m_table->setNarrow({{u"cause"_s, 180},
-                        {u"exception"_s, 130},
+                        {u"exception"_s, 170},
                         {u"open"_s, 60},
                         {u"waiting"_s, 60},
                         {u"read"_s, 60},
-                        {u"last"_s, 110}},
+                        {u"last"_s, 120}},
                        {u"last"_s, u"topic"_s, u"exception"_s, u"consumer"_s});
     const int shownRows = std::clamp(m_causes->rowCount(), 1, kCausesShownMax);
     m_table->setFixedHeight((shownRows + 1) * theme::of(this).rowHeight());

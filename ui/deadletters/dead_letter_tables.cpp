@@ -1,9 +1,9 @@
 #include "ui/deadletters/dead_letter_tables.h"
 
 #include "models/base/format.h"
-#include "models/base/time_zone.h"
 #include "models/masking/mask_column.h"
 #include "models/serdes/decode.h"
+#include "ui/messages/cell_text.h"
 
 #include <QSet>
 
@@ -22,7 +22,7 @@ constexpr qsizetype kSortedCharactersMax = 200;
 QVariant timeCell(qint64 ms, int role) {
     if (role == models::SortRole)
         return ms;
-    return ms < 0 ? QString() : role == Qt::ToolTipRole ? format::dateTime(ms) : briefTime(ms);
+    return ms < 0 ? QString() : role == Qt::ToolTipRole ? format::dateTime(ms) : messages::timeText(ms, false);
 }
 
 QVariant numberCell(qint64 value, int role) {
@@ -71,12 +71,13 @@ QString senderText(const LetterRow& row) {
 }
 
 QString noteText(const LetterRow& row) {
-    if (!row.note.isEmpty() || !row.resend)
-        return row.note;
+    if (!row.resend)
+        return {};
     return row.resend->isRepaired ? LetterTable::tr("Repaired") : LetterTable::tr("Sent unchanged");
 }
 
-QVariant letterCell(const LetterRow& row, int column, int role) {
+QVariant letterCell(const ListedRow& listed, int column, int role) {
+    const LetterRow& row = *listed.message;
     const Letter& letter = row.letter;
     if (role == Qt::ToolTipRole && column == LetterTable::OutcomeColumn)
         return row.doubt;
@@ -95,7 +96,7 @@ QVariant letterCell(const LetterRow& row, int column, int role) {
     case LetterTable::SentColumn:
         return timeCell(row.resend ? row.resend->sentMs : -1, role);
     case LetterTable::NoteColumn:
-        return noteText(row);
+        return listed.note.isEmpty() ? noteText(row) : listed.note;
     case LetterTable::ValueColumn:
         return role == models::SortRole ? letter.value.left(kSortedCharactersMax) : letter.value;
     case LetterTable::ErrorColumn:
@@ -165,15 +166,6 @@ QList<Letter> Listing::lettersOf(qsizetype message) const {
 
 QString placeOf(const Letter& letter) {
     return u"%1:%2"_s.arg(letter.partition).arg(letter.offset);
-}
-
-QString briefTime(qint64 ms) {
-    const QDateTime time = models::zone::at(ms);
-    const QDate today = models::zone::today();
-    const QString clock = time.toString(u"HH:mm");
-    if (time.date() == today)
-        return LetterTable::tr("today %1").arg(clock);
-    return format::day(time.date(), time.date().year() != today.year()) + u' ' + clock;
 }
 
 theme::Tone toneOf(Outcome outcome) {
@@ -276,7 +268,7 @@ LetterTable::LetterTable(std::function<bool(const LetterRow&)> isTicked, QObject
 
 QVariant LetterTable::data(const QModelIndex& index, int role) const {
     if (index.isValid() && index.column() == TickColumn && index.row() < rowCount()) {
-        const LetterRow& row = rowAt(index.row());
+        const LetterRow& row = *rowAt(index.row()).message;
         if (role == Qt::CheckStateRole)
             return m_isTicked(row) ? Qt::Checked : Qt::Unchecked;
         if (role == Qt::AccessibleTextRole)

@@ -23,10 +23,19 @@ struct LetterRow {
     QString doubt = {};
     qint64 firstFailedMs = -1;
     std::optional<models::deadletters::Resend> resend = {}; ///< The last one.
-    QString note = {};                                      ///< What the plan says about it.
 
     [[nodiscard]] bool needsSending() const;
     bool operator==(const LetterRow&) const = default;
+};
+
+/// A row of the table. It shares its message with the Listing, because the table copies its rows on the interface
+/// thread.
+struct ListedRow {
+    std::shared_ptr<const LetterRow> message;
+    QString note = {}; ///< What the plan says about it.
+    bool operator==(const ListedRow& other) const {
+        return note == other.note && (message == other.message || *message == *other.message);
+    }
 };
 
 /// What was read, with its rows. A worker makes it, and nothing changes it afterwards.
@@ -51,8 +60,6 @@ using ListingPtr = std::shared_ptr<const Listing>;
 
 /// "0:17"
 QString placeOf(const models::deadletters::Letter& letter);
-/// "today 09:12" or "4 Jan 23:40"
-QString briefTime(qint64 ms);
 theme::Tone toneOf(models::deadletters::Outcome outcome);
 theme::Ink inkOf(models::deadletters::Outcome outcome);
 qint64 countOf(const models::deadletters::OutcomeCounts& counts, models::deadletters::Outcome outcome);
@@ -81,7 +88,7 @@ protected:
     [[nodiscard]] QString keyOf(const CauseRow& row) const override;
 };
 
-class LetterTable : public models::SnapshotTableModel<LetterRow> {
+class LetterTable : public models::SnapshotTableModel<ListedRow> {
     Q_OBJECT
 public:
     enum Column {
@@ -104,7 +111,7 @@ public:
     [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
 
 protected:
-    [[nodiscard]] QString keyOf(const LetterRow& row) const override { return row.key; }
+    [[nodiscard]] QString keyOf(const ListedRow& row) const override { return row.message->key; }
 
 private:
     std::function<bool(const LetterRow&)> m_isTicked;

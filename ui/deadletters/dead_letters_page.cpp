@@ -1,10 +1,8 @@
 #include "ui/deadletters/dead_letters_page.h"
 
 #include "models/base/failure_names.h"
-#include "models/base/flag_hints.h"
 #include "models/base/format.h"
 #include "models/deadletters/dead_letter_topics.h"
-#include "models/deadletters/own_headers.h"
 #include "ui/changes/change_flow.h"
 #include "ui/deadletters/causes_card.h"
 #include "ui/deadletters/letter_details.h"
@@ -66,7 +64,9 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, ClusterSession* se
         updateActions();
     });
     connect(m_resending, &Resending::changed, this, &DeadLettersPage::followPlan);
-    connect(m_resending, &Resending::ended, this, [this](const Ranges& sent) {
+    connect(m_resending, &Resending::ended, this, [this](const QString& topic, const Ranges& sent) {
+        if (topic != m_topic)
+            return;
         m_list->setTicked(sent, false);
         m_list->showAll();
     });
@@ -195,13 +195,18 @@ shell::Location DeadLettersPage::location() const {
 void DeadLettersPage::showEvent(QShowEvent* event) {
     Page::showEvent(event);
     catchUp();
+    fitPlanView();
 }
 
 void DeadLettersPage::resizeEvent(QResizeEvent* event) {
     Page::resizeEvent(event);
-    if (m_planView && isNarrow() == isAncestorOf(m_planView->frame()))
-        showPlanView();
+    fitPlanView();
     arrangeSide();
+}
+
+void DeadLettersPage::fitPlanView() {
+    if (m_planView && isVisible() && isNarrow() == isAncestorOf(m_planView->frame()))
+        showPlanView();
 }
 
 bool DeadLettersPage::isNarrow() const {
@@ -353,8 +358,10 @@ void DeadLettersPage::showNoLetters() {
                                   : tr("None of its messages has failure headers that Samsa knows.");
         state->showEmpty(
             (letters.sampled ? tr("No recent dead letters in %1") : tr("No dead letters in %1")).arg(m_topic),
-            found + u' ' + models::withoutFlagHints(models::deadletters::adviceWithoutHeaders()), m_nameHeaders,
-            u"message"_s);
+            found + u' ' +
+                tr("If your application writes its own, name them. Kafka Connect writes them only with "
+                   "errors.deadletterqueue.context.headers.enable=true."),
+            m_nameHeaders, u"message"_s);
     }
     if (letters.others > 0 && m_readAll->isEnabled())
         state->setOther(m_readAll);

@@ -80,6 +80,8 @@ private:
     void showLetter(const QString& place);
     void showDetails();
     void arrangeSide();
+    /// Moves the plan between its card and a dialog when the width requires it.
+    void fitPlanView();
     [[nodiscard]] bool isNarrow() const;
     /// The dead letter in the inspector.
     [[nodiscard]] std::optional<models::deadletters::Letter> current() const;

@@ -16,6 +16,7 @@ using models::deadletters::Failures;
 
 namespace {
 constexpr int kCheckIntervalMs = 1500;
+constexpr int kUnknownIntervalMs = 15'000; ///< An outcome may stay unknown for good, so it is checked less often.
 /// The pause after a reading is this many times as long as the reading, so that a large topic is not read constantly.
 constexpr int kPausePerReading = 5;
 } // namespace
@@ -134,7 +135,8 @@ bool LetterFeed::mayHaveChanged() const {
     const Failures& failures = m_listing->failures;
     if (failures.read.sampled && failures.read.count == 0) // It is an ordinary topic, whose end moves all the time.
         return false;
-    return m_error || failures.counts.waiting > 0 || topicMarks() != m_marks;
+    const bool rechecksUnknown = failures.counts.unknown > 0 && m_elapsed.hasExpired(kUnknownIntervalMs);
+    return m_error || rechecksUnknown || failures.counts.waiting > 0 || topicMarks() != m_marks;
 }
 
 QList<qint64> LetterFeed::topicMarks() const {

@@ -24,6 +24,10 @@ bool matchesFilter(const LetterRow& row, const QString& filter) {
            (row.resend && has(row.resend->sender));
 }
 
+void addRow(Ranges& ranges, const ListedRow& row) {
+    addLetter(ranges, row.message->letter.partition, row.message->letter.offset);
+}
+
 QString noteOf(LeftOutLetters::Reason reason) {
     switch (reason) {
     case LeftOutLetters::Reason::NewerValue:
@@ -103,25 +107,25 @@ void LetterList::makeTable(QWidget* parent) {
     m_table->sortByColumn(LetterTable::TimeColumn, Qt::DescendingOrder);
     m_table->setInitialWidths({{u"tick"_s, 40},
                                {u"key"_s, 120},
-                               {u"time"_s, 112},
+                               {u"time"_s, 120},
                                {u"outcome"_s, 116},
                                {u"sender"_s, 96},
-                               {u"sent"_s, 112},
+                               {u"sent"_s, 120},
                                {u"note"_s, 120},
                                {u"value"_s, 200}},
                               u"note"_s);
     m_table->setNarrow({{u"tick"_s, 40},
                         {u"key"_s, 100},
-                        {u"time"_s, 106},
+                        {u"time"_s, 120},
                         {u"outcome"_s, 112},
                         {u"sender"_s, 80},
-                        {u"sent"_s, 106},
+                        {u"sent"_s, 120},
                         {u"note"_s, 120}},
                        {models::masking::kMaskColumn, u"note"_s, u"sent"_s, u"sender"_s, u"time"_s});
     m_table->setCellStyle([this](const QModelIndex& index) {
         widgets::CellStyle look;
         if (index.column() == LetterTable::OutcomeColumn) {
-            const auto outcome = m_rows->rowAt(index.row()).outcome;
+            const auto outcome = m_rows->rowAt(index.row()).message->outcome;
             look.dot = toneOf(outcome);
             look.ink = inkOf(outcome);
         } else if (index.column() == LetterTable::KeyColumn || index.column() == LetterTable::ValueColumn) {
@@ -184,9 +188,9 @@ void LetterList::showAll() {
         fillRows();
 }
 
-QList<LetterRow> LetterList::rowsOf(const Listing& listing, const Choice& choice) {
-    QList<LetterRow> rows;
-    for (const auto& row : listing.rows) {
+QList<ListedRow> LetterList::rowsOf(const ListingPtr& listing, const Choice& choice) {
+    QList<ListedRow> rows;
+    for (const auto& row : listing->rows) {
         const auto isIn = [&row](const Ranges& ranges) {
             return covers(ranges, row.letter.partition, row.letter.offset);
         };
@@ -194,7 +198,7 @@ QList<LetterRow> LetterList::rowsOf(const Listing& listing, const Choice& choice
             choice.only ? isIn(*choice.only) : !choice.filter.isEmpty() || choice.groups.contains(row.letter.group);
         if (!isInScope || !matchesFilter(row, choice.filter))
             continue;
-        rows.append(row);
+        rows.append({std::shared_ptr<const LetterRow>(listing, &row)});
         for (const auto& [letters, note] : choice.notes)
             if (isIn(letters))
                 rows.last().note = note;
@@ -203,10 +207,10 @@ QList<LetterRow> LetterList::rowsOf(const Listing& listing, const Choice& choice
 }
 
 void LetterList::fillRows() {
-    m_filling.run<QList<LetterRow>>(
+    m_filling.run<QList<ListedRow>>(
         this, m_listing->rows.size() * kRowBytes,
-        [listing = m_listing, choice = m_choice] { return rowsOf(*listing, choice); },
-        [this](QList<LetterRow> rows) { m_rows->setRows(std::move(rows)); });
+        [listing = m_listing, choice = m_choice] { return rowsOf(listing, choice); },
+        [this](QList<ListedRow> rows) { m_rows->setRows(std::move(rows)); });
 }
 
 Ranges LetterList::ticked() const {
@@ -214,14 +218,15 @@ Ranges LetterList::ticked() const {
         return *fixed;
     Ranges letters;
     for (const auto& row : m_rows->rows())
-        if (m_ticks.has(row))
-            addLetter(letters, row.letter.partition, row.letter.offset);
+        if (m_ticks.has(*row.message))
+            addRow(letters, row);
     return joined(letters);
 }
 
 void LetterList::countTicks() {
     const auto& rows = m_rows->rows();
-    const qint64 listed = std::ranges::count_if(rows, [this](const LetterRow& row) { return m_ticks.has(row); });
+    const qint64 listed =
+        std::ranges::count_if(rows, [this](const ListedRow& row) { return m_ticks.has(*row.message); });
     const auto& fixed = m_ticks.fixed();
     m_tickedCount = fixed ? models::replay::offsetCountOf(*fixed) : listed;
     const QString count = models::format::count(m_tickedCount);
@@ -239,18 +244,18 @@ void LetterList::setTicked(const Ranges& letters, bool ticked) {
 void LetterList::tickRows(const QList<int>& rows, bool ticked) {
     Ranges letters;
     for (const int row : rows)
-        addLetter(letters, m_rows->rowAt(row).letter.partition, m_rows->rowAt(row).letter.offset);
+        addRow(letters, m_rows->rowAt(row));
     setTicked(joined(letters), ticked);
 }
 
 /// It ticks messages that were already sent only if no others are listed.
 void LetterList::tickAll(bool ticked) {
     const auto& rows = m_rows->rows();
-    const bool takesAll = !ticked || std::ranges::none_of(rows, &LetterRow::needsSending);
+    const bool takesAll = !ticked || std::ranges::none_of(rows, &LetterRow::needsSending, &ListedRow::message);
     Ranges letters;
     for (const auto& row : rows)
-        if (takesAll || row.needsSending())
-            addLetter(letters, row.letter.partition, row.letter.offset);
+        if (takesAll || row.message->needsSending())
+            addRow(letters, row);
     setTicked(joined(letters), ticked);
 }
 

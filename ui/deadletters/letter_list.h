@@ -55,7 +55,7 @@ private:
         std::optional<Ranges> only;
         QList<std::pair<Ranges, QString>> notes;
     };
-    static QList<LetterRow> rowsOf(const Listing& listing, const Choice& choice);
+    static QList<ListedRow> rowsOf(const ListingPtr& listing, const Choice& choice);
     void makeTable(QWidget* parent);
     QLayout* makeTopRow(QAction* send, QWidget* parent);
     void makeOnlyBar(QAction* include, QWidget* parent);

@@ -27,7 +27,7 @@ namespace {
 
 constexpr int kRowTitleWidth = 56;
 constexpr int kKeysShownMax = 11;
-constexpr qsizetype kKeyCharactersMax = 40;
+constexpr qsizetype kKeyCharactersMax = 36, kUsualKeyCharacters = 14;
 constexpr qint64 kRateOfferedFrom = 100; ///< Fewer messages overload no consumer.
 
 class SunkenLines : public QWidget {
@@ -220,10 +220,16 @@ void ResendBody::showLeftOut(const QList<LeftOutLetters>& leftOut) {
 }
 
 void ResendBody::showKeys(const models::deadletters::LetterList& letters) {
-    models::deadletters::LetterList shown{letters.count, letters.listed.mid(0, kKeysShownMax)};
-    for (auto& letter : shown.listed)
-        if (letter.key.size() > kKeyCharactersMax)
-            letter.key = letter.key.left(kKeyCharactersMax) + QChar(0x2026);
+    models::deadletters::LetterList shown{letters.count};
+    qsizetype characters = 0;
+    for (auto letter : letters.listed.mid(0, kKeysShownMax)) {
+        if (letter.key.size() > kKeyCharactersMax) // Long keys often differ only at their end.
+            letter.key =
+                letter.key.first(kKeyCharactersMax / 2) + QChar(0x2026) + letter.key.last(kKeyCharactersMax / 2);
+        characters += letter.key.size();
+        if (characters <= kKeysShownMax * kUsualKeyCharacters)
+            shown.listed.append(letter);
+    }
     m_keys->setText(shown.titles(kKeysShownMax));
     m_keysRow->setVisible(letters.count > 0);
 }

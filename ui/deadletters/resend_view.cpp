@@ -76,7 +76,7 @@ ResendView* ResendView::inCard(Resending* resending, QWidget* parent) {
 }
 
 ResendView* ResendView::inDialog(Resending* resending, QWidget* near) {
-    auto* dialog = new widgets::Dialog({}, {}, near);
+    auto* dialog = new widgets::Dialog({}, tr("On %1.").arg(resending->cluster().session->name()), near);
     dialog->setPanelSize(kResendDialogSize);
     auto* view = new ResendView(resending, dialog);
     dialog->body()->addWidget(view->m_body);

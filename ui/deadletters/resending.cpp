@@ -51,7 +51,7 @@ void Resending::dropPlanning() {
 }
 
 void Resending::open(const QString& topic, const Ranges& letters) {
-    if (m_task && !m_task->outcome)
+    if (m_task && !m_task->outcome && topic == m_topic)
         return enter(Stage::Running);
     m_topic = topic;
     m_letters = letters;
@@ -112,7 +112,7 @@ models::replay::Order Resending::orderWith(const QList<models::replay::Edit>& ed
     if (m_cluster.masks != nullptr)
         order.sourceMasks = m_cluster.masks->current();
     auto& options = order.options;
-    options.onlyOpen = !m_choices.includesSent;
+    options.includesSent = m_choices.includesSent;
     options.overwritesNewer = m_choices.includesNewer;
     options.keepTimestamps = m_choices.keepsTimestamps;
     // The topic is read as the page Messages reads it.
@@ -182,6 +182,8 @@ void Resending::stop() {
 }
 
 void Resending::takeEnd() {
+    if (!m_task || !m_task->outcome) // It was the run of a topic that the page has left.
+        return;
     const Ranges sent = m_task->isFinished() ? m_task->context->report->ranges.value(m_topic) : Ranges();
     m_plan = std::unexpected(QString());
     m_parts.clear();
@@ -189,7 +191,7 @@ void Resending::takeEnd() {
         enter(Stage::Ended);
         readOutcomes();
     }
-    emit ended(sent);
+    emit ended(m_topic, sent);
 }
 
 void Resending::readOutcomes() {

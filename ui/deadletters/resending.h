@@ -37,7 +37,7 @@ public:
               std::shared_ptr<models::store::Database> database, QObject* parent);
     ~Resending() override;
 
-    /// Plans to send these letters of the dead-letter topic. While a run lasts, it stays with that run.
+    /// Plans to send these letters of the dead-letter topic. While a run of that topic lasts, it shows that run.
     void open(const QString& topic, const Ranges& letters);
     /// A plan follows the new letters at once, and a result stays until replan().
     void setLetters(const Ranges& letters);
@@ -76,7 +76,7 @@ public:
 signals:
     void changed();
     /// A run has ended. `letters` are those that it has sent, and are empty unless it has finished.
-    void ended(const Ranges& letters);
+    void ended(const QString& topic, const Ranges& letters);
 
 private:
     void enter(Stage stage);

@@ -30,7 +30,10 @@ void PlanConsent::setPlan(const PlanText& plan) {
     m_typeToConfirm = plan.typeToConfirm;
     m_boxes.clear();
     m_name = nullptr;
-    qDeleteAll(findChildren<QWidget*>(Qt::FindDirectChildrenOnly));
+    for (auto* old : findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
+        old->hide();
+        old->deleteLater(); // Enter in the name's field may have led here.
+    }
     consents.removeDuplicates();
     for (const auto& text : std::as_const(consents)) {
         m_boxes.append(new QCheckBox(text, this));

@@ -459,8 +459,8 @@ private slots:
         QVERIFY(m_failed->topic("custom.DLT", 1) &&
                 m_failed->send("custom.DLT", "k", "{}", {{"failed-topic", "custom"}}));
         Desk desk(m_servers, u"custom.DLT"_s);
-        VERIFY_AT(desk,
-                  desk.comesToSay(u"No dead letters in custom.DLT"_s) && desk.offers(u"Name the failure headers…"_s));
+        VERIFY_AT(desk, desk.comesToSay(u"No dead letters in custom.DLT"_s));
+        QTRY_VERIFY(desk.offers(u"Name the failure headers…"_s));
         desk.keepPicture(u"empty"_s);
         QVERIFY(m_failed->send("custom.DLT", "k", "{}", Failed::connect("custom", 0, 0)));
         VERIFY_AT(desk, desk.comesToSay(u"1 message failed in orders-sink."_s));
