@@ -1,5 +1,7 @@
 #include "models/deadletters/originals.h"
 
+#include "models/wire/fetch_reader.h"
+
 #include <algorithm>
 
 namespace models::deadletters {
@@ -86,6 +88,13 @@ Result<QList<RestoredLetter>> Originals::restore(const QList<client::Record>& le
                 letter->original = isDenied ? Original::Unreadable : Original::Gone;
     }
     return restored;
+}
+
+wire::Packing Originals::packing() const {
+    for (const auto& [topic, ofTopic] : m_readers)
+        if (auto packing = wire::packingSeenBy(ofTopic.reader()); !packing.codec.isEmpty())
+            return packing;
+    return {};
 }
 
 Result<void> Originals::fetch(const QString& topic, const QList<RestoredLetter*>& letters) {

@@ -4,6 +4,7 @@
 
 #include "models/deadletters/dead_letter.h"
 #include "models/deadletters/range_reader.h"
+#include "models/wire/packing.h"
 
 #include <map>
 
@@ -38,6 +39,8 @@ public:
     /// Returns one result for each of `letters`, in their order. If a broker does not answer, it fails instead of
     /// taking the original for gone.
     Result<QList<RestoredLetter>> restore(const QList<client::Record>& letters);
+    /// How the originals so far were compressed. The codec is empty if none of them was.
+    [[nodiscard]] wire::Packing packing() const;
 
 private:
     Result<void> fetch(const QString& topic, const QList<RestoredLetter*>& letters);

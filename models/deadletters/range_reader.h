@@ -23,6 +23,7 @@ public:
     Result<void> read(QList<sending::Range> ranges, const Visitor& visit);
     /// Whether the offset lay between the partition's first offset and its end during the last read() of it.
     [[nodiscard]] bool isWithinLog(int partition, qint64 offset) const;
+    [[nodiscard]] const client::RecordReader& reader() const { return *m_reader; }
 
 private:
     class Pass;

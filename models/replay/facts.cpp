@@ -589,7 +589,7 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
             prepared.originals[name].configs = configs[name].get();
     }
     source.sample = sampled.sample;
-    source.packing = wire::packingSeenBy(*reader);
+    source.packing = packingOfSample(*reader);
     if (source.packing.codec.isEmpty())
         source.packing.codec = source.configs.value(QStringLiteral("compression.type"));
     prepared.sampled = sampled.messages;

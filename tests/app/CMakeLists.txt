@@ -76,9 +76,13 @@ if(TARGET samsa-broker)
   target_compile_definitions(app_real_cluster_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_real_cluster_test samsa samsa-broker)
 
-  samsa_test(app_replay_test LABEL cluster TIMEOUT 240 SOURCES forwarding_test.cpp replay_test.cpp ../support/process_cluster.cpp LIBS broker_protocol models_client models_wire PkgConfig::RDKAFKA Qt6::Core)
+  samsa_test(app_replay_test LABEL cluster TIMEOUT 240 SOURCES replay_test.cpp ../support/process_cluster.cpp LIBS models_client PkgConfig::RDKAFKA Qt6::Core)
   target_compile_definitions(app_replay_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"" "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
   add_dependencies(app_replay_test samsa samsa-broker)
+
+  samsa_test(app_forwarding_test LABEL cluster TIMEOUT 240 SOURCES forwarding_test.cpp ../support/process_cluster.cpp LIBS broker_protocol models_wire PkgConfig::RDKAFKA Qt6::Core)
+  target_compile_definitions(app_forwarding_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"" "SAMSA_BROKER_PATH=\"$<TARGET_FILE:samsa-broker>\"")
+  add_dependencies(app_forwarding_test samsa samsa-broker)
 
   if(TARGET app_demo_workbench)
     samsa_test(app_demo_guard_test LABEL cluster TIMEOUT 240 SOURCES demo_guard_test.cpp ../support/process_cluster.cpp LIBS models_connections test_cluster_home test_socks Qt6::Core)

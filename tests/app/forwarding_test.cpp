@@ -270,27 +270,53 @@ private slots:
         QVERIFY(flush(to));
         const auto plain = replay(u"--compression none"_s);
         QVERIFY2(plain.code != 0 && plain.err.contains("max.message.bytes"), plain.err);
-        const QJsonObject letter{{u"key"_s, u"letter"_s},
-                                 {u"value"_s, QString::fromUtf8(large)},
-                                 {u"headers"_s, QJsonObject{{u"__connect.errors.topic"_s, m_to}}}};
-        for (const auto& sent :
-             {replay(), replay(u"--set value.id=2"_s), command(u"produce %1 -K : -z zstd"_s.arg(m_to), "a:" + large),
-              command(u"produce %1 -K : -X compression.type=gzip"_s.arg(m_to), "b:" + large),
-              command(u"topic send %1 --key c --compression zstd"_s.arg(m_to), large),
-              command(u"topic create letters"_s),
-              command(u"import - -t letters --compression zstd"_s,
-                      QJsonDocument(letter).toJson(QJsonDocument::Compact)),
-              command(u"replay letters --to-original"_s)})
-            QVERIFY2(sent.code == 0, sent.err);
-        QTRY_COMPARE_WITH_TIMEOUT(countOf(messagesOf(m_to)), 6, kWaitMs);
+        const QString settings = m_home.filePath(u"gzip.properties"_s);
+        QFile file(settings);
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write("compression.type=gzip\n") > 0 && file.flush());
+        for (const auto& sent : {replay(), replay(u"--set value.id=2 --allow duplicates"_s),
+                                 command(u"produce %1 -K : -z zstd"_s.arg(m_to), "a:" + large),
+                                 command(u"produce %1 -K : -F %2"_s.arg(m_to, settings), "b:" + large),
+                                 command(u"topic send %1 --key c --value-file - -F %2"_s.arg(m_to, settings), large)})
+            QVERIFY2(sent.code == 0, sent.err.right(1000));
+        QTRY_COMPARE_WITH_TIMEOUT(countOf(messagesOf(m_to)), 5, kWaitMs);
 
         QList<quint32> noise(500'000);
         QRandomGenerator(1).fillRange(noise.data(), noise.size());
         const QByteArray dense = QByteArrayView(std::as_bytes(std::span(noise))).toByteArray().toBase64();
-        for (const auto* door : {u"produce", u"topic send"}) {
+        for (const auto* door : {u"produce", u"topic send --value-file -"}) {
             const auto refused = command(u"%1 %2 --compression zstd"_s.arg(QStringView(door), m_to), dense);
             QVERIFY2(refused.code != 0 && refused.err.contains("(max.message.bytes)"), refused.err);
         }
+    }
+
+    void aDeadLetterGoesBackCompressed_data() {
+        QTest::addColumn<bool>("hasOriginal");
+        QTest::newRow("the letter") << false;
+        QTest::newRow("the original of an empty letter") << true;
+    }
+    void aDeadLetterGoesBackCompressed() {
+        QFETCH(bool, hasOriginal);
+        QVERIFY(createTopics());
+        const QByteArray large = order(1, 1'900'000);
+        QJsonObject letter, headers{{u"__connect.errors.topic"_s, m_from}};
+        if (hasOriginal) {
+            const auto to = producer(u"zstd"_s);
+            put(to, "large", large, 0);
+            QVERIFY(flush(to));
+            headers.insert(u"__connect.errors.partition"_s, u"0"_s);
+            headers.insert(u"__connect.errors.offset"_s, u"0"_s);
+        }
+        letter.insert(u"key"_s, hasOriginal ? QJsonValue() : u"large"_s);
+        letter.insert(u"value"_s, hasOriginal ? QJsonValue() : QString::fromUtf8(large));
+        letter.insert(u"headers"_s, headers);
+        const auto imported =
+            command(u"import - -t %1 --compression %2"_s.arg(m_to, hasOriginal ? u"none"_s : u"zstd"_s),
+                    QJsonDocument(letter).toJson(QJsonDocument::Compact));
+        QVERIFY2(imported.code == 0, imported.err.right(1000));
+        const auto sent = command(u"replay %1 --to-original"_s.arg(m_to));
+        QVERIFY2(sent.code == 0, sent.err.right(1000));
+        QTRY_COMPARE_WITH_TIMEOUT(countOf(messagesOf(m_from)), hasOriginal ? 2 : 1, kWaitMs);
+        QCOMPARE(batchesOf(m_from)->codecs, QSet{u"zstd"_s});
     }
 
     /// It comes last, because the broker stays down.

@@ -66,6 +66,11 @@ public:
     void drop(int partition) override { m_letters->drop(partition); }
     void wake() override { m_letters->wake(); }
 
+    [[nodiscard]] wire::Packing packing() const {
+        const auto ofOriginals = m_originals.packing();
+        return ofOriginals.codec.isEmpty() ? wire::packingSeenBy(*m_letters) : ofOriginals;
+    }
+
 private:
     const std::unique_ptr<client::RecordReader> m_letters;
     deadletters::Originals m_originals;
@@ -150,6 +155,11 @@ Result<std::unique_ptr<client::RecordReader>> openSampleReader(const Order& orde
     if (!order.edits || !order.edits->toOriginal)
         return reader;
     return std::make_unique<RestoringReader>(std::move(reader), order, ranges);
+}
+
+wire::Packing packingOfSample(const client::RecordReader& reader) {
+    const auto* restoring = dynamic_cast<const RestoringReader*>(&reader);
+    return restoring != nullptr ? restoring->packing() : wire::packingSeenBy(reader);
 }
 
 Result<std::unique_ptr<Source>> RunLetters::openSource(const Order& order, const MakeMasker& makeMasker, bool scans) {

@@ -5,6 +5,7 @@
 #include "models/deadletters/letter_review.h"
 #include "models/replay/rewriter.h"
 #include "models/replay/source.h"
+#include "models/wire/packing.h"
 
 namespace models::replay {
 
@@ -19,6 +20,8 @@ deadletters::ReviewRequest reviewRequestOf(const Order& order, const QList<Range
 
 /// Reads the source topic for a plan. Only the messages in `ranges` are as the order will send them.
 Result<std::unique_ptr<client::RecordReader>> openSampleReader(const Order& order, const QList<Range>& ranges);
+/// How the messages that such a reader has returned were compressed. The codec of originals wins over their letters'.
+wire::Packing packingOfSample(const client::RecordReader& reader);
 
 /// The dead letters of one run. It leaves out those that have become unsendable since their plan.
 class RunLetters {
