@@ -30,6 +30,9 @@ struct KeyVersion {
 
     /// Offsets decide where they can be trusted, because the clocks of producers differ.
     [[nodiscard]] bool isOlderThan(const sending::StoredKey& stored) const {
+        // This is the copy that an interrupted resend has left. The run looks again after it has aborted that one.
+        if (!stored.isSettled && stored.timestampMs == timestampMs)
+            return false;
         const bool isInSamePartition = offset >= 0 && stored.partition == partition;
         if (isInSamePartition && original == RestoredLetter::Original::Found)
             return offset < stored.offset;

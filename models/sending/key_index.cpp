@@ -115,8 +115,8 @@ private:
             // A tombstone that may yet be aborted does not count, but such a value does.
             if (!raw.hasKey() || (!m_isCommitted && !raw.hasValue()))
                 continue;
-            const bool isWanted =
-                m_index.note(raw.key, {{}, batch.partition, raw.offset, raw.timestampMs, raw.hasValue()});
+            const bool isWanted = m_index.note(
+                raw.key, {{}, batch.partition, raw.offset, raw.timestampMs, raw.hasValue(), m_isCommitted});
             if (isWanted && m_visit && m_isCommitted)
                 m_visit(wire::recordOf(batch, raw));
         }

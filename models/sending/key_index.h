@@ -19,7 +19,8 @@ struct StoredKey {
     int partition = 0;
     qint64 offset = 0;
     qint64 timestampMs = -1;
-    bool hasValue = true; ///< If not, it is a tombstone.
+    bool hasValue = true;  ///< If not, it is a tombstone.
+    bool isSettled = true; ///< If not, it is in or behind an open transaction, and may turn out to be aborted.
 };
 
 struct LookupBounds {
