@@ -118,7 +118,7 @@ void printLeftOut(const QStringList& sentences) {
 QString verdictOf(const replay::Report& report) {
     const qint64 repeated = report.tally.repeatedMax;
     QStringList clauses;
-    if (report.leftOut.isEmpty() && (report.finished || repeated > 0))
+    if (report.tally.sent > 0 && report.leftOut.isEmpty() && (report.finished || repeated > 0))
         clauses << (!report.isConfirmed
                         ? u"the brokers have acknowledged them, but they could not be compared with the target"_s
                     : repeated > 0         ? u"none is missing"_s

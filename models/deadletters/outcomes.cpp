@@ -233,9 +233,10 @@ Result<RunOutcomes> readRunOutcomes(const client::ClientConfig& config, store::D
                                     const QString& run, JobControl& control) {
     wire::SharedConnections connections;
     const wire::SharedConnections::Use use(&connections);
+    auto shared = wire::sideBySide([&] { return readSharedEntries(config, ResendEntry::keyPrefix(topic)); });
     const auto metadata = TRY(wire::AdminClient(config).metadata());
     const LetterTopic letterTopic = letterTopicIn(metadata, config, topic, database);
-    const auto record = TRY(readResendRecord(letterTopic));
+    const auto record = TRY(resendRecordOf(letterTopic, TRY(shared.get())));
     ResendProgress progress(letterTopic, metadata, record);
     const auto read = TRY(readLetters(config, {topic}, Depth::Whole, control));
 

@@ -8,7 +8,6 @@
 #include "models/wire/fetch_reader.h"
 
 #include <QDeadlineTimer>
-#include <thread>
 
 namespace models::deadletters {
 namespace {
@@ -19,52 +18,52 @@ using namespace Qt::StringLiterals;
 constexpr auto kRecordSilenceMax = 15s;
 constexpr auto kOpenTransactionWait = 2s;
 
-Result<qint64> endOfRecord(client::RecordReader& reader, bool committed) {
-    const auto ends = TRY(reader.offsets({{.partition = {kResendRecordTopic.toString(), 0}}}, committed));
-    const client::OffsetResult end = ends.value(0);
+Result<qint64> highWatermarkOfRecord(client::RecordReader& reader) {
+    if (const auto state = TRY(reader.topicState(kRecordSilenceMax)); state.error)
+        return std::unexpected(*state.error);
+    const client::OffsetResult end =
+        TRY(reader.offsets({{.partition = {kResendRecordTopic.toString(), 0}}}, false)).value(0);
     if (end.error)
         return std::unexpected(*end.error);
     return end.offset;
 }
 
-/// Reads on until the committed messages end, which is at `end` or later.
-Result<void> readEntries(client::RecordReader& reader, qint64 end, const QByteArray& keyPrefix, SharedEntries& shared) {
-    TRY(reader.assign({{0, 0}}));
-    Error silence{ErrorCode::TimedOut, Text::tr("read %1").arg(kResendRecordTopic),
-                  Text::tr("no messages were received, although some were expected"), 0};
-    for (QDeadlineTimer deadline(kRecordSilenceMax); !deadline.hasExpired();) {
-        const auto batch = TRY(reader.poll(2000, 8 << 20, 200ms));
-        for (const auto& record : batch.records) {
-            if (record.key && !record.value)
-                shared.values.remove(*record.key);
-            else if (record.key && record.key->startsWith(keyPrefix))
-                shared.values.insert(*record.key, *record.value);
-        }
-        if (batch.endOffset.value(0, -1) >= end || (!batch.records.isEmpty() && batch.records.last().offset + 1 >= end))
-            return {};
-        if (!batch.records.isEmpty())
-            deadline.setRemainingTime(kRecordSilenceMax);
-        silence = batch.failed.value(0, silence);
-        if (silence.code == ErrorCode::NotAuthorized || silence.code == ErrorCode::Corrupt)
-            break;
+void takeEntries(const QList<client::Record>& records, const QByteArray& keyPrefix, SharedEntries& shared) {
+    for (const auto& record : records) {
+        if (record.key && !record.value)
+            shared.values.remove(*record.key);
+        else if (record.key && record.key->startsWith(keyPrefix))
+            shared.values.insert(*record.key, *record.value);
     }
-    return std::unexpected(silence);
 }
 
+/// It reads up to the high watermark, because committed entries may lie behind another topic's open transaction.
 Result<SharedEntries> readRecordTopic(const client::ClientConfig& config, const QByteArray& keyPrefix) {
     const auto reader = TRY(wire::openReader(config, kResendRecordTopic.toString(), true));
-    if (const auto state = TRY(reader->topicState(kRecordSilenceMax)); state.error)
-        return std::unexpected(*state.error);
-    // Entries that are committed may lie behind the open transaction of another dead-letter topic.
-    const qint64 end = TRY(endOfRecord(*reader, false));
-    qint64 stable = TRY(endOfRecord(*reader, true));
-    for (const QDeadlineTimer deadline(kOpenTransactionWait); stable < end && !deadline.hasExpired();) {
-        std::this_thread::sleep_for(50ms);
-        stable = TRY(endOfRecord(*reader, true));
+    const qint64 end = TRY(highWatermarkOfRecord(*reader));
+    SharedEntries shared;
+    if (end == 0)
+        return shared;
+    TRY(reader->assign({{0, 0}}));
+    Error silence{ErrorCode::TimedOut, Text::tr("read %1").arg(kResendRecordTopic),
+                  Text::tr("no messages were received, although some were expected"), 0};
+    bool isHeldBack = false;
+    for (QDeadlineTimer deadline(kRecordSilenceMax); !deadline.hasExpired();) {
+        const auto batch = TRY(reader->poll(2000, 8 << 20, 200ms));
+        takeEntries(batch.records, keyPrefix, shared);
+        if (batch.endOffset.value(0, -1) >= end || (!batch.records.isEmpty() && batch.records.last().offset + 1 >= end))
+            return shared;
+        if (!batch.records.isEmpty() || !batch.endReached.isEmpty()) {
+            isHeldBack = !batch.endReached.isEmpty();
+            deadline.setRemainingTime(isHeldBack ? kOpenTransactionWait : kRecordSilenceMax);
+        }
+        silence = batch.failed.value(0, silence);
+        if (silence.code == ErrorCode::NotAuthorized || silence.code == ErrorCode::Corrupt)
+            return std::unexpected(silence);
     }
-    SharedEntries shared{.isBehind = stable < end};
-    if (stable > 0)
-        TRY(readEntries(*reader, stable, keyPrefix, shared));
+    if (!isHeldBack)
+        return std::unexpected(silence);
+    shared.isBehind = true;
     return shared;
 }
 

@@ -160,6 +160,27 @@ private slots:
     }
 #endif
 
+    void aRunWaitsForTheEndOfTheRecord() {
+        const auto values = addLetters(2);
+        QCOMPARE(sendBack(u"admin"_s, u"--limit 1"_s).code, 0);
+        QProcess other;
+        other.start(u"kcat"_s,
+                    u"-P -t __samsa_resends -K = -X transactional.id=other -b %1 -F"_s.arg(m_servers).split(u' ')
+                        << loginOf(u"admin"_s));
+        other.write(QByteArray("other=" + QByteArray(9000, 'x') + '\n').repeated(2)); // kcat reads in blocks.
+        QTRY_VERIFY_WITH_TIMEOUT(
+            read(u"__samsa_resends"_s, u"-X isolation.level=read_uncommitted -f %k\\n"_s).contains("other"), kWaitMs);
+        QProcess waiting;
+        start(waiting, u"admin@laptop"_s, u"replay %1.DLT --to-original -y"_s);
+        QByteArray said;
+        QTRY_VERIFY_WITH_TIMEOUT((said += waiting.readAllStandardError()).contains("transaction is open in __samsa"),
+                                 kWaitMs);
+        QCOMPARE(read(m_topic), values.first(1));
+        QCOMPARE(finish(other).code, 0);
+        QCOMPARE(finish(waiting).code, 0);
+        QCOMPARE(read(m_topic), values);
+    }
+
     void everyResendHasAnOutcome() {
         QCOMPARE(addLetters(4).size(), 4);
         QVERIFY(change(u"topic create %1-retry-0 --partitions 1"_s));

@@ -1,6 +1,7 @@
 // Writing and sending on the Compose page, with a real broker.
 #include "models/base/task.h"
 #include "models/compose/library.h"
+#include "models/deadletters/outcomes.h"
 #include "models/masking/cluster_masks.h"
 #include "tests/support/test_registry.h"
 #include "tests/ui/compose/compose_stage.h"
@@ -206,6 +207,11 @@ private slots:
         QVERIFY2(tab.said().contains(u"value.total  -703.81 \u2192 703.81"), qPrintable(tab.said()));
         const auto sent = tab.send();
         QVERIFY(sent && sent->partition == 4 && sent->headers.size() == 1);
+        models::JobControl control;
+        const auto inCluster = models::deadletters::readFailures(
+            m_cluster->session->config().client, nullptr, {u"bills.DLT"_s}, models::deadletters::Depth::Whole, control);
+        const auto resends = inCluster.value().messages.value(0).resends;
+        QVERIFY(resends.size() == 1 && resends[0].isRepaired && resends[0].offset == sent->offset);
         QVERIFY(tab.said().contains(u"creates a duplicate"));
         models::task::waitForIdle(models::task::Lane::Pool);
         ComposeTab again(*m_cluster);
