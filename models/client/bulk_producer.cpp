@@ -27,9 +27,14 @@ struct BulkProducer::Private {
     qint64 groupedBytesMax = 0; ///< librdkafka cannot refuse a message of this size as too large.
     qint64 sentSingly = 0;
 
-    Result<void> handOverGroups() {
+    Result<void> handOverGroups(const std::function<bool()>& keepWaiting = {}) {
         std::vector<qint64> left;
-        if (const auto error = groups ? groups->handOver(topic, left) : RD_KAFKA_RESP_ERR_NO_ERROR; error != 0) {
+        const auto waitForRoom = [&] {
+            rd_kafka_flush(handle, 10);
+            return !firstFailure() && (!keepWaiting || keepWaiting());
+        };
+        if (const auto error = groups ? groups->handOver(topic, left, waitForRoom) : RD_KAFKA_RESP_ERR_NO_ERROR;
+            error != 0) {
             for (const qint64 number : left)
                 lost({number, true});
             failed(native::withFatalReason(
@@ -277,7 +282,7 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
         if (record.headers.isEmpty() && record.sizeBytes() <= d->groupedBytesMax && d->groups->add(record, place))
             return {};
     }
-    TRY(d->handOverGroups());
+    TRY(d->handOverGroups(keepWaiting));
     ++d->sentSingly;
     auto* const to = d->topicOf(topic);
     if (to == nullptr)

@@ -22,7 +22,7 @@ public:
         bool fillsBatches = false;
         bool reportsArrivals = false; ///< It costs a report for each message.
         bool reportsPlaces = false;   ///< flush() will be called. It excludes settle() and `groupsMessages`.
-        /// The caller does not mind if small messages get the current time, and a portion fits the queue.
+        /// The caller does not mind if small messages get the current time.
         bool groupsMessages = false;
     };
     struct Loss {

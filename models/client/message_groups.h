@@ -8,6 +8,7 @@
 #include <QDeadlineTimer>
 #include <QRandomGenerator>
 #include <bit>
+#include <functional>
 #include <librdkafka/rdkafka.h>
 #include <map>
 
@@ -81,25 +82,34 @@ public:
     }
 
     /// Returns the first refusal. Nothing is handed over after that group, and `left` gets the numbers of the rest.
-    rd_kafka_resp_err_t handOver(rd_kafka_topic_t* topic, std::vector<qint64>& left) {
+    /// While the queue is full, it calls `waitForRoom`, which returns false to give up.
+    rd_kafka_resp_err_t handOver(rd_kafka_topic_t* topic, std::vector<qint64>& left,
+                                 const std::function<bool()>& waitForRoom) {
         auto refusal = RD_KAFKA_RESP_ERR_NO_ERROR;
         for (auto& [partition, messages] : std::exchange(m_groups, {})) {
-            const auto count = static_cast<int>(messages.size());
-            const bool isTried = refusal == RD_KAFKA_RESP_ERR_NO_ERROR;
-            if (isTried &&
-                rd_kafka_produce_batch(topic, partition, RD_KAFKA_MSG_F_COPY, messages.data(), count) == count)
-                continue;
-            if (isTried)
-                refusal = std::ranges::find_if(messages, [](const auto& each) { return each.err != 0; })->err;
+            if (refusal == RD_KAFKA_RESP_ERR_NO_ERROR) {
+                refusal = produce(topic, partition, messages);
+                while (refusal == RD_KAFKA_RESP_ERR__QUEUE_FULL && waitForRoom())
+                    refusal = produce(topic, partition, messages);
+            }
             for (const auto& message : messages)
-                if (!isTried || message.err != 0)
-                    left.push_back(numberOfTag(message._private));
+                left.push_back(numberOfTag(message._private));
         }
         m_bytes.clear();
         return refusal;
     }
 
 private:
+    /// Removes the messages that librdkafka has taken. Once its queue is full it takes no later one, so the rest can
+    /// follow in order.
+    static rd_kafka_resp_err_t produce(rd_kafka_topic_t* topic, int partition,
+                                       std::vector<rd_kafka_message_t>& messages) {
+        rd_kafka_produce_batch(topic, partition, RD_KAFKA_MSG_F_COPY, messages.data(),
+                               static_cast<int>(messages.size()));
+        std::erase_if(messages, [](const auto& each) { return each.err == RD_KAFKA_RESP_ERR_NO_ERROR; });
+        return messages.empty() ? RD_KAFKA_RESP_ERR_NO_ERROR : messages.front().err;
+    }
+
     const Partitioner m_partitioner;
     int m_partitions = 0;
     QDeadlineTimer m_fresh;

@@ -36,6 +36,14 @@ private slots:
         for (int partition = 0; partition < 12; ++partition)
             QVERIFY(count(u"-t wide --where partition==%1"_s.arg(partition)) < 90'000);
 
+        // Later transactions hand their messages over in groups, and hold more than the producer's queue.
+        QByteArray numbers;
+        for (int number = 0; number < 400'000; ++number)
+            numbers += QByteArray::number(number) + '\n';
+        QCOMPARE(command(u"topic create ordered --partitions 1 -c dev -y"_s).code, 0);
+        QCOMPARE(command(u"import - -t ordered --lines -c dev -y"_s, numbers).code, 0);
+        QVERIFY(command(u"consume ordered -c dev"_s).out == numbers);
+
         QByteArray letter = "{'value':'" + QByteArray(500, 'x') + "','headers':{'kafka_dlt-original-topic':'small'}}\n";
         letter.replace('\'', '"');
         QCOMPARE(command(u"import - -t dlq -c dev -y"_s, letter.repeated(3000)).code, 0);

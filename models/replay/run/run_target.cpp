@@ -55,6 +55,7 @@ QString RunTarget::transactionalId() const {
 
 client::BulkProducer::Options RunTarget::producerOptions() const {
     const bool isStream = m_prepared.admissions.first()->transfer().isStream;
+    const bool isFileWithoutTimes = !m_order.file.isEmpty() && m_prepared.source.file.newestMs < 0 && !m_order.edits;
     const qint64 reportedMax = m_order.canBeReadAgain() ? kChunkMessages : 1;
     return {.topic = m_order.targetTopic,
             .transactionalId = transactionalId(),
@@ -62,7 +63,7 @@ client::BulkProducer::Options RunTarget::producerOptions() const {
             .fillsBatches = m_prepared.transactional || isStream,
             .reportsArrivals = m_order.offsetCount() <= reportedMax,
             .reportsPlaces = m_prepared.resend.has_value(),
-            .groupsMessages = isStream};
+            .groupsMessages = isStream || isFileWithoutTimes};
 }
 
 Result<void> RunTarget::open(bool hasBegun) {
