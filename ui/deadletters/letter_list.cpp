@@ -210,7 +210,12 @@ void LetterList::fillRows() {
     m_filling.run<QList<ListedRow>>(
         this, m_listing->rows.size() * kRowBytes,
         [listing = m_listing, choice = m_choice] { return rowsOf(listing, choice); },
-        [this](QList<ListedRow> rows) { m_rows->setRows(std::move(rows)); });
+        [this](QList<ListedRow> rows) {
+            // A table that has no rows would take all of them on this thread.
+            if (m_rows->rowCount() == 0 && rows.size() > LetterTable::kRowsAtOnceMax)
+                m_rows->setRows(rows.first(1));
+            m_rows->setRows(std::move(rows));
+        });
 }
 
 Ranges LetterList::ticked() const {

@@ -71,12 +71,15 @@ void addLine(QWidget* box, const QString& text, const QString& button, const std
 
 widgets::PlanText textOfPlan(const Resending& resending) {
     const auto& plan = resending.plan();
+    const auto letters = resending.letters();
     widgets::PlanText text;
     if (plan) {
         text = changes::planText(*plan);
         text.lines.clear();
         text.details.append(std::exchange(text.undo, {}));
         text.affectedTitle = ResendBody::tr("Readers");
+    } else if (letters.sent.count == 0 && !letters.leftOut.isEmpty()) {
+        text.headline = ResendBody::tr("Nothing will be sent.");
     } else if (!resending.parts().isEmpty()) {
         text = replay::refusedText(resending.parts(), plan.error());
     } else if (!plan.error().isEmpty()) {
@@ -85,7 +88,7 @@ widgets::PlanText textOfPlan(const Resending& resending) {
         text.consequences.append(ResendBody::tr("Reading the dead letters and their originals…"));
     }
     // The letters that are left out have their own box.
-    for (const auto& group : resending.letters().leftOut)
+    for (const auto& group : letters.leftOut)
         for (auto* sentences : {&text.warnings, &text.consequences})
             sentences->removeIf([&group](const QString& each) { return each.startsWith(group.sentence().chopped(1)); });
     return text;

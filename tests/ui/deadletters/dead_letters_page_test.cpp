@@ -2,6 +2,7 @@
 #include "models/audit/audit_log.h"
 #include "models/client/record_reader.h"
 #include "models/masking/saved_masks.h"
+#include "models/operations/harm.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/failed_messages.h"
 #include "tests/support/fake_page_context.h"
@@ -410,7 +411,11 @@ private slots:
         }
         QTRY_COMPARE_WITH_TIMEOUT(desk.cell(u"o-0"_s, LetterTable::OutcomeColumn), u"Waiting"_s, kWaitMs);
         desk.clickTick(u"o-0"_s);
+        desk.clickTick(u"o-1"_s);
         desk.clickTick(u"o-2"_s);
+        VERIFY_AT(desk, desk.press(u"Send 1 again…"_s) && desk.comesToSay(u"Nothing will be sent."_s));
+        desk.clickTick(u"o-1"_s); // The open plan follows the ticks.
+        VERIFY_AT(desk, desk.comesToSay(u"1 message will be sent"_s) && desk.press(u"Close"_s));
         desk.window.resize(kNarrow);
         QTRY_VERIFY(desk.causes()->isColumnHidden(CauseTable::BarColumn));
         VERIFY_AT(desk, desk.press(u"Send 2 again…"_s) && desk.comesToSay(u"1 dead letter is left out because"_s));
@@ -422,21 +427,42 @@ private slots:
         desk.keepPicture(u"left-out"_s);
         VERIFY_AT(desk, desk.press(u"Include them"_s) && desk.comesToSay(u"2 messages will be sent"_s));
 
-        // The plan moves beside the rows when there is room, and still needs the consent.
+        // The plan moves beside the rows when there is room.
         desk.window.resize(kWide);
-        QTRY_VERIFY(desk.page->findChild<QComboBox*>() != nullptr && desk.named<QPushButton>(u"Send 2 to shipped"_s));
-        QVERIFY(!desk.offers(u"Send 2 to shipped"_s));
-        const auto boxes = desk.page->findChildren<QCheckBox*>();
-        const auto consent =
-            std::ranges::find_if(boxes, [](const auto* box) { return box->text().contains(u"duplicates"); });
-        QVERIFY(consent != boxes.end());
-        (*consent)->click();
-        desk.keepPicture(u"harm"_s);
+        QTRY_VERIFY(desk.page->findChild<QComboBox*>() != nullptr);
+        VERIFY_AT(desk, desk.comesToSay(u"Messages that were already sent again are included."_s));
         VERIFY_AT(desk, desk.press(u"Send 2 to shipped"_s) && desk.comesToSay(u"2 messages were sent"_s));
         QByteArrayList keys;
         for (const auto& message : contentOf(u"shipped"_s).sliced(3))
             keys << *message.key;
         QCOMPARE(keys, (QByteArrayList{"o-0", "o-0", "o-1"}));
+    }
+
+    void aHarmNeedsItsCheckBox() {
+        QVERIFY(m_failed->topic("aged", 1) && m_failed->topic("aged.DLT", 1));
+        client::Record expired;
+        expired.offset = 7;
+        expired.timestampMs = 1'000'000'000'000;
+        expired.key = expired.value = "old";
+        QVERIFY(reject("aged", expired));
+        Desk desk(m_servers, u"aged.DLT"_s);
+        VERIFY_AT(desk, desk.press(u"Send 1 again…"_s) && desk.comesToSay(u"1 message will be sent"_s));
+        VERIFY_AT(desk, !desk.offers(u"Send 1 to aged"_s));
+        const auto box = [&desk](const QString& text) {
+            const auto boxes = desk.page->findChildren<QCheckBox*>();
+            const auto found = std::ranges::find(boxes, text, &QCheckBox::text);
+            return found != boxes.end() && (*found)->isVisible() ? *found : nullptr;
+        };
+        const QString consent = operations::consentText(operations::HarmKind::Expiry);
+        QTRY_VERIFY(box(consent) != nullptr);
+        desk.keepPicture(u"harm"_s);
+        box(consent)->click();
+        QVERIFY(desk.offers(u"Send 1 to aged"_s));
+
+        box(u"Keep timestamps"_s)->click(); // That avoids the harm.
+        QTRY_VERIFY_WITH_TIMEOUT(box(consent) == nullptr, kWaitMs);
+        VERIFY_AT(desk, desk.press(u"Send 1 to aged"_s) && desk.comesToSay(u"1 message was sent"_s));
+        QVERIFY(contentOf(u"aged"_s).value(0).timestampMs > expired.timestampMs);
     }
 
     void productionNeedsTheUnlockAndTheName() {
