@@ -25,7 +25,9 @@ SharedConnections* SharedConnections::current() {
 
 std::shared_ptr<ClusterLink> SharedConnections::linkTo(const client::ClientConfig& asked) {
     auto config = asked;
-    config.properties.remove(QStringLiteral("partitioner")); // A replay sets it for its producer only.
+    // A replay sets these for its producer only.
+    config.properties.remove(QStringLiteral("partitioner"));
+    config.properties.remove(QStringLiteral("compression.type"));
     const auto now = std::chrono::steady_clock::now();
     const std::lock_guard lock(m_mutex);
     // A firewall may have dropped an idle connection without saying so.
