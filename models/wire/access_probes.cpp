@@ -84,4 +84,11 @@ Result<TransactionalIdUse> useOfTransactionalId(const client::ClientConfig& conf
     return TransactionalIdUse{isOpen, answer.producerEpoch, answer.transactionStartTimeMs};
 }
 
+bool isFencing(const Error& error) {
+    using enum protocol::KafkaError;
+    constexpr int kFencedInLibrary = -144; // RD_KAFKA_RESP_ERR__FENCED
+    const QList<int> codes{kFencedInLibrary, code(ProducerFenced), code(InvalidProducerEpoch), code(InvalidTxnState)};
+    return codes.contains(error.kafkaCode);
+}
+
 } // namespace models::wire

@@ -26,5 +26,7 @@ struct TransactionalIdUse {
     bool operator==(const TransactionalIdUse&) const = default;
 };
 Result<TransactionalIdUse> useOfTransactionalId(const client::ClientConfig& config, const QString& id);
+/// Whether a producer has failed because another one has taken its transactional ID. Pure.
+bool isFencing(const Error& error);
 
 } // namespace models::wire

@@ -296,7 +296,7 @@ private slots:
         const QString letter = write("letter.json", R"({"value":null,"headers":{"__dlq.errors.topic":"copy"}})");
         QCOMPARE(samsa({u"import"_s, letter, u"-b"_s, servers, u"-t"_s, u"dlq"_s, u"-y"_s}).code, 0);
         const auto back = samsa({u"replay"_s, u"-b"_s, servers, u"-t"_s, u"dlq"_s, u"--to-original"_s, u"-y"_s});
-        QVERIFY2(back.code != 0 && back.err.contains("did not copy the message"), back.err);
+        QVERIFY2(back.code != 0 && back.err.contains("it is empty and its original is gone"), back.err);
 
         QCOMPARE(samsa(QStringList{u"import"_s, u"/no/such/file"_s} + here).code, 1);
         QCOMPARE(samsa({u"import"_s, settings}).code, 2);

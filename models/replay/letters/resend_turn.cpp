@@ -1,6 +1,5 @@
 #include "models/replay/letters/resend_turn.h"
 
-#include "embedded-broker/protocol/kafka_error.h"
 #include "models/replay/text.h"
 #include "models/wire/access_probes.h"
 
@@ -50,10 +49,7 @@ Result<void> ResendTurn::await(bool mayBeOwn) {
 }
 
 bool ResendTurn::noteFencing(const Error& error) {
-    using enum broker::protocol::KafkaError;
-    constexpr int kFencedInLibrary = -144; // RD_KAFKA_RESP_ERR__FENCED
-    const QList<int> codes{kFencedInLibrary, code(ProducerFenced), code(InvalidProducerEpoch), code(InvalidTxnState)};
-    m_isFenced = m_prepared.transactional && codes.contains(error.kafkaCode);
+    m_isFenced = m_prepared.transactional && wire::isFencing(error);
     m_fencings += m_isFenced ? 1 : 0;
     return m_isFenced;
 }
