@@ -104,7 +104,10 @@ void TickTable::placeHeaderBox() {
     const auto* header = horizontalHeader();
     const QRect section(header->sectionViewportPosition(kTickColumn), 0, header->sectionSize(kTickColumn),
                         header->height());
-    m_all->setGeometry(tickRect(section, layoutDirection()));
+    QRect box = tickRect(section, layoutDirection());
+    box.setTop(section.top());
+    box.setBottom(section.bottom());
+    m_all->setGeometry(box);
     m_all->setVisible(!isColumnHidden(kTickColumn));
 }
 
