@@ -16,6 +16,11 @@ bool isSmallLetterTopic(const session::Topic& topic) {
     return topic.bytes < 0 ? topic.messages <= 100 : topic.messages <= 1000 && topic.bytes <= 2'000'000;
 }
 
+/// Offsets also count transaction markers and repeated letters, so only reading shows that all were sent again.
+bool isReadAfterResends(const session::Topic& topic) {
+    return topic.messages <= Letters::kListedMax && topic.bytes <= 64'000'000;
+}
+
 QString topicListing(const QString& name, const QStringList& letterTopics, const session::TopicsSnapshot& topics) {
     for (const auto& origin : topicsFailingInto(name)) {
         const auto belongs = [&origin](const QString& each) { return isDeadLetterTopicOf(each, origin); };
@@ -88,7 +93,8 @@ WaitingLetters countLettersIn(const session::Topic& topic, bool mayRead, const L
     waiting.basis = (*shared)->isBehind ? QString() : basis;
     waiting.count = {offsetsNotSent(topic, record->sentRanges()),
                      Certainty::atMost(Text::tr("the messages were not read"))};
-    if (!mayRead || waiting.isDenied)
+    const bool hasResends = !record->sentRanges().isEmpty();
+    if (waiting.isDenied || (!mayRead && (!hasResends || !isReadAfterResends(topic))))
         return waiting;
     JobControl control;
     const auto read = readLetters(source.config, {topic.name, source.masks}, Depth::Whole, control);

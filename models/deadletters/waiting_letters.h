@@ -1,6 +1,7 @@
 #pragma once
 // Counts the messages of a cluster that are open or have failed again. Dead-letter topics are found by their names. A
-// few small ones are read, and the others are counted by their offsets, which gives an upper bound.
+// few small ones are read, as are those of which letters were sent again. The others are counted by their offsets,
+// which gives an upper bound.
 
 #include "models/client/client_config.h"
 #include "models/masking/masks.h"

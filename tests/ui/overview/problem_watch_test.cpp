@@ -28,11 +28,11 @@ private slots:
         QVERIFY2(cluster.start(), cluster.logs().c_str());
         using Failed = tests::FailedMessages;
         Failed failed(QByteArray::fromStdString(cluster.bootstrap()));
-        for (const char* topic : {"orders", "orders.DLT", "big-dlq", "empty.DLT"})
+        for (const char* topic : {"orders", "orders.DLT", "big-dlq", "empty.DLT", "repeated-dlq"})
             QVERIFY(failed.topic(topic, 1));
         for (const int offset : {40, 41, 42}) // Dead letters of one original would count as sent back together.
             QVERIFY(failed.send("orders.DLT", "o", "{}", Failed::spring("orders", 0, offset, "java.lang.Error")));
-        QVERIFY(failed.send("big-dlq", "b", "{}", Failed::spring("big", 0, 1, "java.lang.Error"), 1001));
+        QVERIFY(failed.send("big-dlq", "without failure headers", "{}", {}, 1001));
 
         const auto database = models::store::Database::open(home.path() + u"/samsa.db"_s).value();
         models::session::SessionConfig config;
@@ -81,6 +81,12 @@ private slots:
 
         QVERIFY(failed.send("empty.DLT", "without failure headers", "{}", {}));
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed|empty.DLT: \u2264 1 failed"_s, kWaitMs);
+
+        // A large topic is read once somebody has sent from it, so its count can reach zero.
+        QVERIFY(failed.send("repeated-dlq", "r", "{}", Failed::spring("repeated", 0, 1, "java.lang.Error"), 1001));
+        QTRY_VERIFY_WITH_TIMEOUT(badges().contains(u"repeated-dlq: \u2264 1001 failed"), kWaitMs);
+        QVERIFY(noteSent(u"repeated-dlq"_s, 0));
+        QTRY_VERIFY_WITH_TIMEOUT(!badges().contains(u"repeated-dlq"), kWaitMs);
     }
 };
 
