@@ -137,19 +137,20 @@ std::optional<QByteArray> ImportEncoder::fieldOfEncodedValue(const client::Recor
 }
 
 std::expected<bool, QString> ImportEncoder::encode(client::Record& record, QStringList& caveats,
-                                                   const QString& keyField) const {
-    const bool valueHadSchema = TRY(encodePart(record, false, caveats));
+                                                   const QString& keyField, bool isKnownValid) const {
+    const bool valueHadSchema = TRY(encodePart(record, false, caveats, isKnownValid));
     if (!keyField.isEmpty() && !valueHadSchema) {
         // A number stays a number, although the decoder shows some as dates or as symbols of an enum.
         auto key = fieldOfEncodedValue(record, keyField);
         if (key && (isNumberText(*key) || !isNumberText(*record.key)))
             record.key = std::move(key);
     }
-    const bool keyHadSchema = TRY(encodePart(record, true, caveats));
+    const bool keyHadSchema = TRY(encodePart(record, true, caveats, isKnownValid));
     return keyHadSchema || valueHadSchema;
 }
 
-std::expected<bool, QString> ImportEncoder::encodePart(client::Record& record, bool ofKey, QStringList& caveats) const {
+std::expected<bool, QString> ImportEncoder::encodePart(client::Record& record, bool ofKey, QStringList& caveats,
+                                                       bool isKnownValid) const {
     const auto& schema = ofKey ? m_key : m_value;
     auto& bytes = ofKey ? record.key : record.value;
     if (!schema || !bytes)
@@ -179,7 +180,8 @@ std::expected<bool, QString> ImportEncoder::encodePart(client::Record& record, b
     }
     std::string encoded;
     QString unchecked;
-    if (const auto fault = encoder.write(*value, encoded, &unchecked))
+    if (const auto fault =
+            isKnownValid ? encoder.writeAgain(*value, encoded) : encoder.write(*value, encoded, &unchecked))
         return refuse(fault->text);
     if (!unchecked.isEmpty() && !caveats.contains(unchecked))
         caveats.append(unchecked);

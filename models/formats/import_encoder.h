@@ -28,13 +28,15 @@ public:
     /// Encodes the key and the value in place. Null parts, and parts that name a schema already, stay as they are; it
     /// returns whether there was one of the latter. An error is a sentence without the number of the line.
     /// If the key was taken from the value's `keyField`, it follows that field: 1001.0 becomes 1001 for a long.
-    std::expected<bool, QString> encode(client::Record& record, QStringList& caveats,
-                                        const QString& keyField = {}) const;
+    /// `isKnownValid` says that this encoder has accepted the same message before.
+    std::expected<bool, QString> encode(client::Record& record, QStringList& caveats, const QString& keyField = {},
+                                        bool isKnownValid = false) const;
 
 private:
     [[nodiscard]] std::optional<QByteArray> fieldOfEncodedValue(const client::Record& record,
                                                                 const QString& path) const;
-    std::expected<bool, QString> encodePart(client::Record& record, bool ofKey, QStringList& caveats) const;
+    std::expected<bool, QString> encodePart(client::Record& record, bool ofKey, QStringList& caveats,
+                                            bool isKnownValid) const;
 
     std::optional<sending::LoadedSchema> m_key, m_value;
     bool m_hasCells; ///< The values are rows of a table, in which every cell is text.

@@ -16,6 +16,7 @@ UnitReader::UnitReader(ImportFormat format, ImportOptions options, const ImportT
 }
 
 MessageRead UnitReader::read(const ImportUnit& unit) {
+    m_isKnownValid = unit.isKnownValid;
     ExportNotes notes;
     auto message = messageOf(unit, m_format, caveats, notes);
     if (!message || !*message)
@@ -33,7 +34,7 @@ MessageRead UnitReader::read(const ImportUnit& unit) {
 std::expected<bool, QString> UnitReader::encode(client::Record& record) {
     if (!m_encoder)
         return false;
-    return m_encoder->encode(record, caveats, m_isKeyFromValue ? m_options.keyField : QString());
+    return m_encoder->encode(record, caveats, m_isKeyFromValue ? m_options.keyField : QString(), m_isKnownValid);
 }
 
 void UnitReader::takeKeyFromValue(client::Record& record) {

@@ -31,7 +31,7 @@ private:
     const ImportOptions m_options;
     const std::shared_ptr<const ImportEncoder> m_encoder;
     std::optional<DecodedEdits> m_decoded;
-    bool m_isKeyFromValue = false;
+    bool m_isKeyFromValue = false, m_isKnownValid = false; ///< They describe the last message.
     bool m_hasMissedKeyField = false;
 };
 

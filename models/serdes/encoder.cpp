@@ -175,13 +175,19 @@ void Encoder::frame(const EncoderOptions& options) {
 }
 
 std::optional<ValueFault> Encoder::write(const JsonValue& value, std::string& to, QString* unchecked) const {
-    to += m_prefix;
     if (m_schema->kind() == SchemaKind::Json) {
         const SchemaCheck check = static_cast<const JsonSchema&>(*m_schema).check(value);
         if (!check.fault.isEmpty())
             return ValueFault{check.kind, check.location, check.fault};
         if (unchecked != nullptr && !check.unchecked.isEmpty())
             *unchecked = check.unchecked;
+    }
+    return writeAgain(value, to);
+}
+
+std::optional<ValueFault> Encoder::writeAgain(const JsonValue& value, std::string& to) const {
+    to += m_prefix;
+    if (m_schema->kind() == SchemaKind::Json) {
         appendJson(to, value);
         return std::nullopt;
     }

@@ -36,6 +36,8 @@ public:
     /// JSON Schema could not be applied in full, `unchecked` receives a sentence that says why.
     [[nodiscard]] std::optional<ValueFault> write(const JsonValue& value, std::string& to,
                                                   QString* unchecked = nullptr) const;
+    /// The same for a value that write() has accepted before. It skips the JSON Schema, which takes most of the time.
+    [[nodiscard]] std::optional<ValueFault> writeAgain(const JsonValue& value, std::string& to) const;
     /// The headers that each message needs.
     [[nodiscard]] const QList<Header>& headers() const { return m_headers; }
     [[nodiscard]] const Schema& schema() const { return *m_schema; }
