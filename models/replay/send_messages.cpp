@@ -31,8 +31,10 @@ QString SendMessages::auditKind() const {
 }
 
 QJsonObject SendMessages::toJson() const {
-    return {
-        {u"kind"_s, auditKind()}, {u"id"_s, order.id}, {u"from"_s, order.sourceTopic}, {u"to"_s, order.targetTopic}};
+    return {{u"kind"_s, u"SendMessages"_s},
+            {u"id"_s, order.id},
+            {u"from"_s, order.sourceTopic},
+            {u"to"_s, order.targetTopic}};
 }
 
 Result<SendMessages> SendMessages::fromJson(const QJsonObject& json) {
