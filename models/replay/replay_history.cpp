@@ -101,7 +101,9 @@ Result<std::optional<SentBefore>> sentBefore(ReplayStore& store, const Order& or
     std::optional<SentBefore> before;
     for (const auto& replay : newest) {
         const bool isRestarted = replay.id == order.replaces && order.restart != Order::Restart::None;
-        if (isRestarted || replay.tally.sent == 0 || !isSimilar(replay, order) || usedEarlierTopics(replay, order))
+        const bool isItself = replay.id == order.id && !isForgotten(replay);
+        if (isRestarted || isItself || replay.tally.sent == 0 || !isSimilar(replay, order) ||
+            usedEarlierTopics(replay, order))
             continue;
         const auto whole = TRY(store.find(replay.id));
         if (const qint64 offsets = whole ? overlap(*whole, order) : 0; offsets > 0) {

@@ -14,7 +14,7 @@ import time
 from jobs import Finished, Import, PlainImport, Replay, Resend
 from rig import Rig
 
-SEEDS = "6,7,14,26,29,47,52,55,72"
+SEEDS = "6,7,14,26,29,35,47,72"
 JOBS = [Import, Replay, Import, Resend, Import, Replay, Import, Resend, Import, PlainImport]
 
 

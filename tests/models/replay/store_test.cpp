@@ -49,8 +49,9 @@ private slots:
             ReplayStore store(models::store::Database::open(path).value());
             QVERIFY(!store.unfinished(QStringLiteral("asked")).value());
             QVERIFY(store.begin(order, QStringLiteral("asked"), true));
-            QVERIFY(store.checkpoint(order.id, {{0, 7}, {1, 5}}, {7, 700, 0}));
-            QVERIFY(store.checkpoint(order.id, {{0, 25}}, {12, 1200, 3}));
+            QVERIFY(store.checkpoint(order.id, {{0, 7}, {1, 5}, {2, 9}}, {7, 700, 0}));
+            // It replaces all positions, because a rewind of the target can take one away.
+            QVERIFY(store.checkpoint(order.id, {{0, 25}, {1, 5}}, {12, 1200, 3}));
         }
         ReplayStore store(models::store::Database::open(path).value());
         const auto found = store.unfinished(QStringLiteral("asked")).value();
