@@ -48,6 +48,8 @@ UnfinishedImport settleImport(replay::ReplayContext& context, const models::oper
     UnfinishedImport unfinished{
         .arrived = describe(arrived, prepared.source.file.format.framing),
         .json = {{u"linesArrived"_s, arrived.count}, {u"moreMayHaveArrived"_s, !arrived.isExact}}};
+    if (failure != nullptr && failure->code == ErrorCode::ChangedMeanwhile)
+        unfinished = {}; // The lines may be other ones by now, or gone from the target.
     if (!replay::isPipedInput(order.file))
         return unfinished;
     if (arrived.isNothing() && !order.named) { // The pipe can run again, and a failing script leaves no copies behind.

@@ -81,6 +81,8 @@ public:
     }
 
     [[nodiscard]] Error explain(Error error, bool mayHaveArrived) const override {
+        if (m_watch.hasFoundLoss())
+            return error;
         const qint64 sent = m_run.arrived.tally.sent + m_run.progress.sentToOtherTopics();
         const QString arrivals =
             sent == 0 ? (mayHaveArrived ? Text::tr("Some messages may have arrived.") : Text::tr("No message arrived."))

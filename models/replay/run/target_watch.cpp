@@ -139,7 +139,8 @@ Result<bool> TargetWatch::compare(qint64 sent, const client::Arrivals& arrivals)
                 return areKnown(m_marks.value(topic).start) && areKnown(seen->value(topic).ends);
             });
         }
-        if (looks == kLooksMax)
+        m_hasFoundLoss = looks == kLooksMax;
+        if (m_hasFoundLoss)
             return std::unexpected(judged.error());
         std::this_thread::sleep_for(kPauseBetweenLooks);
     }

@@ -26,6 +26,8 @@ public:
     Result<bool> compare(qint64 sent, const client::Arrivals& arrivals = {});
     /// The same, unless the last comparison was a moment ago.
     Result<void> compareIfDue(qint64 sent);
+    /// Whether a comparison has failed.
+    [[nodiscard]] bool hasFoundLoss() const { return m_hasFoundLoss; }
 
 private:
     struct Seen {
@@ -43,6 +45,7 @@ private:
     std::optional<wire::AdminClient> m_cluster;
     std::future<Result<SeenTopics>> m_start;
     QDeadlineTimer m_due;
+    bool m_hasFoundLoss = false;
 };
 
 /// What has become of the messages that a stored replay sent to the target of a plan.

@@ -86,6 +86,18 @@ class RunCommandsTest(unittest.TestCase):
         self.assertEqual(self.rig.read(self.topic)[-len(LINES) - 1:], ["new", *LINES])
         self.assertEqual(self.listed(), [])
 
+    def test_a_run_that_loses_its_topic_does_not_say_that_lines_arrived(self) -> None:
+        run = self.start_slowly(*self.importing)
+        wait_until(lambda: bool(self.rig.read(self.topic)))
+        run.send(signal.SIGSTOP)
+        self.rig.delete(self.topic)
+        self.rig.create(self.topic)
+        run.send(signal.SIGCONT)
+        ended = run.wait()
+        self.assertNotEqual(ended.code, 0)
+        if "was deleted after sending began" in ended.err:  # A broker may refuse a batch before Samsa looks.
+            self.assertNotRegex(ended.err, "Lines 1 to|arrived before that")
+
     def test_a_lost_position_is_no_success(self) -> None:
         self.stop(*self.importing, "--id", "lost")
         self.rig.must("group", "delete", "samsa-replay-lost", "-y")
