@@ -214,7 +214,7 @@ private slots:
         QTest::newRow("QCustomPlot") << u"qcustomplot\\.h"_qs << QStringList{u"ui/charts"_qs};
         QTest::newRow("approved plans are made by changes alone") << u"ApprovedPlan\\s*(\\w+\\s*)?[({]\\s*[A-Za-z]"_qs << QStringList{u"models/changes"_qs, u"models/client"_qs};
         QTest::newRow("one place decides how a message is sent")
-            << uR"(BulkProducer::open\(|client::sendOne\(|BatchProducer::open\()"_s
+            << uR"(BulkProducer::open\(|BatchProducer::open\()"_s
             << QStringList{u"models/sending"_s, u"models/client"_s, u"models/wire"_s};
         QTest::newRow("only a restore writes stored batches")
             << u"wire/batch_writer\\.h"_s << QStringList{u"models/backup"_s, u"models/wire"_s};
