@@ -2307,8 +2307,8 @@
     <translation>eine Sicherung ist entweder maskiert oder enthält die Originale</translation></message>
   <message><source>a bucket's address takes only endpoint, region, profile and addressing_style</source>
     <translation>die Adresse eines Buckets erlaubt nur endpoint, region, profile und addressing_style</translation></message>
-  <message><source>a copy cannot undo compaction, the retention of brokers, or the deletion of Kafka's own topics; make a backup instead</source>
-    <translation>mit einer Kopie lassen sich Compaction, die Retention von Brokern und das Löschen von Kafkas eigenen Topics nicht rückgängig machen; erstellen Sie stattdessen eine Sicherung</translation></message>
+  <message><source>a copy cannot undo compaction, a loss in topics that Samsa cannot name, or the deletion of Kafka's own topics; make a backup instead</source>
+    <translation>eine Kopie kann weder Compaction noch einen Verlust in Topics, die Samsa nicht benennen kann, noch das Löschen von Kafkas eigenen Topics rückgängig machen; erstellen Sie stattdessen eine Sicherung</translation></message>
   <message><source>a manifest</source>
     <translation>ein Manifest</translation></message>
   <message><source>a message does not fit into its batch</source>
@@ -2663,8 +2663,8 @@
     <translation>%1, Partition %2: Offsets %3 bis %4</translation></message>
   <message numerus="yes"><source>%Ln message(s) arrived in %1.</source>
     <translation><numerusform>%Ln Nachricht ist in %1 angekommen.</numerusform><numerusform>%Ln Nachrichten sind in %1 angekommen.</numerusform></translation></message>
-  <message><source>A group counts as having read a message once it has committed an offset past it. Processing may still have failed again.</source>
-    <translation>Eine Nachricht gilt als gelesen, sobald die Gruppe einen Offset dahinter committet hat. Die Verarbeitung kann trotzdem erneut fehlgeschlagen sein.</translation></message>
+  <message><source>A group counts as having read a message once it has committed an offset past it.</source>
+    <translation>Eine Nachricht gilt als von einer Gruppe gelesen, sobald diese einen Offset dahinter committet hat.</translation></message>
   <message><source>No group reads %1.</source>
     <translation>Keine Gruppe liest %1.</translation></message>
   <message><source>Nothing can be sent with these settings.</source>
@@ -2854,6 +2854,8 @@
     <translation>es würde jetzt Clients betreffen</translation></message>
   <message><source>it would now delete data</source>
     <translation>es würde jetzt Daten löschen</translation></message>
+  <message><source>it would now do harm that the plan did not show</source>
+    <translation>die Änderung würde jetzt einen Schaden anrichten, der nicht in ihrem Plan stand</translation></message>
   <message><source>its harms were not allowed: %1</source>
     <translation>die Schäden der Änderung wurden nicht erlaubt: %1</translation></message>
   <message><source>killed</source>
@@ -2882,8 +2884,6 @@
     <translation>der Stapel enthält keine Änderungen</translation></message>
   <message><source>the change was made on %1, and can only be undone there</source>
     <translation>die Änderung wurde auf %1 vorgenommen und kann nur dort rückgängig gemacht werden</translation></message>
-  <message><source>it would now do harm that the plan did not show</source>
-    <translation>die Änderung würde jetzt einen Schaden anrichten, der nicht in ihrem Plan stand</translation></message>
   <message><source>the cluster is not connected</source>
     <translation>der Cluster ist nicht verbunden</translation></message>
   <message><source>the connection no longer leads to %1</source>
@@ -3423,8 +3423,6 @@
     <translation>%1  neu: %2</translation></message>
   <message><source>%1  removed</source>
     <translation>%1  entfernt</translation></message>
-  <message><source>%1 (to send plain text anyway, use --%2 text)</source>
-    <translation>%1 (um trotzdem reinen Text zu senden, verwenden Sie --%2 text)</translation></message>
   <message><source>%1 has a schema, so its consumers may fail on plain text.</source>
     <translation>%1 hat ein Schema, daher können die Consumer an reinem Text scheitern.</translation></message>
   <message><source>%1 has no schema to generate values from; give --subject, or a VALUE with placeholders such as '{"id": {{sequence}}}'</source>
@@ -3443,24 +3441,6 @@
     <translation>%1 Werte</translation></message>
   <message><source>%1, from message %2</source>
     <translation>%1, ab Nachricht %2</translation></message>
-  <message><source>%1, which takes %2</source>
-    <translation>%1, das dauert %2</translation></message>
-  <message><source>%1. %2</source>
-    <translation>%1. %2</translation></message>
-  <message><source>%1; %2 arrived</source>
-    <translation>%1; angekommen: %2</translation></message>
-  <message><source>%1; %2 arrived, and up to %3 more may have</source>
-    <translation>%1; angekommen: %2, möglicherweise bis zu %3 weitere</translation></message>
-  <message><source>%1; these messages did not arrive: %2</source>
-    <translation>%1; diese Nachrichten sind nicht angekommen: %2</translation></message>
-  <message><source>%1; these messages may have arrived: %2</source>
-    <translation>%1; diese Nachrichten sind möglicherweise angekommen: %2</translation></message>
-  <message><source>%1; without idempotence, a retry may have repeated or reordered some</source>
-    <translation>%1; ohne Idempotenz kann ein erneuter Versuch einige verdoppelt oder umsortiert haben</translation></message>
-  <message><source>%1; without idempotence, a retry may have stored it twice</source>
-    <translation>%1; ohne Idempotenz kann ein erneuter Versuch die Nachricht doppelt gespeichert haben</translation></message>
-  <message><source>'%1' is not a line number or a range, as in 5-9,12,40-</source>
-    <translation>„%1“ ist weder eine Zeilennummer noch ein Bereich wie in 5-9,12,40-</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
     <translation>--%1 %2 kann nicht mit den Optionen eines Schemas kombiniert werden</translation></message>
   <message><source>--%1 must be a whole number from %2 to %3</source>
@@ -3503,8 +3483,6 @@
     <translation>Ein Vorname</translation></message>
   <message><source>A header as NAME=VALUE.</source>
     <translation>Ein Header als NAME=VALUE.</translation></message>
-  <message><source>A header as NAME=VALUE. The value may have placeholders.</source>
-    <translation>Ein Header als NAME=VALUE. Der Wert darf Platzhalter enthalten.</translation></message>
   <message><source>A header has both a colon and an equals sign, and Samsa takes %1 as its name.</source>
     <translation>Ein Header enthält sowohl einen Doppelpunkt als auch ein Gleichheitszeichen, und Samsa verwendet %1 als seinen Namen.</translation></message>
   <message><source>A header's name cannot contain a zero byte.</source>
@@ -3543,10 +3521,6 @@
     <translation>Eine ganze Zahl im Bereich</translation></message>
   <message><source>Add %1</source>
     <translation>%1 hinzufügen</translation></message>
-  <message><source>All consumers of the topic will receive it.</source>
-    <translation>Alle Consumer des Topics werden sie erhalten.</translation></message>
-  <message><source>All consumers of the topic will receive them.</source>
-    <translation>Alle Consumer des Topics werden sie erhalten.</translation></message>
   <message><source>An English word</source>
     <translation>Ein englisches Wort</translation></message>
   <message><source>An IPv4 address that is reserved for examples</source>
@@ -3563,8 +3537,6 @@
     <translation>Mindestens %1 von %2 angekommen.</translation></message>
   <message><source>At least %1, still counting</source>
     <translation>Mindestens %1, Zählung läuft</translation></message>
-  <message><source>Cannot be undone.</source>
-    <translation>Kann nicht rückgängig gemacht werden.</translation></message>
   <message><source>Cannot use the schema. %1</source>
     <translation>Das Schema kann nicht verwendet werden. %1</translation></message>
   <message><source>Change to %1</source>
@@ -3583,16 +3555,12 @@
     <translation>Löscht den Key nur, wenn das Topic Compaction verwendet. Das kann Samsa nicht feststellen.</translation></message>
   <message><source>Deletes the key.</source>
     <translation>Löscht den Key.</translation></message>
-  <message><source>How a key decides. Without it, as the keys in the topic show.</source>
-    <translation>Wie der Key die Partition bestimmt. Ohne Angabe wird das an den Keys im Topic erkannt.</translation></message>
   <message><source>How the value is written. Without it, with a schema if the topic has one, and else as text.</source>
     <translation>Wie der Wert geschrieben wird. Ohne Angabe mit einem Schema, falls das Topic eines hat, sonst als Text.</translation></message>
   <message><source>If the name ends at the colon, write an equals sign there.</source>
     <translation>Wenn der Name am Doppelpunkt endet, schreiben Sie dort ein Gleichheitszeichen.</translation></message>
   <message><source>In the key: %1</source>
     <translation>Im Key: %1</translation></message>
-  <message><source>It has already been sent again. Sending it once more creates a duplicate.</source>
-    <translation>Sie wurde bereits erneut gesendet. Ein weiteres Senden erzeugt ein Duplikat.</translation></message>
   <message><source>It names a schema already.</source>
     <translation>Sie verweist bereits auf ein Schema.</translation></message>
   <message><source>Like --%1, for the key.</source>
@@ -3629,26 +3597,10 @@
     <translation>Samsa hasht den Key mit %1, wie die Producer dieses Topics. Geprüft wurden %2 ihrer Keys.</translation></message>
   <message><source>Samsa hashes the key with %1. No known partitioner explains the %2 keys that it checked.</source>
     <translation>Samsa hasht den Key mit %1. Kein bekannter Partitioner passt zu den %2 geprüften Keys.</translation></message>
-  <message><source>Send %1</source>
-    <translation>%1 senden</translation></message>
-  <message><source>Send %1 to %2</source>
-    <translation>%1 an %2 senden</translation></message>
   <message><source>Send a null key with made-up values or with a template.</source>
     <translation>Bei erzeugten Werten oder einer Vorlage einen Null-Key senden.</translation></message>
   <message><source>Send a null value, which deletes the key in a compacted topic.</source>
     <translation>Einen Null-Wert senden, der in einem Topic mit Compaction den Key löscht.</translation></message>
-  <message><source>Send at most this many messages per second.</source>
-    <translation>Höchstens so viele Nachrichten pro Sekunde senden.</translation></message>
-  <message><source>Send lines</source>
-    <translation>Zeilen senden</translation></message>
-  <message><source>Send lines to %1</source>
-    <translation>Zeilen an %1 senden</translation></message>
-  <message><source>Send message</source>
-    <translation>Nachricht senden</translation></message>
-  <message><source>Send message to %1</source>
-    <translation>Nachricht an %1 senden</translation></message>
-  <message><source>Send messages</source>
-    <translation>Nachrichten senden</translation></message>
   <message><source>Send messages or test data</source>
     <translation>Nachrichten oder Testdaten senden</translation></message>
   <message><source>Send one message</source>
@@ -3663,16 +3615,12 @@
     <translation>Senden an %1</translation></message>
   <message><source>Sends a null value. Nothing is deleted.</source>
     <translation>Sendet null als Wert. Es wird nichts gelöscht.</translation></message>
-  <message><source>Sent a message to %1</source>
-    <translation>Nachricht an %1 gesendet</translation></message>
   <message><source>Sent a tombstone to %1</source>
     <translation>Tombstone an %1 gesendet</translation></message>
-  <message><source>Sent to %1</source>
-    <translation>An %1 gesendet</translation></message>
   <message><source>Show</source>
     <translation>Anzeigen</translation></message>
-  <message><source>Start from this template of the Send page. Other options override it.</source>
-    <translation>Von dieser Vorlage der Seite „Senden“ ausgehen. Andere Optionen haben Vorrang.</translation></message>
+  <message><source>Start from this template of the page Compose. Other options override it.</source>
+    <translation>Von dieser Vorlage der Seite „Verfassen“ ausgehen. Andere Optionen haben Vorrang.</translation></message>
   <message><source>Stopped sending to %1 after %2 of %3</source>
     <translation>Senden an %1 gestoppt (%2 von %3)</translation></message>
   <message><source>Take the key from this field of the value, such as customer.id. Values that are made up from the schema use their ID field by default.</source>
@@ -3683,8 +3631,6 @@
     <translation>So viele Hexadezimalziffern</translation></message>
   <message><source>That many random bytes, as base64</source>
     <translation>So viele zufällige Bytes, als Base64</translation></message>
-  <message><source>The Protobuf message type, such as shop.Order.</source>
-    <translation>Der Protobuf-Nachrichtentyp, etwa shop.Order.</translation></message>
   <message><source>The bytes are sent without a check against the subject %1, so the topic's consumers may fail on them.</source>
     <translation>Die Bytes werden ohne Prüfung gegen das Subject %1 gesendet, daher können die Consumer des Topics an ihnen scheitern.</translation></message>
   <message><source>The bytes differ from those of the original.</source>
@@ -3693,8 +3639,8 @@
     <translation>Die Anzahl muss zwischen 1 und %1 liegen.</translation></message>
   <message><source>The following applies only to the tombstones that arrived.</source>
     <translation>Das Folgende gilt nur für die Tombstones, die angekommen sind.</translation></message>
-  <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
-    <translation>Key und Wert werden wie angegeben gesendet. Mit samsa send können Sie sie nach einem Schema kodieren oder Testdaten erzeugen. Zeilen oder eine Datei senden Sie mit samsa produce oder samsa import.</translation></message>
+  <message><source>The key and the value are encoded with the topic's schemas, if it has any. Binary data and bytes that name a schema are sent as they are. To generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
+    <translation>Key und Wert werden mit den Schemas des Topics kodiert, falls es welche hat. Binärdaten und Bytes, die ein Schema nennen, werden unverändert gesendet. Testdaten erzeugen Sie mit samsa send. Zeilen oder eine Datei senden Sie mit samsa produce oder samsa import.</translation></message>
   <message><source>The key depends on the time of sending.</source>
     <translation>Der Key hängt vom Sendezeitpunkt ab.</translation></message>
   <message><source>The key has been deleted. This message gives it a value again.</source>
@@ -3727,8 +3673,6 @@
     <translation>Die aufgeführten Werte der Reihe nach</translation></message>
   <message><source>The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
     <translation>Der Zeitstempel der Nachricht, etwa 2026-11-26T14:00. Ohne Angabe gilt die aktuelle Zeit.</translation></message>
-  <message><source>The messages' timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
-    <translation>Der Zeitstempel der Nachrichten, etwa 2026-11-26T14:00. Ohne Angabe die aktuelle Zeit.</translation></message>
   <message><source>The number of messages to skip cannot be negative.</source>
     <translation>Die Anzahl zu überspringender Nachrichten darf nicht negativ sein.</translation></message>
   <message><source>The output of samsa consume can differ from run to run. If it does no harm to send lines twice, as with tombstones, leave out --only-lines. Otherwise compare the input with the topic. Next time, save the input to a file first, or use 'samsa import -', which keeps a pipe's input.</source>
@@ -3745,8 +3689,6 @@
     <translation>Die Rate darf nicht negativ sein.</translation></message>
   <message><source>The schema is not loaded yet.</source>
     <translation>Das Schema ist noch nicht geladen.</translation></message>
-  <message><source>The subject whose schema encodes the value. Without it, the topic's.</source>
-    <translation>Das Subject, dessen Schema den Wert kodiert. Ohne Angabe das des Topics.</translation></message>
   <message><source>The text is empty, but it must be JSON.</source>
     <translation>Der Text ist leer, muss aber JSON sein.</translation></message>
   <message><source>The topic has only one partition.</source>
@@ -3757,14 +3699,14 @@
     <translation>Das Topic. Eine Vorlage hat ihr eigenes.</translation></message>
   <message><source>The value, as text.</source>
     <translation>Der Wert als Text.</translation></message>
-  <message><source>The value: JSON for a schema, or any text. It may have placeholders such as {{uuid}}.</source>
-    <translation>Der Wert: JSON für ein Schema oder beliebiger Text. Er darf Platzhalter wie {{uuid}} enthalten.</translation></message>
+  <message><source>The value: JSON for a schema, or any text. It may have placeholders such as {{uuid}}, and so may the key and the headers.</source>
+    <translation>Der Wert: JSON für ein Schema oder beliebiger Text. Er darf Platzhalter wie {{uuid}} enthalten, ebenso der Key und die Header.</translation></message>
   <message><source>The values of these keys will be deleted from %1.</source>
     <translation>Die Werte dieser Keys werden aus %1 gelöscht.</translation></message>
-  <message><source>The version of the subject. Without it, the latest.</source>
-    <translation>Die Version des Subjects. Ohne Angabe die neueste.</translation></message>
   <message><source>There is no placeholder {{%1}}.</source>
     <translation>Den Platzhalter {{%1}} gibt es nicht.</translation></message>
+  <message><source>This dead letter is empty, and its original is gone or cannot be read.</source>
+    <translation>Dieser Dead Letter ist leer, und sein Original ist nicht mehr vorhanden oder nicht lesbar.</translation></message>
   <message><source>This is not valid JSON: %1.</source>
     <translation>Das ist kein gültiges JSON: %1.</translation></message>
   <message><source>This is not valid base64.</source>
@@ -3781,14 +3723,10 @@
     <translation>Verwenden Sie %1.</translation></message>
   <message><source>Values and keys are encoded with the topic's schemas, if it has any. The short name, samsa send, reads standard input if no value is given.</source>
     <translation>Werte und Keys werden mit den Schemas des Topics kodiert, falls es welche hat. Die Kurzform samsa send liest die Standardeingabe, wenn kein Wert angegeben ist.</translation></message>
-  <message><source>Waiting for the brokers</source>
-    <translation>Warten auf die Broker</translation></message>
   <message><source>When the message is sent</source>
     <translation>Der Sendezeitpunkt der Nachricht</translation></message>
   <message><source>Where the key is stored</source>
     <translation>Wo der Key gespeichert ist</translation></message>
-  <message><source>Where the schema's ID goes. Without it, as in the topic's newest messages.</source>
-    <translation>Wo die ID des Schemas steht. Ohne Angabe wie in den neuesten Nachrichten des Topics.</translation></message>
   <message><source>With the field's decimal places</source>
     <translation>Mit den Dezimalstellen des Felds</translation></message>
   <message><source>Without a key, the producer chooses the partition.</source>
@@ -3815,8 +3753,6 @@
     <translation>nach Key (%1)</translation></message>
   <message><source>empty</source>
     <translation>leer</translation></message>
-  <message><source>find out whether %1 has a schema</source>
-    <translation>herausfinden, ob %1 ein Schema hat</translation></message>
   <message><source>first key</source>
     <translation>erster Key</translation></message>
   <message><source>first value</source>
@@ -3841,8 +3777,6 @@
     <translation>sie passt nicht zum Schema</translation></message>
   <message><source>it does not have the key separator</source>
     <translation>sie enthält das Key-Trennzeichen nicht</translation></message>
-  <message><source>it has not been planned</source>
-    <translation>es gibt dafür noch keinen Plan</translation></message>
   <message><source>it is a whole exported message. To send such messages with their keys and headers, use 'samsa import -'. To send each line as a value, add --format text</source>
     <translation>sie ist eine vollständige exportierte Nachricht. Um solche Nachrichten mit Keys und Headern zu senden, verwenden Sie „samsa import -“. Um jede Zeile als Wert zu senden, ergänzen Sie --format text</translation></message>
   <message><source>it is larger than 16 MB. To send a file of many messages, use Import</source>
@@ -3887,12 +3821,8 @@
     <translation>Partition</translation></message>
   <message><source>partition %1</source>
     <translation>Partition %1</translation></message>
-  <message><source>partition %1, offset %2</source>
-    <translation>Partition %1, Offset %2</translation></message>
   <message><source>partitions %1</source>
     <translation>Partitionen %1</translation></message>
-  <message><source>rate</source>
-    <translation>Rate</translation></message>
   <message><source>read the original message</source>
     <translation>Originalnachricht lesen</translation></message>
   <message><source>rename the template</source>
@@ -3909,14 +3839,10 @@
     <translation>dies als Befehl anzeigen</translation></message>
   <message><source>size</source>
     <translation>Größe</translation></message>
-  <message><source>stopped after %1 had arrived</source>
-    <translation>gestoppt; angekommen: %1</translation></message>
   <message><source>template %1</source>
     <translation>Vorlage %1</translation></message>
   <message><source>the %1 is not UTF-8; to send other bytes, use samsa topic send</source>
     <translation>%1 ist kein UTF-8; andere Bytes senden Sie mit samsa topic send</translation></message>
-  <message><source>the content of messages is not stored, so it must be entered again</source>
-    <translation>der Inhalt von Nachrichten wird nicht gespeichert und muss daher erneut eingegeben werden</translation></message>
   <message><source>the input cannot be read: %1</source>
     <translation>die Eingabe lässt sich nicht lesen: %1</translation></message>
   <message><source>the input has changed, so the lines that --only-lines passes over are not those that were sent before</source>
@@ -3927,16 +3853,12 @@
     <translation>die Eingabe ist leer, daher gibt es nichts zu senden</translation></message>
   <message><source>the input looks like JSON over several lines, but is not one valid value; to send several such values, use samsa import</source>
     <translation>die Eingabe sieht wie mehrzeiliges JSON aus, ist aber kein einzelner gültiger Wert; mehrere solche Werte senden Sie mit samsa import</translation></message>
-  <message><source>the list of lines is empty</source>
-    <translation>die Liste der Zeilen ist leer</translation></message>
-  <message><source>the message does not fit the schema</source>
-    <translation>die Nachricht passt nicht zum Schema</translation></message>
   <message><source>the number of its partitions has changed, so keys go elsewhere; refresh and send again</source>
     <translation>die Anzahl der Partitionen hat sich geändert, daher landen Keys woanders; aktualisieren Sie und senden Sie erneut</translation></message>
   <message><source>the value must be JSON for the subject %1; to send plain text, use --format text</source>
     <translation>der Wert muss JSON für das Subject %1 sein; reinen Text senden Sie mit --format text</translation></message>
-  <message><source>this cluster has no templates; save one on the Send page</source>
-    <translation>dieser Cluster hat keine Vorlagen; speichern Sie eine auf der Seite „Senden“</translation></message>
+  <message><source>this cluster has no templates; save one on the page Compose</source>
+    <translation>dieser Cluster hat keine Vorlagen; speichern Sie eine auf der Seite „Verfassen“</translation></message>
   <message><source>this cluster's templates are: %1</source>
     <translation>die Vorlagen dieses Clusters sind: %1</translation></message>
   <message><source>timestamp</source>
@@ -5626,24 +5548,246 @@
 </context>
 <context>
   <name>DeadLetters</name>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 und %2 weitere</translation></message>
+  <message><source>%1 could not be read (%2), so dead letters that were sent again may count as open.</source>
+    <translation>%1 konnte nicht gelesen werden (%2), daher gelten erneut gesendete Dead Letters möglicherweise als offen.</translation></message>
+  <message><source>%1 dead letter is left out because %2 already sent it.</source>
+    <translation>%1 Dead Letter wird ausgelassen, weil er schon von %2 gesendet wurde.</translation></message>
+  <message><source>%1 dead letter is left out because another has the same original.</source>
+    <translation>%1 Dead Letter wird ausgelassen, weil ein anderer dasselbe Original hat.</translation></message>
+  <message><source>%1 dead letter is left out because it is empty and its original is gone.</source>
+    <translation>%1 Dead Letter wird ausgelassen, weil er leer und sein Original nicht mehr vorhanden ist.</translation></message>
+  <message><source>%1 dead letter is left out because it was already sent again.</source>
+    <translation>%1 Dead Letter wird ausgelassen, weil er schon erneut gesendet wurde.</translation></message>
+  <message><source>%1 dead letter is left out because its key has a newer value.</source>
+    <translation>%1 Dead Letter wird ausgelassen, weil sein Key einen neueren Wert hat.</translation></message>
+  <message><source>%1 dead letters are left out because %2 already sent them.</source>
+    <translation>%1 Dead Letters werden ausgelassen, weil sie schon von %2 gesendet wurden.</translation></message>
+  <message><source>%1 dead letters are left out because others have the same originals.</source>
+    <translation>%1 Dead Letters werden ausgelassen, weil andere dieselben Originale haben.</translation></message>
+  <message><source>%1 dead letters are left out because their keys have newer values.</source>
+    <translation>%1 Dead Letters werden ausgelassen, weil ihre Keys neuere Werte haben.</translation></message>
+  <message><source>%1 dead letters are left out because they are empty and their originals are gone.</source>
+    <translation>%1 Dead Letters werden ausgelassen, weil sie leer und ihre Originale nicht mehr vorhanden sind.</translation></message>
+  <message><source>%1 dead letters are left out because they were already sent again.</source>
+    <translation>%1 Dead Letters werden ausgelassen, weil sie schon erneut gesendet wurden.</translation></message>
+  <message><source>%1 is compacted, and Samsa could not check all of it for newer values (%2). These messages may replace some.</source>
+    <translation>%1 verwendet Compaction, und Samsa konnte es nicht vollständig auf neuere Werte prüfen (%2). Diese Nachrichten könnten einige davon ersetzen.</translation></message>
+  <message><source>%1 is not named as a dead-letter topic, so only its newest messages were read</source>
+    <translation>%1 ist dem Namen nach kein Dead-Letter-Topic, daher wurden nur seine neuesten Nachrichten gelesen</translation></message>
+  <message><source>%1 message failed again.</source>
+    <translation>%1 Nachricht ist erneut fehlgeschlagen.</translation></message>
+  <message><source>%1 message is waiting for %2.</source>
+    <translation>%1 Nachricht wartet auf %2.</translation></message>
+  <message><source>%1 message was read by %2.</source>
+    <translation>%1 Nachricht wurde von %2 gelesen.</translation></message>
+  <message><source>%1 messages are waiting for %2.</source>
+    <translation>%1 Nachrichten warten auf %2.</translation></message>
+  <message><source>%1 messages failed again.</source>
+    <translation>%1 Nachrichten sind erneut fehlgeschlagen.</translation></message>
+  <message><source>%1 messages were read by %2.</source>
+    <translation>%1 Nachrichten wurden von %2 gelesen.</translation></message>
+  <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
+    <translation>Ein Dead-Letter-Topic oder das Topic, dessen Dead Letters Sie suchen.</translation></message>
+  <message><source>An example of each cause</source>
+    <translation>Ein Beispiel je Ursache</translation></message>
+  <message><source>Cause</source>
+    <translation>Ursache</translation></message>
+  <message><source>Count</source>
+    <translation>Anzahl</translation></message>
+  <message><source>Dead letters by cause</source>
+    <translation>Dead Letters nach Ursache</translation></message>
+  <message><source>Dead-letter topics</source>
+    <translation>Dead-Letter-Topics</translation></message>
+  <message><source>Error</source>
+    <translation>Fehler</translation></message>
+  <message><source>Error text</source>
+    <translation>Fehlertext</translation></message>
+  <message><source>Exception</source>
+    <translation>Exception</translation></message>
+  <message><source>Failed again</source>
+    <translation>Erneut fehlgeschlagen</translation></message>
+  <message><source>First</source>
+    <translation>Zuerst</translation></message>
+  <message><source>For each cause, it shows how many messages are open, and how many that were sent again are waiting, were read or failed again. Without a topic, it lists the dead-letter topics.</source>
+    <translation>Zeigt für jede Ursache, wie viele Nachrichten offen sind und wie viele der erneut gesendeten warten, gelesen wurden oder erneut fehlgeschlagen sind. Ohne Topic werden die Dead-Letter-Topics aufgelistet.</translation></message>
+  <message><source>Forget</source>
+    <translation>Verwerfen</translation></message>
+  <message><source>Forget the failure header %1</source>
+    <translation>Fehler-Header %1 verwerfen</translation></message>
+  <message><source>Forget these names</source>
+    <translation>Diese Namen verwerfen</translation></message>
+  <message><source>Forgot the failure header %1</source>
+    <translation>Fehler-Header %1 verworfen</translation></message>
+  <message><source>Group</source>
+    <translation>Gruppe</translation></message>
+  <message><source>It has been sent once more since.</source>
+    <translation>Die Nachricht wurde seitdem noch einmal gesendet.</translation></message>
+  <message><source>Kafka Connect writes failure headers only with errors.deadletterqueue.context.headers.enable=true. If your application writes its own, name them (samsa topic failure-headers).</source>
+    <translation>Kafka Connect schreibt Fehler-Header nur mit errors.deadletterqueue.context.headers.enable=true. Wenn Ihre Anwendung eigene schreibt, benennen Sie diese (samsa topic failure-headers).</translation></message>
+  <message><source>Last</source>
+    <translation>Zuletzt</translation></message>
+  <message><source>List dead letters by cause</source>
+    <translation>Dead Letters nach Ursache auflisten</translation></message>
+  <message><source>Lists, traces, masks and replays then treat messages with these headers as dead letters. Numbers may be text or big-endian.</source>
+    <translation>Listen, Verfolgung, Maskierung und Replays behandeln Nachrichten mit diesen Headern dann als Dead Letters. Zahlen dürfen Text oder Big-Endian sein.</translation></message>
+  <message><source>Messages</source>
+    <translation>Nachrichten</translation></message>
+  <message><source>Messages in %1 that have no failure headers: %2.</source>
+    <translation>Nachrichten in %1 ohne Fehler-Header: %2.</translation></message>
+  <message><source>Messages with the header %1 will count as dead letters, in every cluster.</source>
+    <translation>Nachrichten mit dem Header %1 gelten künftig in jedem Cluster als Dead Letters.</translation></message>
+  <message><source>Messages with the header %1 will no longer count as dead letters.</source>
+    <translation>Nachrichten mit dem Header %1 gelten künftig nicht mehr als Dead Letters.</translation></message>
+  <message><source>Name failure headers</source>
+    <translation>Fehler-Header benennen</translation></message>
+  <message><source>Name the failure header %1</source>
+    <translation>Fehler-Header %1 benennen</translation></message>
+  <message><source>Name the headers of your own dead letters</source>
+    <translation>Header Ihrer eigenen Dead Letters benennen</translation></message>
+  <message><source>Named the failure header %1</source>
+    <translation>Fehler-Header %1 benannt</translation></message>
+  <message><source>No dead letters were found.</source>
+    <translation>Es wurden keine Dead Letters gefunden.</translation></message>
+  <message><source>No topic has a name like %1.DLT or %1-dlq. If the dead letters go to another topic, name that one instead.</source>
+    <translation>Kein Topic hat einen Namen wie %1.DLT oder %1-dlq. Wenn die Dead Letters in ein anderes Topic gehen, geben Sie dieses an.</translation></message>
+  <message><source>No topic has a name like orders.DLT or orders-dlq.</source>
+    <translation>Kein Topic ist dem Namen nach ein Dead-Letter-Topic.</translation></message>
+  <message><source>Not all dead letters were read, so it may have failed again.</source>
+    <translation>Nicht alle Dead Letters wurden gelesen, daher kann die Nachricht erneut fehlgeschlagen sein.</translation></message>
+  <message><source>Offset</source>
+    <translation>Offset</translation></message>
+  <message><source>Only topics with names such as orders.DLT or orders-dlq are listed. To see the causes in any topic: %1</source>
+    <translation>Nur Topics mit Namen wie orders.DLT oder orders-dlq werden aufgelistet. So sehen Sie die Ursachen in einem beliebigen Topic: %1</translation></message>
+  <message><source>Open</source><comment>a dead letter that has not been sent again</comment>
+    <translation>Offen</translation></message>
+  <message><source>Origin</source>
+    <translation>Herkunft</translation></message>
+  <message><source>Partition</source>
+    <translation>Partition</translation></message>
+  <message><source>Read</source><comment>a message that its group has read</comment>
+    <translation>Gelesen</translation></message>
+  <message><source>Remove the saved names that have this header for the topic.</source>
+    <translation>Die gespeicherten Namen entfernen, die diesen Header für das Topic verwenden.</translation></message>
+  <message><source>Samsa cannot read the settings of %1. If it is compacted, these messages replace the values of their keys, even newer ones.</source>
+    <translation>Samsa kann die Einstellungen von %1 nicht lesen. Falls es Compaction verwendet, ersetzen diese Nachrichten die Werte ihrer Keys, auch neuere.</translation></message>
+  <message><source>Samsa did not record where it arrived.</source>
+    <translation>Samsa hat nicht festgehalten, wo die Nachricht angekommen ist.</translation></message>
+  <message><source>Save</source>
+    <translation>Speichern</translation></message>
+  <message><source>Some of the dead letters were not found any more.</source>
+    <translation>Einige der Dead Letters wurden nicht mehr gefunden.</translation></message>
+  <message><source>Somebody is sending dead letters again, so some that count as open may have been sent.</source>
+    <translation>Jemand sendet gerade Dead Letters erneut, daher können einige, die als offen gelten, schon gesendet sein.</translation></message>
+  <message><source>Stop reading after this many seconds.</source>
+    <translation>Das Lesen nach so vielen Sekunden beenden.</translation></message>
+  <message><source>The dead letter does not name the group that failed.</source>
+    <translation>Der Dead Letter nennt die Gruppe nicht, in der er fehlgeschlagen ist.</translation></message>
+  <message><source>The dead letters are still being read.</source>
+    <translation>Die Dead Letters werden noch gelesen.</translation></message>
+  <message><source>The dead letters of %1 are masked, including their error texts.</source>
+    <translation>Die Dead Letters von %1 sind maskiert, einschließlich ihrer Fehlertexte.</translation></message>
+  <message><source>The dead letters of %1 were read from %2.</source>
+    <translation>Die Dead Letters von %1 wurden aus %2 gelesen.</translation></message>
+  <message><source>The group %1 has no committed offsets for %2.</source>
+    <translation>Die Gruppe %1 hat keine committeten Offsets für %2.</translation></message>
+  <message><source>The header with the consumer group that failed.</source>
+    <translation>Der Header mit der Consumer-Gruppe, in der die Nachricht fehlgeschlagen ist.</translation></message>
+  <message><source>The header with the original's offset.</source>
+    <translation>Der Header mit dem Offset des Originals.</translation></message>
+  <message><source>The header with the original's partition.</source>
+    <translation>Der Header mit der Partition des Originals.</translation></message>
+  <message><source>The header with the original's timestamp, in milliseconds.</source>
+    <translation>Der Header mit dem Zeitstempel des Originals, in Millisekunden.</translation></message>
+  <message><source>The header with the text of the error.</source>
+    <translation>Der Header mit dem Text des Fehlers.</translation></message>
+  <message><source>The header with the topic in which the message failed.</source>
+    <translation>Der Header mit dem Topic, in dem die Nachricht fehlgeschlagen ist.</translation></message>
+  <message><source>The header with the type of the error, by which letters are grouped.</source>
+    <translation>Der Header mit dem Typ des Fehlers, nach dem Dead Letters gruppiert werden.</translation></message>
   <message><source>The message and its error text are withheld, because it could not be masked. %1</source>
     <translation>Die Nachricht und ihr Fehlertext werden zurückgehalten, weil sie nicht maskiert werden konnte. %1</translation></message>
   <message><source>The message has no value.</source>
     <translation>Die Nachricht hat keinen Wert.</translation></message>
-  <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing here to send again. Send the original instead: %1, partition %2, offset %3.</source>
-    <translation>Die Share-Gruppe hat die Nachricht nicht kopiert (errors.deadletterqueue.copy.record.enable), daher lässt sich hier nichts erneut senden. Senden Sie stattdessen das Original: %1, Partition %2, Offset %3.</translation></message>
+  <message><source>The messages of %1 have no failure headers that Samsa knows.</source>
+    <translation>Die Nachrichten von %1 haben keine Fehler-Header, die Samsa kennt.</translation></message>
+  <message><source>The names are kept on this computer. No cluster is changed.</source>
+    <translation>Die Namen werden auf diesem Computer gespeichert. Kein Cluster wird geändert.</translation></message>
+  <message><source>The offsets of the group %1 could not be read (%2).</source>
+    <translation>Die Offsets der Gruppe %1 konnten nicht gelesen werden (%2).</translation></message>
+  <message><source>The outcome of %1 message is unknown.</source>
+    <translation>Das Ergebnis von %1 Nachricht ist unbekannt.</translation></message>
+  <message><source>The outcome of %1 messages is unknown.</source>
+    <translation>Das Ergebnis von %1 Nachrichten ist unbekannt.</translation></message>
+  <message><source>The retry topic %1 could not be read (%2).</source>
+    <translation>Das Retry-Topic %1 konnte nicht gelesen werden (%2).</translation></message>
+  <message><source>The topic %1 has been deleted since, or is hidden from this login.</source>
+    <translation>Das Topic %1 wurde inzwischen gelöscht oder ist für diese Anmeldung nicht sichtbar.</translation></message>
+  <message><source>These dead letters do not name their offsets, so a new failure cannot be recognized.</source>
+    <translation>Diese Dead Letters nennen ihre Offsets nicht, daher ist ein neuer Fehlschlag nicht erkennbar.</translation></message>
+  <message><source>They will no longer get the masks of the topics that they came from.</source>
+    <translation>Für sie gilt dann nicht mehr die Maskierung der Topics, aus denen sie stammen.</translation></message>
+  <message><source>This login may not read %1, so dead letters that others have sent again count as open.</source>
+    <translation>Diese Anmeldung darf %1 nicht lesen, daher gelten Dead Letters, die andere erneut gesendet haben, als offen.</translation></message>
+  <message><source>Timestamp</source>
+    <translation>Zeitstempel</translation></message>
+  <message><source>To send</source>
+    <translation>Zu senden</translation></message>
+  <message><source>To send those that are open or failed again (--cause TEXT chooses one cause): %1</source>
+    <translation>So senden Sie die offenen und die erneut fehlgeschlagenen (--cause TEXT wählt eine Ursache): %1</translation></message>
+  <message><source>Topic</source>
+    <translation>Topic</translation></message>
+  <message><source>Undo restores the names as they are now.</source>
+    <translation>Rückgängigmachen stellt die jetzigen Namen wieder her.</translation></message>
+  <message><source>Unknown</source>
+    <translation>Unbekannt</translation></message>
+  <message><source>Waiting</source>
+    <translation>Wartet</translation></message>
+  <message><source>Without the partition and the offset, Samsa cannot fetch the originals, so it will send the letters themselves.</source>
+    <translation>Ohne Partition und Offset kann Samsa die Originale nicht abrufen und sendet daher die Dead Letters selbst.</translation></message>
+  <message><source>Your own headers</source>
+    <translation>Eigene Header</translation></message>
+  <message><source>an entry for %1 is damaged, or a newer version of Samsa has written it</source>
+    <translation>ein Eintrag für %1 ist beschädigt oder stammt von einer neueren Samsa-Version</translation></message>
   <message><source>it has no leader</source>
     <translation>sie hat keinen Leader</translation></message>
+  <message><source>it is damaged. Delete it, and name the headers again</source>
+    <translation>die Datei ist beschädigt. Löschen Sie sie, und benennen Sie die Header erneut</translation></message>
+  <message><source>it needs a name</source>
+    <translation>sie braucht einen Namen</translation></message>
   <message><source>masked</source>
     <translation>maskiert</translation></message>
+  <message numerus="yes"><source>masking withholds %Ln dead letter(s) of %1</source>
+    <translation><numerusform>die Maskierung hält %Ln Dead Letter von %1 zurück</numerusform><numerusform>die Maskierung hält %Ln Dead Letters von %1 zurück</numerusform></translation></message>
+  <message><source>no failure headers are saved with this name</source>
+    <translation>unter diesem Namen sind keine Fehler-Header gespeichert</translation></message>
   <message><source>no messages were received, although some were expected</source>
     <translation>es kamen keine Nachrichten an, obwohl welche erwartet wurden</translation></message>
+  <message><source>only the first %1 dead letters of %2 were compared with those that were sent again</source>
+    <translation>nur die ersten %1 Dead Letters von %2 wurden mit den erneut gesendeten verglichen</translation></message>
   <message><source>only the start is shown</source>
     <translation>nur der Anfang wird angezeigt</translation></message>
+  <message><source>others may have sent some of them again</source>
+    <translation>andere haben möglicherweise einige davon erneut gesendet</translation></message>
+  <message><source>partition %1 of %2 was not read to its end (%3)</source>
+    <translation>Partition %1 von %2 wurde nicht bis zum Ende gelesen (%3)</translation></message>
   <message><source>read %1</source>
     <translation>%1 lesen</translation></message>
+  <message><source>stopped</source>
+    <translation>gestoppt</translation></message>
+  <message><source>the brokers did not answer in time</source>
+    <translation>die Broker haben nicht rechtzeitig geantwortet</translation></message>
+  <message><source>the messages were not read</source>
+    <translation>die Nachrichten wurden nicht gelesen</translation></message>
   <message><source>the time limit was reached</source>
     <translation>das Zeitlimit wurde erreicht</translation></message>
+  <message><source>there is no such topic</source>
+    <translation>dieses Topic gibt es nicht</translation></message>
+  <message><source>these failure headers are already saved</source>
+    <translation>diese Fehler-Header sind bereits gespeichert</translation></message>
+  <message><source>unknown error</source>
+    <translation>unbekannter Fehler</translation></message>
 </context>
 <context>
   <name>Decoder</name>
@@ -9284,6 +9428,8 @@
     <translation>Die ID des Mitglieds, seine Instanz-ID oder eine Client-ID, die kein anderes Mitglied hat.</translation></message>
   <message><source>The name of the new group.</source>
     <translation>Der Name der neuen Gruppe.</translation></message>
+  <message><source>The offset is beyond the end of %1, so the group would skip all that it has not read there.</source>
+    <translation>Der Offset liegt hinter dem Ende von %1, daher würde die Gruppe alles überspringen, was sie dort noch nicht gelesen hat.</translation></message>
   <message><source>The problem began at %1.</source>
     <translation>Das Problem begann um %1.</translation></message>
   <message><source>The problem began before %1.</source>
@@ -12969,12 +13115,12 @@
     <translation>%1 Gruppen lesen nicht mehr, und %2 ist am weitesten im Rückstand.</translation></message>
   <message><source>%1 groups keep rebalancing, and %2 is furthest behind.</source>
     <translation>%1 Gruppen sind immer wieder im Rebalancing, und %2 ist am weitesten im Rückstand.</translation></message>
-  <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
-    <translation><numerusform>%1 enthält %2 Dead Letter, der nicht erneut gesendet wurde.</numerusform><numerusform>%1 enthält %2 Dead Letters, die nicht erneut gesendet wurden.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
+    <translation><numerusform>%1 enthält %2 Dead Letter, der noch erneut zu senden ist.</numerusform><numerusform>%1 enthält %2 Dead Letters, die noch erneut zu senden sind.</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>soeben %1</translation></message>
-  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
-    <translation><numerusform>%1 Nachricht von %2 ist in %3 fehlgeschlagen und wurde nicht erneut gesendet.</numerusform><numerusform>%1 Nachrichten von %2 sind in %3 fehlgeschlagen und wurden nicht erneut gesendet.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
+    <translation><numerusform>%1 Nachricht aus %2 ist in %3 fehlgeschlagen und noch erneut zu senden.</numerusform><numerusform>%1 Nachrichten aus %2 sind in %3 fehlgeschlagen und noch erneut zu senden.</numerusform></translation></message>
   <message><source>%1 of %2 up.</source>
     <translation>%1 von %2 in Betrieb.</translation></message>
   <message numerus="yes"><source>%1 partition(s)</source>
@@ -14808,8 +14954,16 @@
     <translation>%1 (%2 Nachricht)</translation></message>
   <message><source>%1 (%2 messages)</source>
     <translation>%1 (%2 Nachrichten)</translation></message>
+  <message><source>%1 (%2), every line checked</source>
+    <translation>%1 (%2), jede Zeile geprüft</translation></message>
+  <message><source>%1 (about %2)</source>
+    <translation>%1 (etwa %2)</translation></message>
   <message><source>%1 (missing, because its rule removes it)</source>
     <translation>%1 (fehlt, weil seine Regel es entfernt)</translation></message>
+  <message><source>%1 (size unknown)</source>
+    <translation>%1 (Größe unbekannt)</translation></message>
+  <message><source>%1 (to send plain text anyway, use --%2 text)</source>
+    <translation>%1 (um trotzdem reinen Text zu senden, verwenden Sie --%2 text)</translation></message>
   <message><source>%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.</source>
     <translation>%1 akzeptiert höchstens %2 Bytes (max.message.bytes), aber eine der Nachrichten belegt %3.</translation></message>
   <message><source>%1 and %2</source>
@@ -14824,18 +14978,32 @@
     <translation>%1 ändert in %2 der Nachrichten seinen Typ. Ein Wert, der kein JSON ist, etwa 12,5, wird als Text geschrieben.</translation></message>
   <message><source>%1 contains secrets of Kafka Connect. The copy works only with their originals (--show-originals), which it stores in clear.</source>
     <translation>%1 enthält Secrets von Kafka Connect. Das Kopieren funktioniert nur mit deren Originalen (--show-originals), die dabei im Klartext gespeichert werden.</translation></message>
+  <message><source>%1 dead letter is sent as it is, because its original is gone or cannot be read.</source>
+    <translation>%1 Dead Letter wird so gesendet, wie er ist, weil sein Original nicht mehr vorhanden oder nicht lesbar ist.</translation></message>
+  <message><source>%1 dead letters are sent as they are, because their originals are gone or cannot be read.</source>
+    <translation>%1 Dead Letters werden so gesendet, wie sie sind, weil ihre Originale nicht mehr vorhanden oder nicht lesbar sind.</translation></message>
   <message><source>%1 dead letters name the same partition and offset as another, but differ in content or time, as they do if their topic was created again. They are all sent.</source>
     <translation>%1 Dead Letters nennen dieselbe Partition und denselben Offset wie ein anderer, unterscheiden sich aber in Inhalt oder Zeit, etwa weil ihr Topic neu erstellt wurde. Sie werden alle gesendet.</translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms), so old messages would be deleted soon after they arrive.</source>
     <translation>%1 löscht Nachrichten, die älter sind als %2 (retention.ms), daher würden alte Nachrichten bald nach ihrer Ankunft gelöscht.</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
     <translation>%1 hat ein Schema (%2, Subject %3).</translation></message>
+  <message><source>%1 has already sent it again. Sending it once more creates a duplicate.</source>
+    <translation>Die Nachricht wurde schon von %1 erneut gesendet. Ein weiteres Senden erzeugt ein Duplikat.</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
     <translation>%1 hat weniger Partitionen als beim Fehlschlagen der Nachrichten. Nachrichten, deren Partition fehlt, werden nach Key verteilt.</translation></message>
+  <message><source>%1 has lost messages that %2 had sent, because it was deleted, rewound or truncated. Sending starts over.</source>
+    <translation>%1 hat Nachrichten verloren, die %2 gesendet hatte, weil es gelöscht, zurückgespult oder gekürzt wurde. Das Senden beginnt von vorn.</translation></message>
   <message numerus="yes"><source>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</source>
     <translation><numerusform>%1 hat für %n seiner Partitionen keinen Leader. Das Senden wartet und schlägt fehl, wenn kein Leader gewählt wird.</numerusform><numerusform>%1 hat für %n seiner Partitionen keinen Leader. Das Senden wartet und schlägt fehl, wenn kein Leader gewählt wird.</numerusform></translation></message>
   <message><source>%1 has no partition %2.</source>
     <translation>%1 hat keine Partition %2.</translation></message>
+  <message><source>%1 has sent this dead letter again in the meantime</source>
+    <translation>dieser Dead Letter wurde inzwischen von %1 erneut gesendet</translation></message>
+  <message><source>%1 has several event types, so choose one of these Protobuf messages (%2message): %3</source>
+    <translation>%1 hat mehrere Ereignistypen; wählen Sie daher eine dieser Protobuf-Nachrichten (%2message): %3</translation></message>
+  <message><source>%1 has several event types, so choose one of these subjects (%2subject): %3</source>
+    <translation>%1 hat mehrere Ereignistypen; wählen Sie daher eines dieser Subjects (%2subject): %3</translation></message>
   <message><source>%1 holds dead letters of masked topics. The copy masks them by the rules of those topics.</source>
     <translation>%1 enthält Dead Letters maskierter Topics. Beim Kopieren werden sie nach den Regeln dieser Topics maskiert.</translation></message>
   <message><source>%1 inherits the masking rules %2.</source>
@@ -14844,6 +15012,8 @@
     <translation>%1 ist eine Zahl, die wie in Tabellenkalkulationen Tage seit 1900 zählen könnte. Formatieren Sie die Spalte als 2026-11-26 oder 2026-11-26T14:05:00Z.</translation></message>
   <message numerus="yes"><source>%1 is compacted, and these messages would replace the newer values of at least %n key(s).</source>
     <translation><numerusform>%1 verwendet Compaction, und diese Nachrichten würden den neueren Wert von mindestens %n Key ersetzen.</numerusform><numerusform>%1 verwendet Compaction, und diese Nachrichten würden die neueren Werte von mindestens %n Keys ersetzen.</numerusform></translation></message>
+  <message><source>%1 is compacted, and this message would replace a newer value of its key.</source>
+    <translation>%1 verwendet Compaction, und diese Nachricht würde einen neueren Wert ihres Keys ersetzen.</translation></message>
   <message><source>%1 is compacted, so each message needs a key.</source>
     <translation>%1 verwendet Compaction, daher braucht jede Nachricht einen Key.</translation></message>
   <message><source>%1 is compacted, so these messages replace the values of their keys, even newer ones.</source>
@@ -14856,16 +15026,12 @@
     <translation>%1 fehlt in %2 der Nachrichten oder ist null oder leer. Sie werden alle gesendet.</translation></message>
   <message><source>%1 is not compacted, so a tombstone deletes nothing. Consumers receive it as a null value.</source>
     <translation>%1 verwendet keine Compaction, daher löscht ein Tombstone nichts. Consumer erhalten ihn als Nullwert.</translation></message>
-  <message><source>%1 is not named as a dead-letter topic, so only its newest messages were read</source>
-    <translation>%1 ist dem Namen nach kein Dead-Letter-Topic, daher wurden nur seine neuesten Nachrichten gelesen</translation></message>
   <message><source>%1 keeps only %2 in each partition (retention.bytes), so some of these messages would be deleted soon after they arrive. To keep them, raise its retention first.</source>
     <translation>%1 behält in jeder Partition nur %2 (retention.bytes), daher würden einige dieser Nachrichten bald nach ihrer Ankunft gelöscht. Um sie zu behalten, erhöhen Sie zuerst seine Retention.</translation></message>
   <message><source>%1 left out, by %2</source>
     <translation>%1 ausgelassen, nach %2</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
     <translation>%1 wie die Quelle, Replikationsfaktor %2</translation></message>
-  <message><source>%1 line checked, %2</source>
-    <translation>%1 Zeile geprüft, %2</translation></message>
   <message><source>%1 lines checked, %2</source>
     <translation>%1 Zeilen geprüft, %2</translation></message>
   <message><source>%1 may hold personal data and will be copied as it is.</source>
@@ -14896,6 +15062,8 @@
     <translation>%1 weitere Nachricht lässt sich nicht so ändern.</translation></message>
   <message><source>%1 more messages cannot be changed like this.</source>
     <translation>%1 weitere Nachrichten lassen sich nicht so ändern.</translation></message>
+  <message><source>%1 of %2</source>
+    <translation>%1 von %2</translation></message>
   <message><source>%1 of the messages could not be decoded to compare %2. They are all sent.</source>
     <translation>%1 der Nachrichten ließen sich für den Vergleich von %2 nicht decodieren. Sie werden alle gesendet.</translation></message>
   <message><source>%1 on %2</source>
@@ -14904,14 +15072,14 @@
     <translation>%1 auf %2 (%3)</translation></message>
   <message><source>%1 partitions</source>
     <translation>%1 Partitionen</translation></message>
-  <message><source>%1 refuses messages from the future (message.timestamp.after.max.ms).</source>
-    <translation>%1 lehnt Nachrichten aus der Zukunft ab (message.timestamp.after.max.ms).</translation></message>
-  <message><source>%1 refuses messages older than %2 (message.timestamp.before.max.ms).</source>
-    <translation>%1 lehnt Nachrichten ab, die älter sind als %2 (message.timestamp.before.max.ms).</translation></message>
+  <message><source>%1 refuses messages from the future (%2).</source>
+    <translation>%1 lehnt Nachrichten aus der Zukunft ab (%2).</translation></message>
+  <message><source>%1 refuses messages older than %2 (%3).</source>
+    <translation>%1 lehnt Nachrichten ab, die älter als %2 sind (%3).</translation></message>
   <message><source>%1 tombstones delete nothing, because Samsa found no such keys with a value in %2.</source>
     <translation>%1 Tombstones löschen nichts, weil Samsa in %2 keine solchen Keys mit einem Wert gefunden hat.</translation></message>
-  <message><source>%1 was deleted and created again since sending began. Start over under a new name (--id), or forget this task in Running tasks</source>
-    <translation>%1 wurde seit Beginn des Sendens gelöscht und neu erstellt. Beginnen Sie unter einem neuen Namen von vorn (--id) oder verwerfen Sie diese Aufgabe unter „Laufende Aufgaben“</translation></message>
+  <message><source>%1 was deleted and created again since sending began. Forget this run ('samsa run forget', or in Running tasks), or start over under a new name (--id)</source>
+    <translation>%1 wurde seit Beginn des Sendens gelöscht und neu erstellt. Verwerfen Sie diesen Lauf („samsa run forget“ oder unter „Laufende Aufgaben“), oder beginnen Sie unter einem neuen Namen von vorn (--id)</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
     <translation>%1 wird erneut an %2 gesendet und erreicht %3 ein zweites Mal.</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get them a second time.</source>
@@ -14926,10 +15094,10 @@
     <translation>%1, %2 Version %3, Schema-ID %4, %5</translation></message>
   <message><source>%1, and possibly more</source>
     <translation>%1 und möglicherweise weitere</translation></message>
-  <message><source>%1, every line checked</source>
-    <translation>%1, jede Zeile geprüft</translation></message>
   <message><source>%1, masking %2</source>
     <translation>%1, maskiert: %2</translation></message>
+  <message><source>%1, offsets %2</source>
+    <translation>%1, Offsets %2</translation></message>
   <message><source>%1, replication factor %2</source>
     <translation>%1, Replikationsfaktor %2</translation></message>
   <message><source>%1, schema ID %2</source>
@@ -14942,8 +15110,12 @@
     <translation>%1, Versionen %2 und %3</translation></message>
   <message><source>%1, versions %2 to %3</source>
     <translation>%1, Versionen %2 bis %3</translation></message>
+  <message><source>%1, which takes %2</source>
+    <translation>%1, das dauert %2</translation></message>
   <message><source>%1, written %2</source>
     <translation>%1, geschrieben am %2</translation></message>
+  <message><source>%1. %2</source>
+    <translation>%1. %2</translation></message>
   <message><source>%1. If the target or this login cannot use transactions, send without them (--without-transactions).</source>
     <translation>%1. Wenn das Ziel oder diese Anmeldung keine Transaktionen verwenden kann, senden Sie ohne sie (--without-transactions).</translation></message>
   <message><source>%1. To send each line as it is, read the file as lines (--lines)</source>
@@ -14952,18 +15124,28 @@
     <translation>%1: %2</translation></message>
   <message><source>%1: %2.</source>
     <translation>%1: %2.</translation></message>
+  <message><source>%1; %2 arrived</source>
+    <translation>%1; angekommen: %2</translation></message>
+  <message><source>%1; %2 arrived, and up to %3 more may have</source>
+    <translation>%1; angekommen: %2, möglicherweise bis zu %3 weitere</translation></message>
+  <message><source>%1; these messages did not arrive: %2</source>
+    <translation>%1; diese Nachrichten sind nicht angekommen: %2</translation></message>
+  <message><source>%1; these messages may have arrived: %2</source>
+    <translation>%1; diese Nachrichten sind möglicherweise angekommen: %2</translation></message>
   <message><source>%1; up to %2 may have arrived twice</source>
     <translation>%1; bis zu %2 können doppelt angekommen sein</translation></message>
+  <message><source>%1; without idempotence, a retry may have repeated or reordered some</source>
+    <translation>%1; ohne Idempotenz kann ein erneuter Versuch einige verdoppelt oder umsortiert haben</translation></message>
+  <message><source>%1; without idempotence, a retry may have stored it twice</source>
+    <translation>%1; ohne Idempotenz kann ein erneuter Versuch die Nachricht doppelt gespeichert haben</translation></message>
+  <message><source>'%1' is not a line number or a range, as in 5-9,12,40-</source>
+    <translation>„%1“ ist weder eine Zeilennummer noch ein Bereich wie in 5-9,12,40-</translation></message>
   <message><source>1 message</source>
     <translation>1 Nachricht</translation></message>
   <message><source>1 partition</source>
     <translation>1 Partition</translation></message>
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>Eine Zelle beginnt mit einem Anführungszeichen, endet aber nicht mit einem. Setzen Sie die ganze Zelle in Anführungszeichen, und verdoppeln Sie die darin enthaltenen.</translation></message>
-  <message><source>A dead letter counts as sent again only if Samsa sent it from this computer.</source>
-    <translation>Ein Dead Letter gilt nur dann als erneut gesendet, wenn Samsa ihn von diesem Computer aus gesendet hat.</translation></message>
-  <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
-    <translation>Ein Dead-Letter-Topic oder das Topic, dessen Dead Letters Sie suchen.</translation></message>
   <message><source>A header has no “key”.</source>
     <translation>Ein Header hat kein „key“.</translation></message>
   <message><source>A header has “%1” twice.</source>
@@ -14980,6 +15162,8 @@
     <translation>Eine Nachricht kann in einer anderen Partition landen als frühere mit ihrem Key.</translation></message>
   <message><source>A message with a value can land in a different partition than earlier ones with its key.</source>
     <translation>Eine Nachricht mit Wert kann in einer anderen Partition landen als frühere mit ihrem Key.</translation></message>
+  <message><source>A name for this run. Under the same name, it continues and never starts over.</source>
+    <translation>Ein Name für diesen Lauf. Unter demselben Namen wird er fortgesetzt und beginnt nie von vorn.</translation></message>
   <message><source>A row begins with “Total”. It is sent like the others.</source>
     <translation>Eine Zeile beginnt mit „Total“. Sie wird wie die anderen gesendet.</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
@@ -14990,32 +15174,44 @@
     <translation>Ein Tombstone wird für jede Stelle, an der sein Key einen Wert haben kann, einmal gesendet. Daher erhalten Consumer manche mehrfach.</translation></message>
   <message><source>A transaction is open in %1, and holds back everything that was written to its partitions since it began (up to %2 in all).</source>
     <translation>In %1 ist eine Transaktion offen. Sie hält alles zurück, was seit ihrem Beginn in ihre Partitionen geschrieben wurde (insgesamt bis zu %2).</translation></message>
+  <message><source>All consumers of the topic will receive it.</source>
+    <translation>Alle Consumer des Topics werden sie erhalten.</translation></message>
+  <message><source>All consumers of the topic will receive them.</source>
+    <translation>Alle Consumer des Topics werden sie erhalten.</translation></message>
+  <message><source>An ID that 'samsa run list' shows.</source>
+    <translation>Eine ID, die „samsa run list“ anzeigt.</translation></message>
   <message><source>An apostrophe before a number or a formula, as in '01067, only keeps it as text in a spreadsheet. It is not sent.</source>
     <translation>Ein Apostroph vor einer Zahl oder Formel, wie in '01067, sorgt nur dafür, dass sie in einer Tabellenkalkulation Text bleibt. Er wird nicht gesendet.</translation></message>
   <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
     <translation>Eine frühere Version von Samsa hat das Senden begonnen und die Offsets gewählt, die beibehalten werden. Wo Zeitstempel ungeordnet sind, können Nachrichten des Zeitraums fehlen oder andere enthalten sein.</translation></message>
-  <message><source>An example of each cause</source>
-    <translation>Ein Beispiel je Ursache</translation></message>
   <message><source>An offset cannot be negative.</source>
     <translation>Ein Offset kann nicht negativ sein.</translation></message>
+  <message><source>Another limit of messages per second, or 0 for none.</source>
+    <translation>Ein anderes Limit für Nachrichten pro Sekunde, oder 0 für keines.</translation></message>
+  <message><source>Arrived</source>
+    <translation>Angekommen</translation></message>
   <message><source>At least %1</source>
     <translation>Mindestens %1</translation></message>
   <message><source>At most %1 message</source>
     <translation>Höchstens %1 Nachricht</translation></message>
   <message><source>At most %1 messages</source>
     <translation>Höchstens %1 Nachrichten</translation></message>
-  <message><source>Cannot be undone: individual messages cannot be deleted from a topic.</source>
-    <translation>Nicht rückgängig zu machen: Einzelne Nachrichten lassen sich nicht aus einem Topic löschen.</translation></message>
-  <message><source>Cause</source>
-    <translation>Ursache</translation></message>
+  <message><source>Cannot be undone.</source>
+    <translation>Kann nicht rückgängig gemacht werden.</translation></message>
+  <message><source>Cannot be undone: a new run would start from the beginning.</source>
+    <translation>Kann nicht rückgängig gemacht werden: Ein neuer Lauf würde von vorn beginnen.</translation></message>
   <message><source>Cell %1 is in a column without a name. Put a value that contains the separator in quotes.</source>
     <translation>Zelle %1 steht in einer Spalte ohne Namen. Setzen Sie einen Wert, der das Trennzeichen enthält, in Anführungszeichen.</translation></message>
   <message><source>Checking timestamps: %1 of at most %2</source>
     <translation>Zeitstempel werden geprüft: %1 von höchstens %2</translation></message>
+  <message><source>Cluster</source>
+    <translation>Cluster</translation></message>
   <message><source>Compaction would then keep both values. Choose the partition or the partitioner (--partitioner).</source>
     <translation>Die Compaction würde dann beide Werte behalten. Wählen Sie die Partition oder den Partitioner (--partitioner).</translation></message>
   <message><source>Comparing dead letters: %1 of at most %2</source>
     <translation>Dead Letters werden verglichen: %1 von höchstens %2</translation></message>
+  <message><source>Continue an unfinished replay or import</source>
+    <translation>Nicht abgeschlossenen Replay- oder Importlauf fortsetzen</translation></message>
   <message><source>Continues import %1, which was interrupted after %2.</source>
     <translation>Setzt den unterbrochenen Import %1 fort (bisher %2).</translation></message>
   <message><source>Continues replay %1, which was interrupted after %2.</source>
@@ -15028,34 +15224,50 @@
     <translation>%1 nach %2 kopieren</translation></message>
   <message><source>Copy the schemas and rewrite the IDs (--copy-schemas), or keep the IDs as they are (--keep-schema-ids).</source>
     <translation>Kopieren Sie die Schemas und schreiben Sie die IDs um (--copy-schemas), oder lassen Sie die IDs unverändert (--keep-schema-ids).</translation></message>
-  <message><source>Count</source>
-    <translation>Anzahl</translation></message>
-  <message><source>Dead letters by cause</source>
-    <translation>Dead Letters nach Ursache</translation></message>
-  <message><source>Dead letters whose original was already sent again are left out (%1).</source>
-    <translation>Dead Letters, deren Original bereits erneut gesendet wurde, werden ausgelassen (%1).</translation></message>
-  <message><source>Dead-letter topics</source>
-    <translation>Dead-Letter-Topics</translation></message>
-  <message><source>Each original is sent once. Dead letters that repeat the original of another are left out (%1).</source>
-    <translation>Jedes Original wird einmal gesendet. Dead Letters mit demselben Original wie ein anderer werden ausgelassen (%1).</translation></message>
+  <message><source>Copy the secrets in Kafka Connect's topics. The audit log records it.</source>
+    <translation>Die Secrets in den Topics von Kafka Connect kopieren. Das Audit-Log hält dies fest.</translation></message>
+  <message><source>Create the target topic if it is missing.</source>
+    <translation>Das Ziel-Topic erstellen, falls es fehlt.</translation></message>
+  <message><source>Dead letters that were already sent again are sent once more (%1).</source>
+    <translation>Bereits erneut gesendete Dead Letters werden noch einmal gesendet (%1).</translation></message>
   <message><source>Edits of “decodedKey” and “decodedValue” are encoded in each message's own format and schema (%1).</source>
     <translation>Änderungen an „decodedKey“ und „decodedValue“ werden im Format und Schema der jeweiligen Nachricht kodiert (%1).</translation></message>
+  <message><source>Encode the plain values and keys of an export too, which otherwise keep their bytes. Fail if the topic has no schema.</source>
+    <translation>Auch die einfachen Werte und Keys eines Exports kodieren, die sonst ihre Bytes behalten. Schlägt fehl, wenn das Topic kein Schema hat.</translation></message>
   <message><source>Entries without a key or a partition are read as whole messages, so only their value field becomes the value. To send all their fields, read the entries as values (--values).</source>
     <translation>Einträge ohne Key oder Partition werden als ganze Nachrichten gelesen, sodass nur ihr Feld value zum Wert wird. Um alle ihre Felder zu senden, lesen Sie die Einträge als Werte (--values).</translation></message>
-  <message><source>Error</source>
-    <translation>Fehler</translation></message>
+  <message><source>Exactly these messages, such as 0:5-9,2:17.</source>
+    <translation>Genau diese Nachrichten, etwa 0:5-9,2:17.</translation></message>
   <message><source>Export with samsa search, kcat -J or the tool's JSON output instead</source>
     <translation>Exportieren Sie stattdessen mit samsa search, kcat -J oder der JSON-Ausgabe des Werkzeugs</translation></message>
-  <message><source>First</source>
-    <translation>Zuerst</translation></message>
+  <message><source>For messages without a key, take the key from this column, or from this field of the value, such as customer.id.</source>
+    <translation>Bei Nachrichten ohne Key den Key aus dieser Spalte oder aus diesem Feld des Werts nehmen, etwa customer.id.</translation></message>
+  <message><source>Forget</source>
+    <translation>Verwerfen</translation></message>
+  <message><source>Forget an unfinished replay or import</source>
+    <translation>Nicht abgeschlossenen Replay- oder Importlauf verwerfen</translation></message>
+  <message><source>Forget an unfinished run</source>
+    <translation>Nicht abgeschlossenen Lauf verwerfen</translation></message>
+  <message><source>Forget run %1</source>
+    <translation>Lauf %1 verwerfen</translation></message>
+  <message><source>Forgot run %1</source>
+    <translation>Lauf %1 verworfen</translation></message>
+  <message><source>From</source>
+    <translation>Von</translation></message>
   <message><source>Give --key-separator or --key.</source>
     <translation>Geben Sie --key-separator oder --key an.</translation></message>
-  <message><source>Group</source>
-    <translation>Gruppe</translation></message>
+  <message><source>Give each message the time at which it is sent.</source>
+    <translation>Jeder Nachricht die Zeit geben, zu der sie gesendet wird.</translation></message>
   <message><source>Groups</source>
     <translation>Gruppen</translation></message>
   <message><source>Headers must be JSON, or NAME=VALUE separated by semicolons.</source>
     <translation>Header müssen JSON sein oder NAME=VALUE, durch Semikolons getrennt.</translation></message>
+  <message><source>How batches are compressed. Without it, a replay keeps the codec of its source.</source>
+    <translation>Wie Batches komprimiert werden. Ohne Angabe behält ein Replay den Codec seiner Quelle.</translation></message>
+  <message><source>How the value is written. Without it, with a schema if the topic has one, and else as text.</source>
+    <translation>Wie der Wert geschrieben wird. Ohne Angabe mit einem Schema, falls das Topic eines hat, sonst als Text.</translation></message>
+  <message><source>ID</source>
+    <translation>ID</translation></message>
   <message><source>IDs are sent unchanged, so its consumers cannot decode these messages.</source>
     <translation>IDs werden unverändert gesendet, daher können die Consumer des Ziels diese Nachrichten nicht dekodieren.</translation></message>
   <message><source>IDs are sent unchanged, so its consumers will misread these messages.</source>
@@ -15078,6 +15290,8 @@
     <translation>In %1 liegen %3 von %4 Keys der Stichprobe nicht in der Partition, die der Partitioner %2 wählen würde. Die Producer des Topics wählen Partitionen auf andere Weise, oder es wurden Partitionen hinzugefügt.</translation></message>
   <message><source>It contains U+FFFD, which the exporting tool writes in place of binary data, so the original bytes are lost. Export with samsa search or kcat -J instead.</source>
     <translation>Sie enthält U+FFFD, das das exportierende Werkzeug anstelle von Binärdaten schreibt; die ursprünglichen Bytes sind daher verloren. Exportieren Sie stattdessen mit samsa search oder kcat -J.</translation></message>
+  <message><source>It continues with the same options, and any file that begins with what has arrived.</source>
+    <translation>Er wird mit denselben Optionen fortgesetzt, und mit jeder Datei, die mit dem bereits Angekommenen beginnt.</translation></message>
   <message><source>It continues without a rate limit. The earlier version of Samsa that began it did not record whether it had one.</source>
     <translation>Es wird ohne Ratenlimit fortgesetzt. Die frühere Version von Samsa, die es begonnen hat, hat nicht festgehalten, ob es eines hatte.</translation></message>
   <message><source>It differs from the console consumer's other lines, probably because a message contains a line break or a tab. %1.</source>
@@ -15116,8 +15330,8 @@
     <translation>Sie liest %1 und erhält daher diese Nachrichten.</translation></message>
   <message><source>It reads %1, so it will get this message.</source>
     <translation>Sie liest %1 und erhält daher diese Nachricht.</translation></message>
-  <message><source>It shows how many dead letters each cause has, and how many of them are open, which means not yet sent again. Without a topic, it lists the dead-letter topics.</source>
-    <translation>Zeigt, wie viele Dead Letters auf jede Ursache entfallen und wie viele davon offen, also noch nicht erneut gesendet sind. Ohne Topic werden die Dead-Letter-Topics aufgelistet.</translation></message>
+  <message><source>It sent to another cluster (%1), where the group %2 stays until it expires.</source>
+    <translation>Der Lauf hat an einen anderen Cluster gesendet (%1); dort bleibt die Gruppe %2, bis sie verfällt.</translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
     <translation>Es wurde zuvor unterbrochen: Bis zu %1 Nachricht kann doppelt angekommen sein.</translation></message>
   <message><source>It was interrupted before: up to %1 messages may have arrived twice.</source>
@@ -15126,8 +15340,8 @@
     <translation>Es war auf %1 begrenzt und wird nun ohne Ratenlimit fortgesetzt.</translation></message>
   <message><source>Its headers are not NAME:VALUE, separated by commas.</source>
     <translation>Ihre Header haben nicht die Form NAME:VALUE, durch Kommas getrennt.</translation></message>
-  <message><source>Its input is not kept, so it can be continued only with exactly the same input.</source>
-    <translation>Seine Eingabe wird nicht aufbewahrt, daher lässt er sich nur mit genau derselben Eingabe fortsetzen.</translation></message>
+  <message><source>Its input is not kept, so it continues only with input that begins with the same lines.</source>
+    <translation>Seine Eingabe wird nicht aufbewahrt, daher lässt er sich nur mit einer Eingabe fortsetzen, die mit denselben Zeilen beginnt.</translation></message>
   <message><source>JSON begins in line %1, but line %2 is not JSON: remove the text in front of the JSON</source>
     <translation>JSON beginnt in Zeile %1, aber Zeile %2 ist kein JSON: Entfernen Sie den Text vor dem JSON</translation></message>
   <message><source>JSON messages</source>
@@ -15148,28 +15362,32 @@
     <translation>Keys landen in einer anderen Partition, als die Producer des Topics wählen.</translation></message>
   <message><source>Keys without a schema ID, such as plain text, would be sent as they are, and its consumers may fail on them.</source>
     <translation>Keys ohne Schema-ID, etwa reiner Text, würden unverändert gesendet, und die Consumer können daran scheitern.</translation></message>
-  <message><source>Last</source>
-    <translation>Zuletzt</translation></message>
+  <message><source>Last active</source>
+    <translation>Zuletzt aktiv</translation></message>
+  <message><source>Leave out all headers except those that name a schema.</source>
+    <translation>Alle Header auslassen, außer denen, die ein Schema nennen.</translation></message>
+  <message><source>Like --%1, for the key.</source>
+    <translation>Wie --%1, für den Key.</translation></message>
+  <message><source>Line %1 has changed since it was sent.</source>
+    <translation>Zeile %1 hat sich seit dem Senden geändert.</translation></message>
   <message><source>Line %1 was not sent: %2</source>
     <translation>Zeile %1 wurde nicht gesendet: %2</translation></message>
   <message><source>Line %1: %2</source>
     <translation>Zeile %1: %2</translation></message>
   <message><source>Lines 1 to %1 arrived.</source>
     <translation>Die Zeilen 1 bis %1 sind angekommen.</translation></message>
-  <message><source>List dead letters by cause</source>
-    <translation>Dead Letters nach Ursache auflisten</translation></message>
+  <message><source>List unfinished replays and imports</source>
+    <translation>Nicht abgeschlossene Replays und Importe auflisten</translation></message>
   <message><source>Long numbers were rounded in the decoded form, as jq 1.6 does (%1). They keep their original digits.</source>
     <translation>Lange Zahlen wurden in der dekodierten Form gerundet, wie jq 1.6 es tut (%1). Sie behalten ihre ursprünglichen Ziffern.</translation></message>
+  <message><source>Mask a field, besides those that the source's rules mask. The methods are pseudonym (the default), last4, hide and remove.</source>
+    <translation>Ein Feld maskieren, zusätzlich zu denen, die die Regeln der Quelle maskieren. Die Methoden sind pseudonym (Standard), last4, hide und remove.</translation></message>
   <message><source>Masking %1 this way can make different keys equal. A compacted topic then keeps only one of them. A pseudonym avoids that.</source>
     <translation>Wird %1 so maskiert, können verschiedene Keys gleich werden. Ein Topic mit Compaction behält dann nur einen davon. Ein Pseudonym vermeidet das.</translation></message>
   <message><source>Matches %1 of %2 sampled keys; %3 matches %4.</source>
     <translation>Passt zu %1 von %2 Keys der Stichprobe; %3 passt zu %4.</translation></message>
   <message><source>Matches all %1 sampled keys; %2 matches %3.</source>
     <translation>Passt zu allen %1 Keys der Stichprobe; %2 passt zu %3.</translation></message>
-  <message><source>Messages</source>
-    <translation>Nachrichten</translation></message>
-  <message><source>Messages in %1 that have no failure headers: %2.</source>
-    <translation>Nachrichten in %1 ohne Fehler-Header: %2.</translation></message>
   <message><source>Messages of %1 that the filter could not decode were not sent (%2).</source>
     <translation>Nachrichten von %1, die der Filter nicht dekodieren konnte, wurden nicht gesendet (%2).</translation></message>
   <message><source>Messages of aborted transactions are left out (%1).</source>
@@ -15192,54 +15410,64 @@
     <translation>Nachrichten ohne Fehler-Header werden ausgelassen (%1).</translation></message>
   <message><source>Messages without the field “%1” are sent without a key. Check its spelling.</source>
     <translation>Nachrichten ohne das Feld „%1“ werden ohne Key gesendet. Prüfen Sie die Schreibweise.</translation></message>
-  <message><source>No dead letters were found.</source>
-    <translation>Es wurden keine Dead Letters gefunden.</translation></message>
+  <message><source>Name the cluster that it sends to. It keeps the options that it began with.</source>
+    <translation>Geben Sie den Cluster an, an den der Lauf sendet. Er behält die Optionen, mit denen er begonnen hat.</translation></message>
   <message><source>No group reads %1.</source>
     <translation>Keine Gruppe liest %1.</translation></message>
   <message><source>No known partitioner explains the %1 sampled keys; %2 matches %3.</source>
     <translation>Kein bekannter Partitioner erklärt die %1 Keys der Stichprobe; %2 passt zu %3.</translation></message>
   <message><source>No message arrived.</source>
     <translation>Keine Nachricht ist angekommen.</translation></message>
+  <message><source>No replay or import is unfinished.</source>
+    <translation>Es gibt keine nicht abgeschlossenen Replays oder Importe.</translation></message>
   <message><source>No sampled message has %1 (%2 were read). Check its spelling. If the field is only rare, add it to the source's masking rules.</source>
     <translation>Keine Nachricht der Stichprobe hat %1 (gelesen: %2). Prüfen Sie die Schreibweise. Wenn das Feld nur selten ist, nehmen Sie es in die Maskierungsregeln der Quelle auf.</translation></message>
   <message><source>No tombstone was sent, so no key was deleted.</source>
     <translation>Es wurde kein Tombstone gesendet, daher wurde kein Key gelöscht.</translation></message>
-  <message><source>No topic has a name like %1.DLT or %1-dlq. If the dead letters go to another topic, name that one instead.</source>
-    <translation>Kein Topic hat einen Namen wie %1.DLT oder %1-dlq. Wenn die Dead Letters in ein anderes Topic gehen, geben Sie dieses an.</translation></message>
-  <message><source>No topic has a name like orders.DLT or orders-dlq.</source>
-    <translation>Kein Topic ist dem Namen nach ein Dead-Letter-Topic.</translation></message>
   <message><source>None of the messages has %1.</source>
     <translation>Keine der Nachrichten hat %1.</translation></message>
   <message><source>Nothing arrived.</source>
     <translation>Nichts ist angekommen.</translation></message>
   <message><source>Of the %2 chosen offsets, only %1 will be sent. The others hold aborted messages or no message.</source>
     <translation>Von den %2 gewählten Offsets werden nur %1 gesendet. Die anderen enthalten abgebrochene Nachrichten oder keine Nachricht.</translation></message>
-  <message><source>Offset</source>
-    <translation>Offset</translation></message>
+  <message><source>Of the messages with the same value in this field, send only the oldest. All tombstones are sent.</source>
+    <translation>Von den Nachrichten mit demselben Wert in diesem Feld nur die älteste senden. Alle Tombstones werden gesendet.</translation></message>
   <message><source>One tombstone deletes nothing, because Samsa found no such key with a value in %1.</source>
     <translation>Ein Tombstone löscht nichts, weil Samsa in %1 keinen solchen Key mit einem Wert gefunden hat.</translation></message>
+  <message><source>Only messages before this time or offset.</source>
+    <translation>Nur Nachrichten vor dieser Zeit oder diesem Offset.</translation></message>
+  <message><source>Only messages from this time or offset on, such as 2026-11-26T14:00.</source>
+    <translation>Nur Nachrichten ab dieser Zeit oder diesem Offset, etwa 2026-11-26T14:00.</translation></message>
+  <message><source>Only messages that meet a condition: value.total &gt; 500</source>
+    <translation>Nur Nachrichten, die eine Bedingung erfüllen: value.total &gt; 500</translation></message>
+  <message><source>Only messages with this text in the key, the value or a header.</source>
+    <translation>Nur Nachrichten mit diesem Text im Key, im Wert oder in einem Header.</translation></message>
   <message><source>Only the first %1 schema IDs were checked.</source>
     <translation>Nur die ersten %1 Schema-IDs wurden geprüft.</translation></message>
-  <message><source>Only topics with names such as orders.DLT or orders-dlq are listed. To see the causes in any topic: %1</source>
-    <translation>Nur Topics mit Namen wie orders.DLT oder orders-dlq werden aufgelistet. So sehen Sie die Ursachen in einem beliebigen Topic: %1</translation></message>
-  <message><source>Open</source>
-    <translation>Offen</translation></message>
+  <message><source>Only this computer will know that these dead letters were sent, because the shared record needs the ACLs Read and Write on the topic %1, and Create if it is missing.</source>
+    <translation>Nur dieser Computer wird wissen, dass diese Dead Letters gesendet wurden, denn das gemeinsame Sendeprotokoll braucht die ACLs Read und Write auf dem Topic %1 sowie Create, falls es fehlt.</translation></message>
+  <message><source>Only this computer will know that these dead letters were sent, because the topic %1 cannot be created (%2).</source>
+    <translation>Nur dieser Computer wird wissen, dass diese Dead Letters gesendet wurden, denn das Topic %1 kann nicht erstellt werden (%2).</translation></message>
   <message><source>Open %1</source>
     <translation>%1 öffnen</translation></message>
-  <message><source>Origin</source>
-    <translation>Herkunft</translation></message>
   <message><source>Other groups</source>
     <translation>Andere Gruppen</translation></message>
-  <message><source>Partition</source>
-    <translation>Partition</translation></message>
+  <message><source>Read only these partitions.</source>
+    <translation>Nur diese Partitionen lesen.</translation></message>
   <message><source>Redpanda Console decoded it (%1), so the original bytes are not in the file. %2</source>
     <translation>Redpanda Console hat sie dekodiert (%1), daher stehen die ursprünglichen Bytes nicht in der Datei. %2</translation></message>
   <message><source>Redpanda Console has not saved all of its bytes. %1</source>
     <translation>Redpanda Console hat nicht alle ihre Bytes gespeichert. %1</translation></message>
   <message><source>Redpanda Console has reformatted some JSON, which changes spacing and can change large numbers. For the exact bytes, save the messages with “Include raw data”.</source>
     <translation>Redpanda Console hat JSON teils umformatiert. Das ändert Leerraum und kann große Zahlen verändern. Für die exakten Bytes speichern Sie die Nachrichten mit „Include raw data“.</translation></message>
-  <message><source>Replay %1 of these dead letters is unfinished. Its last batch and the rest count as open and could arrive twice, so continue or forget it first.</source>
-    <translation>Das Replay %1 dieser Dead Letters ist nicht abgeschlossen. Sein letzter Batch und der Rest gelten als offen und könnten doppelt ankommen. Setzen Sie es daher zuerst fort, oder verwerfen Sie es.</translation></message>
+  <message><source>Register the messages' schemas on the target, and rewrite their IDs.</source>
+    <translation>Die Schemas der Nachrichten im Ziel registrieren und ihre IDs umschreiben.</translation></message>
+  <message><source>Remove a field or a header.</source>
+    <translation>Ein Feld oder einen Header entfernen.</translation></message>
+  <message><source>Replace text in a field, the key or a header: value.email @old.example @new.example</source>
+    <translation>Text in einem Feld, im Key oder in einem Header ersetzen: value.email @old.example @new.example</translation></message>
+  <message><source>Replay %1 of these dead letters is unfinished. Its last batch may count as open and arrive twice, so continue it first.</source>
+    <translation>Das Replay %1 dieser Dead Letters ist nicht abgeschlossen. Sein letzter Batch kann als offen gelten und doppelt ankommen; setzen Sie es daher zuerst fort.</translation></message>
   <message><source>Row %1 is taken as the header, although it has numbers.</source>
     <translation>Zeile %1 gilt als Kopfzeile, obwohl sie Zahlen enthält.</translation></message>
   <message><source>Row %1 is taken as the header, and the text above it is not sent.</source>
@@ -15272,6 +15500,8 @@
     <translation>Samsa konnte nicht prüfen, ob %1 ein Schema hat: %2</translation></message>
   <message><source>Samsa could not check whether %1 has a schema: it knows no schema registry for the target and found no message to compare with.</source>
     <translation>Samsa konnte nicht prüfen, ob %1 ein Schema hat: Für das Ziel ist keine Schema Registry bekannt, und es gibt keine Nachricht zum Vergleichen.</translation></message>
+  <message><source>Samsa could not check whether the key has a newer value: %1</source>
+    <translation>Samsa konnte nicht prüfen, ob der Key einen neueren Wert hat: %1</translation></message>
   <message><source>Samsa could not check which partitioner placed the keys of %1, because it could not read the topic: %2</source>
     <translation>Samsa konnte nicht prüfen, welcher Partitioner die Keys von %1 verteilt hat, weil das Topic nicht lesbar war: %2</translation></message>
   <message><source>Samsa could not list them: %1.</source>
@@ -15284,8 +15514,6 @@
     <translation>Samsa konnte keine Stichprobe der Nachrichten lesen, daher wurden ihre Schemas und die Partitionen ihrer Keys nicht geprüft.</translation></message>
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
     <translation>Samsa konnte die neuesten Nachrichten von %1 nicht lesen (%2) und nimmt daher an, dass ihre Schema-ID vor den Daten steht.</translation></message>
-  <message><source>Samsa knows only what it has sent again from this computer. Dead letters that a colleague or another tool has sent still count as open.</source>
-    <translation>Samsa weiß nur, was es von diesem Computer aus erneut gesendet hat. Dead Letters, die Kollegen oder andere Werkzeuge gesendet haben, gelten weiterhin als offen.</translation></message>
   <message><source>Samsa sends in transactions, so consumers with isolation.level=read_committed get each message once, even if Samsa is killed. After an interruption, other consumers may get some twice.</source>
     <translation>Samsa sendet in Transaktionen. Consumer mit isolation.level=read_committed erhalten daher jede Nachricht einmal, auch wenn Samsa hart beendet wird. Nach einer Unterbrechung können andere Consumer manche doppelt erhalten.</translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
@@ -15310,24 +15538,58 @@
     <translation>Die Schemas wurden an einer Stichprobe von %1 der Nachrichten geprüft. Andere können andere Schema-IDs haben.</translation></message>
   <message><source>Searching: %1 of at most %2</source>
     <translation>Suche: %1 von höchstens %2</translation></message>
+  <message><source>Send %1</source>
+    <translation>%1 senden</translation></message>
+  <message><source>Send %1 to %2</source>
+    <translation>%1 an %2 senden</translation></message>
   <message><source>Send again</source>
     <translation>Erneut senden</translation></message>
   <message><source>Send again or import</source>
     <translation>Erneut senden oder importieren</translation></message>
+  <message><source>Send at most this many messages of each topic.</source>
+    <translation>Höchstens so viele Nachrichten je Topic senden.</translation></message>
+  <message><source>Send at most this many messages per second.</source>
+    <translation>Höchstens so viele Nachrichten pro Sekunde senden.</translation></message>
+  <message><source>Send dead letters back to the topic and partition they failed in, without their error headers. Each original is sent once.</source>
+    <translation>Dead Letters ohne ihre Fehler-Header an das Topic und die Partition zurücksenden, in denen sie fehlgeschlagen sind. Jedes Original wird einmal gesendet.</translation></message>
+  <message><source>Send each line as a message value, whatever the file looks like.</source>
+    <translation>Jede Zeile als Wert einer Nachricht senden, egal wie die Datei aussieht.</translation></message>
+  <message><source>Send each message to the partition that it has. Without this, its key decides.</source>
+    <translation>Jede Nachricht an ihre bisherige Partition senden. Sonst entscheidet ihr Key.</translation></message>
+  <message><source>Send lines</source>
+    <translation>Zeilen senden</translation></message>
+  <message><source>Send lines to %1</source>
+    <translation>Zeilen an %1 senden</translation></message>
+  <message><source>Send message</source>
+    <translation>Nachricht senden</translation></message>
+  <message><source>Send message to %1</source>
+    <translation>Nachricht an %1 senden</translation></message>
+  <message><source>Send messages</source>
+    <translation>Nachrichten senden</translation></message>
   <message><source>Send messages from %1 again</source>
     <translation>Nachrichten aus %1 erneut senden</translation></message>
   <message><source>Send messages from %1 again, to %2</source>
     <translation>Nachrichten aus %1 erneut an %2 senden</translation></message>
+  <message><source>Send schema IDs unchanged, even if they mean another schema on the target.</source>
+    <translation>Schema-IDs unverändert senden, auch wenn sie im Ziel ein anderes Schema bezeichnen.</translation></message>
+  <message><source>Send the edits of decodedKey and decodedValue in Samsa's exports, encoded with each message's own schema.</source>
+    <translation>Die Änderungen an decodedKey und decodedValue in Samsas Exporten senden, kodiert mit dem eigenen Schema jeder Nachricht.</translation></message>
   <message><source>Sending began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>Das Senden hat ohne Transaktionen begonnen und geht so weiter: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren.</translation></message>
   <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
     <translation>Das Senden wurde unterbrochen. Consumer mit isolation.level=read_uncommitted, dem Standard der Java-Clients, lesen auch die abgebrochene Transaktion und sehen daher manche Nachrichten möglicherweise doppelt.</translation></message>
-  <message><source>Sent again</source>
-    <translation>Erneut gesendet</translation></message>
+  <message><source>Sent a message to %1</source>
+    <translation>Nachricht an %1 gesendet</translation></message>
   <message><source>Sent messages from %1 again</source>
     <translation>Nachrichten aus %1 erneut gesendet</translation></message>
   <message><source>Sent messages from %1 again, to %2</source>
     <translation>Nachrichten aus %1 erneut an %2 gesendet</translation></message>
+  <message><source>Sent to %1</source>
+    <translation>An %1 gesendet</translation></message>
+  <message><source>Set a field, the key, a header or the timestamp: value.amount=12.5, timestamp=now. A place is written as in conditions: value.lines[*].sku, key, headers.source.</source>
+    <translation>Ein Feld, den Key, einen Header oder den Zeitstempel setzen: value.amount=12.5, timestamp=now. Eine Stelle wird wie in Bedingungen geschrieben: value.lines[*].sku, key, headers.source.</translation></message>
+  <message><source>Set a place from an SQL expression over the message: 'value.cents=amount * 100'</source>
+    <translation>Eine Stelle mit einem SQL-Ausdruck über die Nachricht setzen: 'value.cents=amount * 100'</translation></message>
   <message><source>Some dead letters (%1) do not name their original's partition and offset, so Samsa cannot tell whether they repeat one. They are all sent.</source>
     <translation>Einige Dead Letters (%1) nennen Partition und Offset ihres Originals nicht, daher kann Samsa nicht erkennen, ob sie eines wiederholen. Sie werden alle gesendet.</translation></message>
   <message><source>Some headers contain commas, which the console consumer also puts between headers. Check that they were split correctly.</source>
@@ -15354,20 +15616,20 @@
     <translation>Einige Werte sind möglicherweise maskierte Ersatzwerte, und %1 ist geschützt. Stammen sie aus der maskierten Ausgabe von Samsa, würden sie anstelle der echten Werte gespeichert. Um Nachrichten zu reparieren und ihre echten Werte zu behalten, verwenden Sie samsa replay --set.</translation></message>
   <message><source>Source and target are the same topic: its messages will be duplicated.</source>
     <translation>Quelle und Ziel sind dasselbe Topic: Seine Nachrichten werden verdoppelt.</translation></message>
-  <message><source>Stop reading after this many seconds.</source>
-    <translation>Das Lesen nach so vielen Sekunden beenden.</translation></message>
+  <message><source>State</source>
+    <translation>Status</translation></message>
   <message><source>That partitioner puts this key in partition %1.</source>
     <translation>Dieser Partitioner legt diesen Key in Partition %1.</translation></message>
+  <message><source>The Protobuf message type, such as shop.Order.</source>
+    <translation>Der Protobuf-Nachrichtentyp, etwa shop.Order.</translation></message>
   <message><source>The client settings have enable.idempotence=false, so a retry may repeat messages or change their order, even without a crash.</source>
     <translation>Die Client-Einstellungen enthalten enable.idempotence=false. Ein erneuter Versuch kann daher auch ohne Absturz Nachrichten verdoppeln oder ihre Reihenfolge ändern.</translation></message>
   <message><source>The console consumer prints both a tombstone and the text “null” as null. These messages are sent as tombstones.</source>
     <translation>Der Console Consumer gibt sowohl einen Tombstone als auch den Text „null“ als null aus. Diese Nachrichten werden als Tombstones gesendet.</translation></message>
   <message><source>The consumer group %1, which failed on these messages, has no members: it will not read them until it runs again.</source>
     <translation>Die Consumer-Gruppe %1, die an diesen Nachrichten gescheitert ist, hat keine Mitglieder: Sie liest sie erst, wenn sie wieder läuft.</translation></message>
-  <message><source>The dead letters of %1 are masked, including their error texts.</source>
-    <translation>Die Dead Letters von %1 sind maskiert, einschließlich ihrer Fehlertexte.</translation></message>
-  <message><source>The dead letters of %1 were read from %2.</source>
-    <translation>Die Dead Letters von %1 wurden aus %2 gelesen.</translation></message>
+  <message><source>The dead letters are at these partitions and offsets: %1</source>
+    <translation>Die Dead Letters liegen an diesen Partitionen und Offsets: %1</translation></message>
   <message><source>The exporting tool decoded it (%1), so the original bytes are not in the file.</source>
     <translation>Das exportierende Werkzeug hat sie dekodiert (%1), daher stehen die ursprünglichen Bytes nicht in der Datei.</translation></message>
   <message><source>The exporting tool decoded it with a schema, so the original bytes are not in the file. Export with samsa search, or with kcat -J without -s.</source>
@@ -15378,6 +15640,8 @@
     <translation>Der Ausdruck für %1 ergibt in %2 der Nachrichten NULL und ändert dort nichts. Prüfen Sie die Namen seiner Felder.</translation></message>
   <message><source>The file has masks in place of Kafka Connect's secrets, so connectors cannot work with it. Export the originals, or copy the topic.</source>
     <translation>Die Datei enthält Masken statt der Secrets von Kafka Connect, daher können Connectors nicht damit arbeiten. Exportieren Sie die Originale, oder kopieren Sie das Topic.</translation></message>
+  <message><source>The file is a table with a header row, even if that row could be data.</source>
+    <translation>Die Datei ist eine Tabelle mit Kopfzeile, auch wenn diese Zeile Daten enthalten könnte.</translation></message>
   <message><source>The file was exported with masks in %1. Its tombstones have no values, so that matters only if their keys were taken from there.</source>
     <translation>Die Datei wurde mit Maskierung in %1 exportiert. Ihre Tombstones haben keine Werte, daher spielt das nur eine Rolle, wenn ihre Keys von dort stammen.</translation></message>
   <message><source>The file was exported with masks, so these fields have substitutes in place of their real values: %1.</source>
@@ -15388,14 +15652,22 @@
     <translation>Die ersten %1 Nachrichten wurden geprüft. Das Senden endet, wenn sich eine spätere nicht ändern lässt.</translation></message>
   <message><source>The first messages may have arrived.</source>
     <translation>Die ersten Nachrichten sind möglicherweise angekommen.</translation></message>
+  <message><source>The group %1 could not be deleted (%2), so it stays until it expires.</source>
+    <translation>Die Gruppe %1 konnte nicht gelöscht werden (%2) und bleibt daher, bis sie verfällt.</translation></message>
+  <message><source>The group %1, which holds its position, will be deleted.</source>
+    <translation>Die Gruppe %1, die die Position des Laufs speichert, wird gelöscht.</translation></message>
   <message><source>The group %1, which stored how far sending had come, could not be deleted. It disappears when its offsets expire.</source>
     <translation>Die Gruppe %1, die den Fortschritt des Sendens gespeichert hat, konnte nicht gelöscht werden. Sie verschwindet, wenn ihre Offsets ablaufen.</translation></message>
+  <message><source>The hash of Java, librdkafka or Sarama. The default is the one that the topic's keys show, or else murmur2.</source>
+    <translation>Der Hash von Java, librdkafka oder Sarama. Standard ist der, den die Keys des Topics erkennen lassen, sonst murmur2.</translation></message>
   <message><source>The headers that describe the failure are left out. The dead letters stay in %1.</source>
     <translation>Die Header, die den Fehler beschreiben, werden weggelassen. Die Dead Letters bleiben in %1.</translation></message>
-  <message><source>The import %1 from standard input into %2 has been unfinished since %3.</source>
-    <translation>Der Import %1 von der Standardeingabe nach %2 ist seit %3 unvollständig.</translation></message>
+  <message><source>The import %1 from %2 into %3 has been unfinished since %4.</source>
+    <translation>Der Import %1 aus %2 nach %3 ist seit %4 nicht abgeschlossen.</translation></message>
   <message><source>The input ends in the middle of a line. If the program that wrote it was stopped early, the last message is cut and others are missing.</source>
     <translation>Die Eingabe endet mitten in einer Zeile. Wurde das Programm, das sie geschrieben hat, vorzeitig beendet, ist die letzte Nachricht abgeschnitten, und weitere fehlen.</translation></message>
+  <message><source>The input that Samsa has kept for it will be deleted.</source>
+    <translation>Die Eingabe, die Samsa für den Lauf aufbewahrt hat, wird gelöscht.</translation></message>
   <message><source>The key does not fit %1: %2</source>
     <translation>Der Key passt nicht zu %1: %2</translation></message>
   <message><source>The key of a tombstone has a value in another partition or under another schema ID, which stays in %1 (%2).</source>
@@ -15430,20 +15702,24 @@
     <translation>Die neuesten Nachrichten in %1 wurden mit einem Schema geschrieben.</translation></message>
   <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
     <translation>Die neuesten Werte in %1 sind binär: Zahlen oder kurze Werte mit Schema. Text passt nicht dazu; wählen Sie für den Wert ein Subject oder Base64.</translation></message>
-  <message><source>The originals of some dead letters (%1) were already sent again through other dead letters: they will be duplicated.</source>
-    <translation>Die Originale einiger Dead Letters (%1) wurden bereits über andere Dead Letters erneut gesendet: Sie werden dupliziert.</translation></message>
   <message><source>The others did not.</source>
     <translation>Die übrigen nicht.</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
     <translation>Die Partitionszahl von %1 ist %2, die der Quelle %3. Die Reihenfolge bleibt daher nur unter Nachrichten mit demselben Key erhalten.</translation></message>
+  <message><source>The partitions are %1.</source>
+    <translation>Partitionen: %1.</translation></message>
   <message><source>The position saved on the target has expired, so the one saved on this machine was used.</source>
     <translation>Die auf dem Ziel gespeicherte Position ist abgelaufen, daher wurde die auf diesem Rechner gespeicherte verwendet.</translation></message>
-  <message><source>The position saved on the target has expired, so the one saved on this machine was used. The last batch may have arrived twice.</source>
-    <translation>Die auf dem Ziel gespeicherte Position ist abgelaufen, daher wurde die auf diesem Rechner gespeicherte verwendet. Der letzte Batch kann doppelt angekommen sein.</translation></message>
   <message><source>The progress of %1 source partitions does not fit into the offsets that the target can store for %2. Send fewer partitions at a time, or without transactions.</source>
     <translation>Der Fortschritt von %1 Quellpartitionen passt nicht in die Offsets, die das Ziel für %2 speichern kann. Senden Sie weniger Partitionen auf einmal oder ohne Transaktionen.</translation></message>
+  <message><source>The rest of %1 will not be sent. What has arrived stays.</source>
+    <translation>Der Rest von %1 wird nicht gesendet. Was angekommen ist, bleibt.</translation></message>
   <message><source>The row below the header looks like units. It is sent like the others.</source>
     <translation>Die Zeile unter der Kopfzeile sieht nach Einheiten aus. Sie wird wie die anderen gesendet.</translation></message>
+  <message><source>The same from a file, which may have one per line.</source>
+    <translation>Dasselbe aus einer Datei, die eine Angabe pro Zeile enthalten darf.</translation></message>
+  <message><source>The same with a regular expression (RE2).</source>
+    <translation>Dasselbe mit einem regulären Ausdruck (RE2).</translation></message>
   <message><source>The sample has too few keys to show a partitioner.</source>
     <translation>Die Stichprobe hat zu wenige Keys, um einen Partitioner zu erkennen.</translation></message>
   <message><source>The settings of %1 cannot be read, so its limits could not be checked.</source>
@@ -15460,12 +15736,16 @@
     <translation>Das Subject %1 hat eine Regel, die Daten verschlüsselt. Samsa kann sie nicht ausführen, daher würde unverschlüsselt gespeichert, was Samsa schreibt.</translation></message>
   <message><source>The subject %1 has data contract rules, which Samsa does not run.</source>
     <translation>Das Subject %1 hat Data-Contract-Regeln, die Samsa nicht ausführt.</translation></message>
+  <message><source>The subject whose schema encodes the value. Without it, the topic's.</source>
+    <translation>Das Subject, dessen Schema den Wert kodiert. Ohne Angabe das des Topics.</translation></message>
   <message><source>The table has other columns besides those of a message, so each whole row is sent as a JSON object.</source>
     <translation>Die Tabelle hat neben den Spalten einer Nachricht noch weitere, daher wird jede ganze Zeile als JSON-Objekt gesendet.</translation></message>
   <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</source>
     <translation><numerusform>Das Ziel kann seine erste Transaktion nicht beginnen: Das Transaktions-Log braucht %1 Replikate (transaction.state.log.replication.factor), aber es läuft nur %n Broker. Das Senden wartet auf weitere Broker, sofern Sie nicht ohne Transaktionen senden.</numerusform><numerusform>Das Ziel kann seine erste Transaktion nicht beginnen: Das Transaktions-Log braucht %1 Replikate (transaction.state.log.replication.factor), aber es laufen nur %n Broker. Das Senden wartet auf weitere Broker, sofern Sie nicht ohne Transaktionen senden.</numerusform></translation></message>
   <message><source>The target does not support transactions: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>Das Ziel unterstützt keine Transaktionen: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren.</translation></message>
+  <message><source>The target has lost the position of this run. If it was rewound, it may also have lost the messages that arrived before that (%1).</source>
+    <translation>Das Ziel hat die Position dieses Laufs verloren. Falls es zurückgespult wurde, kann es auch die zuvor angekommenen Nachrichten verloren haben (%1).</translation></message>
   <message><source>The target has no schema registry. Add one to its connection, or start the local cluster with a registry (--registry).</source>
     <translation>Das Ziel hat keine Schema Registry. Fügen Sie seiner Verbindung eine hinzu oder starten Sie den lokalen Cluster mit einer Registry (--registry).</translation></message>
   <message><source>The target's consumers will read schema ID %1 as %2. Samsa could not compare that with the registry that the messages were written with.</source>
@@ -15476,12 +15756,20 @@
     <translation>Der Zeitraum zählt ab %1 zurück, dem Beginn des Sendens, und nicht ab jetzt.</translation></message>
   <message><source>The topic %1 does not exist on the target. Check its name, or have it created (--create-topics).</source>
     <translation>Das Topic %1 existiert auf dem Ziel nicht. Prüfen Sie den Namen, oder lassen Sie es erstellen (--create-topics).</translation></message>
+  <message><source>The topic %1 records which dead letters were sent again. It is created if it is missing.</source>
+    <translation>Das Topic %1 hält fest, welche Dead Letters erneut gesendet wurden. Es wird erstellt, falls es fehlt.</translation></message>
   <message><source>The topic accepts messages of at most %1 (max.message.bytes), the source up to %2: sending stops at the first one that is larger.</source>
     <translation>Das Topic nimmt Nachrichten von höchstens %1 an (max.message.bytes), die Quelle bis zu %2: Das Senden endet bei der ersten größeren.</translation></message>
+  <message><source>The topic to write to. On another cluster, the default is the same name.</source>
+    <translation>Das Topic, in das geschrieben wird. Auf einem anderen Cluster ist der Standard derselbe Name.</translation></message>
   <message><source>The value does not fit %1: %2</source>
     <translation>Der Wert passt nicht zu %1: %2</translation></message>
+  <message><source>The version of the subject. Without it, the latest.</source>
+    <translation>Die Version des Subjects. Ohne Angabe die neueste.</translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>Es kann weitere geben. Grund: %1.</translation></message>
+  <message><source>These are the runs of this computer that were stopped, interrupted or have failed, on any cluster.</source>
+    <translation>Dies sind die gestoppten, unterbrochenen oder fehlgeschlagenen Läufe dieses Computers, auf allen Clustern.</translation></message>
   <message><source>These messages include dead letters of %1. Sent this way, they keep their failure headers and stay open, so they may be sent a second time. To send them to their original topic, use samsa replay --to-original.</source>
     <translation>Unter diesen Nachrichten sind Dead Letters von %1. Auf diesem Weg gesendet, behalten sie ihre Fehler-Header und bleiben offen, sodass sie ein zweites Mal gesendet werden könnten. Um sie an ihr ursprüngliches Topic zu senden, verwenden Sie samsa replay --to-original.</translation></message>
   <message><source>This input repeats messages that have already arrived (%1).</source>
@@ -15490,16 +15778,20 @@
     <translation>Diese Eingabe startet einen neuen Import, der Nachrichten eines früheren wiederholen kann.</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>Dies ist weder ein Offset noch eine Zeit. %1</translation></message>
+  <message><source>This is the dead letter's own content, because its original is gone or cannot be read.</source>
+    <translation>Dies ist der eigene Inhalt des Dead Letters, weil sein Original nicht mehr vorhanden oder nicht lesbar ist.</translation></message>
   <message><source>This login is not allowed to use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
     <translation>Diese Anmeldung darf keine Transaktionen verwenden: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren. Für Transaktionen braucht sie Zugriff auf die Transaktions-IDs und Gruppen, die mit %2 beginnen.</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>Diese Nachricht wurde von der Maskierung zurückgehalten, daher enthält die Datei ihren Inhalt nicht.</translation></message>
+  <message><source>Those that are still there will be duplicated.</source>
+    <translation>Die noch vorhandenen werden dupliziert.</translation></message>
   <message><source>Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).</source>
     <translation>Zeitstempel bleiben nicht erhalten: %1 schreibt eigene (message.timestamp.type=LogAppendTime).</translation></message>
+  <message><source>To</source>
+    <translation>Nach</translation></message>
   <message><source>To avoid that, copy the schemas too (--copy-schemas).</source>
     <translation>Um das zu vermeiden, kopieren Sie auch die Schemas (--copy-schemas).</translation></message>
-  <message><source>To avoid that, send only the open dead letters (--open).</source>
-    <translation>Um das zu vermeiden, senden Sie nur die offenen Dead Letters (--open).</translation></message>
   <message><source>To continue it, run samsa import with the file %1 instead of the pipe.</source>
     <translation>Um ihn fortzusetzen, führen Sie samsa import mit der Datei %1 statt der Pipe aus.</translation></message>
   <message><source>To delete a key wherever it is, use samsa send --tombstone without a partition.</source>
@@ -15516,28 +15808,44 @@
     <translation>Um sie zu behalten, erhöhen Sie zuerst die Retention des Topics.</translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>Um die Nachrichten trotzdem mit diesen IDs zu senden, behalten Sie die IDs bei (--keep-schema-ids).</translation></message>
-  <message><source>To send the open ones again (--cause TEXT chooses one cause): %1</source>
-    <translation>So senden Sie die offenen erneut (--cause TEXT wählt eine Ursache aus): %1</translation></message>
   <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
     <translation>Tombstones löschen %1 Werte in %2 (Partitionen: %3).</translation></message>
   <message><source>Tombstones delete their keys in %1, which cannot be undone. Samsa looks for those keys while it sends, and then says what it has found.</source>
     <translation>Tombstones löschen ihre Keys in %1, was sich nicht rückgängig machen lässt. Samsa sucht beim Senden nach diesen Keys und meldet danach, was es gefunden hat.</translation></message>
-  <message><source>Topic</source>
-    <translation>Topic</translation></message>
+  <message><source>Treat each JSON value or row as a message value, even if it looks like a whole message.</source>
+    <translation>Jeden JSON-Wert und jede Zeile als Wert einer Nachricht behandeln, auch wenn sie wie eine ganze Nachricht aussehen.</translation></message>
+  <message><source>Unfinished runs</source>
+    <translation>Nicht abgeschlossene Läufe</translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
     <translation>Unbekannte Kodierung „%1“ für „%2“. Verwenden Sie base64, oder lassen Sie sie weg.</translation></message>
   <message><source>Unless it ends in time, these messages are left for a later run.</source>
     <translation>Endet sie nicht rechtzeitig, bleiben diese Nachrichten für einen späteren Lauf übrig.</translation></message>
-  <message><source>Up to %1 of these messages had already been sent again by %2 (replay %3): they will be duplicated.</source>
-    <translation>Bis zu %1 dieser Nachrichten wurden bis %2 bereits erneut gesendet (Replay %3): Sie werden dupliziert.</translation></message>
   <message><source>Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.</source>
     <translation>Bis zu %1 dieser Nachrichten wurden bis %3 bereits an %2 gesendet (Replay %4): Sie werden dupliziert.</translation></message>
+  <message><source>Use no transactions. Consumers see messages sooner, but a crash may repeat some.</source>
+    <translation>Keine Transaktionen verwenden. Consumer sehen Nachrichten früher, aber nach einem Absturz können sich einige wiederholen.</translation></message>
   <message><source>Values without a schema ID, such as plain text or JSON, would be sent as they are, and its consumers may fail on them.</source>
     <translation>Werte ohne Schema-ID, etwa reiner Text oder JSON, würden unverändert gesendet, und die Consumer können daran scheitern.</translation></message>
+  <message><source>Waiting for the brokers</source>
+    <translation>Warten auf die Broker</translation></message>
+  <message><source>What has arrived stays. Name the cluster that it sent to, so that Samsa can delete the group that holds its position.</source>
+    <translation>Was angekommen ist, bleibt. Geben Sie den Cluster an, an den der Lauf gesendet hat, damit Samsa die Gruppe mit seiner Position löschen kann.</translation></message>
   <message><source>When the transaction has ended, the same request sends the rest.</source>
     <translation>Wenn die Transaktion beendet ist, sendet derselbe Auftrag den Rest.</translation></message>
+  <message><source>Where the schema's ID goes. Without it, as in the topic's newest messages.</source>
+    <translation>Wo die ID des Schemas steht. Ohne Angabe wie in den neuesten Nachrichten des Topics.</translation></message>
+  <message><source>With --to-original, also send dead letters that were already sent again.</source>
+    <translation>Mit --to-original auch Dead Letters senden, die schon erneut gesendet wurden.</translation></message>
+  <message><source>With --to-original, also send dead letters whose keys have newer values in a compacted topic.</source>
+    <translation>Mit --to-original auch Dead Letters senden, deren Keys in einem Topic mit Compaction neuere Werte haben.</translation></message>
+  <message><source>With --to-original, only dead letters that nobody has sent again. This is the default.</source>
+    <translation>Mit --to-original nur Dead Letters, die niemand erneut gesendet hat. Dies ist der Standard.</translation></message>
+  <message><source>With --to-original, only dead letters with this cause, as samsa topic dead-letters lists it. A part of its name is enough.</source>
+    <translation>Mit --to-original nur Dead Letters mit dieser Ursache, wie samsa topic dead-letters sie auflistet. Ein Teil ihres Namens genügt.</translation></message>
   <message><source>With one partition, the partitioner makes no difference.</source>
     <translation>Bei einer Partition spielt der Partitioner keine Rolle.</translation></message>
+  <message><source>Without transactions, a colleague who sends the same dead letters at the same time would duplicate them.</source>
+    <translation>Ohne Transaktionen entstehen Duplikate, wenn jemand anderes dieselben Dead Letters gleichzeitig sendet.</translation></message>
   <message><source>Without transactions, as requested: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>Ohne Transaktionen, wie gewünscht: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren.</translation></message>
   <message><source>Wrong number of cells: found %1, expected %2.</source>
@@ -15566,8 +15874,6 @@
     <translation>ein Ziel-Topic ist erforderlich</translation></message>
   <message><source>a transaction is open in %1</source>
     <translation>in %1 ist eine Transaktion offen</translation></message>
-  <message><source>about %1, from a sample of %2</source>
-    <translation>etwa %1 (Stichprobe: %2)</translation></message>
   <message><source>already encoded</source>
     <translation>bereits kodiert</translation></message>
   <message><source>an Avro file: convert it to JSON Lines</source>
@@ -15590,6 +15896,10 @@
     <translation>ein anderer Prozess hat es bereits beendet</translation></message>
   <message><source>another process is running it</source>
     <translation>ein anderer Prozess führt es gerade aus</translation></message>
+  <message><source>another run is sending dead letters from %1</source>
+    <translation>ein anderer Lauf sendet gerade Dead Letters aus %1</translation></message>
+  <message><source>arrived in %1</source>
+    <translation>angekommen in %1</translation></message>
   <message><source>at most %1</source>
     <translation>höchstens %1</translation></message>
   <message><source>before %1</source>
@@ -15630,14 +15940,18 @@
     <translation>Duplikate</translation></message>
   <message><source>encode messages for %1</source>
     <translation>Nachrichten für %1 kodieren</translation></message>
+  <message><source>failed</source>
+    <translation>fehlgeschlagen</translation></message>
+  <message><source>find out whether %1 has a schema</source>
+    <translation>herausfinden, ob %1 ein Schema hat</translation></message>
+  <message><source>find out which dead letters were already sent again</source>
+    <translation>bereits erneut gesendete Dead Letters ermitteln</translation></message>
   <message><source>find the schema of the keys of %1</source>
     <translation>Schema der Keys von %1 finden</translation></message>
   <message><source>find the schema of the values of %1</source>
     <translation>Schema der Werte von %1 finden</translation></message>
   <message><source>first message</source>
     <translation>erste Nachricht</translation></message>
-  <message><source>format</source>
-    <translation>Format</translation></message>
   <message><source>found</source>
     <translation>gefunden</translation></message>
   <message><source>from</source>
@@ -15646,8 +15960,6 @@
     <translation>ab %1</translation></message>
   <message><source>from %1, before %2</source>
     <translation>ab %1, vor %2</translation></message>
-  <message><source>from partition %1</source>
-    <translation>aus Partition %1</translation></message>
   <message><source>from the field %1</source>
     <translation>aus dem Feld %1</translation></message>
   <message><source>from the field %1; %2 message has none</source>
@@ -15656,8 +15968,12 @@
     <translation>aus dem Feld %1; %2 Nachrichten haben keinen</translation></message>
   <message><source>headers</source>
     <translation>Header</translation></message>
+  <message><source>interrupted</source>
+    <translation>unterbrochen</translation></message>
   <message><source>it can be read only with print.timestamp=true and the default separators</source>
     <translation>sie ist nur mit print.timestamp=true und den Standard-Trennzeichen lesbar</translation></message>
+  <message><source>it copies from another cluster. Repeat its command, or run: %1</source>
+    <translation>der Lauf kopiert aus einem anderen Cluster. Wiederholen Sie seinen Befehl, oder führen Sie aus: %1</translation></message>
   <message><source>it ends in the middle of its %1</source>
     <translation>sie endet mitten in ihrem Inhalt (%1)</translation></message>
   <message><source>it has no key, and %1 is compacted</source>
@@ -15670,6 +15986,10 @@
     <translation>es hat zu viele Keys</translation></message>
   <message><source>it is too large to be read in full</source>
     <translation>es ist zu groß, um vollständig gelesen zu werden</translation></message>
+  <message><source>it must be a whole number from %1 to %2</source>
+    <translation>der Wert muss eine ganze Zahl von %1 bis %2 sein</translation></message>
+  <message><source>it sends to another cluster (%1)</source>
+    <translation>der Lauf sendet an einen anderen Cluster (%1)</translation></message>
   <message><source>it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)</source>
     <translation>sie belegt %1 Bytes, und %2 akzeptiert höchstens %3 (max.message.bytes)</translation></message>
   <message><source>it was started for another cluster or with other settings: start a new one</source>
@@ -15692,8 +16012,8 @@
     <translation>seine älteren Nachrichten liegen nur im Remote-Speicher</translation></message>
   <message><source>its references are nested too deeply</source>
     <translation>seine Referenzen sind zu tief verschachtelt</translation></message>
-  <message><source>its stored options are damaged, or a newer version of Samsa wrote them. Forget it in Running tasks and start a new one</source>
-    <translation>seine gespeicherten Optionen sind beschädigt oder stammen von einer neueren Samsa-Version. Verwerfen Sie es unter „Laufende Aufgaben“, und starten Sie ein neues</translation></message>
+  <message><source>its stored options are damaged, or a newer version of Samsa wrote them. Forget it ('samsa run forget', or in Running tasks) and start a new one</source>
+    <translation>die gespeicherten Optionen des Laufs sind beschädigt oder stammen von einer neueren Samsa-Version. Verwerfen Sie ihn („samsa run forget“ oder unter „Laufende Aufgaben“), und starten Sie einen neuen</translation></message>
   <message><source>kaf --output json rewrites JSON: it sorts fields and rounds large numbers. For the exact bytes, use --output json-each-row.</source>
     <translation>kaf --output json schreibt JSON um: Es sortiert Felder und rundet große Zahlen. Für die exakten Bytes verwenden Sie --output json-each-row.</translation></message>
   <message><source>kcat could not decode it and left it out. Export with kcat -J without -s.</source>
@@ -15706,10 +16026,14 @@
     <translation>Key-Schema</translation></message>
   <message><source>keys</source>
     <translation>Keys</translation></message>
+  <message><source>keys left out</source>
+    <translation>ausgelassene Keys</translation></message>
   <message><source>keys with schema ID %1 could not be decoded</source>
     <translation>Keys mit der Schema-ID %1 konnten nicht dekodiert werden</translation></message>
   <message><source>leave out duplicates</source>
     <translation>Duplikate auslassen</translation></message>
+  <message><source>left out</source>
+    <translation>ausgelassen</translation></message>
   <message><source>left out, by %1</source>
     <translation>ausgelassen, nach %1</translation></message>
   <message><source>line %1</source>
@@ -15720,8 +16044,6 @@
     <translation>verbleibende Zeilen</translation></message>
   <message><source>mask %1</source>
     <translation>%1 maskieren</translation></message>
-  <message numerus="yes"><source>masking withholds %Ln dead letter(s) of %1</source>
-    <translation><numerusform>die Maskierung hält %Ln Dead Letter von %1 zurück</numerusform><numerusform>die Maskierung hält %Ln Dead Letters von %1 zurück</numerusform></translation></message>
   <message><source>matching</source>
     <translation>Bedingung</translation></message>
   <message><source>messages</source>
@@ -15732,8 +16054,6 @@
     <translation>Nachrichten aus einem anderen Werkzeug</translation></message>
   <message><source>min.insync.replicas is %1, but the number of running brokers is %2: nothing can be written until more are up.</source>
     <translation>min.insync.replicas ist %1, aber die Zahl der laufenden Broker ist %2: Es kann nichts geschrieben werden, bis mehr laufen.</translation></message>
-  <message><source>more ranges</source>
-    <translation>weitere Bereiche</translation></message>
   <message><source>name at least one, for example 0:5-9,2:17</source>
     <translation>nennen Sie mindestens einen, zum Beispiel 0:5-9,2:17</translation></message>
   <message><source>name one field, such as value.orderId, key or headers.id</source>
@@ -15756,24 +16076,18 @@
     <translation>nicht gefunden</translation></message>
   <message><source>nothing</source>
     <translation>nichts</translation></message>
-  <message><source>offset %1</source>
-    <translation>Offset %1</translation></message>
   <message><source>offsets</source>
     <translation>Offsets</translation></message>
-  <message><source>offsets %1 to %2</source>
-    <translation>Offsets %1 bis %2</translation></message>
   <message><source>on this %1 plan, the target has to be called %2</source>
     <translation>in diesem Tarif von %1 muss das Ziel %2 heißen</translation></message>
-  <message><source>only the first %1 dead letters of %2 were compared with those that were sent again</source>
-    <translation>nur die ersten %1 Dead Letters von %2 wurden mit den erneut gesendeten verglichen</translation></message>
   <message><source>original</source>
     <translation>Original</translation></message>
   <message><source>partition %1 at offset %2: %3</source>
     <translation>Partition %1 bei Offset %2: %3</translation></message>
-  <message><source>partition %1 of %2 was not read to its end (%3)</source>
-    <translation>Partition %1 von %2 wurde nicht bis zum Ende gelesen (%3)</translation></message>
   <message><source>partition %1, offset %2</source>
     <translation>Partition %1, Offset %2</translation></message>
+  <message><source>partition %1, offsets %2 to %3</source>
+    <translation>Partition %1, Offsets %2 bis %3</translation></message>
   <message><source>partition %1: %2</source>
     <translation>Partition %1: %2</translation></message>
   <message><source>partitions</source>
@@ -15808,20 +16122,20 @@
     <translation>Schema-IDs</translation></message>
   <message><source>semicolon-separated values</source>
     <translation>durch Semikolons getrennte Werte</translation></message>
+  <message><source>send messages</source>
+    <translation>Nachrichten senden</translation></message>
   <message><source>send to %1</source>
     <translation>an %1 senden</translation></message>
-  <message><source>size</source>
-    <translation>Größe</translation></message>
   <message><source>some of its messages are damaged</source>
     <translation>einige seiner Nachrichten sind beschädigt</translation></message>
   <message><source>speed</source>
     <translation>Tempo</translation></message>
-  <message><source>start it with samsa replay, samsa import or the Copy page</source>
-    <translation>starten Sie es mit samsa replay, samsa import oder auf der Seite „Kopieren“</translation></message>
   <message><source>stays</source>
     <translation>bleibt</translation></message>
   <message><source>stopped</source>
     <translation>gestoppt</translation></message>
+  <message><source>stopped after %1 had arrived</source>
+    <translation>gestoppt; angekommen: %1</translation></message>
   <message><source>stopped after %1; it can be continued</source>
     <translation>gestoppt (bisher %1); kann fortgesetzt werden</translation></message>
   <message><source>subject %1</source>
@@ -15830,6 +16144,8 @@
     <translation>durch Tabulatoren getrennte Werte</translation></message>
   <message><source>text, one message per line</source>
     <translation>Text, eine Nachricht pro Zeile</translation></message>
+  <message><source>the audit log does not keep them, so give the command or fill in the form again</source>
+    <translation>das Audit-Log bewahrt sie nicht auf; wiederholen Sie daher den Befehl, oder füllen Sie das Formular erneut aus</translation></message>
   <message><source>the backup does not have it</source>
     <translation>in der Sicherung nicht enthalten</translation></message>
   <message><source>the brokers did not answer in time</source>
@@ -15844,22 +16160,30 @@
     <translation>das Feld „%1“ enthält eine Liste exportierter Nachrichten: Importieren Sie nur diese Liste (jq .%1) oder lesen Sie das ganze Objekt als einen Wert (--values)</translation></message>
   <message><source>the file contains no messages</source>
     <translation>die Datei enthält keine Nachrichten</translation></message>
-  <message><source>the file has changed since the import began: start a new one</source>
-    <translation>die Datei hat sich seit Beginn des Imports geändert: Starten Sie einen neuen</translation></message>
+  <message><source>the file has changed in the part that was already sent: start a new import</source>
+    <translation>die Datei hat sich im bereits gesendeten Teil geändert: Starten Sie einen neuen Import</translation></message>
   <message><source>the file has changed since the plan was made</source>
     <translation>die Datei hat sich seit dem Erstellen des Plans geändert</translation></message>
   <message><source>the filter</source>
     <translation>der Filter</translation></message>
+  <message><source>the format text cannot be combined with the options of a schema</source>
+    <translation>das Format text lässt sich nicht mit den Optionen eines Schemas kombinieren</translation></message>
+  <message><source>the input has changed in the part that was already sent</source>
+    <translation>die Eingabe hat sich im bereits gesendeten Teil geändert</translation></message>
   <message><source>the key of a header</source>
     <translation>der Key eines Headers</translation></message>
+  <message><source>the list of lines is empty</source>
+    <translation>die Liste der Zeilen ist leer</translation></message>
   <message><source>the message at partition %1, offset %2 is a dead letter of a masked topic, and the plan did not announce masked messages. If you continue the copy, it masks them</source>
     <translation>die Nachricht in Partition %1 bei Offset %2 ist ein Dead Letter eines maskierten Topics, und der Plan hat keine maskierten Nachrichten angekündigt. Wenn Sie das Kopieren fortsetzen, werden solche Nachrichten maskiert</translation></message>
-  <message><source>the messages were not read</source>
-    <translation>die Nachrichten wurden nicht gelesen</translation></message>
   <message><source>the offsets of %1 cannot be read</source>
     <translation>die Offsets von %1 lassen sich nicht lesen</translation></message>
   <message><source>the original ones</source>
     <translation>die ursprünglichen</translation></message>
+  <message><source>the original topics</source>
+    <translation>die Ursprungs-Topics</translation></message>
+  <message><source>the run did not end in an orderly way</source>
+    <translation>der Lauf wurde nicht ordnungsgemäß beendet</translation></message>
   <message><source>the schema registry has no subject %1, so choose a subject</source>
     <translation>die Schema Registry hat kein Subject %1, wählen Sie daher ein Subject</translation></message>
   <message><source>the source has other pseudonyms than when it began. Forget it in Running tasks, and copy again</source>
@@ -15870,12 +16194,18 @@
     <translation>die Quelle liefert keine Nachrichten, obwohl weitere erwartet werden</translation></message>
   <message><source>the target cannot start a transaction (%1)</source>
     <translation>das Ziel kann keine Transaktion starten (%1)</translation></message>
+  <message><source>the target has acknowledged %1 messages, but has committed only %2</source>
+    <translation>das Ziel hat %1 Nachrichten bestätigt, aber nur %2 committet</translation></message>
   <message><source>the target has not returned the saved position yet (%1)</source>
     <translation>das Ziel hat die gespeicherte Position noch nicht geliefert (%1)</translation></message>
   <message><source>the time of sending</source>
     <translation>der Sendezeitpunkt</translation></message>
   <message><source>the topic was created, but its partitions have no leaders yet</source>
     <translation>das Topic wurde erstellt, aber seine Partitionen haben noch keine Leader</translation></message>
+  <message><source>the topic was deleted after sending began, and what had arrived is gone</source>
+    <translation>das Topic wurde nach Beginn des Sendens gelöscht, und was angekommen war, ist verloren</translation></message>
+  <message><source>the topic was rewound or truncated, and has lost messages that had arrived</source>
+    <translation>das Topic wurde zurückgespult oder gekürzt und hat bereits angekommene Nachrichten verloren</translation></message>
   <message><source>the value</source>
     <translation>der Wert</translation></message>
   <message><source>the value of a header</source>
@@ -15888,6 +16218,8 @@
     <translation>dieses Topic gibt es nicht</translation></message>
   <message><source>there is no such topic, or this login is not allowed to describe it</source>
     <translation>dieses Topic gibt es nicht, oder dieser Anmeldung fehlt dafür die Berechtigung Describe</translation></message>
+  <message><source>there is no such unfinished run</source>
+    <translation>einen solchen nicht abgeschlossenen Lauf gibt es nicht</translation></message>
   <message><source>this is %1</source>
     <translation>dies ist %1</translation></message>
   <message><source>this is Redpanda Console's CSV, which has no headers and changes commas in values to semicolons. Save the messages as JSON with “Include raw data” instead</source>
@@ -15904,6 +16236,8 @@
     <translation>das sieht nach exportierten Nachrichten aus, aber Samsa kann die Spalte „%1“ nicht zuordnen. Entfernen Sie die Spalte oder senden Sie jede Zeile als JSON-Objekt, indem Sie sie als Wert lesen (--values)</translation></message>
   <message><source>this looks like kafkactl's YAML or kaf's text output. Export with kafkactl -o json or kaf --output json-each-row instead</source>
     <translation>dies sieht aus wie das YAML von kafkactl oder die Textausgabe von kaf. Exportieren Sie stattdessen mit kafkactl -o json oder kaf --output json-each-row</translation></message>
+  <message><source>this name belongs to an import into another cluster (%1): choose a new name</source>
+    <translation>dieser Name gehört zu einem Import in einen anderen Cluster (%1): Wählen Sie einen neuen Namen</translation></message>
   <message><source>this name belongs to an import with other input or options.</source>
     <translation>dieser Name gehört zu einem Import mit anderer Eingabe oder anderen Optionen.</translation></message>
   <message><source>this name belongs to another replay, from %1 to %2: choose a new name</source>
@@ -15918,10 +16252,6 @@
     <translation>Tombstones</translation></message>
   <message><source>unchanged</source>
     <translation>unverändert</translation></message>
-  <message><source>unknown</source>
-    <translation>unbekannt</translation></message>
-  <message><source>unknown error</source>
-    <translation>unbekannter Fehler</translation></message>
   <message><source>value schema</source>
     <translation>Wert-Schema</translation></message>
   <message><source>write PARTITION:OFFSET or PARTITION:FIRST-LAST, for example 0:5-9,2:17</source>
@@ -15981,8 +16311,6 @@
     <translation>Duplikate nach %1 werden ausgelassen.</translation></message>
   <message><source>Equal values get equal pseudonyms, so joins still work.</source>
     <translation>Gleiche Werte erhalten gleiche Pseudonyme, sodass Joins weiter funktionieren.</translation></message>
-  <message><source>Error headers</source>
-    <translation>Fehler-Header</translation></message>
   <message><source>Every message will be changed: %1</source>
     <translation>Jede Nachricht wird geändert: %1</translation></message>
   <message><source>Has not read it yet.</source>
@@ -16037,8 +16365,6 @@
     <translation>auch in %1</translation></message>
   <message><source>in %1</source>
     <translation>in %1</translation></message>
-  <message><source>left out</source>
-    <translation>ausgelassen</translation></message>
   <message><source>on both clusters</source>
     <translation>auf beiden Clustern</translation></message>
   <message><source>only those that name a schema</source>
@@ -16119,6 +16445,8 @@
     <translation><numerusform>Nach %1 Nachricht gestoppt. Sie können das Senden fortsetzen.</numerusform><numerusform>Nach %1 Nachrichten gestoppt. Sie können das Senden fortsetzen.</numerusform></translation></message>
   <message><source>Stopped. Nothing was sent.</source>
     <translation>Gestoppt. Es wurde nichts gesendet.</translation></message>
+  <message><source>The brokers have acknowledged them, but Samsa could not compare them with the target.</source>
+    <translation>Die Broker haben sie bestätigt, aber Samsa konnte sie nicht mit dem Ziel vergleichen.</translation></message>
   <message><source>Up to %1 may have arrived twice.</source>
     <translation>Bis zu %1 können doppelt angekommen sein.</translation></message>
   <message><source>Waiting to retry: %1</source>
@@ -16127,6 +16455,23 @@
     <translation>Wartet auf neuen Versuch: %1. Bisher wurde nichts gesendet.</translation></message>
   <message><source>its connection was removed</source>
     <translation>seine Verbindung wurde entfernt</translation></message>
+</context>
+<context>
+  <name>ResendBody</name>
+  <message><source>%1 message was sent to %2 again.</source>
+    <translation>%1 Nachricht wurde erneut an %2 gesendet.</translation></message>
+  <message><source>%1 messages were sent to %2 again.</source>
+    <translation>%1 Nachrichten wurden erneut an %2 gesendet.</translation></message>
+  <message><source>Nothing will be sent.</source>
+    <translation>Es wird nichts gesendet.</translation></message>
+  <message><source>Readers</source>
+    <translation>Leser</translation></message>
+  <message><source>Reading the dead letters and their originals…</source>
+    <translation>Dead Letters und ihre Originale werden gelesen…</translation></message>
+  <message><source>Sending did not finish.</source>
+    <translation>Das Senden wurde nicht abgeschlossen.</translation></message>
+  <message><source>Their outcomes are unknown. %1</source>
+    <translation>Ihre Ergebnisse sind unbekannt. %1</translation></message>
 </context>
 <context>
   <name>SaveText</name>
@@ -18193,6 +18538,8 @@
     <translation>Ein KafkaConnector muss den Namen seines Connectors tragen, und unter einem anderen Namen verlöre ein Connector seine Offsets. Diese werden ausgelassen, weil ihre Namen in Kubernetes ungültig oder vergeben sind. Strimzi löscht Connectors ohne Ressource:</translation></message>
   <message><source>A KafkaUser cannot express these ACLs, so they are left out:</source>
     <translation>Ein KafkaUser kann diese ACLs nicht ausdrücken, daher werden sie ausgelassen:</translation></message>
+  <message><source>A KafkaUser must list all ACLs and quotas of its user. %1</source>
+    <translation>Ein KafkaUser muss alle ACLs und Quotas seines Benutzers aufführen. %1</translation></message>
   <message><source>A KafkaUser takes only the quotas of one named user, and most of them only as whole numbers up to 2147483647. These are left out:</source>
     <translation>Ein KafkaUser nimmt nur die Quotas eines einzelnen benannten Benutzers auf, die meisten nur als ganze Zahlen bis 2147483647. Diese werden ausgelassen:</translation></message>
   <message><source>A resource holds only the latest schema, so the earlier versions of these subjects are left out:</source>
@@ -18231,8 +18578,6 @@
     <translation>Terraform fragt nach diesen Variablen, deren Werte Samsa nicht kennt oder nicht exportiert:</translation></message>
   <message><source>Terraform resources for the provider %1, exported by Samsa. On a cluster that does not have them yet, remove the import blocks.</source>
     <translation>Terraform-Ressourcen für den Provider %1, exportiert von Samsa. Entfernen Sie die import-Blöcke, wenn der Cluster die Ressourcen noch nicht hat.</translation></message>
-  <message><source>The KafkaUser resources may lack ACLs or quotas that this export does not cover. The User Operator removes whatever they do not list.</source>
-    <translation>Den KafkaUser-Ressourcen fehlen möglicherweise ACLs oder Quotas, die dieser Export nicht abdeckt. Der User Operator entfernt alles, was sie nicht aufführen.</translation></message>
   <message><source>The SCRAM users could not be read (%1). The User Operator deletes the password of a user whose KafkaUser has no authentication, so add that first.</source>
     <translation>Die SCRAM-Benutzer konnten nicht gelesen werden (%1). Der User Operator löscht das Passwort eines Benutzers, dessen KafkaUser kein authentication hat. Ergänzen Sie das daher zuerst.</translation></message>
   <message><source>The connectors belong to KafkaConnect resources with these names, which need the annotation strimzi.io/use-connector-resources:</source>
@@ -18271,6 +18616,8 @@
     <translation>Die Secrets von Connectors werden nicht exportiert. Erstellen Sie diese Secrets mit den Schlüsseln, auf die die Einstellungen verweisen, und geben Sie Connect Strimzis KubernetesSecretConfigProvider unter dem Namen „secrets“:</translation></message>
   <message><source>The user avnadmin is left out, because it belongs to the service.</source>
     <translation>Der Benutzer avnadmin wird ausgelassen, weil er zum Dienst gehört.</translation></message>
+  <message><source>The users are left out, because not all their ACLs and quotas could be read, and the User Operator would remove the others.</source>
+    <translation>Die Benutzer werden ausgelassen, weil nicht alle ihre ACLs und Quotas gelesen werden konnten und der User Operator die übrigen entfernen würde.</translation></message>
   <message><source>The users are left out, because they could not be read: %1</source>
     <translation>Die Benutzer werden ausgelassen, weil sie nicht gelesen werden konnten: %1</translation></message>
   <message><source>These broker settings are left out, because they belong to the cluster's own resource:</source>
@@ -18863,8 +19210,6 @@
     <translation>Offsets zählen auch die Transaktionsmarker mit</translation></message>
   <message><source>only the first %1 groups are listed</source>
     <translation>nur die ersten %1 Gruppen werden aufgeführt</translation></message>
-  <message><source>read %1</source>
-    <translation>%1 lesen</translation></message>
   <message><source>some of the cluster could not be read</source>
     <translation>ein Teil des Clusters konnte nicht gelesen werden</translation></message>
   <message><source>some steps can only be estimated</source>
@@ -21384,6 +21729,8 @@
     <translation>die Antwort des Brokers ist leer</translation></message>
   <message><source>the broker's response is not valid SCRAM</source>
     <translation>die Antwort des Brokers ist kein gültiges SCRAM</translation></message>
+  <message><source>the brokers have not stored the messages in time</source>
+    <translation>die Broker haben die Nachrichten nicht rechtzeitig gespeichert</translation></message>
   <message><source>the checksum of a batch is wrong</source>
     <translation>die Prüfsumme eines Batches ist falsch</translation></message>
   <message><source>the client ID is missing</source>
@@ -21548,6 +21895,8 @@
     <translation>das Topic hat keine Partition %1</translation></message>
   <message><source>the topic was deleted and created again while it was read</source>
     <translation>das Topic wurde während des Lesens gelöscht und neu erstellt</translation></message>
+  <message><source>the topic was deleted and created again while messages were sent to it</source>
+    <translation>das Topic wurde gelöscht und neu erstellt, während Nachrichten dorthin gesendet wurden</translation></message>
   <message><source>the value is not accepted</source>
     <translation>der Wert wird nicht akzeptiert</translation></message>
   <message><source>the value is too large to be shown as JSON</source>
@@ -25242,19 +25591,77 @@
     <translation>Falsches Master-Passwort.</translation></message>
 </context>
 <context>
+  <name>ui::deadletters::CauseTable</name>
+  <message><source>%1 (and %2 more)</source>
+    <translation>%1 (und %2 weitere)</translation></message>
+  <message><source>Cause</source>
+    <translation>Ursache</translation></message>
+  <message><source>Exception</source>
+    <translation>Exception</translation></message>
+  <message><source>Failed in</source>
+    <translation>Fehlgeschlagen in</translation></message>
+  <message><source>Last failure</source>
+    <translation>Letzter Fehler</translation></message>
+  <message><source>Messages</source>
+    <translation>Nachrichten</translation></message>
+  <message><source>No error message</source>
+    <translation>Keine Fehlermeldung</translation></message>
+  <message><source>Original topic</source>
+    <translation>Ursprungs-Topic</translation></message>
+  <message><source>The consumer group or connector that could not process the messages</source>
+    <translation>Die Consumer-Gruppe oder der Connector, bei dem die Verarbeitung der Nachrichten scheiterte</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::CausesCard</name>
+  <message><source>%1 failed in %2.</source>
+    <translation>%1 in %2 fehlgeschlagen.</translation></message>
+  <message><source>%1 failed.</source>
+    <translation>%1 fehlgeschlagen.</translation></message>
+  <message><source>%1 messages</source>
+    <translation>%1 Nachrichten</translation></message>
+  <message><source>%1 messages are waiting to be read.</source>
+    <translation>%1 Nachrichten warten darauf, gelesen zu werden.</translation></message>
+  <message><source>%1 of them were sent again and failed again.</source>
+    <translation>%1 davon wurden erneut gesendet und sind wieder fehlgeschlagen.</translation></message>
+  <message><source>1 message</source>
+    <translation>1 Nachricht</translation></message>
+  <message><source>1 message is waiting to be read.</source>
+    <translation>1 Nachricht wartet darauf, gelesen zu werden.</translation></message>
+  <message><source>1 of them was sent again and failed again.</source>
+    <translation>1 davon wurde erneut gesendet und ist wieder fehlgeschlagen.</translation></message>
+  <message><source>All were sent again and failed again.</source>
+    <translation>Alle wurden erneut gesendet und sind wieder fehlgeschlagen.</translation></message>
+  <message><source>At least %1 messages</source>
+    <translation>Mindestens %1 Nachrichten</translation></message>
+  <message><source>At least 1 message</source>
+    <translation>Mindestens 1 Nachricht</translation></message>
+  <message><source>Causes</source>
+    <translation>Ursachen</translation></message>
+  <message><source>It was sent again and failed again.</source>
+    <translation>Sie wurde erneut gesendet und ist wieder fehlgeschlagen.</translation></message>
+  <message><source>None of the listed messages is left to send.</source>
+    <translation>Von den aufgelisteten Nachrichten ist keine mehr zu senden.</translation></message>
+  <message><source>Nothing is left to send.</source>
+    <translation>Es ist nichts mehr zu senden.</translation></message>
+  <message><source>The consumer has committed an offset past the message, and has written no new dead letter. Samsa cannot see whether it processed the message.</source>
+    <translation>Der Consumer hat einen Offset hinter der Nachricht committet und keinen neuen Dead Letter geschrieben. Samsa kann nicht sehen, ob er die Nachricht verarbeitet hat.</translation></message>
+  <message><source>The outcome of 1 message is unknown.</source>
+    <translation>Das Ergebnis von 1 Nachricht ist unbekannt.</translation></message>
+  <message><source>The outcomes of %1 messages are unknown.</source>
+    <translation>Die Ergebnisse von %1 Nachrichten sind unbekannt.</translation></message>
+</context>
+<context>
   <name>ui::deadletters::DeadLettersPage</name>
-  <message numerus="yes"><source>%1 dead letter(s)</source>
-    <translation><numerusform>%1 Dead Letter</numerusform><numerusform>%1 Dead Letters</numerusform></translation></message>
-  <message numerus="yes"><source>%1 other message(s)</source>
-    <translation><numerusform>%1 andere Nachricht</numerusform><numerusform>%1 andere Nachrichten</numerusform></translation></message>
-  <message><source>%1 sent again</source>
-    <translation>%1 erneut gesendet</translation></message>
+  <message><source>%1 dead letter in %2</source>
+    <translation>%1 Dead Letter in %2</translation></message>
+  <message><source>%1 dead letters in %2</source>
+    <translation>%1 Dead Letters in %2</translation></message>
+  <message><source>%1 other message</source>
+    <translation>%1 andere Nachricht</translation></message>
+  <message><source>%1 other messages</source>
+    <translation>%1 andere Nachrichten</translation></message>
   <message><source>%1 withheld</source>
     <translation>%1 zurückgehalten</translation></message>
-  <message><source>%1, nor could %2 more</source>
-    <translation>%1, ebenso %2 weitere</translation></message>
-  <message><source>All of these have been sent again. Select any that you want to send once more.</source>
-    <translation>Diese wurden alle erneut gesendet. Wählen Sie die aus, die Sie noch einmal senden möchten.</translation></message>
   <message><source>Connecting to %1</source>
     <translation>Verbindung zu %1 wird hergestellt</translation></message>
   <message><source>Copy stack trace</source>
@@ -25271,36 +25678,34 @@
     <translation>Als Entwurf bearbeiten</translation></message>
   <message><source>Edit this message and send it to its original topic again</source>
     <translation>Diese Nachricht bearbeiten und erneut an ihr ursprüngliches Topic senden</translation></message>
-  <message><source>Failed messages</source>
-    <translation>Fehlgeschlagene Nachrichten</translation></message>
-  <message><source>Filter by key, value or error</source>
-    <translation>Nach Key, Wert oder Fehler filtern</translation></message>
+  <message><source>If your application writes its own, name them. Kafka Connect writes them only with errors.deadletterqueue.context.headers.enable=true.</source>
+    <translation>Wenn Ihre Anwendung eigene schreibt, benennen Sie diese. Kafka Connect schreibt sie nur mit errors.deadletterqueue.context.headers.enable=true.</translation></message>
+  <message><source>Include them</source>
+    <translation>Einbeziehen</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
     <translation>Den Namen nach gehen seine fehlgeschlagenen Nachrichten an %1.</translation></message>
-  <message><source>Long values that are cut short in the list and for the filter: %1</source>
-    <translation>Lange Werte, die in der Liste und für den Filter gekürzt sind: %1</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
     <translation>In allen Nachrichten dieses Topics nach Dead Letters suchen</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
     <translation>Die Dead Letters von %1 in einem anderen Topic suchen</translation></message>
   <message><source>Look in %1 itself</source>
     <translation>In %1 selbst suchen</translation></message>
-  <message><source>No dead letter matches.</source>
-    <translation>Kein Dead Letter passt.</translation></message>
+  <message><source>Name the failure headers…</source>
+    <translation>Fehler-Header benennen…</translation></message>
+  <message><source>New ones will appear here.</source>
+    <translation>Neue erscheinen hier.</translation></message>
   <message><source>No dead letters in %1</source>
     <translation>Keine Dead Letters in %1</translation></message>
   <message><source>No dead letters in what could be read</source>
     <translation>Keine Dead Letters im lesbaren Teil</translation></message>
-  <message><source>No message in %1 has the error headers of Spring, Quarkus, Kafka Connect, Kafka Streams or a share group.</source>
-    <translation>Keine Nachricht in %1 hat die Fehler-Header von Spring, Quarkus, Kafka Connect, Kafka Streams oder einer Share-Gruppe.</translation></message>
   <message><source>No recent dead letters in %1</source>
     <translation>Keine neueren Dead Letters in %1</translation></message>
   <message><source>No topic has a name that marks it as this topic's dead-letter topic</source>
     <translation>Kein Topic ist dem Namen nach das Dead-Letter-Topic dieses Topics</translation></message>
-  <message><source>None of its newest %1 messages has the error headers of a dead letter. Older ones were not read.</source>
-    <translation>Keine der neuesten %1 Nachrichten hat die Fehler-Header eines Dead Letters. Ältere wurden nicht gelesen.</translation></message>
-  <message><source>Only the start of long values is searched.</source>
-    <translation>Von langen Werten wird nur der Anfang durchsucht.</translation></message>
+  <message><source>None of its messages has failure headers that Samsa knows.</source>
+    <translation>Keine seiner Nachrichten hat Fehler-Header, die Samsa kennt.</translation></message>
+  <message><source>None of its newest %1 messages has failure headers that Samsa knows.</source>
+    <translation>Keine seiner neuesten %1 Nachrichten hat Fehler-Header, die Samsa kennt.</translation></message>
   <message><source>Open %1</source>
     <translation>%1 öffnen</translation></message>
   <message><source>Open a dead-letter topic</source>
@@ -25309,8 +25714,8 @@
     <translation>Ein Topic öffnen, das dem Namen nach das Dead-Letter- oder Retry-Topic dieses Topics ist</translation></message>
   <message><source>Open in Messages</source>
     <translation>In „Nachrichten“ öffnen</translation></message>
-  <message><source>Read the dead letters in %1</source>
-    <translation>Dead Letters in %1 lesen</translation></message>
+  <message><source>Plan to send the ticked messages to their original topics again</source>
+    <translation>Erneutes Senden der markierten Nachrichten an ihre Ursprungs-Topics planen</translation></message>
   <message><source>Read the topic again</source>
     <translation>Das Topic erneut lesen</translation></message>
   <message><source>Read the whole topic</source>
@@ -25319,63 +25724,38 @@
     <translation>%1 wird gelesen</translation></message>
   <message><source>Refresh</source>
     <translation>Aktualisieren</translation></message>
+  <message><source>Samsa cannot open its database</source>
+    <translation>Samsa kann seine Datenbank nicht öffnen</translation></message>
+  <message><source>Say which headers name the original message and the error</source>
+    <translation>Angeben, welche Header die ursprüngliche Nachricht und den Fehler nennen</translation></message>
   <message><source>Select a single message first</source>
     <translation>Wählen Sie zuerst genau eine Nachricht aus</translation></message>
   <message><source>Send %1 again…</source>
     <translation>%1 erneut senden…</translation></message>
   <message><source>Send again…</source>
     <translation>Erneut senden…</translation></message>
-  <message><source>Send the selected messages to their original topic and partition again, unchanged or edited</source>
-    <translation>Die ausgewählten Nachrichten unverändert oder bearbeitet erneut an ihr ursprüngliches Topic und ihre Partition senden</translation></message>
   <message><source>Show the message with all its fields, and compare it with others</source>
     <translation>Die Nachricht mit allen Feldern anzeigen und mit anderen vergleichen</translation></message>
   <message><source>The dead letters are withheld</source>
     <translation>Die Dead Letters werden zurückgehalten</translation></message>
-  <message><source>The filter cannot see the original values of masked fields.</source>
-    <translation>Der Filter sieht die Originalwerte maskierter Felder nicht.</translation></message>
-  <message><source>The first %1 are listed.</source>
-    <translation>Die ersten %1 sind aufgeführt.</translation></message>
   <message><source>The whole topic has been read</source>
     <translation>Das ganze Topic wurde gelesen</translation></message>
-  <message><source>There are no messages to send again</source>
-    <translation>Es gibt keine Nachrichten zum erneuten Senden</translation></message>
   <message><source>There is no stack trace</source>
     <translation>Es gibt keinen Stacktrace</translation></message>
-  <message><source>These are the dead letters in %1.</source>
-    <translation>Dies sind die Dead Letters in %1.</translation></message>
+  <message><source>These are the dead letters that you selected.</source>
+    <translation>Dies sind die Dead Letters, die Sie ausgewählt haben.</translation></message>
+  <message><source>These are the first %1.</source>
+    <translation>Dies sind die ersten %1.</translation></message>
   <message><source>These dead letters could not be masked, so they are not listed.</source>
     <translation>Diese Dead Letters konnten nicht maskiert werden und sind daher nicht aufgeführt.</translation></message>
   <message><source>They could not be masked, or the masking rules cover their error headers. %1</source>
     <translation>Sie konnten nicht maskiert werden, oder die Maskierungsregeln erfassen ihre Fehler-Header. %1</translation></message>
-  <message><source>What went wrong</source>
-    <translation>Was schiefging</translation></message>
-  <message><source>partition %1 of %2 could not be read (%3)</source>
-    <translation>Partition %1 von %2 konnte nicht gelesen werden (%3)</translation></message>
+  <message><source>Tick the messages that you want to send</source>
+    <translation>Markieren Sie die Nachrichten, die Sie senden möchten</translation></message>
   <message><source>reading…</source>
     <translation>wird gelesen…</translation></message>
   <message><source>the stack trace</source>
     <translation>Stacktrace</translation></message>
-</context>
-<context>
-  <name>ui::deadletters::GroupTable</name>
-  <message><source>Failed in</source>
-    <translation>Fehlgeschlagen in</translation></message>
-  <message><source>First</source>
-    <translation>Erste</translation></message>
-  <message><source>Last</source>
-    <translation>Letzte</translation></message>
-  <message><source>Messages</source>
-    <translation>Nachrichten</translation></message>
-  <message><source>Original topic</source>
-    <translation>Ursprungs-Topic</translation></message>
-  <message><source>Sent again</source>
-    <translation>Erneut gesendet</translation></message>
-  <message><source>The consumer group or connector that could not process the messages</source>
-    <translation>Die Consumer-Gruppe oder der Connector, bei dem die Verarbeitung der Nachrichten scheiterte</translation></message>
-  <message><source>What went wrong</source>
-    <translation>Was schiefging</translation></message>
-  <message><source>unknown error</source>
-    <translation>unbekannter Fehler</translation></message>
 </context>
 <context>
   <name>ui::deadletters::LetterDetails</name>
@@ -25383,12 +25763,18 @@
     <translation><numerusform>%n Versuch</numerusform><numerusform>%n Versuche</numerusform></translation></message>
   <message><source>Copy</source>
     <translation>Kopieren</translation></message>
+  <message><source>Earlier letter</source>
+    <translation>Früherer</translation></message>
   <message><source>Error message</source>
     <translation>Fehlermeldung</translation></message>
   <message><source>Exception</source>
     <translation>Exception</translation></message>
+  <message><source>Failure %1 of %2</source>
+    <translation>Fehlschlag %1 von %2</translation></message>
   <message><source>From %1</source>
     <translation>Aus %1</translation></message>
+  <message><source>Later letter</source>
+    <translation>Späterer</translation></message>
   <message><source>Message</source>
     <translation>Nachricht</translation></message>
   <message><source>Part of the dead letter</source>
@@ -25411,25 +25797,176 @@
     <translation>geschrieben von %1</translation></message>
 </context>
 <context>
+  <name>ui::deadletters::LetterFeed</name>
+  <message><source>%1, nor could %2 more</source>
+    <translation>%1, ebenso %2 weitere</translation></message>
+  <message><source>Read the dead letters in %1</source>
+    <translation>Dead Letters in %1 lesen</translation></message>
+  <message><source>only the first %1 of %2 dead letters are listed</source>
+    <translation>nur die ersten %1 von %2 Dead Letters werden aufgelistet</translation></message>
+  <message><source>partition %1 of %2 could not be read (%3)</source>
+    <translation>Partition %1 von %2 konnte nicht gelesen werden (%3)</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::LetterList</name>
+  <message><source>%1 of %2 ticked</source>
+    <translation>%1 von %2 markiert</translation></message>
+  <message><source>%1 ticked, %2 here</source>
+    <translation>%1 markiert, %2 hier</translation></message>
+  <message><source>Failed messages</source>
+    <translation>Fehlgeschlagene Nachrichten</translation></message>
+  <message><source>Filter by key, value or login</source>
+    <translation>Nach Key, Wert oder Anmeldung filtern</translation></message>
+  <message><source>Key has a newer value</source>
+    <translation>Key hat neueren Wert</translation></message>
+  <message><source>No dead letter matches.</source>
+    <translation>Kein Dead Letter passt.</translation></message>
+  <message><source>Only the start of long values is searched.</source>
+    <translation>Von langen Werten wird nur der Anfang durchsucht.</translation></message>
+  <message><source>Original is gone</source>
+    <translation>Original fehlt</translation></message>
+  <message><source>Show all</source>
+    <translation>Alle anzeigen</translation></message>
+  <message><source>The filter cannot see the original values of masked fields.</source>
+    <translation>Der Filter sieht die Originalwerte maskierter Felder nicht.</translation></message>
+</context>
+<context>
   <name>ui::deadletters::LetterTable</name>
   <message><source>Error message</source>
     <translation>Fehlermeldung</translation></message>
+  <message><source>First failed</source>
+    <translation>Erster Fehler</translation></message>
   <message><source>Key</source>
     <translation>Key</translation></message>
+  <message><source>Note</source>
+    <translation>Hinweis</translation></message>
   <message><source>Offset</source>
     <translation>Offset</translation></message>
   <message><source>Original offset</source>
     <translation>Ursprungs-Offset</translation></message>
   <message><source>Original partition</source>
     <translation>Ursprungs-Partition</translation></message>
+  <message><source>Outcome</source>
+    <translation>Ergebnis</translation></message>
   <message><source>Partition</source>
     <translation>Partition</translation></message>
-  <message><source>Sent again</source>
-    <translation>Erneut gesendet</translation></message>
-  <message><source>Time</source>
-    <translation>Zeit</translation></message>
+  <message><source>Repaired</source>
+    <translation>Repariert</translation></message>
+  <message><source>Sent by</source>
+    <translation>Gesendet von</translation></message>
+  <message><source>Sent unchanged</source>
+    <translation>Unverändert gesendet</translation></message>
   <message><source>Value</source>
     <translation>Wert</translation></message>
+  <message><source>When</source>
+    <translation>Wann</translation></message>
+  <message><source>another client</source>
+    <translation>anderer Client</translation></message>
+  <message><source>you</source>
+    <translation>Ihnen</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::RepairChoice</name>
+  <message><source>Cancel</source>
+    <translation>Abbrechen</translation></message>
+  <message><source>Change a field, the key or a header of every message</source>
+    <translation>Ein Feld, den Key oder einen Header jeder Nachricht ändern</translation></message>
+  <message><source>Delete</source>
+    <translation>Löschen</translation></message>
+  <message><source>Edit…</source>
+    <translation>Bearbeiten…</translation></message>
+  <message><source>Enter a name to save this repair</source>
+    <translation>Geben Sie einen Namen ein, um diese Reparatur zu speichern</translation></message>
+  <message><source>Name of the repair</source>
+    <translation>Name der Reparatur</translation></message>
+  <message><source>None</source>
+    <translation>Keine</translation></message>
+  <message><source>Not saved</source>
+    <translation>Nicht gespeichert</translation></message>
+  <message><source>Repair</source>
+    <translation>Reparatur</translation></message>
+  <message><source>These changes are made to every message that is sent.</source>
+    <translation>Diese Änderungen gelten für jede Nachricht, die gesendet wird.</translation></message>
+  <message><source>Use</source>
+    <translation>Verwenden</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::ResendBody</name>
+  <message><source>Keep timestamps</source>
+    <translation>Zeitstempel behalten</translation></message>
+  <message><source>Keys</source>
+    <translation>Keys</translation></message>
+  <message><source>Keys that have newer values are included.</source>
+    <translation>Keys mit neueren Werten werden einbezogen.</translation></message>
+  <message><source>Leave out</source>
+    <translation>Auslassen</translation></message>
+  <message><source>Messages that were already sent again are included.</source>
+    <translation>Bereits erneut gesendete Nachrichten werden einbezogen.</translation></message>
+  <message><source>Rate</source>
+    <translation>Rate</translation></message>
+  <message><source>Repair</source>
+    <translation>Reparatur</translation></message>
+  <message><source>Show</source>
+    <translation>Anzeigen</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::ResendView</name>
+  <message><source>Back to the plan</source>
+    <translation>Zurück zum Plan</translation></message>
+  <message><source>Close</source>
+    <translation>Schließen</translation></message>
+  <message><source>Continue</source>
+    <translation>Fortsetzen</translation></message>
+  <message><source>On %1.</source>
+    <translation>Auf %1.</translation></message>
+  <message><source>Plan</source>
+    <translation>Plan</translation></message>
+  <message><source>Plan the other %1</source>
+    <translation>Übrige %1 planen</translation></message>
+  <message><source>Plan without transactions. No message is lost, but after a crash some may arrive twice.</source>
+    <translation>Ohne Transaktionen planen. Keine Nachricht geht verloren, aber nach einem Absturz können einige doppelt ankommen.</translation></message>
+  <message><source>Progress</source>
+    <translation>Fortschritt</translation></message>
+  <message><source>Result</source>
+    <translation>Ergebnis</translation></message>
+  <message><source>Send</source>
+    <translation>Senden</translation></message>
+  <message><source>Send %1</source>
+    <translation>%1 senden</translation></message>
+  <message><source>Send %1 to %2</source>
+    <translation>%1 an %2 senden</translation></message>
+  <message><source>Sending</source>
+    <translation>Wird gesendet</translation></message>
+  <message><source>Show the first</source>
+    <translation>Erste anzeigen</translation></message>
+  <message><source>Show the message</source>
+    <translation>Nachricht anzeigen</translation></message>
+  <message><source>Stop</source>
+    <translation>Stoppen</translation></message>
+  <message><source>This is a preview: %1 is read-only until you unlock it.</source>
+    <translation>Dies ist eine Vorschau: %1 ist schreibgeschützt, bis Sie den Cluster entsperren.</translation></message>
+  <message><source>Try %1 first</source>
+    <translation>Erst %1 testen</translation></message>
+  <message><source>Unlock…</source>
+    <translation>Entsperren…</translation></message>
+  <message><source>Without transactions</source>
+    <translation>Ohne Transaktionen</translation></message>
+  <message><source>for %1 dead letter</source>
+    <translation>für %1 Dead Letter</translation></message>
+  <message><source>for %1 dead letters</source>
+    <translation>für %1 Dead Letters</translation></message>
+  <message><source>updating…</source>
+    <translation>wird aktualisiert…</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::Resending</name>
+  <message><source>Tick the messages that you want to send.</source>
+    <translation>Markieren Sie die Nachrichten, die Sie senden möchten.</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::TickTable</name>
+  <message><source>Tick all</source>
+    <translation>Alle markieren</translation></message>
 </context>
 <context>
   <name>ui::flow::FlowPage</name>
@@ -29041,8 +29578,6 @@
     <translation>Erneut senden</translation></message>
   <message><source>Send again from %1</source>
     <translation>Erneut senden aus %1</translation></message>
-  <message><source>Send each message to the topic and partition where it failed, without its error headers</source>
-    <translation>Jede Nachricht ohne ihre Fehler-Header an das Topic und die Partition senden, wo sie fehlschlug</translation></message>
   <message><source>Several topics can only be copied to another cluster. Choose one as the target.</source>
     <translation>Mehrere Topics lassen sich nur in einen anderen Cluster kopieren. Wählen Sie einen als Ziel.</translation></message>
   <message><source>Source</source>
@@ -29055,8 +29590,6 @@
     <translation>Diese Vorlage ist beschädigt und kann nicht geöffnet werden.</translation></message>
   <message><source>To cluster</source>
     <translation>Ziel-Cluster</translation></message>
-  <message><source>To the original topics</source>
-    <translation>An die ursprünglichen Topics</translation></message>
 </context>
 <context>
   <name>ui::replay::CopySource</name>
@@ -29233,8 +29766,6 @@
     <translation>Nachrichten importieren</translation></message>
   <message><source>Import messages from a file…</source>
     <translation>Nachrichten aus Datei importieren…</translation></message>
-  <message><source>JSON is encoded with the subject. Messages that name a schema already pass unchanged.</source>
-    <translation>JSON wird mit dem Subject kodiert. Nachrichten, die bereits ein Schema nennen, bleiben unverändert.</translation></message>
   <message><source>JSON, CSV, or output from kcat -J, kafka-ui or samsa search; may be compressed with gzip or zstd</source>
     <translation>JSON, CSV oder die Ausgabe von kcat -J, kafka-ui oder samsa search; auch mit gzip oder zstd komprimiert</translation></message>
   <message><source>Keep IDs that mean another schema here</source>
@@ -29251,12 +29782,16 @@
     <translation>Key-Version</translation></message>
   <message><source>Keys as they are</source>
     <translation>Keys unverändert</translation></message>
+  <message><source>Keys with the topic's schema, if any</source>
+    <translation>Keys mit dem Schema des Topics, falls vorhanden</translation></message>
   <message><source>Latest version</source>
     <translation>Neueste Version</translation></message>
   <message><source>Looking for the topic's schemas…</source>
     <translation>Die Schemas des Topics werden gesucht…</translation></message>
   <message><source>Messages (*.ndjson *.jsonl *.json *.csv *.tsv *.txt *.gz *.zst);;All files (*)</source>
     <translation>Nachrichten (*.ndjson *.jsonl *.json *.csv *.tsv *.txt *.gz *.zst);;Alle Dateien (*)</translation></message>
+  <message><source>Messages that name a schema pass unchanged, and so do exports unless you choose a subject.</source>
+    <translation>Nachrichten, die ein Schema nennen, bleiben unverändert, ebenso Exporte, sofern Sie kein Subject wählen.</translation></message>
   <message><source>One value per JSON value or row</source>
     <translation>Ein Wert pro JSON-Wert oder Zeile</translation></message>
   <message><source>One value per line</source>
@@ -29281,6 +29816,8 @@
     <translation>Wert-Version</translation></message>
   <message><source>Values as they are</source>
     <translation>Werte unverändert</translation></message>
+  <message><source>Values with the topic's schema, if any</source>
+    <translation>Werte mit dem Schema des Topics, falls vorhanden</translation></message>
   <message><source>Version</source>
     <translation>Version</translation></message>
   <message><source>orders.json</source>
@@ -31808,6 +32345,11 @@
     <translation>entfernt</translation></message>
 </context>
 <context>
+  <name>ui::widgets::PlanConsent</name>
+  <message><source>Type “%1” to confirm.</source>
+    <translation>Geben Sie zur Bestätigung „%1“ ein.</translation></message>
+</context>
+<context>
   <name>ui::widgets::PlanDialog</name>
   <message><source>Cancel</source>
     <translation>Abbrechen</translation></message>
@@ -31817,8 +32359,6 @@
     <translation>Es wurde nichts geändert.</translation></message>
   <message><source>Production</source>
     <translation>Produktion</translation></message>
-  <message><source>Type “%1” to confirm.</source>
-    <translation>Geben Sie zur Bestätigung „%1“ ein.</translation></message>
   <message><source>Unlock…</source>
     <translation>Entsperren…</translation></message>
 </context>

@@ -302,6 +302,11 @@
     <translation><numerusform>an open transaction holds back the newest messages of %1 in %n partition</numerusform><numerusform>an open transaction holds back the newest messages of %1 in %n partitions</numerusform></translation></message>
 </context>
 <context>
+  <name>DeadLetters</name>
+  <message numerus="yes"><source>masking withholds %Ln dead letter(s) of %1</source>
+    <translation><numerusform>masking withholds %Ln dead letter of %1</numerusform><numerusform>masking withholds %Ln dead letters of %1</numerusform></translation></message>
+</context>
+<context>
   <name>Decoder</name>
   <message numerus="yes"><source>%n byte(s) are left over</source>
     <translation><numerusform>%n byte is left over</numerusform><numerusform>%n bytes are left over</numerusform></translation></message>
@@ -597,10 +602,10 @@
   <name>Overview</name>
   <message numerus="yes"><source>%1 There are %Ln more problem(s) of this kind.</source>
     <translation><numerusform>%1 There is %Ln more problem of this kind.</numerusform><numerusform>%1 There are %Ln more problems of this kind.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
-    <translation><numerusform>%1 holds %2 dead letter that has not been sent again.</numerusform><numerusform>%1 holds %2 dead letters that have not been sent again.</numerusform></translation></message>
-  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
-    <translation><numerusform>%1 message of %2 failed in %3 and has not been sent again.</numerusform><numerusform>%1 messages of %2 failed in %3 and have not been sent again.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
+    <translation><numerusform>%1 holds %2 dead letter that is still to be sent again.</numerusform><numerusform>%1 holds %2 dead letters that are still to be sent again.</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
+    <translation><numerusform>%1 message of %2 failed in %3 and is still to be sent again.</numerusform><numerusform>%1 messages of %2 failed in %3 and are still to be sent again.</numerusform></translation></message>
   <message numerus="yes"><source>%1 partition(s)</source>
     <translation><numerusform>%1 partition</numerusform><numerusform>%1 partitions</numerusform></translation></message>
   <message numerus="yes"><source>%1; %Ln problem(s)</source>
@@ -677,8 +682,6 @@
     <translation><numerusform>%1 is compacted, and these messages would replace the newer values of at least %n key.</numerusform><numerusform>%1 is compacted, and these messages would replace the newer values of at least %n keys.</numerusform></translation></message>
   <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</source>
     <translation><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</numerusform><numerusform>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</numerusform></translation></message>
-  <message numerus="yes"><source>masking withholds %Ln dead letter(s) of %1</source>
-    <translation><numerusform>masking withholds %Ln dead letter of %1</numerusform><numerusform>masking withholds %Ln dead letters of %1</numerusform></translation></message>
 </context>
 <context>
   <name>ReplayCard</name>
@@ -928,13 +931,6 @@
   <name>ui::connections::TestPanel</name>
   <message numerus="yes"><source>Connected: %n broker(s).</source>
     <translation><numerusform>Connected: %n broker.</numerusform><numerusform>Connected: %n brokers.</numerusform></translation></message>
-</context>
-<context>
-  <name>ui::deadletters::DeadLettersPage</name>
-  <message numerus="yes"><source>%1 dead letter(s)</source>
-    <translation><numerusform>%1 dead letter</numerusform><numerusform>%1 dead letters</numerusform></translation></message>
-  <message numerus="yes"><source>%1 other message(s)</source>
-    <translation><numerusform>%1 other message</numerusform><numerusform>%1 other messages</numerusform></translation></message>
 </context>
 <context>
   <name>ui::deadletters::LetterDetails</name>

@@ -2307,8 +2307,8 @@
     <translation>备份要么脱敏，要么包含原始值，只能二选一</translation></message>
   <message><source>a bucket's address takes only endpoint, region, profile and addressing_style</source>
     <translation>存储桶地址只接受 endpoint、region、profile 和 addressing_style</translation></message>
-  <message><source>a copy cannot undo compaction, the retention of brokers, or the deletion of Kafka's own topics; make a backup instead</source>
-    <translation>数据拷贝无法撤销压实、Broker 的保留策略或对 Kafka 内部主题的删除；请改为创建备份</translation></message>
+  <message><source>a copy cannot undo compaction, a loss in topics that Samsa cannot name, or the deletion of Kafka's own topics; make a backup instead</source>
+    <translation>数据拷贝无法撤销压实、Samsa 无法确定的主题中的数据丢失，或对 Kafka 自身主题的删除；请改为创建备份</translation></message>
   <message><source>a manifest</source>
     <translation>清单</translation></message>
   <message><source>a message does not fit into its batch</source>
@@ -2663,8 +2663,8 @@
     <translation>%1，分区 %2：偏移量 %3 至 %4</translation></message>
   <message numerus="yes"><source>%Ln message(s) arrived in %1.</source>
     <translation><numerusform>%Ln 条消息已到达 %1。</numerusform></translation></message>
-  <message><source>A group counts as having read a message once it has committed an offset past it. Processing may still have failed again.</source>
-    <translation>组提交的偏移量越过某条消息后，即视为已读取该消息，但处理仍可能再次失败。</translation></message>
+  <message><source>A group counts as having read a message once it has committed an offset past it.</source>
+    <translation>组提交的偏移量越过某条消息后，即视为已读取该消息。</translation></message>
   <message><source>No group reads %1.</source>
     <translation>没有组读取 %1。</translation></message>
   <message><source>Nothing can be sent with these settings.</source>
@@ -2854,6 +2854,8 @@
     <translation>现在会影响客户端</translation></message>
   <message><source>it would now delete data</source>
     <translation>现在会删除数据</translation></message>
+  <message><source>it would now do harm that the plan did not show</source>
+    <translation>该变更现在会造成其计划中没有的损害</translation></message>
   <message><source>its harms were not allowed: %1</source>
     <translation>其损害未获允许：%1</translation></message>
   <message><source>killed</source>
@@ -2882,8 +2884,6 @@
     <translation>该批次不包含任何更改</translation></message>
   <message><source>the change was made on %1, and can only be undone there</source>
     <translation>该更改是在 %1 上进行的，只能在那里撤销</translation></message>
-  <message><source>it would now do harm that the plan did not show</source>
-    <translation>该变更现在会造成其计划中没有的损害</translation></message>
   <message><source>the cluster is not connected</source>
     <translation>集群未连接</translation></message>
   <message><source>the connection no longer leads to %1</source>
@@ -3423,8 +3423,6 @@
     <translation>%1  新增：%2</translation></message>
   <message><source>%1  removed</source>
     <translation>%1  已移除</translation></message>
-  <message><source>%1 (to send plain text anyway, use --%2 text)</source>
-    <translation>%1（如仍要发送纯文本，请使用 --%2 text）</translation></message>
   <message><source>%1 has a schema, so its consumers may fail on plain text.</source>
     <translation>%1 有 Schema，因此其消费者遇到纯文本可能会失败。</translation></message>
   <message><source>%1 has no schema to generate values from; give --subject, or a VALUE with placeholders such as '{"id": {{sequence}}}'</source>
@@ -3443,24 +3441,6 @@
     <translation>%1 个值</translation></message>
   <message><source>%1, from message %2</source>
     <translation>%1，从第 %2 条消息起</translation></message>
-  <message><source>%1, which takes %2</source>
-    <translation>%1，需时 %2</translation></message>
-  <message><source>%1. %2</source>
-    <translation>%1。%2</translation></message>
-  <message><source>%1; %2 arrived</source>
-    <translation>%1；%2 已送达</translation></message>
-  <message><source>%1; %2 arrived, and up to %3 more may have</source>
-    <translation>%1；%2 已送达，另有最多 %3 可能已送达</translation></message>
-  <message><source>%1; these messages did not arrive: %2</source>
-    <translation>%1；以下消息未送达：%2</translation></message>
-  <message><source>%1; these messages may have arrived: %2</source>
-    <translation>%1；以下消息可能已送达：%2</translation></message>
-  <message><source>%1; without idempotence, a retry may have repeated or reordered some</source>
-    <translation>%1；未使用幂等性，重试可能已造成部分消息重复或顺序改变</translation></message>
-  <message><source>%1; without idempotence, a retry may have stored it twice</source>
-    <translation>%1；未使用幂等性，重试可能已将该消息存储两次</translation></message>
-  <message><source>'%1' is not a line number or a range, as in 5-9,12,40-</source>
-    <translation>“%1”不是行号或范围，正确写法如 5-9,12,40-</translation></message>
   <message><source>--%1 %2 cannot be combined with the options of a schema</source>
     <translation>--%1 %2 不能与 Schema 的选项同时使用</translation></message>
   <message><source>--%1 must be a whole number from %2 to %3</source>
@@ -3503,8 +3483,6 @@
     <translation>名字</translation></message>
   <message><source>A header as NAME=VALUE.</source>
     <translation>消息头，格式为 NAME=VALUE。</translation></message>
-  <message><source>A header as NAME=VALUE. The value may have placeholders.</source>
-    <translation>NAME=VALUE 形式的消息头。值可包含占位符。</translation></message>
   <message><source>A header has both a colon and an equals sign, and Samsa takes %1 as its name.</source>
     <translation>有一个消息头同时含有冒号和等号，Samsa 将 %1 视为其名称。</translation></message>
   <message><source>A header's name cannot contain a zero byte.</source>
@@ -3543,10 +3521,6 @@
     <translation>范围内的整数</translation></message>
   <message><source>Add %1</source>
     <translation>添加 %1</translation></message>
-  <message><source>All consumers of the topic will receive it.</source>
-    <translation>该主题的所有消费者都会收到此消息。</translation></message>
-  <message><source>All consumers of the topic will receive them.</source>
-    <translation>该主题的所有消费者都会收到这些消息。</translation></message>
   <message><source>An English word</source>
     <translation>英文单词</translation></message>
   <message><source>An IPv4 address that is reserved for examples</source>
@@ -3563,8 +3537,6 @@
     <translation>%2 中至少有 %1 已送达。</translation></message>
   <message><source>At least %1, still counting</source>
     <translation>至少 %1，仍在统计</translation></message>
-  <message><source>Cannot be undone.</source>
-    <translation>无法撤销。</translation></message>
   <message><source>Cannot use the schema. %1</source>
     <translation>无法使用该 Schema。%1</translation></message>
   <message><source>Change to %1</source>
@@ -3583,16 +3555,12 @@
     <translation>仅当主题启用了压实才会删除该键，而 Samsa 无法判断是否已启用。</translation></message>
   <message><source>Deletes the key.</source>
     <translation>删除该键。</translation></message>
-  <message><source>How a key decides. Without it, as the keys in the topic show.</source>
-    <translation>键决定分区的方式。未指定时根据主题中现有的键推断。</translation></message>
   <message><source>How the value is written. Without it, with a schema if the topic has one, and else as text.</source>
     <translation>值的写入方式。未指定时，主题有 Schema 则使用 Schema，否则作为文本。</translation></message>
   <message><source>If the name ends at the colon, write an equals sign there.</source>
     <translation>如果名称到冒号为止，请将该冒号改为等号。</translation></message>
   <message><source>In the key: %1</source>
     <translation>键中：%1</translation></message>
-  <message><source>It has already been sent again. Sending it once more creates a duplicate.</source>
-    <translation>该消息已重新发送过。再次发送会产生重复。</translation></message>
   <message><source>It names a schema already.</source>
     <translation>该行已指定 Schema。</translation></message>
   <message><source>Like --%1, for the key.</source>
@@ -3629,26 +3597,10 @@
     <translation>Samsa 用 %1 计算键的哈希，与此主题的生产者相同。已核对其中 %2 个键。</translation></message>
   <message><source>Samsa hashes the key with %1. No known partitioner explains the %2 keys that it checked.</source>
     <translation>Samsa 用 %1 计算键的哈希。已核对的 %2 个键不符合任何已知的分区器。</translation></message>
-  <message><source>Send %1</source>
-    <translation>发送 %1</translation></message>
-  <message><source>Send %1 to %2</source>
-    <translation>发送 %1 到 %2</translation></message>
   <message><source>Send a null key with made-up values or with a template.</source>
     <translation>使用生成的值或模板时发送 null 键。</translation></message>
   <message><source>Send a null value, which deletes the key in a compacted topic.</source>
     <translation>发送 null 值，这会在启用压实的主题中删除该键。</translation></message>
-  <message><source>Send at most this many messages per second.</source>
-    <translation>每秒最多发送的消息数。</translation></message>
-  <message><source>Send lines</source>
-    <translation>逐行发送</translation></message>
-  <message><source>Send lines to %1</source>
-    <translation>逐行发送到 %1</translation></message>
-  <message><source>Send message</source>
-    <translation>发送消息</translation></message>
-  <message><source>Send message to %1</source>
-    <translation>发送消息到 %1</translation></message>
-  <message><source>Send messages</source>
-    <translation>发送消息</translation></message>
   <message><source>Send messages or test data</source>
     <translation>发送消息或测试数据</translation></message>
   <message><source>Send one message</source>
@@ -3663,16 +3615,12 @@
     <translation>正在发送到 %1</translation></message>
   <message><source>Sends a null value. Nothing is deleted.</source>
     <translation>发送 null 值，不会删除任何内容。</translation></message>
-  <message><source>Sent a message to %1</source>
-    <translation>已发送一条消息到 %1</translation></message>
   <message><source>Sent a tombstone to %1</source>
     <translation>已向 %1 发送墓碑消息</translation></message>
-  <message><source>Sent to %1</source>
-    <translation>已发送到 %1</translation></message>
   <message><source>Show</source>
     <translation>显示</translation></message>
-  <message><source>Start from this template of the Send page. Other options override it.</source>
-    <translation>以“发送”页面的此模板为基础。其他选项会覆盖它。</translation></message>
+  <message><source>Start from this template of the page Compose. Other options override it.</source>
+    <translation>以“编写”页面的此模板为基础。其他选项会覆盖模板内容。</translation></message>
   <message><source>Stopped sending to %1 after %2 of %3</source>
     <translation>已停止向 %1 发送，已发送 %2，共 %3</translation></message>
   <message><source>Take the key from this field of the value, such as customer.id. Values that are made up from the schema use their ID field by default.</source>
@@ -3683,8 +3631,6 @@
     <translation>指定数量的十六进制数字</translation></message>
   <message><source>That many random bytes, as base64</source>
     <translation>指定数量的随机字节，以 base64 表示</translation></message>
-  <message><source>The Protobuf message type, such as shop.Order.</source>
-    <translation>Protobuf 消息类型，例如 shop.Order。</translation></message>
   <message><source>The bytes are sent without a check against the subject %1, so the topic's consumers may fail on them.</source>
     <translation>这些字节未经 Subject %1 校验就会发送，因此该主题的消费者处理时可能出错。</translation></message>
   <message><source>The bytes differ from those of the original.</source>
@@ -3693,8 +3639,8 @@
     <translation>数量必须在 1 到 %1 之间。</translation></message>
   <message><source>The following applies only to the tombstones that arrived.</source>
     <translation>以下内容仅适用于已送达的墓碑消息。</translation></message>
-  <message><source>The key and the value are sent as they are given. To encode them with a schema or to generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
-    <translation>键和值按原样发送。如需按 Schema 编码或生成测试数据，请使用 samsa send。如需逐行发送或发送文件，请使用 samsa produce 或 samsa import。</translation></message>
+  <message><source>The key and the value are encoded with the topic's schemas, if it has any. Binary data and bytes that name a schema are sent as they are. To generate test data, use samsa send. To send lines or a file, use samsa produce or samsa import.</source>
+    <translation>如果主题有 Schema，键和值会按其编码。二进制数据和已标明 Schema 的字节会原样发送。如需生成测试数据，请使用 samsa send。如需发送多行内容或文件，请使用 samsa produce 或 samsa import。</translation></message>
   <message><source>The key depends on the time of sending.</source>
     <translation>键取决于发送时间。</translation></message>
   <message><source>The key has been deleted. This message gives it a value again.</source>
@@ -3727,8 +3673,6 @@
     <translation>依次取所列的值</translation></message>
   <message><source>The message's timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
     <translation>消息的时间戳，例如 2026-11-26T14:00。未指定时使用当前时间。</translation></message>
-  <message><source>The messages' timestamp, such as 2026-11-26T14:00. Without it, the time is now.</source>
-    <translation>消息的时间戳，例如 2026-11-26T14:00。未指定时为当前时间。</translation></message>
   <message><source>The number of messages to skip cannot be negative.</source>
     <translation>要跳过的消息数不能为负。</translation></message>
   <message><source>The output of samsa consume can differ from run to run. If it does no harm to send lines twice, as with tombstones, leave out --only-lines. Otherwise compare the input with the topic. Next time, save the input to a file first, or use 'samsa import -', which keeps a pipe's input.</source>
@@ -3745,8 +3689,6 @@
     <translation>速率不能为负。</translation></message>
   <message><source>The schema is not loaded yet.</source>
     <translation>Schema 尚未加载。</translation></message>
-  <message><source>The subject whose schema encodes the value. Without it, the topic's.</source>
-    <translation>用其 Schema 编码值的 Subject。未指定时使用主题的 Subject。</translation></message>
   <message><source>The text is empty, but it must be JSON.</source>
     <translation>文本为空，但必须是 JSON。</translation></message>
   <message><source>The topic has only one partition.</source>
@@ -3757,14 +3699,14 @@
     <translation>主题。模板自带主题。</translation></message>
   <message><source>The value, as text.</source>
     <translation>值（文本）。</translation></message>
-  <message><source>The value: JSON for a schema, or any text. It may have placeholders such as {{uuid}}.</source>
-    <translation>值：符合 Schema 的 JSON，或任意文本。可包含 {{uuid}} 等占位符。</translation></message>
+  <message><source>The value: JSON for a schema, or any text. It may have placeholders such as {{uuid}}, and so may the key and the headers.</source>
+    <translation>值：用于 Schema 的 JSON，或任意文本。可以包含 {{uuid}} 等占位符，键和消息头也可以。</translation></message>
   <message><source>The values of these keys will be deleted from %1.</source>
     <translation>这些键的值将从 %1 中删除。</translation></message>
-  <message><source>The version of the subject. Without it, the latest.</source>
-    <translation>Subject 的版本。未指定时使用最新版本。</translation></message>
   <message><source>There is no placeholder {{%1}}.</source>
     <translation>没有占位符 {{%1}}。</translation></message>
+  <message><source>This dead letter is empty, and its original is gone or cannot be read.</source>
+    <translation>此死信为空，且其原消息已不存在或无法读取。</translation></message>
   <message><source>This is not valid JSON: %1.</source>
     <translation>这不是有效的 JSON：%1。</translation></message>
   <message><source>This is not valid base64.</source>
@@ -3781,14 +3723,10 @@
     <translation>请使用 %1。</translation></message>
   <message><source>Values and keys are encoded with the topic's schemas, if it has any. The short name, samsa send, reads standard input if no value is given.</source>
     <translation>若主题有 Schema，值和键将按其编码。简写 samsa send 在未提供值时读取标准输入。</translation></message>
-  <message><source>Waiting for the brokers</source>
-    <translation>正在等待 Broker</translation></message>
   <message><source>When the message is sent</source>
     <translation>消息的发送时间</translation></message>
   <message><source>Where the key is stored</source>
     <translation>键的存储位置</translation></message>
-  <message><source>Where the schema's ID goes. Without it, as in the topic's newest messages.</source>
-    <translation>Schema ID 的存放位置。未指定时与主题的最新消息一致。</translation></message>
   <message><source>With the field's decimal places</source>
     <translation>采用字段的小数位数</translation></message>
   <message><source>Without a key, the producer chooses the partition.</source>
@@ -3815,8 +3753,6 @@
     <translation>按消息键（%1）</translation></message>
   <message><source>empty</source>
     <translation>空</translation></message>
-  <message><source>find out whether %1 has a schema</source>
-    <translation>确定 %1 是否有 Schema</translation></message>
   <message><source>first key</source>
     <translation>第一个键</translation></message>
   <message><source>first value</source>
@@ -3841,8 +3777,6 @@
     <translation>该行不符合 Schema</translation></message>
   <message><source>it does not have the key separator</source>
     <translation>该行没有键分隔符</translation></message>
-  <message><source>it has not been planned</source>
-    <translation>尚未生成计划</translation></message>
   <message><source>it is a whole exported message. To send such messages with their keys and headers, use 'samsa import -'. To send each line as a value, add --format text</source>
     <translation>该行是一条完整的导出消息。要连同键和消息头一起发送此类消息，请使用“samsa import -”。要将每行作为值发送，请加上 --format text</translation></message>
   <message><source>it is larger than 16 MB. To send a file of many messages, use Import</source>
@@ -3887,12 +3821,8 @@
     <translation>分区</translation></message>
   <message><source>partition %1</source>
     <translation>分区 %1</translation></message>
-  <message><source>partition %1, offset %2</source>
-    <translation>分区 %1，偏移量 %2</translation></message>
   <message><source>partitions %1</source>
     <translation>分区 %1</translation></message>
-  <message><source>rate</source>
-    <translation>速率</translation></message>
   <message><source>read the original message</source>
     <translation>读取原消息</translation></message>
   <message><source>rename the template</source>
@@ -3909,14 +3839,10 @@
     <translation>显示为命令</translation></message>
   <message><source>size</source>
     <translation>大小</translation></message>
-  <message><source>stopped after %1 had arrived</source>
-    <translation>在 %1 送达后停止</translation></message>
   <message><source>template %1</source>
     <translation>模板 %1</translation></message>
   <message><source>the %1 is not UTF-8; to send other bytes, use samsa topic send</source>
     <translation>%1 不是 UTF-8；要发送其他字节，请使用 samsa topic send</translation></message>
-  <message><source>the content of messages is not stored, so it must be entered again</source>
-    <translation>消息内容不会保存，因此必须重新输入</translation></message>
   <message><source>the input cannot be read: %1</source>
     <translation>无法读取输入：%1</translation></message>
   <message><source>the input has changed, so the lines that --only-lines passes over are not those that were sent before</source>
@@ -3927,16 +3853,12 @@
     <translation>输入为空，没有可发送的内容</translation></message>
   <message><source>the input looks like JSON over several lines, but is not one valid value; to send several such values, use samsa import</source>
     <translation>输入看起来是多行 JSON，但不是单个有效值；要发送多个这样的值，请使用 samsa import</translation></message>
-  <message><source>the list of lines is empty</source>
-    <translation>行列表为空</translation></message>
-  <message><source>the message does not fit the schema</source>
-    <translation>消息不符合 Schema</translation></message>
   <message><source>the number of its partitions has changed, so keys go elsewhere; refresh and send again</source>
     <translation>分区数已更改，键会进入其他分区；请刷新后重新发送</translation></message>
   <message><source>the value must be JSON for the subject %1; to send plain text, use --format text</source>
     <translation>值必须是符合 Subject %1 的 JSON；要发送纯文本，请使用 --format text</translation></message>
-  <message><source>this cluster has no templates; save one on the Send page</source>
-    <translation>此集群没有模板；请在“发送”页面保存一个</translation></message>
+  <message><source>this cluster has no templates; save one on the page Compose</source>
+    <translation>此集群没有模板；请在“编写”页面保存一个</translation></message>
   <message><source>this cluster's templates are: %1</source>
     <translation>此集群的模板有：%1</translation></message>
   <message><source>timestamp</source>
@@ -5626,24 +5548,246 @@
 </context>
 <context>
   <name>DeadLetters</name>
+  <message><source>%1 and %2 more</source>
+    <translation>%1 及另外 %2 个</translation></message>
+  <message><source>%1 could not be read (%2), so dead letters that were sent again may count as open.</source>
+    <translation>无法读取 %1（%2），因此已重新发送的死信可能被算作待处理。</translation></message>
+  <message><source>%1 dead letter is left out because %2 already sent it.</source>
+    <translation>已排除 %1 条死信，因为 %2 已发送过。</translation></message>
+  <message><source>%1 dead letter is left out because another has the same original.</source>
+    <translation>已排除 %1 条死信，因为另一条死信的原消息与其相同。</translation></message>
+  <message><source>%1 dead letter is left out because it is empty and its original is gone.</source>
+    <translation>已排除 %1 条死信，因为其内容为空且原消息已不存在。</translation></message>
+  <message><source>%1 dead letter is left out because it was already sent again.</source>
+    <translation>已排除 %1 条死信，因为已重新发送过。</translation></message>
+  <message><source>%1 dead letter is left out because its key has a newer value.</source>
+    <translation>已排除 %1 条死信，因为其键已有更新的值。</translation></message>
+  <message><source>%1 dead letters are left out because %2 already sent them.</source>
+    <translation>已排除 %1 条死信，因为 %2 已发送过。</translation></message>
+  <message><source>%1 dead letters are left out because others have the same originals.</source>
+    <translation>已排除 %1 条死信，因为其他死信的原消息与其相同。</translation></message>
+  <message><source>%1 dead letters are left out because their keys have newer values.</source>
+    <translation>已排除 %1 条死信，因为其键已有更新的值。</translation></message>
+  <message><source>%1 dead letters are left out because they are empty and their originals are gone.</source>
+    <translation>已排除 %1 条死信，因为其内容为空且原消息已不存在。</translation></message>
+  <message><source>%1 dead letters are left out because they were already sent again.</source>
+    <translation>已排除 %1 条死信，因为已重新发送过。</translation></message>
+  <message><source>%1 is compacted, and Samsa could not check all of it for newer values (%2). These messages may replace some.</source>
+    <translation>%1 启用了压实，而 Samsa 未能完整检查其中是否有更新的值（%2）。这些消息可能会覆盖部分更新的值。</translation></message>
+  <message><source>%1 is not named as a dead-letter topic, so only its newest messages were read</source>
+    <translation>从名称看 %1 不是死信主题，因此只读取了其最新的消息</translation></message>
+  <message><source>%1 message failed again.</source>
+    <translation>%1 条消息再次失败。</translation></message>
+  <message><source>%1 message is waiting for %2.</source>
+    <translation>%1 条消息正在等待 %2 读取。</translation></message>
+  <message><source>%1 message was read by %2.</source>
+    <translation>%1 条消息已被 %2 读取。</translation></message>
+  <message><source>%1 messages are waiting for %2.</source>
+    <translation>%1 条消息正在等待 %2 读取。</translation></message>
+  <message><source>%1 messages failed again.</source>
+    <translation>%1 条消息再次失败。</translation></message>
+  <message><source>%1 messages were read by %2.</source>
+    <translation>%1 条消息已被 %2 读取。</translation></message>
+  <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
+    <translation>死信主题，或您要查看其死信的主题。</translation></message>
+  <message><source>An example of each cause</source>
+    <translation>每种原因的示例</translation></message>
+  <message><source>Cause</source>
+    <translation>原因</translation></message>
+  <message><source>Count</source>
+    <translation>数量</translation></message>
+  <message><source>Dead letters by cause</source>
+    <translation>按原因分类的死信</translation></message>
+  <message><source>Dead-letter topics</source>
+    <translation>死信主题</translation></message>
+  <message><source>Error</source>
+    <translation>错误</translation></message>
+  <message><source>Error text</source>
+    <translation>错误文本</translation></message>
+  <message><source>Exception</source>
+    <translation>异常</translation></message>
+  <message><source>Failed again</source>
+    <translation>再次失败</translation></message>
+  <message><source>First</source>
+    <translation>最早</translation></message>
+  <message><source>For each cause, it shows how many messages are open, and how many that were sent again are waiting, were read or failed again. Without a topic, it lists the dead-letter topics.</source>
+    <translation>按原因显示有多少消息待处理，以及重新发送的消息中有多少在等待、已读取或再次失败。未指定主题时，列出死信主题。</translation></message>
+  <message><source>Forget</source>
+    <translation>放弃</translation></message>
+  <message><source>Forget the failure header %1</source>
+    <translation>放弃失败信息消息头 %1</translation></message>
+  <message><source>Forget these names</source>
+    <translation>放弃这些名称</translation></message>
+  <message><source>Forgot the failure header %1</source>
+    <translation>已放弃失败信息消息头 %1</translation></message>
+  <message><source>Group</source>
+    <translation>组</translation></message>
+  <message><source>It has been sent once more since.</source>
+    <translation>该消息此后又发送过一次。</translation></message>
+  <message><source>Kafka Connect writes failure headers only with errors.deadletterqueue.context.headers.enable=true. If your application writes its own, name them (samsa topic failure-headers).</source>
+    <translation>Kafka Connect 仅在 errors.deadletterqueue.context.headers.enable=true 时写入失败信息消息头。如果您的应用写入自定义消息头，请指定其名称（samsa topic failure-headers）。</translation></message>
+  <message><source>Last</source>
+    <translation>最近</translation></message>
+  <message><source>List dead letters by cause</source>
+    <translation>按原因列出死信</translation></message>
+  <message><source>Lists, traces, masks and replays then treat messages with these headers as dead letters. Numbers may be text or big-endian.</source>
+    <translation>此后，列表、追踪、脱敏和重放都会将带有这些消息头的消息视为死信。数字可以是文本或大端序。</translation></message>
+  <message><source>Messages</source>
+    <translation>消息数</translation></message>
+  <message><source>Messages in %1 that have no failure headers: %2.</source>
+    <translation>%1 中没有失败信息消息头的消息：%2 条。</translation></message>
+  <message><source>Messages with the header %1 will count as dead letters, in every cluster.</source>
+    <translation>在所有集群中，带有消息头 %1 的消息都将被视为死信。</translation></message>
+  <message><source>Messages with the header %1 will no longer count as dead letters.</source>
+    <translation>带有消息头 %1 的消息将不再被视为死信。</translation></message>
+  <message><source>Name failure headers</source>
+    <translation>指定失败信息消息头</translation></message>
+  <message><source>Name the failure header %1</source>
+    <translation>指定失败信息消息头 %1</translation></message>
+  <message><source>Name the headers of your own dead letters</source>
+    <translation>指定自定义死信的消息头</translation></message>
+  <message><source>Named the failure header %1</source>
+    <translation>已指定失败信息消息头 %1</translation></message>
+  <message><source>No dead letters were found.</source>
+    <translation>未找到死信。</translation></message>
+  <message><source>No topic has a name like %1.DLT or %1-dlq. If the dead letters go to another topic, name that one instead.</source>
+    <translation>没有名称类似 %1.DLT 或 %1-dlq 的主题。如果死信发往其他主题，请改为指定那个主题。</translation></message>
+  <message><source>No topic has a name like orders.DLT or orders-dlq.</source>
+    <translation>从名称看，没有主题是死信主题。</translation></message>
+  <message><source>Not all dead letters were read, so it may have failed again.</source>
+    <translation>未读取全部死信，因此该消息可能已再次失败。</translation></message>
+  <message><source>Offset</source>
+    <translation>偏移量</translation></message>
+  <message><source>Only topics with names such as orders.DLT or orders-dlq are listed. To see the causes in any topic: %1</source>
+    <translation>只列出名称形如 orders.DLT 或 orders-dlq 的主题。查看任意主题中的原因：%1</translation></message>
+  <message><source>Open</source><comment>a dead letter that has not been sent again</comment>
+    <translation>待处理</translation></message>
+  <message><source>Origin</source>
+    <translation>出处</translation></message>
+  <message><source>Partition</source>
+    <translation>分区</translation></message>
+  <message><source>Read</source><comment>a message that its group has read</comment>
+    <translation>已读取</translation></message>
+  <message><source>Remove the saved names that have this header for the topic.</source>
+    <translation>移除以此消息头表示主题的那组已保存名称。</translation></message>
+  <message><source>Samsa cannot read the settings of %1. If it is compacted, these messages replace the values of their keys, even newer ones.</source>
+    <translation>Samsa 无法读取 %1 的配置。如果该主题启用了压实，这些消息会覆盖其键的值，即使现有的值更新。</translation></message>
+  <message><source>Samsa did not record where it arrived.</source>
+    <translation>Samsa 未记录该消息送达的位置。</translation></message>
+  <message><source>Save</source>
+    <translation>保存</translation></message>
+  <message><source>Some of the dead letters were not found any more.</source>
+    <translation>部分死信已找不到。</translation></message>
+  <message><source>Somebody is sending dead letters again, so some that count as open may have been sent.</source>
+    <translation>有人正在重新发送死信，因此部分算作待处理的死信可能已发送。</translation></message>
+  <message><source>Stop reading after this many seconds.</source>
+    <translation>达到此秒数后停止读取。</translation></message>
+  <message><source>The dead letter does not name the group that failed.</source>
+    <translation>该死信未标明处理失败的组。</translation></message>
+  <message><source>The dead letters are still being read.</source>
+    <translation>仍在读取死信。</translation></message>
+  <message><source>The dead letters of %1 are masked, including their error texts.</source>
+    <translation>%1 的死信已脱敏，包括其错误文本。</translation></message>
+  <message><source>The dead letters of %1 were read from %2.</source>
+    <translation>%1 的死信读取自 %2。</translation></message>
+  <message><source>The group %1 has no committed offsets for %2.</source>
+    <translation>组 %1 在 %2 上没有已提交的偏移量。</translation></message>
+  <message><source>The header with the consumer group that failed.</source>
+    <translation>记录处理失败的消费者组的消息头。</translation></message>
+  <message><source>The header with the original's offset.</source>
+    <translation>记录原消息偏移量的消息头。</translation></message>
+  <message><source>The header with the original's partition.</source>
+    <translation>记录原消息分区的消息头。</translation></message>
+  <message><source>The header with the original's timestamp, in milliseconds.</source>
+    <translation>记录原消息时间戳（毫秒）的消息头。</translation></message>
+  <message><source>The header with the text of the error.</source>
+    <translation>记录错误文本的消息头。</translation></message>
+  <message><source>The header with the topic in which the message failed.</source>
+    <translation>记录消息失败时所在主题的消息头。</translation></message>
+  <message><source>The header with the type of the error, by which letters are grouped.</source>
+    <translation>记录错误类型的消息头，死信按此分组。</translation></message>
   <message><source>The message and its error text are withheld, because it could not be masked. %1</source>
     <translation>该消息无法脱敏，因此不显示消息及其错误文本。%1</translation></message>
   <message><source>The message has no value.</source>
     <translation>该消息没有值。</translation></message>
-  <message><source>The share group did not copy the message (errors.deadletterqueue.copy.record.enable), so there is nothing here to send again. Send the original instead: %1, partition %2, offset %3.</source>
-    <translation>共享组未复制该消息（errors.deadletterqueue.copy.record.enable），因此这里没有可重新发送的内容。请改为发送原始消息：%1，分区 %2，偏移量 %3。</translation></message>
+  <message><source>The messages of %1 have no failure headers that Samsa knows.</source>
+    <translation>%1 的消息没有 Samsa 能识别的失败信息消息头。</translation></message>
+  <message><source>The names are kept on this computer. No cluster is changed.</source>
+    <translation>这些名称保存在本机。不会更改任何集群。</translation></message>
+  <message><source>The offsets of the group %1 could not be read (%2).</source>
+    <translation>无法读取组 %1 的偏移量（%2）。</translation></message>
+  <message><source>The outcome of %1 message is unknown.</source>
+    <translation>%1 条消息的结果未知。</translation></message>
+  <message><source>The outcome of %1 messages is unknown.</source>
+    <translation>%1 条消息的结果未知。</translation></message>
+  <message><source>The retry topic %1 could not be read (%2).</source>
+    <translation>无法读取重试主题 %1（%2）。</translation></message>
+  <message><source>The topic %1 has been deleted since, or is hidden from this login.</source>
+    <translation>主题 %1 此后已被删除，或此登录身份看不到该主题。</translation></message>
+  <message><source>These dead letters do not name their offsets, so a new failure cannot be recognized.</source>
+    <translation>这些死信未标明偏移量，因此无法识别新的失败。</translation></message>
+  <message><source>They will no longer get the masks of the topics that they came from.</source>
+    <translation>这些消息将不再按其来源主题的规则脱敏。</translation></message>
+  <message><source>This login may not read %1, so dead letters that others have sent again count as open.</source>
+    <translation>此登录身份无权读取 %1，因此他人已重新发送的死信会算作待处理。</translation></message>
+  <message><source>Timestamp</source>
+    <translation>时间戳</translation></message>
+  <message><source>To send</source>
+    <translation>待发送</translation></message>
+  <message><source>To send those that are open or failed again (--cause TEXT chooses one cause): %1</source>
+    <translation>如需发送待处理或再次失败的消息（--cause TEXT 可选择一种原因）：%1</translation></message>
+  <message><source>Topic</source>
+    <translation>主题</translation></message>
+  <message><source>Undo restores the names as they are now.</source>
+    <translation>撤销会恢复当前的名称。</translation></message>
+  <message><source>Unknown</source>
+    <translation>未知</translation></message>
+  <message><source>Waiting</source>
+    <translation>等待中</translation></message>
+  <message><source>Without the partition and the offset, Samsa cannot fetch the originals, so it will send the letters themselves.</source>
+    <translation>没有分区和偏移量，Samsa 无法获取原消息，因此将发送死信本身。</translation></message>
+  <message><source>Your own headers</source>
+    <translation>自定义消息头</translation></message>
+  <message><source>an entry for %1 is damaged, or a newer version of Samsa has written it</source>
+    <translation>%1 的某个条目已损坏，或由更新版本的 Samsa 写入</translation></message>
   <message><source>it has no leader</source>
     <translation>该分区没有 Leader</translation></message>
+  <message><source>it is damaged. Delete it, and name the headers again</source>
+    <translation>文件已损坏。请将其删除，然后重新指定消息头</translation></message>
+  <message><source>it needs a name</source>
+    <translation>需要名称</translation></message>
   <message><source>masked</source>
     <translation>已脱敏</translation></message>
+  <message numerus="yes"><source>masking withholds %Ln dead letter(s) of %1</source>
+    <translation><numerusform>%1 的 %Ln 条死信因脱敏而不予显示</numerusform></translation></message>
+  <message><source>no failure headers are saved with this name</source>
+    <translation>没有以此名称保存的失败信息消息头</translation></message>
   <message><source>no messages were received, although some were expected</source>
     <translation>应有消息，但未收到任何消息</translation></message>
+  <message><source>only the first %1 dead letters of %2 were compared with those that were sent again</source>
+    <translation>只将 %2 的前 %1 条死信与已重新发送的消息作了比较</translation></message>
   <message><source>only the start is shown</source>
     <translation>仅显示开头部分</translation></message>
+  <message><source>others may have sent some of them again</source>
+    <translation>他人可能已重新发送其中一部分</translation></message>
+  <message><source>partition %1 of %2 was not read to its end (%3)</source>
+    <translation>%2 的分区 %1 未读到末尾（%3）</translation></message>
   <message><source>read %1</source>
     <translation>读取 %1</translation></message>
+  <message><source>stopped</source>
+    <translation>已停止</translation></message>
+  <message><source>the brokers did not answer in time</source>
+    <translation>Broker 未及时响应</translation></message>
+  <message><source>the messages were not read</source>
+    <translation>消息未被读取</translation></message>
   <message><source>the time limit was reached</source>
     <translation>已达到时间上限</translation></message>
+  <message><source>there is no such topic</source>
+    <translation>没有此主题</translation></message>
+  <message><source>these failure headers are already saved</source>
+    <translation>这些失败信息消息头已保存过</translation></message>
+  <message><source>unknown error</source>
+    <translation>未知错误</translation></message>
 </context>
 <context>
   <name>Decoder</name>
@@ -9284,6 +9428,8 @@
     <translation>成员的 ID、其实例 ID，或其他成员都没有的客户端 ID。</translation></message>
   <message><source>The name of the new group.</source>
     <translation>新组的名称。</translation></message>
+  <message><source>The offset is beyond the end of %1, so the group would skip all that it has not read there.</source>
+    <translation>该偏移量超出了 %1 的末尾，因此该组会跳过其中所有尚未读取的消息。</translation></message>
   <message><source>The problem began at %1.</source>
     <translation>问题始于 %1。</translation></message>
   <message><source>The problem began before %1.</source>
@@ -12969,12 +13115,12 @@
     <translation>%1 个组已停止读取，其中 %2 落后最多。</translation></message>
   <message><source>%1 groups keep rebalancing, and %2 is furthest behind.</source>
     <translation>%1 个组在反复再均衡，其中 %2 落后最多。</translation></message>
-  <message numerus="yes"><source>%1 holds %2 dead letter(s) that have not been sent again.</source>
-    <translation><numerusform>%1 中有 %2 条死信尚未重新发送。</numerusform></translation></message>
+  <message numerus="yes"><source>%1 holds %2 dead letter(s) that are still to be sent again.</source>
+    <translation><numerusform>%1 中有 %2 条死信尚待重新发送。</numerusform></translation></message>
   <message><source>%1 just now</source>
     <translation>刚刚%1</translation></message>
-  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and have not been sent again.</source>
-    <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败，尚未重新发送。</numerusform></translation></message>
+  <message numerus="yes"><source>%1 message(s) of %2 failed in %3 and are still to be sent again.</source>
+    <translation><numerusform>%2 的 %1 条消息在 %3 中处理失败，尚待重新发送。</numerusform></translation></message>
   <message><source>%1 of %2 up.</source>
     <translation>%1 个在线，共 %2 个。</translation></message>
   <message numerus="yes"><source>%1 partition(s)</source>
@@ -14808,8 +14954,16 @@
     <translation>%1（%2 条消息）</translation></message>
   <message><source>%1 (%2 messages)</source>
     <translation>%1（%2 条消息）</translation></message>
+  <message><source>%1 (%2), every line checked</source>
+    <translation>%1（%2），已检查每一行</translation></message>
+  <message><source>%1 (about %2)</source>
+    <translation>%1（约 %2）</translation></message>
   <message><source>%1 (missing, because its rule removes it)</source>
     <translation>%1（已被其规则移除，因此缺失）</translation></message>
+  <message><source>%1 (size unknown)</source>
+    <translation>%1（大小未知）</translation></message>
+  <message><source>%1 (to send plain text anyway, use --%2 text)</source>
+    <translation>%1（如仍要发送纯文本，请使用 --%2 text）</translation></message>
   <message><source>%1 accepts at most %2 bytes (max.message.bytes), but one of the messages takes %3.</source>
     <translation>%1 最多接受 %2 字节（max.message.bytes），但其中一条消息有 %3 字节。</translation></message>
   <message><source>%1 and %2</source>
@@ -14824,18 +14978,32 @@
     <translation>%1 在 %2 条消息中改变了类型。不是 JSON 的值（例如 12,5）会写为文本。</translation></message>
   <message><source>%1 contains secrets of Kafka Connect. The copy works only with their originals (--show-originals), which it stores in clear.</source>
     <translation>%1 含有 Kafka Connect 的机密。只有使用其原始值（--show-originals）才能复制，且原始值将以明文存储。</translation></message>
+  <message><source>%1 dead letter is sent as it is, because its original is gone or cannot be read.</source>
+    <translation>%1 条死信将原样发送，因为其原消息已不存在或无法读取。</translation></message>
+  <message><source>%1 dead letters are sent as they are, because their originals are gone or cannot be read.</source>
+    <translation>%1 条死信将原样发送，因为其原消息已不存在或无法读取。</translation></message>
   <message><source>%1 dead letters name the same partition and offset as another, but differ in content or time, as they do if their topic was created again. They are all sent.</source>
     <translation>%1 条死信标明的分区和偏移量与其他死信相同，但内容或时间不同，主题被重新创建后就会如此。这些死信将全部发送。</translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms), so old messages would be deleted soon after they arrive.</source>
     <translation>%1 会删除超过 %2 的消息（retention.ms），因此旧消息到达后很快就会被删除。</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
     <translation>%1 有 Schema（%2，Subject %3）。</translation></message>
+  <message><source>%1 has already sent it again. Sending it once more creates a duplicate.</source>
+    <translation>%1 已重新发送过该消息。再次发送会产生重复消息。</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
     <translation>%1 的分区比消息失败时少。分区已不存在的消息将按消息键分区。</translation></message>
+  <message><source>%1 has lost messages that %2 had sent, because it was deleted, rewound or truncated. Sending starts over.</source>
+    <translation>%1 因被删除、回退或截断，丢失了 %2 已发送的消息。将从头开始发送。</translation></message>
   <message numerus="yes"><source>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</source>
     <translation><numerusform>%1 有 %n 个分区没有 Leader。发送将等待，如果未选出 Leader 则会失败。</numerusform></translation></message>
   <message><source>%1 has no partition %2.</source>
     <translation>%1 没有分区 %2。</translation></message>
+  <message><source>%1 has sent this dead letter again in the meantime</source>
+    <translation>%1 在此期间已重新发送此死信</translation></message>
+  <message><source>%1 has several event types, so choose one of these Protobuf messages (%2message): %3</source>
+    <translation>%1 有多种事件类型，请选择以下 Protobuf 消息之一（%2message）：%3</translation></message>
+  <message><source>%1 has several event types, so choose one of these subjects (%2subject): %3</source>
+    <translation>%1 有多种事件类型，请选择以下 Subject 之一（%2subject）：%3</translation></message>
   <message><source>%1 holds dead letters of masked topics. The copy masks them by the rules of those topics.</source>
     <translation>%1 含有已脱敏主题的死信。复制时会按这些主题的规则脱敏。</translation></message>
   <message><source>%1 inherits the masking rules %2.</source>
@@ -14844,6 +15012,8 @@
     <translation>%1 是数字，可能像电子表格那样表示自 1900 年起的天数。请将该列格式设为 2026-11-26 或 2026-11-26T14:05:00Z。</translation></message>
   <message numerus="yes"><source>%1 is compacted, and these messages would replace the newer values of at least %n key(s).</source>
     <translation><numerusform>%1 启用了压实，这些消息会取代至少 %n 个键的较新值。</numerusform></translation></message>
+  <message><source>%1 is compacted, and this message would replace a newer value of its key.</source>
+    <translation>%1 启用了压实，此消息会覆盖其键的较新值。</translation></message>
   <message><source>%1 is compacted, so each message needs a key.</source>
     <translation>%1 启用了压实，因此每条消息都需要键。</translation></message>
   <message><source>%1 is compacted, so these messages replace the values of their keys, even newer ones.</source>
@@ -14856,16 +15026,12 @@
     <translation>有 %2 条消息缺少 %1，或其值为 null 或空。这些消息都会发送。</translation></message>
   <message><source>%1 is not compacted, so a tombstone deletes nothing. Consumers receive it as a null value.</source>
     <translation>%1 未启用压实，因此墓碑消息不会删除任何内容。消费者会收到一个 null 值。</translation></message>
-  <message><source>%1 is not named as a dead-letter topic, so only its newest messages were read</source>
-    <translation>从名称看 %1 不是死信主题，因此只读取了其最新的消息</translation></message>
   <message><source>%1 keeps only %2 in each partition (retention.bytes), so some of these messages would be deleted soon after they arrive. To keep them, raise its retention first.</source>
     <translation>%1 的每个分区只保留 %2（retention.bytes），因此其中部分消息到达后很快就会被删除。要保留这些消息，请先调高其保留上限。</translation></message>
   <message><source>%1 left out, by %2</source>
     <translation>按 %2 略过 %1 条</translation></message>
   <message><source>%1 like the source, replication factor %2</source>
     <translation>%1（与源相同），副本因子 %2</translation></message>
-  <message><source>%1 line checked, %2</source>
-    <translation>已检查 %1 行，%2</translation></message>
   <message><source>%1 lines checked, %2</source>
     <translation>已检查 %1 行，%2</translation></message>
   <message><source>%1 may hold personal data and will be copied as it is.</source>
@@ -14896,6 +15062,8 @@
     <translation>另有 %1 条消息无法这样修改。</translation></message>
   <message><source>%1 more messages cannot be changed like this.</source>
     <translation>另有 %1 条消息无法这样修改。</translation></message>
+  <message><source>%1 of %2</source>
+    <translation>%1 / %2</translation></message>
   <message><source>%1 of the messages could not be decoded to compare %2. They are all sent.</source>
     <translation>有 %1 条消息无法解码，因而无法比较 %2。这些消息都会发送。</translation></message>
   <message><source>%1 on %2</source>
@@ -14904,14 +15072,14 @@
     <translation>%2 上的 %1（%3）</translation></message>
   <message><source>%1 partitions</source>
     <translation>%1 个分区</translation></message>
-  <message><source>%1 refuses messages from the future (message.timestamp.after.max.ms).</source>
-    <translation>%1 拒绝时间戳在未来的消息（message.timestamp.after.max.ms）。</translation></message>
-  <message><source>%1 refuses messages older than %2 (message.timestamp.before.max.ms).</source>
-    <translation>%1 拒绝超过 %2 的旧消息（message.timestamp.before.max.ms）。</translation></message>
+  <message><source>%1 refuses messages from the future (%2).</source>
+    <translation>%1 拒绝时间戳在未来的消息（%2）。</translation></message>
+  <message><source>%1 refuses messages older than %2 (%3).</source>
+    <translation>%1 拒绝距今超过 %2 的消息（%3）。</translation></message>
   <message><source>%1 tombstones delete nothing, because Samsa found no such keys with a value in %2.</source>
     <translation>%1 条墓碑消息不会删除任何内容，因为 Samsa 在 %2 中未找到这些键的值。</translation></message>
-  <message><source>%1 was deleted and created again since sending began. Start over under a new name (--id), or forget this task in Running tasks</source>
-    <translation>发送开始后，%1 已被删除并重新创建。请使用新名称从头开始（--id），或在“运行中的任务”中放弃此任务</translation></message>
+  <message><source>%1 was deleted and created again since sending began. Forget this run ('samsa run forget', or in Running tasks), or start over under a new name (--id)</source>
+    <translation>%1 在开始发送后被删除并重新创建。请放弃此任务（使用“samsa run forget”，或在“运行中的任务”中操作），或以新名称从头开始（--id）</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get it a second time.</source>
     <translation>%1将重新发送到 %2，%3 将再次收到它。</translation></message>
   <message><source>%1 will be sent to %2 again, and %3 will get them a second time.</source>
@@ -14926,10 +15094,10 @@
     <translation>%1，%2 版本 %3，Schema ID %4，%5</translation></message>
   <message><source>%1, and possibly more</source>
     <translation>%1，可能还有更多</translation></message>
-  <message><source>%1, every line checked</source>
-    <translation>%1，已检查每一行</translation></message>
   <message><source>%1, masking %2</source>
     <translation>%1，对 %2 脱敏</translation></message>
+  <message><source>%1, offsets %2</source>
+    <translation>%1，偏移量 %2</translation></message>
   <message><source>%1, replication factor %2</source>
     <translation>%1，副本因子 %2</translation></message>
   <message><source>%1, schema ID %2</source>
@@ -14942,8 +15110,12 @@
     <translation>%1，版本 %2 和 %3</translation></message>
   <message><source>%1, versions %2 to %3</source>
     <translation>%1，版本 %2 至 %3</translation></message>
+  <message><source>%1, which takes %2</source>
+    <translation>%1，需时 %2</translation></message>
   <message><source>%1, written %2</source>
     <translation>%1，写入于 %2</translation></message>
+  <message><source>%1. %2</source>
+    <translation>%1。%2</translation></message>
   <message><source>%1. If the target or this login cannot use transactions, send without them (--without-transactions).</source>
     <translation>%1。如果目标或此登录身份无法使用事务，请不使用事务发送（--without-transactions）。</translation></message>
   <message><source>%1. To send each line as it is, read the file as lines (--lines)</source>
@@ -14952,18 +15124,28 @@
     <translation>%1：%2</translation></message>
   <message><source>%1: %2.</source>
     <translation>%1：%2。</translation></message>
+  <message><source>%1; %2 arrived</source>
+    <translation>%1；%2 已送达</translation></message>
+  <message><source>%1; %2 arrived, and up to %3 more may have</source>
+    <translation>%1；%2 已送达，另有最多 %3 可能已送达</translation></message>
+  <message><source>%1; these messages did not arrive: %2</source>
+    <translation>%1；以下消息未送达：%2</translation></message>
+  <message><source>%1; these messages may have arrived: %2</source>
+    <translation>%1；以下消息可能已送达：%2</translation></message>
   <message><source>%1; up to %2 may have arrived twice</source>
     <translation>%1；最多可能有 %2 条重复到达</translation></message>
+  <message><source>%1; without idempotence, a retry may have repeated or reordered some</source>
+    <translation>%1；未使用幂等性，重试可能已造成部分消息重复或顺序改变</translation></message>
+  <message><source>%1; without idempotence, a retry may have stored it twice</source>
+    <translation>%1；未使用幂等性，重试可能已将该消息存储两次</translation></message>
+  <message><source>'%1' is not a line number or a range, as in 5-9,12,40-</source>
+    <translation>“%1”不是行号或范围，正确写法如 5-9,12,40-</translation></message>
   <message><source>1 message</source>
     <translation>1 条消息</translation></message>
   <message><source>1 partition</source>
     <translation>1 个分区</translation></message>
   <message><source>A cell begins with a quote but does not end with one. Put the whole cell in quotes, and double the quotes inside it.</source>
     <translation>有单元格以引号开头却未以引号结尾。请给整个单元格加引号，并将其中的引号写两次。</translation></message>
-  <message><source>A dead letter counts as sent again only if Samsa sent it from this computer.</source>
-    <translation>只有 Samsa 从本机发送过的死信才算作已重新发送。</translation></message>
-  <message><source>A dead-letter topic, or the topic whose dead letters you want.</source>
-    <translation>死信主题，或您要查看其死信的主题。</translation></message>
   <message><source>A header has no “key”.</source>
     <translation>有消息头缺少“key”。</translation></message>
   <message><source>A header has “%1” twice.</source>
@@ -14980,6 +15162,8 @@
     <translation>消息可能与同键的早期消息落入不同分区。</translation></message>
   <message><source>A message with a value can land in a different partition than earlier ones with its key.</source>
     <translation>有值的消息可能与同键的早期消息落入不同分区。</translation></message>
+  <message><source>A name for this run. Under the same name, it continues and never starts over.</source>
+    <translation>此任务的名称。使用同一名称时会继续该任务，绝不从头开始。</translation></message>
   <message><source>A row begins with “Total”. It is sent like the others.</source>
     <translation>有一行以“Total”开头。它将与其他行一样发送。</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
@@ -14990,32 +15174,44 @@
     <translation>墓碑消息会向其键可能有值的每个位置各发送一次，因此消费者会多次收到其中一些。</translation></message>
   <message><source>A transaction is open in %1, and holds back everything that was written to its partitions since it began (up to %2 in all).</source>
     <translation>%1 中有未结束的事务，该事务开始后写入其分区的所有内容都被阻挡（总计最多 %2）。</translation></message>
+  <message><source>All consumers of the topic will receive it.</source>
+    <translation>该主题的所有消费者都会收到此消息。</translation></message>
+  <message><source>All consumers of the topic will receive them.</source>
+    <translation>该主题的所有消费者都会收到这些消息。</translation></message>
+  <message><source>An ID that 'samsa run list' shows.</source>
+    <translation>“samsa run list”显示的 ID。</translation></message>
   <message><source>An apostrophe before a number or a formula, as in '01067, only keeps it as text in a spreadsheet. It is not sent.</source>
     <translation>数字或公式前的撇号（如 '01067）仅用于使其在电子表格中保持为文本，不会被发送。</translation></message>
   <message><source>An earlier version of Samsa began sending and chose the offsets, which are kept. Where timestamps are out of order, they may miss messages of the time range or include others.</source>
     <translation>此次发送由较早版本的 Samsa 开始，其选定的偏移量将沿用。时间戳乱序时，可能遗漏该时间范围内的消息，或包含范围外的消息。</translation></message>
-  <message><source>An example of each cause</source>
-    <translation>每种原因的示例</translation></message>
   <message><source>An offset cannot be negative.</source>
     <translation>偏移量不能为负数。</translation></message>
+  <message><source>Another limit of messages per second, or 0 for none.</source>
+    <translation>新的每秒消息数上限，0 表示不限。</translation></message>
+  <message><source>Arrived</source>
+    <translation>已送达</translation></message>
   <message><source>At least %1</source>
     <translation>至少 %1</translation></message>
   <message><source>At most %1 message</source>
     <translation>最多 %1 条消息</translation></message>
   <message><source>At most %1 messages</source>
     <translation>最多 %1 条消息</translation></message>
-  <message><source>Cannot be undone: individual messages cannot be deleted from a topic.</source>
-    <translation>无法撤销：不能从主题中删除单条消息。</translation></message>
-  <message><source>Cause</source>
-    <translation>原因</translation></message>
+  <message><source>Cannot be undone.</source>
+    <translation>无法撤销。</translation></message>
+  <message><source>Cannot be undone: a new run would start from the beginning.</source>
+    <translation>无法撤销：新任务会从头开始。</translation></message>
   <message><source>Cell %1 is in a column without a name. Put a value that contains the separator in quotes.</source>
     <translation>第 %1 个单元格所在的列没有名称。包含分隔符的值请加引号。</translation></message>
   <message><source>Checking timestamps: %1 of at most %2</source>
     <translation>正在检查时间戳：%1 / 最多 %2</translation></message>
+  <message><source>Cluster</source>
+    <translation>集群</translation></message>
   <message><source>Compaction would then keep both values. Choose the partition or the partitioner (--partitioner).</source>
     <translation>这样压实会同时保留两个值。请选择分区或分区器（--partitioner）。</translation></message>
   <message><source>Comparing dead letters: %1 of at most %2</source>
     <translation>正在比较死信：已比较 %1 条，最多 %2 条</translation></message>
+  <message><source>Continue an unfinished replay or import</source>
+    <translation>继续未完成的重放或导入</translation></message>
   <message><source>Continues import %1, which was interrupted after %2.</source>
     <translation>继续导入 %1，该导入在 %2 后中断。</translation></message>
   <message><source>Continues replay %1, which was interrupted after %2.</source>
@@ -15028,34 +15224,50 @@
     <translation>将 %1 复制到 %2</translation></message>
   <message><source>Copy the schemas and rewrite the IDs (--copy-schemas), or keep the IDs as they are (--keep-schema-ids).</source>
     <translation>请复制 Schema 并改写 ID（--copy-schemas），或保持 ID 不变（--keep-schema-ids）。</translation></message>
-  <message><source>Count</source>
-    <translation>数量</translation></message>
-  <message><source>Dead letters by cause</source>
-    <translation>按原因分类的死信</translation></message>
-  <message><source>Dead letters whose original was already sent again are left out (%1).</source>
-    <translation>已排除原始消息已重新发送过的死信（%1）。</translation></message>
-  <message><source>Dead-letter topics</source>
-    <translation>死信主题</translation></message>
-  <message><source>Each original is sent once. Dead letters that repeat the original of another are left out (%1).</source>
-    <translation>每条原始消息只发送一次。已排除原始消息与其他死信相同的死信（%1）。</translation></message>
+  <message><source>Copy the secrets in Kafka Connect's topics. The audit log records it.</source>
+    <translation>复制 Kafka Connect 主题中的机密。审计日志会记录此操作。</translation></message>
+  <message><source>Create the target topic if it is missing.</source>
+    <translation>目标主题不存在时创建该主题。</translation></message>
+  <message><source>Dead letters that were already sent again are sent once more (%1).</source>
+    <translation>已重新发送过的死信将再发送一次（%1）。</translation></message>
   <message><source>Edits of “decodedKey” and “decodedValue” are encoded in each message's own format and schema (%1).</source>
     <translation>对“decodedKey”和“decodedValue”的修改将按各消息自身的格式和 Schema 编码（%1）。</translation></message>
+  <message><source>Encode the plain values and keys of an export too, which otherwise keep their bytes. Fail if the topic has no schema.</source>
+    <translation>对导出文件中的普通值和键也进行编码，否则其字节保持不变。主题没有 Schema 时会失败。</translation></message>
   <message><source>Entries without a key or a partition are read as whole messages, so only their value field becomes the value. To send all their fields, read the entries as values (--values).</source>
     <translation>没有键或分区的条目会按完整消息读取，因此只有其 value 字段成为值。要发送所有字段，请将条目按值读取（--values）。</translation></message>
-  <message><source>Error</source>
-    <translation>错误</translation></message>
+  <message><source>Exactly these messages, such as 0:5-9,2:17.</source>
+    <translation>仅限这些消息，例如 0:5-9,2:17。</translation></message>
   <message><source>Export with samsa search, kcat -J or the tool's JSON output instead</source>
     <translation>请改用 samsa search、kcat -J 或该工具的 JSON 输出来导出</translation></message>
-  <message><source>First</source>
-    <translation>最早</translation></message>
+  <message><source>For messages without a key, take the key from this column, or from this field of the value, such as customer.id.</source>
+    <translation>对于没有键的消息，从此列或值的此字段中取键，例如 customer.id。</translation></message>
+  <message><source>Forget</source>
+    <translation>放弃</translation></message>
+  <message><source>Forget an unfinished replay or import</source>
+    <translation>放弃未完成的重放或导入</translation></message>
+  <message><source>Forget an unfinished run</source>
+    <translation>放弃未完成的任务</translation></message>
+  <message><source>Forget run %1</source>
+    <translation>放弃任务 %1</translation></message>
+  <message><source>Forgot run %1</source>
+    <translation>已放弃任务 %1</translation></message>
+  <message><source>From</source>
+    <translation>来源</translation></message>
   <message><source>Give --key-separator or --key.</source>
     <translation>请指定 --key-separator 或 --key。</translation></message>
-  <message><source>Group</source>
-    <translation>组</translation></message>
+  <message><source>Give each message the time at which it is sent.</source>
+    <translation>将每条消息的时间戳设为发送时间。</translation></message>
   <message><source>Groups</source>
     <translation>组</translation></message>
   <message><source>Headers must be JSON, or NAME=VALUE separated by semicolons.</source>
     <translation>消息头必须是 JSON，或以分号分隔的 NAME=VALUE。</translation></message>
+  <message><source>How batches are compressed. Without it, a replay keeps the codec of its source.</source>
+    <translation>批次的压缩方式。未指定时，重放沿用源的压缩算法。</translation></message>
+  <message><source>How the value is written. Without it, with a schema if the topic has one, and else as text.</source>
+    <translation>值的写入方式。未指定时，主题有 Schema 则使用 Schema，否则作为文本。</translation></message>
+  <message><source>ID</source>
+    <translation>ID</translation></message>
   <message><source>IDs are sent unchanged, so its consumers cannot decode these messages.</source>
     <translation>ID 按原样发送，因此目标的消费者无法解码这些消息。</translation></message>
   <message><source>IDs are sent unchanged, so its consumers will misread these messages.</source>
@@ -15078,6 +15290,8 @@
     <translation>在 %1 中，抽样的 %4 个键里有 %3 个不在 %2 分区器会选择的分区中。其生产者以其他方式选择分区，或者曾添加过分区。</translation></message>
   <message><source>It contains U+FFFD, which the exporting tool writes in place of binary data, so the original bytes are lost. Export with samsa search or kcat -J instead.</source>
     <translation>其中包含 U+FFFD，导出工具用它代替了二进制数据，因此原始字节已丢失。请改用 samsa search 或 kcat -J 导出。</translation></message>
+  <message><source>It continues with the same options, and any file that begins with what has arrived.</source>
+    <translation>该任务可用相同的选项继续，文件只需以已送达的内容开头即可。</translation></message>
   <message><source>It continues without a rate limit. The earlier version of Samsa that began it did not record whether it had one.</source>
     <translation>将不限速继续。开始此重放的旧版 Samsa 未记录是否限速。</translation></message>
   <message><source>It differs from the console consumer's other lines, probably because a message contains a line break or a tab. %1.</source>
@@ -15116,8 +15330,8 @@
     <translation>它读取 %1，因此会收到这些消息。</translation></message>
   <message><source>It reads %1, so it will get this message.</source>
     <translation>它读取 %1，因此会收到此消息。</translation></message>
-  <message><source>It shows how many dead letters each cause has, and how many of them are open, which means not yet sent again. Without a topic, it lists the dead-letter topics.</source>
-    <translation>显示每种原因有多少条死信，以及其中有多少条待处理（即尚未重新发送）。不指定主题时，列出死信主题。</translation></message>
+  <message><source>It sent to another cluster (%1), where the group %2 stays until it expires.</source>
+    <translation>该任务发送到了另一个集群（%1），组 %2 会留在该集群中直到过期。</translation></message>
   <message><source>It was interrupted before: up to %1 message may have arrived twice.</source>
     <translation>此前曾中断：最多 %1 条消息可能送达了两次。</translation></message>
   <message><source>It was interrupted before: up to %1 messages may have arrived twice.</source>
@@ -15126,8 +15340,8 @@
     <translation>此前限速为 %1，现在将不限速继续。</translation></message>
   <message><source>Its headers are not NAME:VALUE, separated by commas.</source>
     <translation>其消息头不是以逗号分隔的 NAME:VALUE。</translation></message>
-  <message><source>Its input is not kept, so it can be continued only with exactly the same input.</source>
-    <translation>其输入未被保存，因此只能用完全相同的输入继续。</translation></message>
+  <message><source>Its input is not kept, so it continues only with input that begins with the same lines.</source>
+    <translation>该任务的输入不会保留，因此只有输入以相同的行开头时才能继续。</translation></message>
   <message><source>JSON begins in line %1, but line %2 is not JSON: remove the text in front of the JSON</source>
     <translation>JSON 从第 %1 行开始，但第 %2 行不是 JSON：请删除 JSON 前面的文本</translation></message>
   <message><source>JSON messages</source>
@@ -15148,28 +15362,32 @@
     <translation>键落入的分区将与该主题的生产者所选的不同。</translation></message>
   <message><source>Keys without a schema ID, such as plain text, would be sent as they are, and its consumers may fail on them.</source>
     <translation>没有 Schema ID 的键（如纯文本）将按原样发送，消费者可能因此出错。</translation></message>
-  <message><source>Last</source>
-    <translation>最近</translation></message>
+  <message><source>Last active</source>
+    <translation>最近活动</translation></message>
+  <message><source>Leave out all headers except those that name a schema.</source>
+    <translation>排除所有消息头，标明 Schema 的除外。</translation></message>
+  <message><source>Like --%1, for the key.</source>
+    <translation>同 --%1，用于键。</translation></message>
+  <message><source>Line %1 has changed since it was sent.</source>
+    <translation>第 %1 行在发送后已更改。</translation></message>
   <message><source>Line %1 was not sent: %2</source>
     <translation>第 %1 行未发送：%2</translation></message>
   <message><source>Line %1: %2</source>
     <translation>第 %1 行：%2</translation></message>
   <message><source>Lines 1 to %1 arrived.</source>
     <translation>第 1 至 %1 行已送达。</translation></message>
-  <message><source>List dead letters by cause</source>
-    <translation>按原因列出死信</translation></message>
+  <message><source>List unfinished replays and imports</source>
+    <translation>列出未完成的重放和导入</translation></message>
   <message><source>Long numbers were rounded in the decoded form, as jq 1.6 does (%1). They keep their original digits.</source>
     <translation>解码形式中的长数字已被舍入，jq 1.6 就会这样做（%1）。这些数字将保留原来的数位。</translation></message>
+  <message><source>Mask a field, besides those that the source's rules mask. The methods are pseudonym (the default), last4, hide and remove.</source>
+    <translation>在源的规则所脱敏的字段之外，再对一个字段脱敏。方法有 pseudonym（默认）、last4、hide 和 remove。</translation></message>
   <message><source>Masking %1 this way can make different keys equal. A compacted topic then keeps only one of them. A pseudonym avoids that.</source>
     <translation>以这种方式对 %1 脱敏可能使不同的键变得相同，压实主题届时只会保留其中之一。使用假名可以避免。</translation></message>
   <message><source>Matches %1 of %2 sampled keys; %3 matches %4.</source>
     <translation>匹配抽样的 %2 个键中的 %1 个；%3 匹配 %4 个。</translation></message>
   <message><source>Matches all %1 sampled keys; %2 matches %3.</source>
     <translation>匹配抽样的全部 %1 个键；%2 匹配 %3 个。</translation></message>
-  <message><source>Messages</source>
-    <translation>消息</translation></message>
-  <message><source>Messages in %1 that have no failure headers: %2.</source>
-    <translation>%1 中没有失败信息消息头的消息：%2 条。</translation></message>
   <message><source>Messages of %1 that the filter could not decode were not sent (%2).</source>
     <translation>%1 中筛选条件无法解码的消息未发送（%2）。</translation></message>
   <message><source>Messages of aborted transactions are left out (%1).</source>
@@ -15192,54 +15410,64 @@
     <translation>已排除没有失败信息消息头的消息（%1）。</translation></message>
   <message><source>Messages without the field “%1” are sent without a key. Check its spelling.</source>
     <translation>没有字段“%1”的消息将不带键发送。请检查拼写。</translation></message>
-  <message><source>No dead letters were found.</source>
-    <translation>未找到死信。</translation></message>
+  <message><source>Name the cluster that it sends to. It keeps the options that it began with.</source>
+    <translation>请指定该任务的目标集群。任务会沿用开始时的选项。</translation></message>
   <message><source>No group reads %1.</source>
     <translation>没有组读取 %1。</translation></message>
   <message><source>No known partitioner explains the %1 sampled keys; %2 matches %3.</source>
     <translation>没有已知的分区器能解释抽样的 %1 个键；%2 匹配 %3 个。</translation></message>
   <message><source>No message arrived.</source>
     <translation>没有消息送达。</translation></message>
+  <message><source>No replay or import is unfinished.</source>
+    <translation>没有未完成的重放或导入。</translation></message>
   <message><source>No sampled message has %1 (%2 were read). Check its spelling. If the field is only rare, add it to the source's masking rules.</source>
     <translation>抽样的消息中都没有 %1（已读取 %2 条）。请检查拼写。如果该字段只是很少出现，请将其加入源的脱敏规则。</translation></message>
   <message><source>No tombstone was sent, so no key was deleted.</source>
     <translation>未发送墓碑消息，因此没有删除任何键。</translation></message>
-  <message><source>No topic has a name like %1.DLT or %1-dlq. If the dead letters go to another topic, name that one instead.</source>
-    <translation>没有名称类似 %1.DLT 或 %1-dlq 的主题。如果死信发往其他主题，请改为指定那个主题。</translation></message>
-  <message><source>No topic has a name like orders.DLT or orders-dlq.</source>
-    <translation>从名称看，没有主题是死信主题。</translation></message>
   <message><source>None of the messages has %1.</source>
     <translation>这些消息中都没有 %1。</translation></message>
   <message><source>Nothing arrived.</source>
     <translation>没有任何消息送达。</translation></message>
   <message><source>Of the %2 chosen offsets, only %1 will be sent. The others hold aborted messages or no message.</source>
     <translation>所选的 %2 个偏移量中只有 %1 个会被发送。其余的是已中止的消息或没有消息。</translation></message>
-  <message><source>Offset</source>
-    <translation>偏移量</translation></message>
+  <message><source>Of the messages with the same value in this field, send only the oldest. All tombstones are sent.</source>
+    <translation>此字段值相同的消息只发送最早的一条。墓碑消息全部发送。</translation></message>
   <message><source>One tombstone deletes nothing, because Samsa found no such key with a value in %1.</source>
     <translation>有一条墓碑消息不会删除任何内容，因为 Samsa 在 %1 中未找到该键的值。</translation></message>
+  <message><source>Only messages before this time or offset.</source>
+    <translation>仅限此时间或偏移量之前的消息。</translation></message>
+  <message><source>Only messages from this time or offset on, such as 2026-11-26T14:00.</source>
+    <translation>仅限从此时间或偏移量开始的消息，例如 2026-11-26T14:00。</translation></message>
+  <message><source>Only messages that meet a condition: value.total &gt; 500</source>
+    <translation>仅限满足条件的消息：value.total &gt; 500</translation></message>
+  <message><source>Only messages with this text in the key, the value or a header.</source>
+    <translation>仅限键、值或消息头中含有此文本的消息。</translation></message>
   <message><source>Only the first %1 schema IDs were checked.</source>
     <translation>只检查了前 %1 个 Schema ID。</translation></message>
-  <message><source>Only topics with names such as orders.DLT or orders-dlq are listed. To see the causes in any topic: %1</source>
-    <translation>只列出名称形如 orders.DLT 或 orders-dlq 的主题。查看任意主题中的原因：%1</translation></message>
-  <message><source>Open</source>
-    <translation>待处理</translation></message>
+  <message><source>Only this computer will know that these dead letters were sent, because the shared record needs the ACLs Read and Write on the topic %1, and Create if it is missing.</source>
+    <translation>只有本机会知道这些死信已发送，因为共享的重发记录需要主题 %1 的 Read 和 Write ACL；该主题不存在时还需要 Create。</translation></message>
+  <message><source>Only this computer will know that these dead letters were sent, because the topic %1 cannot be created (%2).</source>
+    <translation>只有本机会知道这些死信已发送，因为无法创建主题 %1（%2）。</translation></message>
   <message><source>Open %1</source>
     <translation>打开 %1</translation></message>
-  <message><source>Origin</source>
-    <translation>出处</translation></message>
   <message><source>Other groups</source>
     <translation>其他组</translation></message>
-  <message><source>Partition</source>
-    <translation>分区</translation></message>
+  <message><source>Read only these partitions.</source>
+    <translation>只读取这些分区。</translation></message>
   <message><source>Redpanda Console decoded it (%1), so the original bytes are not in the file. %2</source>
     <translation>Redpanda Console 已将其解码（%1），因此文件中没有原始字节。%2</translation></message>
   <message><source>Redpanda Console has not saved all of its bytes. %1</source>
     <translation>Redpanda Console 未保存其全部字节。%1</translation></message>
   <message><source>Redpanda Console has reformatted some JSON, which changes spacing and can change large numbers. For the exact bytes, save the messages with “Include raw data”.</source>
     <translation>Redpanda Console 重新格式化了部分 JSON，这会改变空白，还可能改变大数。如需精确的字节，请勾选“Include raw data”保存消息。</translation></message>
-  <message><source>Replay %1 of these dead letters is unfinished. Its last batch and the rest count as open and could arrive twice, so continue or forget it first.</source>
-    <translation>这些死信的重放 %1 尚未完成。其最后一个批次和剩余部分算作待处理，可能重复送达，因此请先继续或放弃该重放。</translation></message>
+  <message><source>Register the messages' schemas on the target, and rewrite their IDs.</source>
+    <translation>在目标上注册消息的 Schema，并改写其 ID。</translation></message>
+  <message><source>Remove a field or a header.</source>
+    <translation>移除字段或消息头。</translation></message>
+  <message><source>Replace text in a field, the key or a header: value.email @old.example @new.example</source>
+    <translation>替换字段、键或消息头中的文本：value.email @old.example @new.example</translation></message>
+  <message><source>Replay %1 of these dead letters is unfinished. Its last batch may count as open and arrive twice, so continue it first.</source>
+    <translation>这些死信的重放 %1 尚未完成。其最后一个批次可能被算作待处理并重复送达，请先继续该重放。</translation></message>
   <message><source>Row %1 is taken as the header, although it has numbers.</source>
     <translation>第 %1 行虽含数字，仍被视为表头。</translation></message>
   <message><source>Row %1 is taken as the header, and the text above it is not sent.</source>
@@ -15272,6 +15500,8 @@
     <translation>Samsa 无法检查 %1 是否有 Schema：%2</translation></message>
   <message><source>Samsa could not check whether %1 has a schema: it knows no schema registry for the target and found no message to compare with.</source>
     <translation>Samsa 无法检查 %1 是否有 Schema：目标没有已知的 Schema Registry，也未找到可供比较的消息。</translation></message>
+  <message><source>Samsa could not check whether the key has a newer value: %1</source>
+    <translation>Samsa 无法检查该键是否有更新的值：%1</translation></message>
   <message><source>Samsa could not check which partitioner placed the keys of %1, because it could not read the topic: %2</source>
     <translation>Samsa 无法读取该主题，因此无法检查 %1 的键是由哪个分区器分配的：%2</translation></message>
   <message><source>Samsa could not list them: %1.</source>
@@ -15284,8 +15514,6 @@
     <translation>Samsa 无法读取消息样本，因此未检查其 Schema 和键所在的分区。</translation></message>
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
     <translation>Samsa 无法读取 %1 的最新消息（%2），因此假定其 Schema ID 位于数据之前。</translation></message>
-  <message><source>Samsa knows only what it has sent again from this computer. Dead letters that a colleague or another tool has sent still count as open.</source>
-    <translation>Samsa 只知道自己从本机重新发送过的消息。同事或其他工具发送过的死信仍算作待处理。</translation></message>
   <message><source>Samsa sends in transactions, so consumers with isolation.level=read_committed get each message once, even if Samsa is killed. After an interruption, other consumers may get some twice.</source>
     <translation>Samsa 使用事务发送，因此即使 Samsa 被强制终止，isolation.level=read_committed 的消费者对每条消息也只会收到一次。中断后，其他消费者可能会重复收到部分消息。</translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
@@ -15310,24 +15538,58 @@
     <translation>Schema 检查基于 %1 条消息的样本。其他消息可能有不同的 Schema ID。</translation></message>
   <message><source>Searching: %1 of at most %2</source>
     <translation>正在搜索：%1 / 最多 %2</translation></message>
+  <message><source>Send %1</source>
+    <translation>发送 %1</translation></message>
+  <message><source>Send %1 to %2</source>
+    <translation>发送 %1 到 %2</translation></message>
   <message><source>Send again</source>
     <translation>重新发送</translation></message>
   <message><source>Send again or import</source>
     <translation>重新发送或导入</translation></message>
+  <message><source>Send at most this many messages of each topic.</source>
+    <translation>每个主题最多发送这么多条消息。</translation></message>
+  <message><source>Send at most this many messages per second.</source>
+    <translation>每秒最多发送的消息数。</translation></message>
+  <message><source>Send dead letters back to the topic and partition they failed in, without their error headers. Each original is sent once.</source>
+    <translation>将死信发回其失败时所在的主题和分区，不带错误消息头。每条原消息只发送一次。</translation></message>
+  <message><source>Send each line as a message value, whatever the file looks like.</source>
+    <translation>无论文件是何种格式，都将每一行作为消息的值发送。</translation></message>
+  <message><source>Send each message to the partition that it has. Without this, its key decides.</source>
+    <translation>将每条消息发送到其原有的分区。否则由键决定分区。</translation></message>
+  <message><source>Send lines</source>
+    <translation>逐行发送</translation></message>
+  <message><source>Send lines to %1</source>
+    <translation>逐行发送到 %1</translation></message>
+  <message><source>Send message</source>
+    <translation>发送消息</translation></message>
+  <message><source>Send message to %1</source>
+    <translation>发送消息到 %1</translation></message>
+  <message><source>Send messages</source>
+    <translation>发送消息</translation></message>
   <message><source>Send messages from %1 again</source>
     <translation>重新发送 %1 中的消息</translation></message>
   <message><source>Send messages from %1 again, to %2</source>
     <translation>将 %1 中的消息重新发送到 %2</translation></message>
+  <message><source>Send schema IDs unchanged, even if they mean another schema on the target.</source>
+    <translation>原样发送 Schema ID，即使其在目标上对应另一个 Schema。</translation></message>
+  <message><source>Send the edits of decodedKey and decodedValue in Samsa's exports, encoded with each message's own schema.</source>
+    <translation>发送 Samsa 导出文件中对 decodedKey 和 decodedValue 的修改，并按每条消息自身的 Schema 编码。</translation></message>
   <message><source>Sending began without transactions and continues that way: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>发送开始时未使用事务，并将照此继续：崩溃后最多 %1 条消息可能重复到达，但不会丢失。</translation></message>
   <message><source>Sending was interrupted. Consumers with isolation.level=read_uncommitted, the default in Java clients, also read the aborted transaction, so they may see some messages twice.</source>
     <translation>发送曾被中断。使用 isolation.level=read_uncommitted（Java 客户端的默认值）的消费者也会读取已中止的事务，因此可能重复看到部分消息。</translation></message>
-  <message><source>Sent again</source>
-    <translation>已重新发送</translation></message>
+  <message><source>Sent a message to %1</source>
+    <translation>已发送一条消息到 %1</translation></message>
   <message><source>Sent messages from %1 again</source>
     <translation>已重新发送 %1 中的消息</translation></message>
   <message><source>Sent messages from %1 again, to %2</source>
     <translation>已将 %1 中的消息重新发送到 %2</translation></message>
+  <message><source>Sent to %1</source>
+    <translation>已发送到 %1</translation></message>
+  <message><source>Set a field, the key, a header or the timestamp: value.amount=12.5, timestamp=now. A place is written as in conditions: value.lines[*].sku, key, headers.source.</source>
+    <translation>设置字段、键、消息头或时间戳：value.amount=12.5, timestamp=now。位置的写法与条件中相同：value.lines[*].sku、key、headers.source。</translation></message>
+  <message><source>Set a place from an SQL expression over the message: 'value.cents=amount * 100'</source>
+    <translation>用基于消息的 SQL 表达式设置某个位置：'value.cents=amount * 100'</translation></message>
   <message><source>Some dead letters (%1) do not name their original's partition and offset, so Samsa cannot tell whether they repeat one. They are all sent.</source>
     <translation>部分死信（%1）未标明原始消息的分区和偏移量，因此 Samsa 无法判断是否重复。这些死信将全部发送。</translation></message>
   <message><source>Some headers contain commas, which the console consumer also puts between headers. Check that they were split correctly.</source>
@@ -15354,20 +15616,20 @@
     <translation>部分值可能是脱敏后的替代值，而 %1 受保护。如果这些值来自 Samsa 的脱敏输出，就会取代真实值被存储。如需修复消息并保留其真实值，请使用 samsa replay --set。</translation></message>
   <message><source>Source and target are the same topic: its messages will be duplicated.</source>
     <translation>源和目标是同一个主题：其消息将被重复写入。</translation></message>
-  <message><source>Stop reading after this many seconds.</source>
-    <translation>达到此秒数后停止读取。</translation></message>
+  <message><source>State</source>
+    <translation>状态</translation></message>
   <message><source>That partitioner puts this key in partition %1.</source>
     <translation>该分区器会将此键放入分区 %1。</translation></message>
+  <message><source>The Protobuf message type, such as shop.Order.</source>
+    <translation>Protobuf 消息类型，例如 shop.Order。</translation></message>
   <message><source>The client settings have enable.idempotence=false, so a retry may repeat messages or change their order, even without a crash.</source>
     <translation>客户端配置中有 enable.idempotence=false，因此即使没有崩溃，重试也可能造成消息重复或顺序改变。</translation></message>
   <message><source>The console consumer prints both a tombstone and the text “null” as null. These messages are sent as tombstones.</source>
     <translation>控制台消费者将墓碑消息和文本“null”都输出为 null。这些消息将作为墓碑消息发送。</translation></message>
   <message><source>The consumer group %1, which failed on these messages, has no members: it will not read them until it runs again.</source>
     <translation>处理这些消息失败的消费者组 %1 没有成员：它再次运行之前不会读取这些消息。</translation></message>
-  <message><source>The dead letters of %1 are masked, including their error texts.</source>
-    <translation>%1 的死信已脱敏，包括其错误文本。</translation></message>
-  <message><source>The dead letters of %1 were read from %2.</source>
-    <translation>%1 的死信读取自 %2。</translation></message>
+  <message><source>The dead letters are at these partitions and offsets: %1</source>
+    <translation>死信位于以下分区和偏移量：%1</translation></message>
   <message><source>The exporting tool decoded it (%1), so the original bytes are not in the file.</source>
     <translation>导出工具已将其解码（%1），因此文件中没有原始字节。</translation></message>
   <message><source>The exporting tool decoded it with a schema, so the original bytes are not in the file. Export with samsa search, or with kcat -J without -s.</source>
@@ -15378,6 +15640,8 @@
     <translation>%1 的表达式在 %2 条消息中得到 NULL，因此不会改动它们。请检查字段名。</translation></message>
   <message><source>The file has masks in place of Kafka Connect's secrets, so connectors cannot work with it. Export the originals, or copy the topic.</source>
     <translation>文件中 Kafka Connect 的机密信息已被掩码替换，连接器无法使用。请导出原始值，或复制该主题。</translation></message>
+  <message><source>The file is a table with a header row, even if that row could be data.</source>
+    <translation>文件是带表头行的表格，即使该行看起来像数据。</translation></message>
   <message><source>The file was exported with masks in %1. Its tombstones have no values, so that matters only if their keys were taken from there.</source>
     <translation>该文件导出时对 %1 做了脱敏。其中的墓碑消息没有值，因此只有当其键取自这些字段时才有影响。</translation></message>
   <message><source>The file was exported with masks, so these fields have substitutes in place of their real values: %1.</source>
@@ -15388,14 +15652,22 @@
     <translation>已检查前 %1 条消息。如果之后有消息无法修改，发送将停止。</translation></message>
   <message><source>The first messages may have arrived.</source>
     <translation>最前面的消息可能已送达。</translation></message>
+  <message><source>The group %1 could not be deleted (%2), so it stays until it expires.</source>
+    <translation>无法删除组 %1（%2），因此该组会保留到过期为止。</translation></message>
+  <message><source>The group %1, which holds its position, will be deleted.</source>
+    <translation>将删除保存该任务进度的组 %1。</translation></message>
   <message><source>The group %1, which stored how far sending had come, could not be deleted. It disappears when its offsets expire.</source>
     <translation>无法删除保存发送进度的组 %1。其偏移量过期后，该组会消失。</translation></message>
+  <message><source>The hash of Java, librdkafka or Sarama. The default is the one that the topic's keys show, or else murmur2.</source>
+    <translation>Java、librdkafka 或 Sarama 的哈希算法。默认使用从主题的键推断出的算法，否则使用 murmur2。</translation></message>
   <message><source>The headers that describe the failure are left out. The dead letters stay in %1.</source>
     <translation>描述失败的消息头会被省略。死信仍保留在 %1 中。</translation></message>
-  <message><source>The import %1 from standard input into %2 has been unfinished since %3.</source>
-    <translation>从标准输入到 %2 的导入 %1 自 %3 起一直未完成。</translation></message>
+  <message><source>The import %1 from %2 into %3 has been unfinished since %4.</source>
+    <translation>从 %2 到 %3 的导入 %1 自 %4 起一直未完成。</translation></message>
   <message><source>The input ends in the middle of a line. If the program that wrote it was stopped early, the last message is cut and others are missing.</source>
     <translation>输入在一行的中间结束。如果写出该输入的程序被提前停止，则最后一条消息不完整，且还有消息缺失。</translation></message>
+  <message><source>The input that Samsa has kept for it will be deleted.</source>
+    <translation>将删除 Samsa 为该任务保留的输入。</translation></message>
   <message><source>The key does not fit %1: %2</source>
     <translation>键不符合 %1：%2</translation></message>
   <message><source>The key of a tombstone has a value in another partition or under another schema ID, which stays in %1 (%2).</source>
@@ -15430,20 +15702,24 @@
     <translation>%1 中最新的消息是使用 Schema 写入的。</translation></message>
   <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
     <translation>%1 中最新的值是二进制的：数字，或带 Schema 的短值。文本与它们不匹配，请为值选择 Subject 或 base64。</translation></message>
-  <message><source>The originals of some dead letters (%1) were already sent again through other dead letters: they will be duplicated.</source>
-    <translation>部分死信（%1）的原始消息已通过其他死信重新发送过，将会出现重复。</translation></message>
   <message><source>The others did not.</source>
     <translation>其余的未送达。</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
     <translation>%1 的分区数为 %2，而源为 %3，因此只有键相同的消息之间能保持顺序。</translation></message>
+  <message><source>The partitions are %1.</source>
+    <translation>分区：%1。</translation></message>
   <message><source>The position saved on the target has expired, so the one saved on this machine was used.</source>
     <translation>目标上保存的位置已过期，因此使用了本机保存的位置。</translation></message>
-  <message><source>The position saved on the target has expired, so the one saved on this machine was used. The last batch may have arrived twice.</source>
-    <translation>目标上保存的位置已过期，因此使用了本机保存的位置。最后一个批次可能送达了两次。</translation></message>
   <message><source>The progress of %1 source partitions does not fit into the offsets that the target can store for %2. Send fewer partitions at a time, or without transactions.</source>
     <translation>目标为 %2 存储的偏移量容纳不下 %1 个源分区的进度。请减少每次发送的分区数，或不使用事务。</translation></message>
+  <message><source>The rest of %1 will not be sent. What has arrived stays.</source>
+    <translation>%1 的其余部分将不会发送。已送达的消息会保留。</translation></message>
   <message><source>The row below the header looks like units. It is sent like the others.</source>
     <translation>表头下面的一行看起来是单位。它将与其他行一样发送。</translation></message>
+  <message><source>The same from a file, which may have one per line.</source>
+    <translation>同上，但从文件读取，可以每行一项。</translation></message>
+  <message><source>The same with a regular expression (RE2).</source>
+    <translation>同上，但使用正则表达式（RE2）。</translation></message>
   <message><source>The sample has too few keys to show a partitioner.</source>
     <translation>样本中的键太少，无法判断分区器。</translation></message>
   <message><source>The settings of %1 cannot be read, so its limits could not be checked.</source>
@@ -15460,12 +15736,16 @@
     <translation>Subject %1 有一条加密数据的规则。Samsa 无法执行该规则，因此 Samsa 写入的内容将以未加密形式存储。</translation></message>
   <message><source>The subject %1 has data contract rules, which Samsa does not run.</source>
     <translation>Subject %1 有数据契约规则，Samsa 不会执行这些规则。</translation></message>
+  <message><source>The subject whose schema encodes the value. Without it, the topic's.</source>
+    <translation>用其 Schema 编码值的 Subject。未指定时使用主题的 Subject。</translation></message>
   <message><source>The table has other columns besides those of a message, so each whole row is sent as a JSON object.</source>
     <translation>表格中除消息的列之外还有其他列，因此每一整行都作为 JSON 对象发送。</translation></message>
   <message numerus="yes"><source>The target cannot start its first transaction: the transaction log needs %1 replicas (transaction.state.log.replication.factor), but the number of running brokers is %n. Sending waits for more brokers, unless you run it without transactions.</source>
     <translation><numerusform>目标无法开始第一个事务：事务日志需要 %1 个副本（transaction.state.log.replication.factor），但只有 %n 个 Broker 在运行。除非不使用事务，否则发送将等待更多 Broker。</numerusform></translation></message>
   <message><source>The target does not support transactions: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>目标不支持事务：崩溃后最多可能有 %1 条消息重复到达，但不会丢失。</translation></message>
+  <message><source>The target has lost the position of this run. If it was rewound, it may also have lost the messages that arrived before that (%1).</source>
+    <translation>目标已丢失此任务的进度。如果目标被回退过，此前送达的消息也可能已丢失（%1）。</translation></message>
   <message><source>The target has no schema registry. Add one to its connection, or start the local cluster with a registry (--registry).</source>
     <translation>目标没有 Schema Registry。请为其连接添加一个，或在启动本地集群时启用 Registry（--registry）。</translation></message>
   <message><source>The target's consumers will read schema ID %1 as %2. Samsa could not compare that with the registry that the messages were written with.</source>
@@ -15476,12 +15756,20 @@
     <translation>时间范围从发送开始的 %1 往前计算，而不是从现在。</translation></message>
   <message><source>The topic %1 does not exist on the target. Check its name, or have it created (--create-topics).</source>
     <translation>目标上不存在主题 %1。请检查名称，或让 Samsa 创建它（--create-topics）。</translation></message>
+  <message><source>The topic %1 records which dead letters were sent again. It is created if it is missing.</source>
+    <translation>主题 %1 记录哪些死信已重新发送。该主题不存在时会自动创建。</translation></message>
   <message><source>The topic accepts messages of at most %1 (max.message.bytes), the source up to %2: sending stops at the first one that is larger.</source>
     <translation>该主题接受的消息最大为 %1（max.message.bytes），而源最大为 %2：遇到第一条更大的消息时发送将停止。</translation></message>
+  <message><source>The topic to write to. On another cluster, the default is the same name.</source>
+    <translation>要写入的主题。在另一个集群上，默认使用同名主题。</translation></message>
   <message><source>The value does not fit %1: %2</source>
     <translation>值不符合 %1：%2</translation></message>
+  <message><source>The version of the subject. Without it, the latest.</source>
+    <translation>Subject 的版本。未指定时使用最新版本。</translation></message>
   <message><source>There may be more, because %1.</source>
     <translation>可能还有更多，原因：%1。</translation></message>
+  <message><source>These are the runs of this computer that were stopped, interrupted or have failed, on any cluster.</source>
+    <translation>这些是本机在所有集群上已停止、已中断或已失败的任务。</translation></message>
   <message><source>These messages include dead letters of %1. Sent this way, they keep their failure headers and stay open, so they may be sent a second time. To send them to their original topic, use samsa replay --to-original.</source>
     <translation>这些消息中含有 %1 的死信。以这种方式发送时，死信会保留失败信息消息头并仍算作待处理，因此可能被再次发送。如需发送到其原始主题，请使用 samsa replay --to-original。</translation></message>
   <message><source>This input repeats messages that have already arrived (%1).</source>
@@ -15490,16 +15778,20 @@
     <translation>此输入将开始新的导入，可能会重复之前导入的消息。</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
     <translation>这既不是偏移量也不是时间。%1</translation></message>
+  <message><source>This is the dead letter's own content, because its original is gone or cannot be read.</source>
+    <translation>这是死信自身的内容，因为其原消息已不存在或无法读取。</translation></message>
   <message><source>This login is not allowed to use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
     <translation>此登录身份无权使用事务：崩溃后最多可能有 %1 条消息重复送达，但不会丢失。如需使用事务，须有权访问以 %2 开头的事务 ID 和组。</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>此消息因脱敏而被隐去，文件中没有其内容。</translation></message>
+  <message><source>Those that are still there will be duplicated.</source>
+    <translation>仍然存在的消息将会重复。</translation></message>
   <message><source>Timestamps are not kept: %1 writes its own (message.timestamp.type=LogAppendTime).</source>
     <translation>时间戳不会保留：%1 会写入自己的时间戳（message.timestamp.type=LogAppendTime）。</translation></message>
+  <message><source>To</source>
+    <translation>目标</translation></message>
   <message><source>To avoid that, copy the schemas too (--copy-schemas).</source>
     <translation>为避免这种情况，请同时复制 Schema（--copy-schemas）。</translation></message>
-  <message><source>To avoid that, send only the open dead letters (--open).</source>
-    <translation>为避免这种情况，请只发送待处理的死信（--open）。</translation></message>
   <message><source>To continue it, run samsa import with the file %1 instead of the pipe.</source>
     <translation>如需继续，请用文件 %1 代替管道来运行 samsa import。</translation></message>
   <message><source>To delete a key wherever it is, use samsa send --tombstone without a partition.</source>
@@ -15516,28 +15808,44 @@
     <translation>要保留这些消息，请先调高该主题的保留上限。</translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>如仍要使用这些 ID 发送消息，请保留 ID（--keep-schema-ids）。</translation></message>
-  <message><source>To send the open ones again (--cause TEXT chooses one cause): %1</source>
-    <translation>重新发送待处理的死信（--cause TEXT 可指定一种原因）：%1</translation></message>
   <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
     <translation>墓碑消息将删除 %2 中的 %1 个值（分区：%3）。</translation></message>
   <message><source>Tombstones delete their keys in %1, which cannot be undone. Samsa looks for those keys while it sends, and then says what it has found.</source>
     <translation>墓碑消息将删除其在 %1 中的键，且无法撤销。Samsa 会在发送时查找这些键，随后报告查找结果。</translation></message>
-  <message><source>Topic</source>
-    <translation>主题</translation></message>
+  <message><source>Treat each JSON value or row as a message value, even if it looks like a whole message.</source>
+    <translation>将每个 JSON 值或每一行视为消息的值，即使其看起来像一条完整的消息。</translation></message>
+  <message><source>Unfinished runs</source>
+    <translation>未完成的任务</translation></message>
   <message><source>Unknown encoding “%1” for “%2”. Use base64, or leave it out.</source>
     <translation>“%2”的编码“%1”未知。请使用 base64，或省略此项。</translation></message>
   <message><source>Unless it ends in time, these messages are left for a later run.</source>
     <translation>如果事务未及时结束，这些消息将留待以后运行时发送。</translation></message>
-  <message><source>Up to %1 of these messages had already been sent again by %2 (replay %3): they will be duplicated.</source>
-    <translation>截至 %2，这些消息中最多 %1 条已重新发送过（重放 %3）：它们将会重复。</translation></message>
   <message><source>Up to %1 of these messages had already been sent to %2 by %3 (replay %4): they will be duplicated.</source>
     <translation>这些消息中最多有 %1 条已在 %3 之前发送到 %2（重放 %4）：它们将重复。</translation></message>
+  <message><source>Use no transactions. Consumers see messages sooner, but a crash may repeat some.</source>
+    <translation>不使用事务。消费者能更早看到消息，但崩溃可能导致部分消息重复。</translation></message>
   <message><source>Values without a schema ID, such as plain text or JSON, would be sent as they are, and its consumers may fail on them.</source>
     <translation>没有 Schema ID 的值（如纯文本或 JSON）将按原样发送，消费者可能因此出错。</translation></message>
+  <message><source>Waiting for the brokers</source>
+    <translation>正在等待 Broker</translation></message>
+  <message><source>What has arrived stays. Name the cluster that it sent to, so that Samsa can delete the group that holds its position.</source>
+    <translation>已送达的消息会保留。请指定该任务的目标集群，以便 Samsa 删除保存其进度的组。</translation></message>
   <message><source>When the transaction has ended, the same request sends the rest.</source>
     <translation>事务结束后，再次执行相同的请求即可发送其余消息。</translation></message>
+  <message><source>Where the schema's ID goes. Without it, as in the topic's newest messages.</source>
+    <translation>Schema ID 的存放位置。未指定时与主题的最新消息一致。</translation></message>
+  <message><source>With --to-original, also send dead letters that were already sent again.</source>
+    <translation>与 --to-original 同用时，也发送已重新发送过的死信。</translation></message>
+  <message><source>With --to-original, also send dead letters whose keys have newer values in a compacted topic.</source>
+    <translation>与 --to-original 同用时，也发送其键在压实主题中已有更新值的死信。</translation></message>
+  <message><source>With --to-original, only dead letters that nobody has sent again. This is the default.</source>
+    <translation>与 --to-original 同用时，仅限无人重新发送过的死信。这是默认行为。</translation></message>
+  <message><source>With --to-original, only dead letters with this cause, as samsa topic dead-letters lists it. A part of its name is enough.</source>
+    <translation>与 --to-original 同用时，仅限此原因的死信，原因见 samsa topic dead-letters 的列表。给出名称的一部分即可。</translation></message>
   <message><source>With one partition, the partitioner makes no difference.</source>
     <translation>只有一个分区时，分区器没有影响。</translation></message>
+  <message><source>Without transactions, a colleague who sends the same dead letters at the same time would duplicate them.</source>
+    <translation>不使用事务时，如果同事同时发送相同的死信，会产生重复消息。</translation></message>
   <message><source>Without transactions, as requested: after a crash up to %1 messages may arrive twice. None are lost.</source>
     <translation>按要求不使用事务：崩溃后最多可能有 %1 条消息重复到达，但不会丢失。</translation></message>
   <message><source>Wrong number of cells: found %1, expected %2.</source>
@@ -15566,8 +15874,6 @@
     <translation>需要目标主题</translation></message>
   <message><source>a transaction is open in %1</source>
     <translation>%1 中有未结束的事务</translation></message>
-  <message><source>about %1, from a sample of %2</source>
-    <translation>约 %1（样本：%2）</translation></message>
   <message><source>already encoded</source>
     <translation>已编码</translation></message>
   <message><source>an Avro file: convert it to JSON Lines</source>
@@ -15590,6 +15896,10 @@
     <translation>另一个进程已将其完成</translation></message>
   <message><source>another process is running it</source>
     <translation>另一个进程正在运行它</translation></message>
+  <message><source>another run is sending dead letters from %1</source>
+    <translation>另一个任务正在发送 %1 中的死信</translation></message>
+  <message><source>arrived in %1</source>
+    <translation>已送达 %1</translation></message>
   <message><source>at most %1</source>
     <translation>最多 %1</translation></message>
   <message><source>before %1</source>
@@ -15630,14 +15940,18 @@
     <translation>重复消息</translation></message>
   <message><source>encode messages for %1</source>
     <translation>为 %1 编码消息</translation></message>
+  <message><source>failed</source>
+    <translation>失败</translation></message>
+  <message><source>find out whether %1 has a schema</source>
+    <translation>确定 %1 是否有 Schema</translation></message>
+  <message><source>find out which dead letters were already sent again</source>
+    <translation>查明哪些死信已重新发送</translation></message>
   <message><source>find the schema of the keys of %1</source>
     <translation>查找 %1 的键的 Schema</translation></message>
   <message><source>find the schema of the values of %1</source>
     <translation>查找 %1 的值的 Schema</translation></message>
   <message><source>first message</source>
     <translation>第一条消息</translation></message>
-  <message><source>format</source>
-    <translation>格式</translation></message>
   <message><source>found</source>
     <translation>已找到</translation></message>
   <message><source>from</source>
@@ -15646,8 +15960,6 @@
     <translation>自 %1 起</translation></message>
   <message><source>from %1, before %2</source>
     <translation>自 %1 起，%2 之前</translation></message>
-  <message><source>from partition %1</source>
-    <translation>来自分区 %1</translation></message>
   <message><source>from the field %1</source>
     <translation>取自字段 %1</translation></message>
   <message><source>from the field %1; %2 message has none</source>
@@ -15656,8 +15968,12 @@
     <translation>取自字段 %1；%2 条消息没有键</translation></message>
   <message><source>headers</source>
     <translation>消息头</translation></message>
+  <message><source>interrupted</source>
+    <translation>已中断</translation></message>
   <message><source>it can be read only with print.timestamp=true and the default separators</source>
     <translation>只有使用 print.timestamp=true 和默认分隔符时才能读取</translation></message>
+  <message><source>it copies from another cluster. Repeat its command, or run: %1</source>
+    <translation>该任务从另一个集群复制。请重新执行其命令，或运行：%1</translation></message>
   <message><source>it ends in the middle of its %1</source>
     <translation>在其 %1 的中途结束</translation></message>
   <message><source>it has no key, and %1 is compacted</source>
@@ -15670,6 +15986,10 @@
     <translation>键太多</translation></message>
   <message><source>it is too large to be read in full</source>
     <translation>数据量太大，无法完整读取</translation></message>
+  <message><source>it must be a whole number from %1 to %2</source>
+    <translation>必须是 %1 到 %2 之间的整数</translation></message>
+  <message><source>it sends to another cluster (%1)</source>
+    <translation>该任务发送到另一个集群（%1）</translation></message>
   <message><source>it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)</source>
     <translation>该消息有 %1 字节，而 %2 最多接受 %3 字节（max.message.bytes）</translation></message>
   <message><source>it was started for another cluster or with other settings: start a new one</source>
@@ -15692,8 +16012,8 @@
     <translation>其较早的消息只存在于远程存储中</translation></message>
   <message><source>its references are nested too deeply</source>
     <translation>其引用嵌套过深</translation></message>
-  <message><source>its stored options are damaged, or a newer version of Samsa wrote them. Forget it in Running tasks and start a new one</source>
-    <translation>其保存的选项已损坏，或由更新版本的 Samsa 写入。请在“运行中的任务”中将其放弃，然后重新开始</translation></message>
+  <message><source>its stored options are damaged, or a newer version of Samsa wrote them. Forget it ('samsa run forget', or in Running tasks) and start a new one</source>
+    <translation>其保存的选项已损坏，或由更新版本的 Samsa 写入。请将其放弃（使用“samsa run forget”，或在“运行中的任务”中操作），然后重新开始</translation></message>
   <message><source>kaf --output json rewrites JSON: it sorts fields and rounds large numbers. For the exact bytes, use --output json-each-row.</source>
     <translation>kaf --output json 会改写 JSON：对字段排序并对大数舍入。如需精确的字节，请使用 --output json-each-row。</translation></message>
   <message><source>kcat could not decode it and left it out. Export with kcat -J without -s.</source>
@@ -15706,10 +16026,14 @@
     <translation>键 Schema</translation></message>
   <message><source>keys</source>
     <translation>键</translation></message>
+  <message><source>keys left out</source>
+    <translation>已排除的键</translation></message>
   <message><source>keys with schema ID %1 could not be decoded</source>
     <translation>无法解码 Schema ID 为 %1 的键</translation></message>
   <message><source>leave out duplicates</source>
     <translation>略过重复消息</translation></message>
+  <message><source>left out</source>
+    <translation>已排除</translation></message>
   <message><source>left out, by %1</source>
     <translation>按 %1 略过</translation></message>
   <message><source>line %1</source>
@@ -15720,8 +16044,6 @@
     <translation>剩余行数</translation></message>
   <message><source>mask %1</source>
     <translation>对 %1 脱敏</translation></message>
-  <message numerus="yes"><source>masking withholds %Ln dead letter(s) of %1</source>
-    <translation><numerusform>%1 的 %Ln 条死信因脱敏而不予显示</numerusform></translation></message>
   <message><source>matching</source>
     <translation>匹配条件</translation></message>
   <message><source>messages</source>
@@ -15732,8 +16054,6 @@
     <translation>来自其他工具的消息</translation></message>
   <message><source>min.insync.replicas is %1, but the number of running brokers is %2: nothing can be written until more are up.</source>
     <translation>min.insync.replicas 为 %1，但运行中的 Broker 只有 %2 个：在更多 Broker 启动之前无法写入。</translation></message>
-  <message><source>more ranges</source>
-    <translation>更多范围</translation></message>
   <message><source>name at least one, for example 0:5-9,2:17</source>
     <translation>请至少指定一个，例如 0:5-9,2:17</translation></message>
   <message><source>name one field, such as value.orderId, key or headers.id</source>
@@ -15756,24 +16076,18 @@
     <translation>未找到</translation></message>
   <message><source>nothing</source>
     <translation>无内容</translation></message>
-  <message><source>offset %1</source>
-    <translation>偏移量 %1</translation></message>
   <message><source>offsets</source>
     <translation>偏移量</translation></message>
-  <message><source>offsets %1 to %2</source>
-    <translation>偏移量 %1 至 %2</translation></message>
   <message><source>on this %1 plan, the target has to be called %2</source>
     <translation>在此 %1 套餐中，目标必须命名为 %2</translation></message>
-  <message><source>only the first %1 dead letters of %2 were compared with those that were sent again</source>
-    <translation>只将 %2 的前 %1 条死信与已重新发送的消息作了比较</translation></message>
   <message><source>original</source>
     <translation>原始消息</translation></message>
   <message><source>partition %1 at offset %2: %3</source>
     <translation>分区 %1 的偏移量 %2 处：%3</translation></message>
-  <message><source>partition %1 of %2 was not read to its end (%3)</source>
-    <translation>%2 的分区 %1 未读到末尾（%3）</translation></message>
   <message><source>partition %1, offset %2</source>
     <translation>分区 %1，偏移量 %2</translation></message>
+  <message><source>partition %1, offsets %2 to %3</source>
+    <translation>分区 %1，偏移量 %2 至 %3</translation></message>
   <message><source>partition %1: %2</source>
     <translation>分区 %1：%2</translation></message>
   <message><source>partitions</source>
@@ -15808,20 +16122,20 @@
     <translation>Schema ID</translation></message>
   <message><source>semicolon-separated values</source>
     <translation>分号分隔的值</translation></message>
+  <message><source>send messages</source>
+    <translation>发送消息</translation></message>
   <message><source>send to %1</source>
     <translation>发送到 %1</translation></message>
-  <message><source>size</source>
-    <translation>大小</translation></message>
   <message><source>some of its messages are damaged</source>
     <translation>其部分消息已损坏</translation></message>
   <message><source>speed</source>
     <translation>速度</translation></message>
-  <message><source>start it with samsa replay, samsa import or the Copy page</source>
-    <translation>请通过 samsa replay、samsa import 或“复制”页面启动</translation></message>
   <message><source>stays</source>
     <translation>保留</translation></message>
   <message><source>stopped</source>
     <translation>已停止</translation></message>
+  <message><source>stopped after %1 had arrived</source>
+    <translation>在 %1 送达后停止</translation></message>
   <message><source>stopped after %1; it can be continued</source>
     <translation>已在 %1 后停止，可以继续</translation></message>
   <message><source>subject %1</source>
@@ -15830,6 +16144,8 @@
     <translation>制表符分隔的值</translation></message>
   <message><source>text, one message per line</source>
     <translation>文本，每行一条消息</translation></message>
+  <message><source>the audit log does not keep them, so give the command or fill in the form again</source>
+    <translation>审计日志不保留这些消息，请重新执行命令或重新填写表单</translation></message>
   <message><source>the backup does not have it</source>
     <translation>备份中没有此项</translation></message>
   <message><source>the brokers did not answer in time</source>
@@ -15844,22 +16160,30 @@
     <translation>字段“%1”含有导出消息的列表：请单独导入该列表（jq .%1），或将整个对象作为一个值读取（--values）</translation></message>
   <message><source>the file contains no messages</source>
     <translation>文件中没有消息</translation></message>
-  <message><source>the file has changed since the import began: start a new one</source>
-    <translation>文件在导入开始后已更改：请开始新的导入</translation></message>
+  <message><source>the file has changed in the part that was already sent: start a new import</source>
+    <translation>文件中已发送的部分已更改：请开始新的导入</translation></message>
   <message><source>the file has changed since the plan was made</source>
     <translation>生成计划后文件已更改</translation></message>
   <message><source>the filter</source>
     <translation>过滤器</translation></message>
+  <message><source>the format text cannot be combined with the options of a schema</source>
+    <translation>text 格式不能与 Schema 的选项同时使用</translation></message>
+  <message><source>the input has changed in the part that was already sent</source>
+    <translation>输入中已发送的部分已更改</translation></message>
   <message><source>the key of a header</source>
     <translation>消息头的键</translation></message>
+  <message><source>the list of lines is empty</source>
+    <translation>行列表为空</translation></message>
   <message><source>the message at partition %1, offset %2 is a dead letter of a masked topic, and the plan did not announce masked messages. If you continue the copy, it masks them</source>
     <translation>分区 %1、偏移量 %2 处的消息是已脱敏主题的死信，而计划中未说明会有脱敏消息。如果继续复制，这类消息将被脱敏</translation></message>
-  <message><source>the messages were not read</source>
-    <translation>消息未被读取</translation></message>
   <message><source>the offsets of %1 cannot be read</source>
     <translation>无法读取 %1 的偏移量</translation></message>
   <message><source>the original ones</source>
     <translation>保持原样</translation></message>
+  <message><source>the original topics</source>
+    <translation>原主题</translation></message>
+  <message><source>the run did not end in an orderly way</source>
+    <translation>该任务未正常结束</translation></message>
   <message><source>the schema registry has no subject %1, so choose a subject</source>
     <translation>Schema Registry 中没有 Subject %1，请选择一个 Subject</translation></message>
   <message><source>the source has other pseudonyms than when it began. Forget it in Running tasks, and copy again</source>
@@ -15870,12 +16194,18 @@
     <translation>源未返回消息，但预期还有更多</translation></message>
   <message><source>the target cannot start a transaction (%1)</source>
     <translation>目标无法开始事务（%1）</translation></message>
+  <message><source>the target has acknowledged %1 messages, but has committed only %2</source>
+    <translation>目标已确认 %1 条消息，但只提交了 %2 条</translation></message>
   <message><source>the target has not returned the saved position yet (%1)</source>
     <translation>目标尚未返回已保存的位置（%1）</translation></message>
   <message><source>the time of sending</source>
     <translation>发送时间</translation></message>
   <message><source>the topic was created, but its partitions have no leaders yet</source>
     <translation>主题已创建，但其分区还没有 Leader</translation></message>
+  <message><source>the topic was deleted after sending began, and what had arrived is gone</source>
+    <translation>主题在开始发送后被删除，已送达的消息已丢失</translation></message>
+  <message><source>the topic was rewound or truncated, and has lost messages that had arrived</source>
+    <translation>主题被回退或截断，丢失了已送达的消息</translation></message>
   <message><source>the value</source>
     <translation>值</translation></message>
   <message><source>the value of a header</source>
@@ -15888,6 +16218,8 @@
     <translation>没有此主题</translation></message>
   <message><source>there is no such topic, or this login is not allowed to describe it</source>
     <translation>该主题不存在，或此登录身份无权查看其信息</translation></message>
+  <message><source>there is no such unfinished run</source>
+    <translation>没有这个未完成的任务</translation></message>
   <message><source>this is %1</source>
     <translation>这是 %1</translation></message>
   <message><source>this is Redpanda Console's CSV, which has no headers and changes commas in values to semicolons. Save the messages as JSON with “Include raw data” instead</source>
@@ -15904,6 +16236,8 @@
     <translation>这看起来像导出的消息，但 Samsa 无法识别列“%1”。请删除该列，或将每行按值读取，作为 JSON 对象发送（--values）</translation></message>
   <message><source>this looks like kafkactl's YAML or kaf's text output. Export with kafkactl -o json or kaf --output json-each-row instead</source>
     <translation>这看起来是 kafkactl 的 YAML 或 kaf 的文本输出。请改用 kafkactl -o json 或 kaf --output json-each-row 导出</translation></message>
+  <message><source>this name belongs to an import into another cluster (%1): choose a new name</source>
+    <translation>此名称属于另一个集群（%1）的导入：请选择新名称</translation></message>
   <message><source>this name belongs to an import with other input or options.</source>
     <translation>此名称属于另一个输入或选项不同的导入。</translation></message>
   <message><source>this name belongs to another replay, from %1 to %2: choose a new name</source>
@@ -15918,10 +16252,6 @@
     <translation>墓碑消息</translation></message>
   <message><source>unchanged</source>
     <translation>不变</translation></message>
-  <message><source>unknown</source>
-    <translation>未知</translation></message>
-  <message><source>unknown error</source>
-    <translation>未知错误</translation></message>
   <message><source>value schema</source>
     <translation>值 Schema</translation></message>
   <message><source>write PARTITION:OFFSET or PARTITION:FIRST-LAST, for example 0:5-9,2:17</source>
@@ -15981,8 +16311,6 @@
     <translation>将排除按 %1 判定的重复消息。</translation></message>
   <message><source>Equal values get equal pseudonyms, so joins still work.</source>
     <translation>相同的值得到相同的假名，因此关联查询仍然有效。</translation></message>
-  <message><source>Error headers</source>
-    <translation>错误消息头</translation></message>
   <message><source>Every message will be changed: %1</source>
     <translation>每条消息都将被修改：%1</translation></message>
   <message><source>Has not read it yet.</source>
@@ -16037,8 +16365,6 @@
     <translation>%1 中也有</translation></message>
   <message><source>in %1</source>
     <translation>在 %1 中</translation></message>
-  <message><source>left out</source>
-    <translation>已排除</translation></message>
   <message><source>on both clusters</source>
     <translation>两个集群上都有</translation></message>
   <message><source>only those that name a schema</source>
@@ -16119,6 +16445,8 @@
     <translation><numerusform>已在 %1 条消息后停止，可以继续。</numerusform></translation></message>
   <message><source>Stopped. Nothing was sent.</source>
     <translation>已停止。未发送任何内容。</translation></message>
+  <message><source>The brokers have acknowledged them, but Samsa could not compare them with the target.</source>
+    <translation>Broker 已确认这些消息，但 Samsa 无法将其与目标比对。</translation></message>
   <message><source>Up to %1 may have arrived twice.</source>
     <translation>最多 %1 条可能送达了两次。</translation></message>
   <message><source>Waiting to retry: %1</source>
@@ -16127,6 +16455,23 @@
     <translation>等待重试：%1。尚未发送任何内容。</translation></message>
   <message><source>its connection was removed</source>
     <translation>其连接已被移除</translation></message>
+</context>
+<context>
+  <name>ResendBody</name>
+  <message><source>%1 message was sent to %2 again.</source>
+    <translation>已将 %1 条消息重新发送到 %2。</translation></message>
+  <message><source>%1 messages were sent to %2 again.</source>
+    <translation>已将 %1 条消息重新发送到 %2。</translation></message>
+  <message><source>Nothing will be sent.</source>
+    <translation>不会发送任何消息。</translation></message>
+  <message><source>Readers</source>
+    <translation>读取者</translation></message>
+  <message><source>Reading the dead letters and their originals…</source>
+    <translation>正在读取死信及其原消息…</translation></message>
+  <message><source>Sending did not finish.</source>
+    <translation>发送未完成。</translation></message>
+  <message><source>Their outcomes are unknown. %1</source>
+    <translation>这些消息的结果未知。%1</translation></message>
 </context>
 <context>
   <name>SaveText</name>
@@ -18193,6 +18538,8 @@
     <translation>KafkaConnector 必须与其连接器同名，而连接器改名后会丢失偏移量。以下连接器的名称在 Kubernetes 中无效或已被占用，因此已略去。Strimzi 会删除没有资源的连接器：</translation></message>
   <message><source>A KafkaUser cannot express these ACLs, so they are left out:</source>
     <translation>KafkaUser 无法表达以下 ACL，因此已略去：</translation></message>
+  <message><source>A KafkaUser must list all ACLs and quotas of its user. %1</source>
+    <translation>KafkaUser 必须列出其用户的全部 ACL 和配额。%1</translation></message>
   <message><source>A KafkaUser takes only the quotas of one named user, and most of them only as whole numbers up to 2147483647. These are left out:</source>
     <translation>KafkaUser 只接受单个具名用户的配额，且大多只能是不超过 2147483647 的整数。已略去以下配额：</translation></message>
   <message><source>A resource holds only the latest schema, so the earlier versions of these subjects are left out:</source>
@@ -18231,8 +18578,6 @@
     <translation>Terraform 会询问以下变量，Samsa 不知道或不导出它们的值：</translation></message>
   <message><source>Terraform resources for the provider %1, exported by Samsa. On a cluster that does not have them yet, remove the import blocks.</source>
     <translation>由 Samsa 导出的 Terraform 资源，适用于 Provider %1。如果集群尚无这些资源，请移除 import 块。</translation></message>
-  <message><source>The KafkaUser resources may lack ACLs or quotas that this export does not cover. The User Operator removes whatever they do not list.</source>
-    <translation>KafkaUser 资源可能缺少本次导出未涵盖的 ACL 或配额。User Operator 会移除其中未列出的一切。</translation></message>
   <message><source>The SCRAM users could not be read (%1). The User Operator deletes the password of a user whose KafkaUser has no authentication, so add that first.</source>
     <translation>无法读取 SCRAM 用户（%1）。如果用户的 KafkaUser 没有 authentication，User Operator 会删除其密码，因此请先添加。</translation></message>
   <message><source>The connectors belong to KafkaConnect resources with these names, which need the annotation strimzi.io/use-connector-resources:</source>
@@ -18271,6 +18616,8 @@
     <translation>连接器的机密不会导出。请创建以下 Secret 并包含配置所引用的键，同时以名称“secrets”为 Connect 配置 Strimzi 的 KubernetesSecretConfigProvider：</translation></message>
   <message><source>The user avnadmin is left out, because it belongs to the service.</source>
     <translation>用户 avnadmin 属于服务本身，因此已略去。</translation></message>
+  <message><source>The users are left out, because not all their ACLs and quotas could be read, and the User Operator would remove the others.</source>
+    <translation>已排除用户，因为无法读取其全部 ACL 和配额，而 User Operator 会移除未列出的部分。</translation></message>
   <message><source>The users are left out, because they could not be read: %1</source>
     <translation>用户无法读取，因此已略去：%1</translation></message>
   <message><source>These broker settings are left out, because they belong to the cluster's own resource:</source>
@@ -18863,8 +19210,6 @@
     <translation>偏移量也计入事务标记</translation></message>
   <message><source>only the first %1 groups are listed</source>
     <translation>只列出前 %1 个组</translation></message>
-  <message><source>read %1</source>
-    <translation>读取 %1</translation></message>
   <message><source>some of the cluster could not be read</source>
     <translation>集群的部分内容无法读取</translation></message>
   <message><source>some steps can only be estimated</source>
@@ -21384,6 +21729,8 @@
     <translation>Broker 的响应为空</translation></message>
   <message><source>the broker's response is not valid SCRAM</source>
     <translation>Broker 的响应不是有效的 SCRAM</translation></message>
+  <message><source>the brokers have not stored the messages in time</source>
+    <translation>Broker 未能及时存储消息</translation></message>
   <message><source>the checksum of a batch is wrong</source>
     <translation>某个批次的校验和错误</translation></message>
   <message><source>the client ID is missing</source>
@@ -21548,6 +21895,8 @@
     <translation>该主题没有分区 %1</translation></message>
   <message><source>the topic was deleted and created again while it was read</source>
     <translation>主题在读取期间被删除并重新创建</translation></message>
+  <message><source>the topic was deleted and created again while messages were sent to it</source>
+    <translation>主题在消息发送期间被删除并重新创建</translation></message>
   <message><source>the value is not accepted</source>
     <translation>该值不被接受</translation></message>
   <message><source>the value is too large to be shown as JSON</source>
@@ -25242,19 +25591,77 @@
     <translation>主密码错误。</translation></message>
 </context>
 <context>
+  <name>ui::deadletters::CauseTable</name>
+  <message><source>%1 (and %2 more)</source>
+    <translation>%1（另有 %2 种）</translation></message>
+  <message><source>Cause</source>
+    <translation>原因</translation></message>
+  <message><source>Exception</source>
+    <translation>异常</translation></message>
+  <message><source>Failed in</source>
+    <translation>失败的消费方</translation></message>
+  <message><source>Last failure</source>
+    <translation>最近失败</translation></message>
+  <message><source>Messages</source>
+    <translation>消息数</translation></message>
+  <message><source>No error message</source>
+    <translation>无错误信息</translation></message>
+  <message><source>Original topic</source>
+    <translation>原主题</translation></message>
+  <message><source>The consumer group or connector that could not process the messages</source>
+    <translation>未能处理这些消息的消费者组或连接器</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::CausesCard</name>
+  <message><source>%1 failed in %2.</source>
+    <translation>%1在 %2 中处理失败。</translation></message>
+  <message><source>%1 failed.</source>
+    <translation>%1处理失败。</translation></message>
+  <message><source>%1 messages</source>
+    <translation>%1 条消息</translation></message>
+  <message><source>%1 messages are waiting to be read.</source>
+    <translation>%1 条消息正在等待读取。</translation></message>
+  <message><source>%1 of them were sent again and failed again.</source>
+    <translation>其中 %1 条重新发送后再次失败。</translation></message>
+  <message><source>1 message</source>
+    <translation>1 条消息</translation></message>
+  <message><source>1 message is waiting to be read.</source>
+    <translation>1 条消息正在等待读取。</translation></message>
+  <message><source>1 of them was sent again and failed again.</source>
+    <translation>其中 1 条重新发送后再次失败。</translation></message>
+  <message><source>All were sent again and failed again.</source>
+    <translation>全部在重新发送后再次失败。</translation></message>
+  <message><source>At least %1 messages</source>
+    <translation>至少 %1 条消息</translation></message>
+  <message><source>At least 1 message</source>
+    <translation>至少 1 条消息</translation></message>
+  <message><source>Causes</source>
+    <translation>原因</translation></message>
+  <message><source>It was sent again and failed again.</source>
+    <translation>该消息重新发送后再次失败。</translation></message>
+  <message><source>None of the listed messages is left to send.</source>
+    <translation>列出的消息中已没有待发送的。</translation></message>
+  <message><source>Nothing is left to send.</source>
+    <translation>已没有待发送的消息。</translation></message>
+  <message><source>The consumer has committed an offset past the message, and has written no new dead letter. Samsa cannot see whether it processed the message.</source>
+    <translation>消费者提交的偏移量已越过该消息，且未写入新的死信。Samsa 无法得知该消息是否已被处理。</translation></message>
+  <message><source>The outcome of 1 message is unknown.</source>
+    <translation>1 条消息的结果未知。</translation></message>
+  <message><source>The outcomes of %1 messages are unknown.</source>
+    <translation>%1 条消息的结果未知。</translation></message>
+</context>
+<context>
   <name>ui::deadletters::DeadLettersPage</name>
-  <message numerus="yes"><source>%1 dead letter(s)</source>
-    <translation><numerusform>%1 条死信</numerusform></translation></message>
-  <message numerus="yes"><source>%1 other message(s)</source>
-    <translation><numerusform>%1 条其他消息</numerusform></translation></message>
-  <message><source>%1 sent again</source>
-    <translation>%1 条已重新发送</translation></message>
+  <message><source>%1 dead letter in %2</source>
+    <translation>%2 中有 %1 条死信</translation></message>
+  <message><source>%1 dead letters in %2</source>
+    <translation>%2 中有 %1 条死信</translation></message>
+  <message><source>%1 other message</source>
+    <translation>%1 条其他消息</translation></message>
+  <message><source>%1 other messages</source>
+    <translation>%1 条其他消息</translation></message>
   <message><source>%1 withheld</source>
     <translation>%1 条不予显示</translation></message>
-  <message><source>%1, nor could %2 more</source>
-    <translation>%1，另有 %2 个分区也无法读取</translation></message>
-  <message><source>All of these have been sent again. Select any that you want to send once more.</source>
-    <translation>这些消息都已重新发送。如需再发一次，请选中相应消息。</translation></message>
   <message><source>Connecting to %1</source>
     <translation>正在连接 %1</translation></message>
   <message><source>Copy stack trace</source>
@@ -25271,36 +25678,34 @@
     <translation>作为草稿编辑</translation></message>
   <message><source>Edit this message and send it to its original topic again</source>
     <translation>编辑此消息并重新发送到其原主题</translation></message>
-  <message><source>Failed messages</source>
-    <translation>失败的消息</translation></message>
-  <message><source>Filter by key, value or error</source>
-    <translation>按键、值或错误筛选</translation></message>
+  <message><source>If your application writes its own, name them. Kafka Connect writes them only with errors.deadletterqueue.context.headers.enable=true.</source>
+    <translation>如果您的应用写入自定义消息头，请指定其名称。Kafka Connect 仅在 errors.deadletterqueue.context.headers.enable=true 时写入这些消息头。</translation></message>
+  <message><source>Include them</source>
+    <translation>包含在内</translation></message>
   <message><source>Judging by the names, its failed messages go to %1.</source>
     <translation>从名称判断，其失败的消息会进入 %1。</translation></message>
-  <message><source>Long values that are cut short in the list and for the filter: %1</source>
-    <translation>在列表和筛选中被截短的长值：%1 个</translation></message>
   <message><source>Look for dead letters among all messages of this topic</source>
     <translation>在此主题的所有消息中查找死信</translation></message>
   <message><source>Look for the dead letters of %1 in another topic</source>
     <translation>在其他主题中查找 %1 的死信</translation></message>
   <message><source>Look in %1 itself</source>
     <translation>在 %1 本身中查找</translation></message>
-  <message><source>No dead letter matches.</source>
-    <translation>没有匹配的死信。</translation></message>
+  <message><source>Name the failure headers…</source>
+    <translation>指定失败信息消息头…</translation></message>
+  <message><source>New ones will appear here.</source>
+    <translation>新的死信会显示在这里。</translation></message>
   <message><source>No dead letters in %1</source>
     <translation>%1 中没有死信</translation></message>
   <message><source>No dead letters in what could be read</source>
     <translation>已读取的部分中没有死信</translation></message>
-  <message><source>No message in %1 has the error headers of Spring, Quarkus, Kafka Connect, Kafka Streams or a share group.</source>
-    <translation>%1 中没有消息带有 Spring、Quarkus、Kafka Connect、Kafka Streams 或共享组的错误消息头。</translation></message>
   <message><source>No recent dead letters in %1</source>
     <translation>%1 中最近没有死信</translation></message>
   <message><source>No topic has a name that marks it as this topic's dead-letter topic</source>
     <translation>从名称看，未找到此主题的死信主题</translation></message>
-  <message><source>None of its newest %1 messages has the error headers of a dead letter. Older ones were not read.</source>
-    <translation>最新的 %1 条消息都没有死信的错误消息头。更早的消息未读取。</translation></message>
-  <message><source>Only the start of long values is searched.</source>
-    <translation>对于长值，只搜索开头部分。</translation></message>
+  <message><source>None of its messages has failure headers that Samsa knows.</source>
+    <translation>其消息都没有 Samsa 能识别的失败信息消息头。</translation></message>
+  <message><source>None of its newest %1 messages has failure headers that Samsa knows.</source>
+    <translation>其最新的 %1 条消息都没有 Samsa 能识别的失败信息消息头。</translation></message>
   <message><source>Open %1</source>
     <translation>打开 %1</translation></message>
   <message><source>Open a dead-letter topic</source>
@@ -25309,8 +25714,8 @@
     <translation>打开此主题的死信主题或重试主题（按名称识别）</translation></message>
   <message><source>Open in Messages</source>
     <translation>在“消息”中打开</translation></message>
-  <message><source>Read the dead letters in %1</source>
-    <translation>读取 %1 中的死信</translation></message>
+  <message><source>Plan to send the ticked messages to their original topics again</source>
+    <translation>制定计划，将勾选的消息重新发送到原主题</translation></message>
   <message><source>Read the topic again</source>
     <translation>重新读取主题</translation></message>
   <message><source>Read the whole topic</source>
@@ -25319,63 +25724,38 @@
     <translation>正在读取 %1</translation></message>
   <message><source>Refresh</source>
     <translation>刷新</translation></message>
+  <message><source>Samsa cannot open its database</source>
+    <translation>Samsa 无法打开其数据库</translation></message>
+  <message><source>Say which headers name the original message and the error</source>
+    <translation>指定哪些消息头标明原消息和错误</translation></message>
   <message><source>Select a single message first</source>
     <translation>请先选择一条消息</translation></message>
   <message><source>Send %1 again…</source>
     <translation>重新发送 %1 条…</translation></message>
   <message><source>Send again…</source>
     <translation>重新发送…</translation></message>
-  <message><source>Send the selected messages to their original topic and partition again, unchanged or edited</source>
-    <translation>将所选消息原样或编辑后重新发送到其原主题和分区</translation></message>
   <message><source>Show the message with all its fields, and compare it with others</source>
     <translation>显示消息的所有字段，并与其他消息比较</translation></message>
   <message><source>The dead letters are withheld</source>
     <translation>死信不予显示</translation></message>
-  <message><source>The filter cannot see the original values of masked fields.</source>
-    <translation>筛选无法匹配脱敏字段的原始值。</translation></message>
-  <message><source>The first %1 are listed.</source>
-    <translation>仅列出前 %1 条。</translation></message>
   <message><source>The whole topic has been read</source>
     <translation>已读完整个主题</translation></message>
-  <message><source>There are no messages to send again</source>
-    <translation>没有可重新发送的消息</translation></message>
   <message><source>There is no stack trace</source>
     <translation>没有堆栈跟踪</translation></message>
-  <message><source>These are the dead letters in %1.</source>
-    <translation>这些是 %1 中的死信。</translation></message>
+  <message><source>These are the dead letters that you selected.</source>
+    <translation>这些是您选中的死信。</translation></message>
+  <message><source>These are the first %1.</source>
+    <translation>以上是前 %1 条。</translation></message>
   <message><source>These dead letters could not be masked, so they are not listed.</source>
     <translation>这些死信无法脱敏，因此未列出。</translation></message>
   <message><source>They could not be masked, or the masking rules cover their error headers. %1</source>
     <translation>它们无法脱敏，或脱敏规则覆盖了其错误消息头。%1</translation></message>
-  <message><source>What went wrong</source>
-    <translation>出错原因</translation></message>
-  <message><source>partition %1 of %2 could not be read (%3)</source>
-    <translation>无法读取 %2 的分区 %1（%3）</translation></message>
+  <message><source>Tick the messages that you want to send</source>
+    <translation>请勾选要发送的消息</translation></message>
   <message><source>reading…</source>
     <translation>正在读取…</translation></message>
   <message><source>the stack trace</source>
     <translation>堆栈跟踪</translation></message>
-</context>
-<context>
-  <name>ui::deadletters::GroupTable</name>
-  <message><source>Failed in</source>
-    <translation>失败的消费方</translation></message>
-  <message><source>First</source>
-    <translation>最早</translation></message>
-  <message><source>Last</source>
-    <translation>最近</translation></message>
-  <message><source>Messages</source>
-    <translation>消息</translation></message>
-  <message><source>Original topic</source>
-    <translation>原主题</translation></message>
-  <message><source>Sent again</source>
-    <translation>已重新发送</translation></message>
-  <message><source>The consumer group or connector that could not process the messages</source>
-    <translation>未能处理这些消息的消费者组或连接器</translation></message>
-  <message><source>What went wrong</source>
-    <translation>出错原因</translation></message>
-  <message><source>unknown error</source>
-    <translation>未知错误</translation></message>
 </context>
 <context>
   <name>ui::deadletters::LetterDetails</name>
@@ -25383,12 +25763,18 @@
     <translation><numerusform>%n 次尝试</numerusform></translation></message>
   <message><source>Copy</source>
     <translation>复制</translation></message>
+  <message><source>Earlier letter</source>
+    <translation>上一条死信</translation></message>
   <message><source>Error message</source>
     <translation>错误信息</translation></message>
   <message><source>Exception</source>
     <translation>异常</translation></message>
+  <message><source>Failure %1 of %2</source>
+    <translation>第 %1 次失败，共 %2 次</translation></message>
   <message><source>From %1</source>
     <translation>来自 %1</translation></message>
+  <message><source>Later letter</source>
+    <translation>下一条死信</translation></message>
   <message><source>Message</source>
     <translation>消息</translation></message>
   <message><source>Part of the dead letter</source>
@@ -25411,25 +25797,176 @@
     <translation>由 %1 写入</translation></message>
 </context>
 <context>
+  <name>ui::deadletters::LetterFeed</name>
+  <message><source>%1, nor could %2 more</source>
+    <translation>%1，另有 %2 个分区也无法读取</translation></message>
+  <message><source>Read the dead letters in %1</source>
+    <translation>读取 %1 中的死信</translation></message>
+  <message><source>only the first %1 of %2 dead letters are listed</source>
+    <translation>仅列出 %2 条死信中的前 %1 条</translation></message>
+  <message><source>partition %1 of %2 could not be read (%3)</source>
+    <translation>无法读取 %2 的分区 %1（%3）</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::LetterList</name>
+  <message><source>%1 of %2 ticked</source>
+    <translation>已勾选 %1 个，共 %2 个</translation></message>
+  <message><source>%1 ticked, %2 here</source>
+    <translation>已勾选 %1 条，此处 %2 条</translation></message>
+  <message><source>Failed messages</source>
+    <translation>失败的消息</translation></message>
+  <message><source>Filter by key, value or login</source>
+    <translation>按键、值或登录身份筛选</translation></message>
+  <message><source>Key has a newer value</source>
+    <translation>键已有更新的值</translation></message>
+  <message><source>No dead letter matches.</source>
+    <translation>没有匹配的死信。</translation></message>
+  <message><source>Only the start of long values is searched.</source>
+    <translation>对于长值，只搜索开头部分。</translation></message>
+  <message><source>Original is gone</source>
+    <translation>原消息已不存在</translation></message>
+  <message><source>Show all</source>
+    <translation>显示全部</translation></message>
+  <message><source>The filter cannot see the original values of masked fields.</source>
+    <translation>筛选无法匹配脱敏字段的原始值。</translation></message>
+</context>
+<context>
   <name>ui::deadletters::LetterTable</name>
   <message><source>Error message</source>
     <translation>错误信息</translation></message>
+  <message><source>First failed</source>
+    <translation>首次失败</translation></message>
   <message><source>Key</source>
     <translation>键</translation></message>
+  <message><source>Note</source>
+    <translation>备注</translation></message>
   <message><source>Offset</source>
     <translation>偏移量</translation></message>
   <message><source>Original offset</source>
     <translation>原偏移量</translation></message>
   <message><source>Original partition</source>
     <translation>原分区</translation></message>
+  <message><source>Outcome</source>
+    <translation>结果</translation></message>
   <message><source>Partition</source>
     <translation>分区</translation></message>
-  <message><source>Sent again</source>
-    <translation>已重新发送</translation></message>
-  <message><source>Time</source>
-    <translation>时间</translation></message>
+  <message><source>Repaired</source>
+    <translation>已修复</translation></message>
+  <message><source>Sent by</source>
+    <translation>发送者</translation></message>
+  <message><source>Sent unchanged</source>
+    <translation>原样发送</translation></message>
   <message><source>Value</source>
     <translation>值</translation></message>
+  <message><source>When</source>
+    <translation>时间</translation></message>
+  <message><source>another client</source>
+    <translation>其他客户端</translation></message>
+  <message><source>you</source>
+    <translation>您</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::RepairChoice</name>
+  <message><source>Cancel</source>
+    <translation>取消</translation></message>
+  <message><source>Change a field, the key or a header of every message</source>
+    <translation>修改每条消息的字段、键或消息头</translation></message>
+  <message><source>Delete</source>
+    <translation>删除</translation></message>
+  <message><source>Edit…</source>
+    <translation>编辑…</translation></message>
+  <message><source>Enter a name to save this repair</source>
+    <translation>输入名称以保存此修复</translation></message>
+  <message><source>Name of the repair</source>
+    <translation>修复的名称</translation></message>
+  <message><source>None</source>
+    <translation>无</translation></message>
+  <message><source>Not saved</source>
+    <translation>未保存</translation></message>
+  <message><source>Repair</source>
+    <translation>修复</translation></message>
+  <message><source>These changes are made to every message that is sent.</source>
+    <translation>这些修改会应用于发送的每条消息。</translation></message>
+  <message><source>Use</source>
+    <translation>使用</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::ResendBody</name>
+  <message><source>Keep timestamps</source>
+    <translation>保留时间戳</translation></message>
+  <message><source>Keys</source>
+    <translation>键</translation></message>
+  <message><source>Keys that have newer values are included.</source>
+    <translation>已包含有更新值的键。</translation></message>
+  <message><source>Leave out</source>
+    <translation>排除</translation></message>
+  <message><source>Messages that were already sent again are included.</source>
+    <translation>已包含重新发送过的消息。</translation></message>
+  <message><source>Rate</source>
+    <translation>速率</translation></message>
+  <message><source>Repair</source>
+    <translation>修复</translation></message>
+  <message><source>Show</source>
+    <translation>显示</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::ResendView</name>
+  <message><source>Back to the plan</source>
+    <translation>返回计划</translation></message>
+  <message><source>Close</source>
+    <translation>关闭</translation></message>
+  <message><source>Continue</source>
+    <translation>继续</translation></message>
+  <message><source>On %1.</source>
+    <translation>在 %1 上。</translation></message>
+  <message><source>Plan</source>
+    <translation>计划</translation></message>
+  <message><source>Plan the other %1</source>
+    <translation>计划其余 %1 条</translation></message>
+  <message><source>Plan without transactions. No message is lost, but after a crash some may arrive twice.</source>
+    <translation>不使用事务制定计划。不会丢失消息，但崩溃后部分消息可能重复送达。</translation></message>
+  <message><source>Progress</source>
+    <translation>进度</translation></message>
+  <message><source>Result</source>
+    <translation>结果</translation></message>
+  <message><source>Send</source>
+    <translation>发送</translation></message>
+  <message><source>Send %1</source>
+    <translation>发送 %1</translation></message>
+  <message><source>Send %1 to %2</source>
+    <translation>发送 %1 到 %2</translation></message>
+  <message><source>Sending</source>
+    <translation>正在发送</translation></message>
+  <message><source>Show the first</source>
+    <translation>显示第一条</translation></message>
+  <message><source>Show the message</source>
+    <translation>显示消息</translation></message>
+  <message><source>Stop</source>
+    <translation>停止</translation></message>
+  <message><source>This is a preview: %1 is read-only until you unlock it.</source>
+    <translation>这只是预览：解锁之前 %1 为只读。</translation></message>
+  <message><source>Try %1 first</source>
+    <translation>先试发 %1 条</translation></message>
+  <message><source>Unlock…</source>
+    <translation>解锁…</translation></message>
+  <message><source>Without transactions</source>
+    <translation>不使用事务</translation></message>
+  <message><source>for %1 dead letter</source>
+    <translation>针对 %1 条死信</translation></message>
+  <message><source>for %1 dead letters</source>
+    <translation>针对 %1 条死信</translation></message>
+  <message><source>updating…</source>
+    <translation>正在更新…</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::Resending</name>
+  <message><source>Tick the messages that you want to send.</source>
+    <translation>请勾选要发送的消息。</translation></message>
+</context>
+<context>
+  <name>ui::deadletters::TickTable</name>
+  <message><source>Tick all</source>
+    <translation>全选</translation></message>
 </context>
 <context>
   <name>ui::flow::FlowPage</name>
@@ -29041,8 +29578,6 @@
     <translation>重新发送</translation></message>
   <message><source>Send again from %1</source>
     <translation>从 %1 重新发送</translation></message>
-  <message><source>Send each message to the topic and partition where it failed, without its error headers</source>
-    <translation>将每条消息发送到其失败时所在的主题和分区，不带错误消息头</translation></message>
   <message><source>Several topics can only be copied to another cluster. Choose one as the target.</source>
     <translation>多个主题只能复制到另一个集群。请选择一个作为目标。</translation></message>
   <message><source>Source</source>
@@ -29055,8 +29590,6 @@
     <translation>此模板已损坏，无法打开。</translation></message>
   <message><source>To cluster</source>
     <translation>目标集群</translation></message>
-  <message><source>To the original topics</source>
-    <translation>发往原主题</translation></message>
 </context>
 <context>
   <name>ui::replay::CopySource</name>
@@ -29233,8 +29766,6 @@
     <translation>导入消息</translation></message>
   <message><source>Import messages from a file…</source>
     <translation>从文件导入消息…</translation></message>
-  <message><source>JSON is encoded with the subject. Messages that name a schema already pass unchanged.</source>
-    <translation>JSON 将按该 Subject 编码。已指明 Schema 的消息保持不变。</translation></message>
   <message><source>JSON, CSV, or output from kcat -J, kafka-ui or samsa search; may be compressed with gzip or zstd</source>
     <translation>JSON、CSV，或 kcat -J、kafka-ui、samsa search 的输出；可用 gzip 或 zstd 压缩</translation></message>
   <message><source>Keep IDs that mean another schema here</source>
@@ -29251,12 +29782,16 @@
     <translation>键的版本</translation></message>
   <message><source>Keys as they are</source>
     <translation>键保持原样</translation></message>
+  <message><source>Keys with the topic's schema, if any</source>
+    <translation>键使用主题的 Schema（如有）</translation></message>
   <message><source>Latest version</source>
     <translation>最新版本</translation></message>
   <message><source>Looking for the topic's schemas…</source>
     <translation>正在查找主题的 Schema…</translation></message>
   <message><source>Messages (*.ndjson *.jsonl *.json *.csv *.tsv *.txt *.gz *.zst);;All files (*)</source>
     <translation>消息 (*.ndjson *.jsonl *.json *.csv *.tsv *.txt *.gz *.zst);;所有文件 (*)</translation></message>
+  <message><source>Messages that name a schema pass unchanged, and so do exports unless you choose a subject.</source>
+    <translation>已标明 Schema 的消息会原样发送；除非选择了 Subject，导出文件也是如此。</translation></message>
   <message><source>One value per JSON value or row</source>
     <translation>每个 JSON 值或每行数据一个值</translation></message>
   <message><source>One value per line</source>
@@ -29281,6 +29816,8 @@
     <translation>值的版本</translation></message>
   <message><source>Values as they are</source>
     <translation>值保持原样</translation></message>
+  <message><source>Values with the topic's schema, if any</source>
+    <translation>值使用主题的 Schema（如有）</translation></message>
   <message><source>Version</source>
     <translation>版本</translation></message>
   <message><source>orders.json</source>
@@ -31808,6 +32345,11 @@
     <translation>已移除</translation></message>
 </context>
 <context>
+  <name>ui::widgets::PlanConsent</name>
+  <message><source>Type “%1” to confirm.</source>
+    <translation>输入“%1”以确认。</translation></message>
+</context>
+<context>
   <name>ui::widgets::PlanDialog</name>
   <message><source>Cancel</source>
     <translation>取消</translation></message>
@@ -31817,8 +32359,6 @@
     <translation>未做任何更改。</translation></message>
   <message><source>Production</source>
     <translation>生产环境</translation></message>
-  <message><source>Type “%1” to confirm.</source>
-    <translation>输入“%1”以确认。</translation></message>
   <message><source>Unlock…</source>
     <translation>解锁…</translation></message>
 </context>
