@@ -164,18 +164,23 @@ std::optional<Method> Substitutes::methodOfPlainRepeat(std::string_view field, P
 }
 
 std::optional<Method> Substitutes::methodOfRepeat(std::string_view field, Place place) const {
+    const std::span texts(m_texts.data(), m_textCount);
+    std::size_t shortest = SIZE_MAX;
+    for (const auto& each : texts)
+        shortest = std::min(shortest, each.original.size());
+    if (field.size() < shortest)
+        return std::nullopt;
     auto method = methodOfPlainRepeat(field, place);
     for (std::size_t begin = 0, end = 0; !method && place != Place::Name && begin < field.size(); begin = end + 1) {
         for (end = begin;
              end < field.size() && (isLetterOrDigit(field[end]) || std::string_view("+/-_").contains(field[end]));)
             ++end;
-        if (end - begin < kRepeatedSizeMin * 4 / 3 + 1)
+        if (end - begin < kRepeatedSizeMin * 4 / 3 + 1 || (end - begin) * 3 / 4 < shortest)
             continue;
         QByteArray run(field.data() + begin, static_cast<qsizetype>(end - begin));
         run = QByteArray::fromBase64(run.replace('-', '+').replace('_', '/'));
         method = methodOfPlainRepeat({run.constData(), static_cast<std::size_t>(run.size())}, Place::Text);
     }
-    const std::span texts(m_texts.data(), m_textCount);
     return method && std::ranges::count(texts, field, &Repeatable::substitute) == 0 ? method : std::nullopt;
 }
 
