@@ -55,7 +55,7 @@ struct DeadLetterWriter {
     const char* proof = nullptr;
 };
 constexpr DeadLetterWriter kWriters[] = {
-    {Source::Samsa, kSkippedPrefix, true}, // It comes first, because a skipped message may be a dead letter itself.
+    {Source::Samsa, kSkippedPrefix, true},
     {Source::Spring, "kafka_dlt-original-", false},
     {Source::SpringRetry, "kafka_original-", false},
     {Source::Connect, "__connect.errors.", true},
@@ -72,8 +72,8 @@ constexpr DeadLetterWriter kWriters[] = {
 
 /// Whether a writer with a `proof` adds a header of this name.
 bool isWrittenBy(const DeadLetterWriter& writer, QByteArrayView name) {
-    constexpr const char* kEndings[] = {"topic",          "partition", "offset",  "timestamp", "consumer-group-id",
-                                        "consumer_group", "attempts",  "trace_id"};
+    constexpr const char* kEndings[] = {"topic",          "partition", "offset",   "timestamp", "consumer-group-id",
+                                        "consumer_group", "attempts",  "trace_id", "key"};
     if (writer.source == Source::Silverback && (name == "x-failure-reason" || name == "x-failed-attempts"))
         return true;
     const QByteArrayView origin(writer.origin);
@@ -244,8 +244,36 @@ int partitionOf(qint64 number) {
 }
 
 bool hasWritten(const DeadLetterWriter& writer, const QList<Header>& headers) {
-    return find(headers, QByteArray(writer.origin) + "topic", false) != nullptr &&
-           (writer.proof == nullptr || find(headers, writer.proof, false) != nullptr);
+    const auto has = [&](const char* ending) {
+        return find(headers, QByteArray(writer.origin) + ending, false) != nullptr;
+    };
+    if (!has("topic"))
+        return false;
+    // Karafka also names the origin and the group of the messages that it pipes, but never their key.
+    return writer.proof == nullptr || find(headers, writer.proof, false) != nullptr ||
+           (writer.source == Source::Karafka && has("key") && has("consumer_group"));
+}
+
+/// The writer whose headers come last, because the others are left over from earlier failures. It may be null.
+const DeadLetterWriter* lastWriterOf(const QList<Header>& headers) {
+    const DeadLetterWriter* last = nullptr;
+    for (const auto& header : headers) {
+        if (!header.name.endsWith("topic"))
+            continue;
+        const QByteArrayView origin = QByteArrayView(header.name).chopped(qstrlen("topic"));
+        for (const auto& writer : kWriters) {
+            // These headers name no offset, and only add to those that SmallRye has written for the same failure.
+            const bool isAddition = writer.source == Source::SmallRyeDeserializer && last != nullptr &&
+                                    (last->source == Source::SmallRye || last->source == Source::SmallRyeRetry);
+            if (origin == writer.origin && !isAddition && hasWritten(writer, headers))
+                last = &writer;
+        }
+    }
+    return last;
+}
+
+bool isRetryTopicOf(const QString& topic, const QString& original) {
+    return topic.startsWith(original) && topic.sliced(original.size()).contains(u"retry", Qt::CaseInsensitive);
 }
 
 DeadLetter letterOf(const DeadLetterWriter& writer, const QList<Header>& headers) {
@@ -260,9 +288,21 @@ DeadLetter letterOf(const DeadLetterWriter& writer, const QList<Header>& headers
     return letter;
 }
 
-std::optional<DeadLetter> ownLetterOf(const QList<Header>& headers) {
+/// Whether the user's headers are left over from a failure before the one that `writer` has described.
+bool isLeftOver(const FailureHeaderNames& own, const DeadLetterWriter& writer, const QList<Header>& headers) {
+    if (writer.source == Source::Samsa)
+        return true;
+    const QByteArray theirs = QByteArray(writer.origin) + "topic";
+    const auto last = std::find_if(headers.rbegin(), headers.rend(),
+                                   [&](const Header& each) { return each.name == own.topic || each.name == theirs; });
+    const QString ownTopic = textOf(headers, own.topic, false), topic = textOf(headers, theirs);
+    return last->name != own.topic && topic != ownTopic && !isRetryTopicOf(topic, ownTopic);
+}
+
+std::optional<DeadLetter> ownLetterOf(const QList<Header>& headers, const DeadLetterWriter* lastWriter) {
     for (const auto& own : OwnHeaders::instance().current()) {
-        if (find(headers, own.topic, false) == nullptr)
+        if (find(headers, own.topic, false) == nullptr ||
+            (lastWriter != nullptr && isLeftOver(own, *lastWriter, headers)))
             continue;
         DeadLetter letter;
         letter.source = Source::Own;
@@ -278,18 +318,22 @@ std::optional<DeadLetter> ownLetterOf(const QList<Header>& headers) {
     return std::nullopt;
 }
 
-/// If a message has passed Spring's retry topics before it became a dead letter, their headers name its original.
-void followSpringRetries(const QList<Header>& headers, DeadLetter& letter) {
-    const auto positionOf = [&headers](const QByteArray& name) {
-        return std::ranges::find(headers, name, &Header::name);
-    };
-    if (positionOf("kafka_original-topic") >= positionOf("kafka_dlt-original-topic"))
-        return;
-    const DeadLetter first = letterOf({Source::SpringRetry, "kafka_original-", false}, headers);
-    letter.topic = first.topic;
-    letter.partition = first.partition;
-    letter.offset = first.offset;
-    letter.timestampMs = first.timestampMs;
+/// If a message has passed retry topics before it became a dead letter, their headers name its original.
+void followRetries(const QList<Header>& headers, DeadLetter& letter) {
+    for (const auto& writer : kWriters) {
+        const bool retries = writer.source == Source::SpringRetry || writer.source == Source::SmallRyeRetry;
+        if (!retries || writer.source == letter.source || !hasWritten(writer, headers))
+            continue;
+        const DeadLetter first = letterOf(writer, headers);
+        // Spring's retry topics may have any name.
+        const bool areBothSpring = letter.source == Source::Spring && writer.source == Source::SpringRetry;
+        if (!areBothSpring && !isRetryTopicOf(letter.topic, first.topic))
+            continue;
+        letter.topic = first.topic;
+        letter.partition = first.partition;
+        letter.offset = first.offset;
+        letter.timestampMs = first.timestampMs;
+    }
 }
 
 bool isOfFailure(const Header& header, const QList<Header>& headers) {
@@ -308,17 +352,14 @@ bool isOfFailure(const Header& header, const QList<Header>& headers) {
 std::optional<DeadLetter> deadLetterOf(const QList<Header>& headers) {
     if (headers.isEmpty())
         return std::nullopt;
-    const auto* writer =
-        std::ranges::find_if(kWriters, [&headers](const auto& each) { return hasWritten(each, headers); });
-    const bool isKnown = writer != std::end(kWriters);
-    if (!isKnown || writer->source != Source::Samsa)
-        if (auto own = ownLetterOf(headers))
-            return own;
-    if (!isKnown)
+    const auto* writer = lastWriterOf(headers);
+    if (auto own = ownLetterOf(headers, writer))
+        return own;
+    if (writer == nullptr)
         return std::nullopt;
     DeadLetter letter = letterOf(*writer, headers);
-    if (letter.source == Source::Spring)
-        followSpringRetries(headers, letter);
+    if (letter.source != Source::Samsa) // A skipped message goes back to where it was skipped.
+        followRetries(headers, letter);
     return letter;
 }
 

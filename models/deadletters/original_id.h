@@ -1,7 +1,7 @@
 #pragma once
 // Tells which dead letters are about the same message. They are if they name the same topic, partition, offset and
-// timestamp, and have the same key and value. The position alone proves nothing, because a topic that was created again
-// repeats its offsets.
+// timestamp, and have the same key. If they name no timestamp, they must also have the same value, because a topic that
+// was created again repeats its offsets.
 
 #include "models/deadletters/dead_letter.h"
 

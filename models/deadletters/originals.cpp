@@ -1,5 +1,6 @@
 #include "models/deadletters/originals.h"
 
+#include "models/deadletters/value_likeness.h"
 #include "models/wire/fetch_reader.h"
 
 #include <algorithm>
@@ -30,6 +31,46 @@ bool isSameKey(const QByteArray& original, const QByteArray& ofLetter) {
     return essenceOf(original) == essenceOf(ofLetter) || original.toBase64() == essenceOf(ofLetter);
 }
 
+const client::Header* headerNamed(const client::Record& letter, const QByteArray& name) {
+    const auto found = std::ranges::find(letter.headers, name, &client::Header::name);
+    return found == letter.headers.end() ? nullptr : &*found;
+}
+
+/// Before 2.5, Karafka uses the partition's number as the key. The user may have named its headers as their own.
+bool hasPartitionAsKey(const client::Record& letter, const DeadLetter& failure) {
+    const bool isOfKarafka =
+        failure.source == DeadLetter::Source::Karafka ||
+        (failure.source == DeadLetter::Source::Own && headerNamed(letter, "original_consumer_group") != nullptr);
+    return isOfKarafka && letter.key == QByteArray::number(failure.partition);
+}
+
+/// Some versions of Karafka keep the original's key in a header, which is empty if there was none.
+const client::Header* karafkasKeyHeader(const client::Record& letter) {
+    const auto* header = headerNamed(letter, "source_key");
+    return header != nullptr ? header : headerNamed(letter, "original_key");
+}
+
+bool hasLostKey(const client::Record& letter, const DeadLetter& failure) {
+    return hasPartitionAsKey(letter, failure) && karafkasKeyHeader(letter) == nullptr &&
+           headerNamed(letter, "source_attempts") == nullptr;
+}
+
+RestoredLetter withOriginalKey(const client::Record& letter) {
+    RestoredLetter restored{letter, deadLetterOf(letter.headers)};
+    if (restored.failure && hasPartitionAsKey(letter, *restored.failure))
+        if (const auto* header = karafkasKeyHeader(letter))
+            restored.record.key = header->value.value_or(QByteArray()).isEmpty() ? std::nullopt : header->value;
+    return restored;
+}
+
+bool hasKeyOf(const client::Record& candidate, const client::Record& letter, const DeadLetter& failure) {
+    if (copiesBytes(failure.source))
+        return candidate.key == letter.key;
+    if (!letter.key)
+        return failure.timestampMs >= 0 || !candidate.key;
+    return candidate.key && isSameKey(*candidate.key, *letter.key);
+}
+
 void takeOriginal(RestoredLetter& letter, const client::Record& original) {
     auto headers = original.headers;
     client::removeFailureHeaders(headers);
@@ -43,11 +84,8 @@ void takeOriginal(RestoredLetter& letter, const client::Record& original) {
 } // namespace
 
 bool RestoredLetter::hasNothingToSend() const {
-    if (!failure || original == Original::Found || record.value)
-        return false;
-    // With a key, a missing value is the original's tombstone, unless the consumer could not deserialize the value.
-    return !record.key ||
-           std::ranges::count(record.headers, "deserialization-failure-topic", &client::Header::name) > 0;
+    // A letter without a value may stand for any message, and as a tombstone it would delete its key.
+    return failure && original != Original::Found && (!record.value || hasLostKey(record, *failure));
 }
 
 bool isOriginalOf(const client::Record& candidate, const client::Record& letter, const DeadLetter& failure) {
@@ -56,11 +94,22 @@ bool isOriginalOf(const client::Record& candidate, const client::Record& letter,
         return false;
     if (!letter.key && !letter.value)
         return true;
-    if (copiesBytes(failure.source))
-        return candidate.key == letter.key && candidate.value == letter.value;
-    if (!letter.key)
-        return namesTime || !candidate.key;
-    return candidate.key && isSameKey(*candidate.key, *letter.key);
+    const bool knowsKey = !hasLostKey(letter, failure);
+    if (knowsKey && !hasKeyOf(candidate, letter, failure))
+        return false;
+    if (!letter.value)
+        return knowsKey || !candidate.value;
+    // A serializer may write a tombstone as the text "null".
+    const Likeness likeness = likenessOf(candidate.value.value_or("null"), *letter.value);
+    if (likeness == Likeness::Identical)
+        return true;
+    if (likeness == Likeness::Different || (!candidate.value && !letter.value->isEmpty()))
+        return false;
+    if (namesTime || candidate.timestampMs == letter.timestampMs)
+        return true;
+    // Without the time, the key or the fields must speak for it. Where the bytes should be equal, both must.
+    const bool isKeyed = knowsKey && letter.key, agrees = likeness == Likeness::Agreeing;
+    return copiesBytes(failure.source) ? isKeyed && agrees : isKeyed || agrees;
 }
 
 Originals::Originals(client::ClientConfig config, IsCancelled isCancelled)
@@ -70,7 +119,7 @@ Originals::Originals(client::ClientConfig config, IsCancelled isCancelled)
 Result<QList<RestoredLetter>> Originals::restore(const QList<client::Record>& letters) {
     QList<RestoredLetter> restored;
     for (const auto& letter : letters)
-        restored.append({letter, deadLetterOf(letter.headers)});
+        restored.append(withOriginalKey(letter));
     QMap<QString, QList<RestoredLetter*>> byTopic;
     for (auto& letter : restored)
         if (letter.failure && letter.failure->partition >= 0 && letter.failure->offset >= 0 &&

@@ -24,7 +24,7 @@ struct RestoredLetter {
     std::optional<DeadLetter> failure = {}; ///< It is empty if the message is no dead letter.
     Original original = Original::Unknown;
 
-    /// Whether the original is missing, and the letter has nothing to put in its place.
+    /// Whether the original is missing, and the letter lacks the value or the key to take its place.
     [[nodiscard]] bool hasNothingToSend() const;
 };
 

@@ -26,6 +26,17 @@ bool namesOrigin(std::string_view header) {
     return header.ends_with("partition") || header.ends_with("offset") || header.ends_with("timestamp");
 }
 
+/// Whether a header of a dead letter may quote the failed message. The exception's class does not.
+bool mayQuoteMessage(const client::Header& header, const client::DeadLetter& failure) {
+    const QByteArray& name = header.name;
+    if (!client::isFailureHeader(name) || name.startsWith(client::kSkippedPrefix) || name == "x-failure-reason")
+        return false;
+    constexpr const char* kEndings[] = {"message", "stacktrace", "-reason", "-cause", "-data"};
+    return std::ranges::any_of(kEndings, [&name](const char* ending) { return name.endsWith(ending); }) ||
+           name.startsWith("springDeserializerException") ||
+           (failure.source == client::DeadLetter::Source::Own && header.value == failure.message.toUtf8());
+}
+
 } // namespace
 
 struct Masker::Private {
@@ -48,6 +59,8 @@ struct Masker::Private {
     std::expected<client::Record, QString> applyRules(const client::Record& record);
     std::expected<void, QString> maskRepeatsInKey(client::Record& masked, QStringList& repeating);
     void viewHeaders(const client::Record& record);
+    [[nodiscard]] bool mayLackMaskedValue() const;
+    void hideErrorTexts(client::Record& masked, QStringList& repeating);
     void maskHeaders(const client::Record& original, client::Record& masked, QStringList& repeating);
     std::shared_ptr<const client::MaskNote> noteOfMessage(const QStringList& repeating);
     void noteMaskedFields(const QStringList& fields);
@@ -62,6 +75,7 @@ struct Masker::Private {
     RepeatMasker repeatsInKey, repeatsInValue; ///< Keys get pseudonyms, so that they stay distinct.
     RuleTree headerRules, shownHeaders;
     QStringList namedHeaders;
+    std::vector<std::size_t> valueRules; ///< The numbers of the rules that mask something in the value.
     QList<qint64> hits;
     std::vector<serdes::HeaderView> headers;
     std::vector<char> lastApplied;
@@ -69,6 +83,27 @@ struct Masker::Private {
     QHash<QString, std::string> plainPaths;
     std::shared_ptr<const client::MaskNote> lastNote; ///< Most messages of a topic can share their note.
 };
+
+/// A dead letter may have lost fields of its original, also within a group that is masked as a whole.
+bool Masker::Private::mayLackMaskedValue() const {
+    const auto isMissing = [this](std::size_t rule) { return substitutes.applied()[rule] == 0; };
+    return !valueRules.empty() &&
+           (!substitutes.hasOriginals() || substitutes.hasMaskedGroup() || std::ranges::any_of(valueRules, isMissing));
+}
+
+/// Hides the texts that have no rule of their own, for a dead letter that does not tell what to look for in them.
+void Masker::Private::hideErrorTexts(client::Record& masked, QStringList& repeating) {
+    const auto failure = client::deadLetterOf(masked.headers);
+    if (!failure)
+        return;
+    for (auto& header : masked.headers) {
+        if (!header.value || !mayQuoteMessage(header, *failure) ||
+            headerRules.member(headerRules.root(), bytesView(header.name)) != nullptr)
+            continue;
+        header.value = QByteArrayView(kHiddenText).toByteArray();
+        repeating.append(fieldOf({QStringLiteral("headers"), QString::fromUtf8(header.name)}));
+    }
+}
 
 /// `repeating` gets the paths of the headers that had no rule, but repeated a masked value.
 void Masker::Private::maskHeaders(const client::Record& original, client::Record& masked, QStringList& repeating) {
@@ -167,6 +202,8 @@ Masker::Masker(const Masks& masks, const QString& topic, std::shared_ptr<const s
                                                   : d.shownHeaders;
         if (d.rules[i].method == Method::Show)
             shown.add(i, path->steps, Method::Hide);
+        else if (path->part == Part::Value)
+            d.valueRules.push_back(static_cast<std::size_t>(i));
         if (path->part == Part::Headers && !path->steps.empty())
             d.namedHeaders.append(QString::fromStdString(path->steps[0].name));
     }
@@ -246,7 +283,10 @@ std::expected<client::Record, QString> Masker::Private::applyRules(const client:
         masked.value = std::move(*made);
     }
     QStringList repeating;
+    const bool hidesErrorTexts = !record.headers.isEmpty() && mayLackMaskedValue();
     maskHeaders(record, masked, repeating);
+    if (hidesErrorTexts)
+        hideErrorTexts(masked, repeating);
     if (masked.value)
         if (auto done =
                 repeatsInValue.mask({bytesView(*masked.value), false, headers, keyBytes}, *masked.value, repeating);

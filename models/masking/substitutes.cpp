@@ -89,6 +89,7 @@ bool mayHoldFields(std::string_view text) {
 }
 
 void Substitutes::beginMessage() {
+    m_hasMaskedGroup = false;
     std::ranges::fill(m_applied, 0);
     m_textCount = m_momentCount = 0;
 }

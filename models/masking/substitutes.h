@@ -27,8 +27,13 @@ public:
 
     void beginMessage();
     /// Notes that the message has the group or the single value of `node`.
-    void metGroup(const RuleNode& node) { mark(node.endingRules); }
+    void metGroup(const RuleNode& node) {
+        mark(node.endingRules);
+        m_hasMaskedGroup = m_hasMaskedGroup || (!node.endingRules.empty() && node.method != Method::Show);
+    }
     void metScalar(const RuleNode& node) { mark(node.scalarRules); }
+    /// Whether a rule has masked a whole group of the current message.
+    [[nodiscard]] bool hasMaskedGroup() const { return m_hasMaskedGroup; }
     /// For each rule, whether the current message had its field.
     [[nodiscard]] const std::vector<char>& applied() const { return m_applied; }
 
@@ -69,6 +74,7 @@ private:
 
     Pseudonyms m_pseudonyms;
     std::vector<char> m_applied;
+    bool m_hasMaskedGroup = false;
     std::string m_result;
     struct Repeatable {
         std::string original, substitute;

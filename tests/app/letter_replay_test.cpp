@@ -55,7 +55,8 @@ class LetterReplayTest : public QObject {
                 {prefix + u"partition"_s, u"0"_s},
                 {prefix + u"offset"_s, QString::number(offset)}};
     }
-    [[nodiscard]] QByteArray springLetter(const QString& key, const QString& value, int offset, int second) const {
+    [[nodiscard]] QByteArray springLetter(const QJsonValue& key, const QJsonValue& value, int offset,
+                                          int second) const {
         auto headers = originOf(u"kafka_dlt-original-"_s, offset);
         headers.insert(u"kafka_dlt-original-timestamp"_s, QString::number(timeOf(second)));
         return message(key, value, 100, headers);
@@ -166,6 +167,48 @@ private slots:
         }
     }
 
+    void anotherMessageAtTheOffsetIsNotSent() {
+        QVERIFY(addOriginals(message({}, u"{\"n\":6}"_s, 1) + message({}, u"{\"n\":7}"_s, 1)));
+        QVERIFY(add(springLetter({}, u"{\"n\":4}"_s, 0, 1) +
+                    message({}, u"{\"n\":5}"_s, 9, originOf(u"dead-letter-"_s, 1))));
+        QCOMPARE(sendBack().code, 0);
+        QCOMPARE(arrived(u"-o 2"_s), "{\"n\":4} {\"n\":5}");
+    }
+
+    void theClassesOfTwoGroupsHaveOneOriginal() {
+        const QString whole = u"{\"id\":1,\"total\":2,\"city\":3}"_s;
+        QVERIFY(addOriginals(message(u"k"_s, whole, 1)));
+        QVERIFY(add(springLetter(u"k"_s, u"{\"id\":1,\"total\":2}"_s, 0, 1) +
+                    springLetter(u"k"_s, u"{\"id\":1,\"city\":3}"_s, 0, 1)));
+        for (int run = 0; run < 2; ++run) {
+            QCOMPARE(sendBack().code, 0);
+            QCOMPARE(arrived(u"-o 1"_s), whole.toUtf8());
+        }
+    }
+
+    void onlyAnOriginalTombstoneIsSentAsOne() {
+        QVERIFY(addOriginals(message(u"a"_s, u"1"_s, 1) + message(u"b"_s, {}, 1)));
+        QVERIFY(add(message(u"a"_s, {}, 5, originOf(u"__connect.errors."_s, 0)) + springLetter(u"b"_s, {}, 1, 1) +
+                    springLetter(u"c"_s, {}, 40, 1)));
+        QCOMPARE(sendBack().code, 3);
+        QCOMPARE(arrived(u"-o 2 -Z -f %k=%s\\n"_s), "a=1 b=NULL");
+    }
+
+    void karafkasPartitionNumberIsNoKey() {
+        const auto failed = [this](const QString& value, int offset, const QString& name, const QString& content) {
+            auto headers = originOf(u"original_"_s, offset);
+            headers.insert(u"original_consumer_group"_s, u"app"_s);
+            headers.insert(u"original_"_s + name, content);
+            return message(u"0"_s, value, 5, headers);
+        };
+        QVERIFY(addOriginals(message(u"tea"_s, u"a"_s, 1)));
+        // The originals of the last two are gone, and only the first of them has kept its key.
+        QVERIFY(add(failed(u"a"_s, 0, u"attempts"_s, u"3"_s) + failed(u"b"_s, 40, u"key"_s, u"jam"_s) +
+                    failed(u"c"_s, 41, u"attempts"_s, u"3"_s)));
+        QCOMPARE(sendBack().code, 3);
+        QCOMPARE(arrived(u"-o 1 -f %k/%h/%s\\n"_s), "tea//a jam//b");
+    }
+
     void scatteredOriginalsAreAllFound() {
         constexpr int kOriginals = 12'000;
         QByteArray originals, letters;
@@ -173,7 +216,7 @@ private slots:
         for (int i = 0; i < kOriginals; ++i)
             originals += message(QString::number(i), u"v%1"_s.arg(i), 1);
         for (int i = kOriginals - 1; i >= 0; i -= i > 9'000 ? 1 : 4'000) {
-            letters += springLetter(QString::number(i), u"lost"_s, i, 1);
+            letters += springLetter(QString::number(i), u"\"v%1\""_s.arg(i), i, 1);
             expected << "v" + QByteArray::number(i);
         }
         QVERIFY(addOriginals(originals) && add(letters));
@@ -187,8 +230,8 @@ private slots:
         QVERIFY(addOriginals(message(u"tea"_s, u"old"_s, 5) + message(u"jam"_s, u"old"_s, 5) +
                              message(u"oil"_s, u"last"_s, 5) + message(u"tea"_s, u"new"_s, 4) +
                              message(u"jam"_s, {}, 6)));
-        QVERIFY(add(springLetter(u"tea"_s, u"x"_s, 0, 5) + springLetter(u"jam"_s, u"x"_s, 1, 5) +
-                    springLetter(u"oil"_s, u"x"_s, 2, 5)));
+        QVERIFY(add(springLetter(u"tea"_s, u"old"_s, 0, 5) + springLetter(u"jam"_s, u"old"_s, 1, 5) +
+                    springLetter(u"oil"_s, u"last"_s, 2, 5)));
         for (int run = 0; run < 2; ++run) {
             const auto sent = sendBack(u"--open"_s);
             for (const char* text : {"2 dead letters are left out because their keys have newer values", "tea, jam"})
@@ -228,7 +271,7 @@ private slots:
         QVERIFY(addOriginals(message(u"ann@example.com"_s, u"whole"_s, 1)));
         auto headers = originOf(u"failed-"_s, 0);
         headers.insert(u"why"_s, u"BadAmount"_s);
-        QVERIFY(add(message(u"ann@example.com"_s, u"half"_s, 2, headers)));
+        QVERIFY(add(message(u"ann@example.com"_s, u"\"whole\""_s, 2, headers)));
         const auto list = [this] { return tests::samsa(u"topic dead-letters %1 -c dev"_s.arg(m_topic).split(u' ')); };
         const auto unknown = list();
         QVERIFY2((unknown.out + unknown.err).contains("samsa topic failure-headers"), unknown.out);

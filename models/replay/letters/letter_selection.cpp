@@ -51,8 +51,8 @@ void reportDoubts(const LetterChoice& letters, qint64 chosen, QList<Finding>& fi
     if (const qint64 shared = letters.countSharedOrigins(); shared > 0)
         findings.append(
             {Finding::Level::Warning,
-             Text::tr("%1 dead letters name the same partition and offset as another, but differ in content "
-                      "or time, as they do if their topic was created again. They are all sent.")
+             Text::tr("%1 dead letters name the same partition and offset as another, but nothing proves that "
+                      "they are about the same message. They are all sent, so a message may arrive twice.")
                  .arg(format::count(shared))});
     const qint64 unknown =
         letters.countChosen([](const ReadLetter& each) { return each.exception && !each.knowsOrigin(); });

@@ -1,5 +1,6 @@
 // The headers that each framework puts on a message that failed.
 #include "models/deadletters/originals.h"
+#include "models/deadletters/value_likeness.h"
 #include "tests/support/test_registry.h"
 
 #include <QTest>
@@ -97,7 +98,7 @@ private slots:
         QVERIFY(allAreRemoved(record.headers));
         QVERIFY((RestoredLetter{record, expected}.hasNothingToSend()));
         record.key = "a copied tombstone";
-        QVERIFY(!(RestoredLetter{record, expected}.hasNothingToSend()));
+        QVERIFY((RestoredLetter{record, expected}.hasNothingToSend()));
         record.key.reset();
         record.value = "a copied value";
         QVERIFY(!(RestoredLetter{record, expected}.hasNothingToSend()));
@@ -111,19 +112,65 @@ private slots:
             record.timestampMs = timestampMs;
             return record;
         };
-        const auto original = message("k-1", "whole", 100);
+        const auto original = message("k-1", "{\"a\":1,\"b\":2}", 100);
+        const char* const half = "{\"a\":1}";
         DeadLetter failure;
         failure.timestampMs = 100;
         for (const auto& key : {"k-1"_ba, "\"k-1\""_ba, "\"ay0x\""_ba})
-            QVERIFY(isOriginalOf(original, message(key, "half", 200), failure));
-        QVERIFY(!isOriginalOf(original, message("k-2", "half", 200), failure));
+            QVERIFY(isOriginalOf(original, message(key, half, 200), failure));
+        QVERIFY(!isOriginalOf(original, message("k-2", half, 200), failure));
         failure.timestampMs = 99;
-        QVERIFY(!isOriginalOf(original, message("k-1", "half", 200), failure));
+        QVERIFY(!isOriginalOf(original, message("k-1", half, 200), failure));
         failure.timestampMs = client::kUnknown;
-        QVERIFY(isOriginalOf(original, message("k-1", "half", 200), failure));
-        QVERIFY(!isOriginalOf(original, message("k-1", "half", 99), failure));
+        QVERIFY(isOriginalOf(original, message("k-1", half, 200), failure));
+        QVERIFY(!isOriginalOf(original, message("k-1", half, 99), failure));
         failure.source = DeadLetter::Source::Connect;
-        QVERIFY(!isOriginalOf(original, message("k-1", "half", 200), failure));
+        QVERIFY(isOriginalOf(original, message("k-1", half, 200), failure));
+        QVERIFY(!isOriginalOf(original, message("k-1", "{\"a\":2}", 200), failure));
+        QVERIFY(!isOriginalOf(original, message("k-1", "\1", 200), failure));
+        QVERIFY(isOriginalOf(original, message("k-1", "\1", 100), failure));
+    }
+
+    void valuesMayDifferOnlyAsAClassChangesThem() {
+        using enum Likeness;
+        const std::tuple<const char*, const char*, Likeness> cases[] = {
+            {"{\"n\":6}", "{\"n\":4}", Different},
+            {"{\"n\":6}", "{\"n\":0}", Different},
+            {"m6", "m4", Different},
+            {"{\"n\":6}", "{broken", Different},
+            {"{\"id\":9007199254740993}", "{\"id\":9007199254740992}", Different},
+            {"{\"a\":[{\"n\":1}]}", "{\"a\":[{\"n\":2}]}", Different},
+            {"{\"at\":\"2024-01-01T10:00:01Z\"}", "{\"at\":\"2024-01-01T10:00:02Z\"}", Different},
+            {"{\"n\":6}", "\"eyJuIjo0fQ==\"", Different},
+            {"{\"n\":4}", "\"eyJuIjo0fQ==\"", Identical},
+            {"{\"n\":4}", "\"{\\\"n\\\":4}\"", Identical},
+            {"{\"n\":4,\"lost\":1}", "{\"n\":4.0,\"lost\":null,\"added\":0}", Agreeing},
+            {"{\"n\":\"4.50\"}", "{\"n\":4.5}", Agreeing},
+            {"{\"n\":4,\"f\":0.123456789}", "{\"n\":4,\"f\":0.12345679}", Agreeing},
+            {"{\"n\":4,\"set\":[\"b\",\"a\"]}", "{\"n\":4,\"set\":[\"a\",\"b\"]}", Agreeing},
+            {"{\"at\":\"2024-01-01T10:00:00Z\"}", "{\"at\":\"2024-01-01T10:00:00.000+00:00\"}", Unknown},
+            {"{\"at\":\"2024-01-01\"}", "{\"at\":[2024,1,1]}", Unknown},
+            {"{\"at\":1704103200500}", "{\"at\":1704103200.5}", Unknown},
+            {"\1\2", "\1\3", Unknown},
+        };
+        for (const auto& [original, ofLetter, expected] : cases)
+            QVERIFY2(likenessOf(original, ofLetter) == expected, ofLetter);
+    }
+
+    void theLastFrameworkCountsExceptAfterRetries() {
+        const client::Header spring{"kafka_dlt-original-topic", "x"_ba}, connect{"__connect.errors.topic", "y"_ba};
+        QCOMPARE(deadLetterOf({spring, connect}).value().topic, u"y"_s);
+        QCOMPARE(deadLetterOf({connect, spring}).value().topic, u"x"_s);
+        const client::Header retried{"delayed-retry-topic", "x"_ba};
+        QCOMPARE(deadLetterOf({retried, connect}).value().topic, u"y"_s);
+        QCOMPARE(deadLetterOf({retried, {"dead-letter-topic", "x_retry_2000"_ba}}).value().topic, u"x"_s);
+    }
+
+    void karafkasPipedMessagesAreNoLetters() {
+        Headers headers{{"original_topic", "orders"_ba}, {"original_consumer_group", "app"_ba}};
+        QVERIFY(!deadLetterOf(headers));
+        headers.append({"original_key", "k"_ba});
+        QVERIFY(deadLetterOf(headers));
     }
 
     void theFirstOriginalCountsAfterRetries() {

@@ -39,6 +39,16 @@ private slots:
         }
     }
 
+    void aLetterWithoutTheMaskedFieldLosesItsErrorTexts() {
+        for (const char* value : {"{\"total\":942}", "{\"email\":null}"}) {
+            LetterReader reader(maskedBy(u"orders"_s));
+            const auto shown = reader.read(failedOrder(value)).value();
+            QCOMPARE(shown.failure.exception, u"BadAddress"_s);
+            QCOMPARE(shown.failure.message, u"********"_s);
+            QCOMPARE(shown.failure.stackTrace, u"********"_s);
+        }
+    }
+
     void aLetterThatCannotBeMaskedKeepsOnlyItsOrigin() {
         LetterReader reader(maskedBy(u"orders"_s));
         const auto shown = reader.read(failedOrder("{\"email\":\"ada@example.org")).value();

@@ -56,6 +56,8 @@ private slots:
         client::Record letter;
         letter.value = "tea";
         QCOMPARE(QString::number(*originalIdOf(failure, letter), 16), u"959483abad842ea0"_s);
+        failure.timestampMs = 3;
+        QCOMPARE(QString::number(*originalIdOf(failure, letter), 16), u"c044529f1dda33c8"_s);
     }
 
     void aNewLetterLinksToTheOld() {

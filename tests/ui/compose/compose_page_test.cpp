@@ -223,7 +223,7 @@ private slots:
         const QByteArray partition = m_cluster->store("stock", "tea", "whole")[u"partition"_s].toUtf8();
         QVERIFY(m_cluster->producer->send("stock", "tea", "newer", {}));
         auto place = m_cluster->store(
-            "stock.DLT", "tea", "half",
+            "stock.DLT", "tea", "\"whole\"",
             {{"dead-letter-topic", "stock"}, {"dead-letter-partition", partition}, {"dead-letter-offset", "0"}});
         place[u"from"_s] = u"stock.DLT"_s;
         ComposeTab tab(*m_cluster);
