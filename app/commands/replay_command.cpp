@@ -121,9 +121,9 @@ QString verdictOf(const replay::Report& report) {
     if (report.tally.sent > 0 && report.leftOut.isEmpty() && (report.finished || repeated > 0))
         clauses << (!report.isConfirmed
                         ? u"the brokers have acknowledged them, but they could not be compared with the target"_s
-                    : repeated > 0         ? u"none is missing"_s
-                    : report.transactional ? u"each arrived exactly once"_s
-                                           : u"none is missing, none was sent twice"_s);
+                    : repeated > 0 || report.mayRepeatOthers ? u"none is missing"_s
+                    : report.transactional                   ? u"each arrived exactly once"_s
+                                                             : u"none is missing, none was sent twice"_s);
     if (repeated > 0)
         clauses << u"up to %1 may have arrived twice"_s.arg(format::count(repeated));
     return clauses.join(u"; ");
@@ -132,6 +132,10 @@ QString verdictOf(const replay::Report& report) {
 void printReport(const replay::Report& report) {
     for (const auto& note : report.notes)
         printLines(note);
+    if (report.finished && report.tally.sent == 0 && report.leftOut.isEmpty()) {
+        printLines(u"nothing was left to send"_s);
+        return;
+    }
     QStringList clauses{u"%1 arrived, %2"_s.arg(
         report.tally.sent == 1 ? u"1 message"_s : u"%1 messages"_s.arg(format::count(report.tally.sent)),
         format::bytes(report.tally.bytes))};

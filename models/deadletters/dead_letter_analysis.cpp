@@ -5,6 +5,7 @@
 #include "models/wire/fetch_reader.h"
 
 #include <QSet>
+#include <algorithm>
 #include <chrono>
 
 namespace models::deadletters {
@@ -108,7 +109,9 @@ Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSour
     const qint64 sample =
         std::max(kSampleOfPartitionMin, kSampleMessages / std::max<qint64>(1, state.partitions.size()));
     const auto extents = TRY(readableExtents(*reader, topic, state, study.all.unread));
+    QHash<int, qint64> stableEnds;
     for (const auto& [partition, extent] : extents.asKeyValueRange()) {
+        stableEnds.insert(partition, extent.second);
         if (extent.first >= extent.second)
             continue;
         const qint64 first = newestOnly ? std::max(extent.first, extent.second - sample) : extent.first;
@@ -117,6 +120,7 @@ Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSour
         ends.insert(partition, extent.second);
         total += extent.second - first;
     }
+    study.all.isHeldBack = hasMessagesBeyond(*reader, topic, stableEnds);
     if (starts.isEmpty())
         return study.all;
     TRY(reader->assign(starts));
@@ -168,6 +172,18 @@ Result<Letters> scanLetters(const client::ClientConfig& config, const LetterSour
 }
 
 } // namespace
+
+bool hasMessagesBeyond(client::RecordReader& reader, const QString& topic, const QHash<int, qint64>& ends) {
+    if (ends.isEmpty())
+        return false;
+    QList<client::OffsetQuery> queries;
+    for (const int partition : ends.keys())
+        queries.append({{topic, partition}, client::OffsetAt::Latest});
+    const auto highWatermarks = reader.offsets(queries, false);
+    return !highWatermarks || std::ranges::any_of(*highWatermarks, [&ends](const client::OffsetResult& each) {
+        return each.error || each.offset > ends.value(each.partition.partition);
+    });
+}
 
 Result<Letters> readLetters(const client::ClientConfig& config, const LetterSource& source, Depth depth,
                             JobControl& control, const std::function<void(const Letters&)>& told) {

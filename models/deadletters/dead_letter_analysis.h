@@ -4,6 +4,7 @@
 
 #include "models/base/job.h"
 #include "models/client/client_config.h"
+#include "models/client/record_reader.h"
 #include "models/deadletters/letter_reader.h"
 #include "models/deadletters/original_id.h"
 
@@ -49,12 +50,16 @@ struct Letters {
     bool sampled = false;      ///< Only the newest messages were read, and none of them is a dead letter.
     qint64 cutValues = 0;      ///< Listed letters of whose value only the start is kept.
     QMap<int, QString> unread = {}; ///< The partitions that were not read to their end, with the reason.
+    bool isHeldBack = false;        ///< A partition may go on behind an open transaction.
 };
 
 enum class Depth {
     Whole,
     NewestFirst, ///< The whole topic is read only if its newest messages include a dead letter.
 };
+
+/// Whether one of these partitions has messages beyond its offset in `ends`, or does not say so. It blocks.
+bool hasMessagesBeyond(client::RecordReader& reader, const QString& topic, const QHash<int, qint64>& ends);
 
 /// Blocking: a job. `told` gets what was found so far a few times a second, on the worker.
 Result<Letters> readLetters(const client::ClientConfig& config, const LetterSource& source, Depth depth,

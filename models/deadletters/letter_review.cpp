@@ -38,12 +38,48 @@ struct KeyVersion {
             return offset < stored.offset;
         return (isInSamePartition && offset < stored.offset) || timestampMs < stored.timestampMs;
     }
+    [[nodiscard]] bool isOlderThanAnyOf(const QList<sending::StoredKey>& stored) const {
+        return std::ranges::any_of(stored, [this](const sending::StoredKey& each) { return isOlderThan(each); });
+    }
     [[nodiscard]] bool isOlderThan(const KeyVersion& other) const {
         const bool areBothFound = original == RestoredLetter::Original::Found && other.original == original;
         if (partition == other.partition && (areBothFound || timestampMs == other.timestampMs))
             return std::tie(offset, letter) < std::tie(other.offset, other.letter);
         return std::tie(timestampMs, letter) < std::tie(other.timestampMs, other.letter);
     }
+};
+
+class CompactedTopicsWatch final : public NewerValueWatch {
+public:
+    void add(const QString& topic, std::unique_ptr<sending::KeyIndex> index,
+             const QHash<QByteArray, KeyVersion>& newest) {
+        for (const auto& [key, version] : newest.asKeyValueRange())
+            m_letters.insert(version.letter, {index.get(), key, version});
+        m_indexes[topic] = std::move(index);
+    }
+
+    Result<void> catchUp() override {
+        for (const auto& [topic, index] : m_indexes) {
+            index->read({.countsUnsettledTombstones = true}); // The run's own transaction holds back what follows it.
+            if (!index->gap().isEmpty())
+                return fail(ErrorCode::Busy, ReviewText::tr("check %1 for newer values").arg(topic), index->gap());
+        }
+        return {};
+    }
+
+    [[nodiscard]] bool hasNewerValue(const LetterPlace& letter) const override {
+        const auto found = m_letters.constFind(letter);
+        return found != m_letters.cend() && found->version.isOlderThanAnyOf(found->index->find(found->key));
+    }
+
+private:
+    struct WatchedLetter {
+        const sending::KeyIndex* index = nullptr;
+        QByteArray key;
+        KeyVersion version;
+    };
+    std::map<QString, std::unique_ptr<sending::KeyIndex>> m_indexes; ///< By topic.
+    QHash<LetterPlace, WatchedLetter> m_letters;
 };
 
 class Reviewer {
@@ -73,9 +109,11 @@ private:
         for (const auto& letter : TRY(m_originals.restore(std::exchange(m_pending, {})))) {
             if (m_request.visit)
                 m_request.visit(letter);
-            if (m_request.findsNewerValues && letter.failure && letter.record.key && !letter.hasNothingToSend() &&
-                TRY(isCompacted(letter.failure->topic)))
-                note(letter);
+            if (!m_request.findsNewerValues || !letter.failure || letter.hasNothingToSend())
+                continue;
+            const auto key = m_request.sentKeyOf ? m_request.sentKeyOf(letter.record) : letter.record.key;
+            if (key && TRY(isCompacted(letter.failure->topic)))
+                note(letter, *key);
         }
         return {};
     }
@@ -96,19 +134,20 @@ private:
     }
 
     /// Keeps the newest letter of each key.
-    void note(const RestoredLetter& letter) {
+    void note(const RestoredLetter& letter, const QByteArray& key) {
         const DeadLetter& failure = *letter.failure;
         const client::Record& record = letter.record;
+        // What has become of the original says nothing about another key.
         KeyVersion version{{record.partition, record.offset},
-                           letter.original,
+                           key == record.key ? letter.original : RestoredLetter::Original::Unknown,
                            failure.partition,
                            failure.offset,
                            failure.timestampMs >= 0 ? failure.timestampMs : record.timestampMs,
                            record.value.has_value()};
         auto& newest = m_newest[failure.topic];
-        const auto known = newest.find(*record.key);
+        const auto known = newest.find(key);
         if (known == newest.end()) {
-            newest.insert(*record.key, version);
+            newest.insert(key, version);
             return;
         }
         if (known->isOlderThan(version))
@@ -117,20 +156,25 @@ private:
     }
 
     void compareWithTopic(const QString& topic, const QHash<QByteArray, KeyVersion>& newest) {
-        sending::KeyIndex index(m_request.config, topic, newest.keys(), sending::KeyIndex::Scope::TheseKeys);
-        index.read({.isCancelled = m_request.isCancelled});
+        auto index = std::make_unique<sending::KeyIndex>(m_request.config, topic, newest.keys(),
+                                                         sending::KeyIndex::Scope::TheseKeys);
+        index->read({.isCancelled = m_request.isCancelled, .countsUnsettledTombstones = true});
         for (auto it = newest.cbegin(); it != newest.cend(); ++it) {
             // Compaction removes a value only for a newer message, which may be a tombstone that has gone since.
             const bool wasReplaced = it->original == RestoredLetter::Original::Removed && it->hasValue;
-            const auto isNewer = [&it](const sending::StoredKey& stored) { return it->isOlderThan(stored); };
-            if (wasReplaced || std::ranges::any_of(index.find(it.key()), isNewer))
+            if (wasReplaced || it->isOlderThanAnyOf(index->find(it.key())))
                 m_review.outdated.insert(it->letter);
         }
-        if (!index.gap().isEmpty())
-            m_review.doubts.append({sending::Finding::Level::Warning,
-                                    ReviewText::tr("%1 is compacted, and Samsa could not check all of it for newer "
-                                                   "values (%2). These messages may replace some.")
-                                        .arg(topic, index.gap())});
+        if (index->gap().isEmpty()) {
+            m_watch->add(topic, std::move(index), newest);
+            m_review.watch = m_watch;
+            return;
+        }
+        m_review.doubts.append(
+            sending::Finding::harm(sending::HarmKind::Overwriting,
+                                   ReviewText::tr("%1 is compacted, and Samsa could not check all of it for newer "
+                                                  "values (%2). These messages may replace some.")
+                                       .arg(topic, index->gap())));
     }
 
     const ReviewRequest& m_request;
@@ -139,6 +183,7 @@ private:
     qint64 m_pendingBytes = 0;
     QHash<QString, bool> m_isCompacted;
     QMap<QString, QHash<QByteArray, KeyVersion>> m_newest; ///< By compacted topic and key.
+    const std::shared_ptr<CompactedTopicsWatch> m_watch = std::make_shared<CompactedTopicsWatch>();
     LetterReview m_review;
 };
 

@@ -70,7 +70,7 @@ private:
 
     /// Puts a letter together with all others that were joined to the same original or the same letter.
     void join(int index, const OriginalId& original, int partition, qint64 offset) {
-        const int atOffset = m_firstAt.try_emplace({partition, offset}, index).first->second;
+        const int atOffset = offset >= 0 ? m_firstAt.try_emplace({partition, offset}, index).first->second : index;
         const int withOriginal = original ? m_firstWith.try_emplace(*original, index).first->second : index;
         for (const int other : {atOffset, withOriginal}) {
             const int root = rootOf(other);
@@ -123,8 +123,8 @@ private:
 
 /// Why a new dead letter could have been missed. It is empty if all were read.
 QString gapIn(const Letters& read) {
-    const bool isWhole =
-        read.unread.isEmpty() && read.withheld == 0 && !read.sampled && read.count == read.letters.size();
+    const bool isWhole = read.unread.isEmpty() && !read.isHeldBack && read.withheld == 0 && !read.sampled &&
+                         read.count == read.letters.size();
     return isWhole ? QString() : Text::tr("Not all dead letters were read, so it may have failed again.");
 }
 

@@ -123,6 +123,7 @@ Result<void> ResendProgress::readRetries(const client::TopicState& retries, cons
         return {};
     const auto reader = TRY(wire::openReader(m_config, retries.name, true));
     TRY(reader->assign(starts));
+    QHash<int, qint64> ends;
     for (const QDeadlineTimer deadline(kRetriesReadTimeMax); !reading.isEmpty();) {
         const auto batch = TRY(reader->poll(2000, 8 << 20, std::chrono::milliseconds(200)));
         if (!batch.failed.isEmpty())
@@ -134,7 +135,10 @@ Result<void> ResendProgress::readRetries(const client::TopicState& retries, cons
                 m_retried.insert({{failure->topic, failure->partition}, failure->offset});
         for (const int partition : batch.endReached)
             reading.remove(partition);
+        ends.insert(batch.endOffset);
     }
+    if (hasMessagesBeyond(*reader, retries.name, ends))
+        return fail(ErrorCode::Busy, retries.name, Text::tr("a transaction is open in %1").arg(retries.name));
     return {};
 }
 

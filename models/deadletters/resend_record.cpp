@@ -11,18 +11,16 @@ std::pair<int, qint64> startOfEarlier(const EarlierResend& earlier) {
 
 } // namespace
 
-ResendRecord::ResendRecord(const QString& topicId, QString ownName, const QList<ResendEntry>& entries,
+ResendRecord::ResendRecord(QString topicId, QString ownName, const QList<ResendEntry>& entries,
                            const QList<EarlierResend>& earlier)
-    : m_ownName(std::move(ownName)) {
+    : m_topicId(std::move(topicId))
+    , m_ownName(std::move(ownName)) {
     for (const auto& entry : entries) {
-        if (!topicId.isEmpty() && !entry.topicId.isEmpty() && entry.topicId != topicId) {
-            m_obsoleteKeys.append(entry.key());
-            continue;
-        }
         for (qsizetype i = 0; i < entry.letters.size(); ++i) {
             const Row row{m_entries.size(), i};
             const auto& letter = entry.letters[i];
-            m_byLetter.insert({entry.partition, letter.offset}, row);
+            if (!isOfEarlierTopic(entry))
+                m_byLetter.insert({entry.partition, letter.offset}, row);
             if (letter.original)
                 m_byOriginal.insert(*letter.original, row);
             if (letter.arrivedAt >= 0)
@@ -74,8 +72,9 @@ std::optional<Resend> ResendRecord::causeOf(const LetterIdentity& letter) const 
 QList<sending::Range> ResendRecord::sentRanges() const {
     QList<sending::Range> ranges = earlierRanges();
     for (const auto& entry : m_entries)
-        for (const auto& letter : entry.letters)
-            ranges.append({entry.partition, letter.offset, letter.offset + 1});
+        if (!isOfEarlierTopic(entry))
+            for (const auto& letter : entry.letters)
+                ranges.append({entry.partition, letter.offset, letter.offset + 1});
     return ranges;
 }
 
@@ -88,20 +87,30 @@ QList<sending::Range> ResendRecord::earlierRanges() const {
 }
 
 QByteArrayList ResendRecord::expiredKeys(const QList<qint64>& firsts) const {
-    QByteArrayList keys = m_obsoleteKeys;
+    QByteArrayList keys;
     // Repeats of a letter may follow it, so an entry stays until all that its partition held at the time has expired.
     for (const auto& entry : m_entries)
-        if (firsts.value(entry.partition) >=
-            std::max(entry.ends.value(entry.partition), entry.letters.last().offset + 1))
+        if (!isOfEarlierTopic(entry) && firsts.value(entry.partition) >= std::max(entry.ends.value(entry.partition),
+                                                                                  entry.letters.last().offset + 1))
             keys.append(entry.key());
     return keys;
+}
+
+bool ResendRecord::isOfEarlierTopic(const ResendEntry& entry) const {
+    return !m_topicId.isEmpty() && !entry.topicId.isEmpty() && entry.topicId != m_topicId;
+}
+
+/// Whether a letter with this timestamp is the one that was sent, or was written before that resend.
+bool ResendRecord::existedAt(const Row& row, qint64 letterMs) const {
+    const auto& entry = m_entries[row.first];
+    return letterMs == entry.letters[row.second].timestampMs || letterMs < entry.sentMs;
 }
 
 Resend ResendRecord::resendAt(const Row& row) const {
     const auto& entry = m_entries[row.first];
     const auto& letter = entry.letters[row.second];
     return {.letterPartition = entry.partition,
-            .letterOffset = letter.offset,
+            .letterOffset = isOfEarlierTopic(entry) ? client::kUnknown : letter.offset,
             .run = entry.run,
             .sender = entry.sender,
             .isOwn = entry.sender == m_ownName,
@@ -119,7 +128,11 @@ QList<ResendRecord::Row> ResendRecord::rowsOf(const Offset& offset, qint64 times
     QList<Row> rows = m_byLetter.values(offset);
     // Without topic IDs, only the timestamp tells a letter from an earlier one at its offset.
     rows.removeIf([&](const Row& row) { return m_entries[row.first].letters[row.second].timestampMs != timestampMs; });
-    return original ? rows + m_byOriginal.values(*original) : rows;
+    if (original)
+        for (const Row& row : m_byOriginal.values(*original))
+            if (!isOfEarlierTopic(m_entries[row.first]) || existedAt(row, timestampMs))
+                rows.append(row);
+    return rows;
 }
 
 std::optional<ResendRecord::Row> ResendRecord::causeRow(const LetterIdentity& letter) const {
@@ -132,7 +145,11 @@ std::optional<ResendRecord::Row> ResendRecord::causeRow(const LetterIdentity& le
 
 /// Whether the letter was written after that resend had begun.
 bool ResendRecord::precedes(const Row& row, const LetterIdentity& letter) const {
-    return letter.offset >= m_entries[row.first].ends.value(letter.partition);
+    const auto& entry = m_entries[row.first];
+    if (!isOfEarlierTopic(entry))
+        return letter.offset >= entry.ends.value(letter.partition);
+    // The ends of another topic order nothing, so only the letters that the resend has dealt with count as older.
+    return entry.letters[row.second].original != letter.original || !existedAt(row, letter.timestampMs);
 }
 
 std::optional<Resend> ResendRecord::earlierResendOf(const LetterIdentity& letter) const {

@@ -10,10 +10,10 @@ namespace models::deadletters {
 /// One sending of one dead letter.
 struct Resend {
     int letterPartition = 0;
-    qint64 letterOffset = 0;
-    QString run = {};    ///< The ID of the replay.
-    QString sender = {}; ///< The login, or else the user's name on the computer. It is empty if it is unknown.
-    bool isOwn = false;  ///< The sender is the one who asks.
+    qint64 letterOffset = 0; ///< It is unknown if the letter was sent from an earlier topic of the same name.
+    QString run = {};        ///< The ID of the replay.
+    QString sender = {};     ///< The login, or else the user's name on the computer. It is empty if it is unknown.
+    bool isOwn = false;      ///< The sender is the one who asks.
     qint64 sentMs = 0;
     bool isRepaired = false;           ///< Its key, value or headers were edited.
     client::TopicPartition place = {}; ///< Where it arrived. The topic is empty if that is unknown.
@@ -35,9 +35,9 @@ struct EarlierResend {
 class ResendRecord {
 public:
     ResendRecord() = default;
-    /// `ownName` is the sender's name of the one who asks. The entries of an earlier topic with the same name are kept
-    /// only to be deleted.
-    ResendRecord(const QString& topicId, QString ownName, const QList<ResendEntry>& entries,
+    /// `ownName` is the sender's name of the one who asks. The entries of an earlier topic with the same name count
+    /// for letters that were restored from it, whatever their offsets are now. They never expire.
+    ResendRecord(QString topicId, QString ownName, const QList<ResendEntry>& entries,
                  const QList<EarlierResend>& earlier = {});
 
     /// Earlier versions did not record originals. Pass all letters to this first, so that their repeats count as sent.
@@ -64,15 +64,17 @@ private:
     using Row = std::pair<qsizetype, qsizetype>;
     using Offset = std::pair<int, qint64>;
 
+    [[nodiscard]] bool isOfEarlierTopic(const ResendEntry& entry) const;
+    [[nodiscard]] bool existedAt(const Row& row, qint64 letterMs) const;
     [[nodiscard]] Resend resendAt(const Row& row) const;
     [[nodiscard]] QList<Row> rowsOf(const Offset& offset, qint64 timestampMs, const OriginalId& original) const;
     [[nodiscard]] std::optional<Row> causeRow(const LetterIdentity& letter) const;
     [[nodiscard]] bool precedes(const Row& row, const LetterIdentity& letter) const;
     [[nodiscard]] std::optional<Resend> earlierResendOf(const LetterIdentity& letter) const;
 
+    QString m_topicId;
     QString m_ownName;
     QList<ResendEntry> m_entries;
-    QByteArrayList m_obsoleteKeys;
     QMultiHash<Offset, Row> m_byLetter;
     QMultiHash<quint64, Row> m_byOriginal;
     QMultiHash<std::pair<client::TopicPartition, qint64>, Row> m_byArrival;

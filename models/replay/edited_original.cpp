@@ -27,7 +27,10 @@ void checkEditedLetter(const EditedOriginal& original, const client::Record& mes
         return;
     }
     for (const auto& doubt : review->doubts)
-        (doubt.level == sending::Finding::Level::Warning ? plan.warnings : plan.consequences).append(doubt.text);
+        if (doubt.kind)
+            plan.harms.append({*doubt.kind, doubt.text});
+        else
+            plan.consequences.append(doubt.text);
     if (!review->outdated.isEmpty())
         plan.harms.append({operations::HarmKind::Overwriting,
                            Text::tr("%1 is compacted, and this message would replace a newer value of its key.")

@@ -96,6 +96,7 @@ Result<Report> run(const client::ApprovedPlan& approved, operations::Context& co
             const auto report = TRY(runTopic(approved, context, part, store, control, others));
             total.finished = total.finished && report.finished;
             total.isConfirmed = total.isConfirmed && report.isConfirmed;
+            total.mayRepeatOthers = total.mayRepeatOthers || report.mayRepeatOthers;
             total.sentNow += report.sentNow;
             total.result = report.result;
             total.notes += report.notes;

@@ -86,7 +86,13 @@ void describeLetters(const Prepared& prepared, operations::Plan& plan) {
         plan.lines.append({Text::tr("keys"), {}, letters.sent.titles(kKeysShown), {}, true});
     for (const auto& group : letters.leftOut) {
         plan.lines.append({Text::tr("left out"), {}, group.sentence()});
-        plan.lines.append({Text::tr("keys left out"), {}, group.letters.titles(kKeysShown), {}, true});
+        auto unsent = group.letters; // Another letter of the same key may be sent.
+        unsent.count -= unsent.listed.removeIf([&letters](const deadletters::PlannedLetter& each) {
+            return !each.key.isEmpty() &&
+                   std::ranges::count(letters.sent.listed, each.key, &deadletters::PlannedLetter::key) > 0;
+        });
+        if (!unsent.listed.isEmpty())
+            plan.lines.append({Text::tr("keys left out"), {}, unsent.titles(kKeysShown), {}, true});
     }
     plan.details.append(
         Text::tr("The dead letters are at these partitions and offsets: %1").arg(someOffsets(prepared.order.ranges)));

@@ -132,6 +132,8 @@ private:
         m_tally = m_arrived.tally;
         if (m_prepared.transactional)
             TRY(takeCommittedPosition(crashed));
+        if (m_resend && m_tally.sent > m_arrived.tally.sent)
+            TRY(m_resend->finishRecoveredPortion());
         markArrived();
         return {};
     }
@@ -213,6 +215,7 @@ private:
         }
         m_ledger->notePortionRepeated();
         TRY(openTarget(false, true));
+        TRY(m_input.letters().findNewerValues(m_prepared, m_cursor.left(), m_control));
         m_progress.endWaiting();
         return m_input.restart();
     }
@@ -334,8 +337,10 @@ private:
 
     Result<void> sendMessage(const client::Record& record, Portion& portion) {
         TRY(m_step.checkMask(record));
-        TRY(beginIfEmpty(portion));
         awaitTurn();
+        if (m_resend && TRY(m_input.letters().passesOverNow(record)))
+            return {};
+        TRY(beginIfEmpty(portion));
         const auto bytes = m_step.send(record, m_input.source().placeOf(record));
         if (!bytes) {
             m_cursor.moveTo(record.partition, record.offset); // The account then begins with this very message.
@@ -415,6 +420,7 @@ private:
         report.arrivals = m_arrivals;
         report.sentNow = m_tally.sent - m_sentBefore;
         report.transactional = m_prepared.transactional;
+        report.mayRepeatOthers = m_resend && !m_resend->isExclusive();
         report.elapsedMs = m_progress.elapsedMs();
         report.notes = m_notes + m_target.sender().notes() + m_target.sender().keyNotes() + m_step.notes() +
                        m_input.letters().notes();

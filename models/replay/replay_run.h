@@ -21,6 +21,7 @@ struct Report {
     bool transactional = false;
     /// Whether the target was compared with what it had acknowledged. If not, nobody may say that nothing is missing.
     bool isConfirmed = false;
+    bool mayRepeatOthers = false; ///< Somebody else may have sent the same dead letters, unknown to this run.
     QStringList notes;     ///< translated: what was out of the ordinary
     QStringList leftOut;   ///< Sentences about messages that it was asked for and has not sent, except by a stop.
     QMap<QString, QList<Range>> ranges; ///< By source topic: all that it was to send.

@@ -112,8 +112,7 @@ private:
         }
         wire::RecordCursor cursor(batch);
         for (wire::RawRecord raw; cursor.next(raw);) {
-            // A tombstone that may yet be aborted does not count, but such a value does.
-            if (!raw.hasKey() || (!m_isCommitted && !raw.hasValue()))
+            if (!raw.hasKey() || (!m_isCommitted && !raw.hasValue() && !m_bounds.countsUnsettledTombstones))
                 continue;
             const bool isWanted = m_index.note(
                 raw.key, {{}, batch.partition, raw.offset, raw.timestampMs, raw.hasValue(), m_isCommitted});

@@ -28,6 +28,7 @@ struct LookupBounds {
     qint64 readBytes = 512 << 20;
     qint64 memoryBytes = 128 << 20;
     std::function<bool()> isCancelled = {}; ///< Any thread may call it. It is asked before each batch.
+    bool countsUnsettledTombstones = false; ///< Otherwise a tombstone that may yet be aborted is ignored.
 };
 
 class KeyIndex {

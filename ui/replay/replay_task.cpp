@@ -27,6 +27,8 @@ QString speedText(const models::replay::Progress& progress) {
 }
 
 QString reportText(const models::replay::Report& report) {
+    if (report.finished && report.tally.sent == 0 && report.leftOut.isEmpty())
+        return (QStringList{TaskText::tr("Nothing was left to send.")} + report.notes).join(u' ');
     const int count = widgets::many(report.tally.sent);
     QStringList sentences{report.finished || !report.leftOut.isEmpty()
                               ? TaskText::tr("%1 message(s) arrived, %2, in %3.", nullptr, count)
@@ -44,6 +46,8 @@ QString reportText(const models::replay::Report& report) {
     } else if (report.tally.repeatedMax > 0)
         sentences << TaskText::tr("None is missing. Up to %1 may have arrived twice.")
                          .arg(format::count(report.tally.repeatedMax));
+    else if (report.mayRepeatOthers)
+        sentences << TaskText::tr("None is missing.");
     else if (report.transactional)
         sentences << TaskText::tr("Each arrived once, for consumers with isolation.level=read_committed.");
     else

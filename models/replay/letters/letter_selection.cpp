@@ -154,7 +154,7 @@ Result<void> keepSendable(LetterChoice& letters, Prepared& prepared, deadletters
                           ReplayControl& control) {
     Order& order = prepared.order;
     QSet<deadletters::LetterPlace> empty;
-    auto request = reviewRequestOf(order, without(order.ranges, order.alreadySent), control);
+    auto request = TRY(reviewRequestOf(order, without(order.ranges, order.alreadySent), control));
     request.visit = [&](const deadletters::RestoredLetter& restored) {
         auto* letter = letters.find(restored.record.partition, restored.record.offset);
         if (letter == nullptr)

@@ -3,10 +3,12 @@
 #include "models/replay/edit_preview.h"
 #include "models/replay/facts.h"
 #include "models/replay/replay_control.h"
+#include "models/replay/text.h"
 #include "models/replay/topic_source.h"
 #include "models/sending/sampling.h"
 #include "models/wire/fetch_reader.h"
 
+#include <QElapsedTimer>
 #include <algorithm>
 #include <thread>
 
@@ -14,6 +16,9 @@ namespace models::replay {
 namespace {
 
 using LetterPlaces = QSet<deadletters::LetterPlace>;
+
+/// Between two looks for newer values, a run sends for four times as long as a look takes, within these bounds.
+constexpr qint64 kLookPauseMinMs = 100, kLookPauseMaxMs = 500, kSendingPerLook = 4;
 
 /// Puts the originals into the letters that `ranges` cover, and removes those that have nothing to send, whose places
 /// it returns. After a failure, `records` is unchanged.
@@ -136,18 +141,25 @@ QStringList leftOutSentences(deadletters::LeftOutLetters::Reason reason, const L
 } // namespace
 
 bool leavesOutNewerValues(const Order& order) {
-    const auto changesKey = [](const Edit& edit) { return edit.place.startsWith(u"key"); };
-    return order.edits && order.edits->toOriginal && !order.options.overwritesNewer &&
-           std::ranges::none_of(order.edits->list, changesKey);
+    return order.edits && order.edits->toOriginal && !order.options.overwritesNewer;
 }
 
-deadletters::ReviewRequest reviewRequestOf(const Order& order, const QList<Range>& ranges,
-                                           const ReplayControl& control) {
-    return {.config = order.source,
-            .topic = order.sourceTopic,
-            .ranges = ranges,
-            .findsNewerValues = leavesOutNewerValues(order),
-            .isCancelled = [&control] { return control.stopping(); }};
+Result<deadletters::ReviewRequest> reviewRequestOf(const Order& order, const QList<Range>& ranges,
+                                                   const ReplayControl& control) {
+    deadletters::ReviewRequest request{.config = order.source,
+                                       .topic = order.sourceTopic,
+                                       .ranges = ranges,
+                                       .findsNewerValues = leavesOutNewerValues(order),
+                                       .isCancelled = [&control] { return control.stopping(); }};
+    const auto changesKey = [](const Edit& edit) { return edit.place.startsWith(u"key"); };
+    if (!request.findsNewerValues || std::ranges::none_of(order.edits->list, changesKey))
+        return request;
+    const std::shared_ptr<Rewriter> rewriter = TRY(Rewriter::open(order));
+    request.sentKeyOf = [rewriter](const client::Record& letter) {
+        const auto made = rewriter->rewrite(letter);
+        return made ? made->record.key : letter.key; // A letter that cannot be changed is refused later.
+    };
+    return request;
 }
 
 Result<std::unique_ptr<client::RecordReader>> openSampleReader(const Order& order, const QList<Range>& ranges) {
@@ -178,12 +190,21 @@ Result<void> RunLetters::findNewerValues(const Prepared& prepared, const QList<R
     // A plan knows all topics only if it has previewed all letters.
     if (prepared.editPreview->all && std::ranges::none_of(prepared.originals, isCompacted))
         return {};
-    const auto review = deadletters::reviewLetters(reviewRequestOf(prepared.order, left, control));
+    const auto request = TRY(reviewRequestOf(prepared.order, left, control));
+    const auto review = deadletters::reviewLetters(request);
+    if (control.stopping())
+        return {};
     if (!review)
-        return control.stopping() ? Result<void>() : std::unexpected(review.error());
+        return std::unexpected(review.error());
+    const auto isHarm = [](const sending::Finding& doubt) { return doubt.kind.has_value(); };
+    if (!m_doubts)
+        m_doubts = review->doubts;
+    if (const auto harm = std::ranges::find_if(review->doubts, isHarm);
+        harm != review->doubts.end() && std::ranges::none_of(*m_doubts, isHarm))
+        return fail(ErrorCode::Busy, Text::tr("replay %1").arg(prepared.order.sourceTopic), harm->text);
     m_outdated = review->outdated;
-    for (const auto& doubt : review->doubts)
-        m_doubts << doubt.text;
+    m_watch = review->watch;
+    m_nextLook.setRemainingTime(kLookPauseMinMs);
     return {};
 }
 
@@ -194,8 +215,25 @@ bool RunLetters::passesOver(const client::Record& letter) {
     return true;
 }
 
+Result<bool> RunLetters::passesOverNow(const client::Record& letter) {
+    if (!m_watch)
+        return false;
+    if (m_nextLook.hasExpired()) {
+        QElapsedTimer look;
+        look.start();
+        TRY(m_watch->catchUp());
+        m_nextLook.setRemainingTime(std::clamp(kSendingPerLook * look.elapsed(), kLookPauseMinMs, kLookPauseMaxMs));
+    }
+    if (m_watch->hasNewerValue({letter.partition, letter.offset}))
+        m_outdated.insert({letter.partition, letter.offset});
+    return passesOver(letter);
+}
+
 QStringList RunLetters::notes() const {
-    return leftOutSentences(deadletters::LeftOutLetters::Reason::NewerValue, m_passedOver) + m_doubts;
+    QStringList notes = leftOutSentences(deadletters::LeftOutLetters::Reason::NewerValue, m_passedOver);
+    for (const auto& doubt : m_doubts.value_or(QList<sending::Finding>()))
+        notes << doubt.text;
+    return notes;
 }
 
 QStringList RunLetters::leftOut() const {

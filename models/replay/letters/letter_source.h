@@ -7,16 +7,17 @@
 #include "models/replay/source.h"
 #include "models/wire/packing.h"
 
+#include <QDeadlineTimer>
+
 namespace models::replay {
 
 struct Prepared;
 class ReplayControl;
 
-/// Whether dead letters that go back are compared with newer values. Otherwise the user wants to replace those, or an
-/// edit changes the keys, which models/sending then checks.
+/// Whether dead letters that go back are compared with newer values. Otherwise the user wants to replace those.
 bool leavesOutNewerValues(const Order& order);
-deadletters::ReviewRequest reviewRequestOf(const Order& order, const QList<Range>& ranges,
-                                           const ReplayControl& control);
+Result<deadletters::ReviewRequest> reviewRequestOf(const Order& order, const QList<Range>& ranges,
+                                                   const ReplayControl& control);
 
 /// Reads the source topic for a plan. Only the messages in `ranges` are as the order will send them.
 Result<std::unique_ptr<client::RecordReader>> openSampleReader(const Order& order, const QList<Range>& ranges);
@@ -32,10 +33,13 @@ public:
     void setListener(Listener listener) { m_listener = std::move(listener); }
     /// It must not outlive this object. The arguments are those of TopicSource::open().
     Result<std::unique_ptr<Source>> openSource(const Order& order, const MakeMasker& makeMasker, bool scans);
-    /// Call it when the run has ended any transaction of an earlier run, whose messages would count as newer.
+    /// Call it each time the producer has ended any earlier transaction, whose messages would count as newer.
     Result<void> findNewerValues(const Prepared& prepared, const QList<Range>& left, const ReplayControl& control);
     /// Whether the run passes over this letter. If so, notes() counts it.
     bool passesOver(const client::Record& letter);
+    /// The same for the moment before the letter is sent. It first reads the newest messages of compacted topics,
+    /// unless it has just done so.
+    Result<bool> passesOverNow(const client::Record& letter);
 
     [[nodiscard]] QStringList notes() const;
     /// As Report::leftOut.
@@ -43,7 +47,9 @@ public:
 
 private:
     QSet<deadletters::LetterPlace> m_outdated, m_passedOver, m_empty;
-    QStringList m_doubts;
+    std::optional<QList<sending::Finding>> m_doubts; ///< Those of the run's first review.
+    std::shared_ptr<deadletters::NewerValueWatch> m_watch;
+    QDeadlineTimer m_nextLook;
     Listener m_listener;
 };
 

@@ -34,6 +34,24 @@ Result<bool> probeRecordTopic(const client::ClientConfig& config, int brokers) {
     return true;
 }
 
+/// A login that may not read the record does not know what others have sent.
+QList<Finding> checkHiddenRecord(const Prepared& prepared) {
+    const QString topic = kResendRecordTopic.toString();
+    const auto access = wire::accessTo(prepared.order.target, topic);
+    if (access && access->mayRead)
+        return {};
+    const QString text =
+        Text::tr("This login may not read %1, so dead letters that others have already sent may be sent again.")
+            .arg(topic);
+    if (!access) // The login may not even know whether the topic exists.
+        return {Finding{Finding::Level::Warning, text}};
+    const auto ends = wire::AdminClient(prepared.order.target).offsetsQuickly({{.partition = {topic, 0}}});
+    const bool hasEntries = ends && !ends->isEmpty() && !ends->first().error && ends->first().offset > 0;
+    if (hasEntries && !prepared.earlier)
+        return {Finding::harm(HarmKind::Duplicates, text)};
+    return {Finding{Finding::Level::Warning, text}};
+}
+
 /// Unless the record is part of the transaction, a run that is at work or has crashed may be a portion ahead of it.
 QList<Finding> checkUnrecordedPortions(const Prepared& prepared, ReplayStore& store) {
     constexpr int kUnfinishedMax = 200;
@@ -78,6 +96,8 @@ QList<Finding> planResend(Prepared& prepared, const client::TopicState& topic, R
             {Finding::Level::Detail,
              Text::tr("The topic %1 records which dead letters were sent again. It is created if it is missing.")
                  .arg(kResendRecordTopic)});
+    if (!creates && !prepared.order.options.includesSent)
+        findings += checkHiddenRecord(prepared);
     if (creates && !prepared.transactional)
         findings.append({Finding::Level::Note, Text::tr("Without transactions, a colleague who sends the same dead "
                                                         "letters at the same time would duplicate them.")});

@@ -188,6 +188,12 @@ Result<void> ResendRun::finishPortion() {
                                      std::exchange(m_expired, {}));
 }
 
+Result<void> ResendRun::finishRecoveredPortion() {
+    if (m_keeping.isShared || m_written.isEmpty())
+        return {};
+    return deadletters::storeLocally(m_topic, m_written, {});
+}
+
 QStringList ResendRun::notes() const {
     using deadletters::LeftOutLetters;
     QStringList notes = m_notes;

@@ -33,7 +33,11 @@ public:
     Result<void> write(sending::Sender& sender);
     /// Call it when the portion is committed.
     Result<void> finishPortion();
+    /// Call it when the target's position shows that the last portion was committed, although its commit has failed.
+    Result<void> finishRecoveredPortion();
 
+    /// Whether the shared record and fencing have kept others from sending the same letters.
+    [[nodiscard]] bool isExclusive() const { return m_keeping.isShared && m_prepared.transactional; }
     [[nodiscard]] QStringList notes() const;
 
 private:
