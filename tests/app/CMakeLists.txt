@@ -129,11 +129,11 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
   add_dependencies(app_commands_test samsa samsa-broker)
   add_test(NAME app_grammar_test COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/grammar_test.py" "$<TARGET_FILE:samsa>")
   set_tests_properties(app_grammar_test PROPERTIES LABELS "cluster;slow" TIMEOUT 240)
-  foreach(name model commands)
-    add_test(NAME app_runs_${name}_test
-      COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/runs/${name}_test.py" "$<TARGET_FILE:samsa>")
-    set_tests_properties(app_runs_${name}_test PROPERTIES LABELS "cluster;slow" TIMEOUT 300)
-  endforeach()
+  add_test(NAME app_runs_model_test
+    COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/runs/model_test.py" "$<TARGET_FILE:samsa>")
+  add_test(NAME app_runs_commands_test
+    COMMAND "${SAMSA_PYTHON}" -B "${CMAKE_CURRENT_SOURCE_DIR}/runs/commands_test.py" "$<TARGET_FILE:samsa>")
+  set_tests_properties(app_runs_model_test app_runs_commands_test PROPERTIES LABELS "cluster;slow" TIMEOUT 300)
   if(SAMSA_SANITIZE) # These tests start many commands, and a sanitized program is slow to start.
     set_tests_properties(app_grammar_test app_runs_model_test app_runs_commands_test PROPERTIES TIMEOUT 2400)
   endif()
