@@ -4,6 +4,7 @@
 #include "tests/support/test_registry.h"
 
 #include <QTest>
+#include <csignal>
 
 using namespace Qt::StringLiterals;
 
@@ -265,6 +266,50 @@ private slots:
         const auto rest = sendBack(u"--id late --rate 100000"_s);
         QVERIFY2(rest.code == 0 && rest.err.contains("1 dead letter is left out because its key has"), rest.err);
         QCOMPARE(arrived().count("old"), kKeys - 1);
+    }
+
+#ifndef Q_OS_WIN
+    void aRunSeesValuesThatAreWrittenMeanwhile() {
+        constexpr int kKeys = 100;
+        QByteArray letters;
+        for (int i = 1; i <= kKeys; ++i)
+            letters += springLetter(u"k%1"_s.arg(i), u"old"_s, 1000 + i, 1);
+        QVERIFY(compact() && add(letters));
+        QProcess slow;
+        slow.start(QStringLiteral(SAMSA_TEST_PROGRAM),
+                   u"replay %1.DLT --to-original --rate 20 -c dev -y"_s.arg(m_topic).split(u' '));
+        QTRY_VERIFY_WITH_TIMEOUT(!arrived(u"-X isolation.level=read_uncommitted -c 1"_s).isEmpty(), 60'000);
+        const auto pid = static_cast<pid_t>(slow.processId());
+        QCOMPARE(::kill(pid, SIGSTOP), 0);
+        const auto written =
+            tests::run(u"kcat"_s, u"-P -Z -K = -b %1 -t %2"_s.arg(m_servers, m_topic).split(u' '), "k99=\nk100=new\n");
+        QCOMPARE(::kill(pid, SIGCONT), 0);
+        QVERIFY(written.code == 0 && slow.waitForFinished(60'000));
+        QCOMPARE(slow.exitCode(), 0);
+        const QByteArray all = arrived(u"-Z -f %k=%s\\n"_s);
+        QVERIFY2(all.contains("k98=old") && all.lastIndexOf("k99=old") < all.indexOf("k99=NULL") &&
+                     all.lastIndexOf("k100=old") < all.indexOf("k100=new"),
+                 all);
+    }
+#endif
+
+    void theKeyThatIsSentIsChecked() {
+        QVERIFY(compact() && addOriginals(message(u"tae"_s, u"old"_s, 1) + message(u"tea"_s, u"new"_s, 2) +
+                                          message(u"tae"_s, u"other"_s, 3)));
+        QVERIFY(add(springLetter(u"tae"_s, u"old"_s, 0, 1)));
+        const auto outdated = sendBack(u"--set key=tea"_s);
+        QVERIFY2(outdated.err.contains("its key has a newer value"), outdated.err);
+        QCOMPARE(sendBack(u"--set key=jam"_s).code, 0);
+        QCOMPARE(arrived(u"-o 3 -f %k=%s\\n"_s), "jam=old");
+    }
+
+    void aKeyThatIsSentIsNotListedAsLeftOut() {
+        QVERIFY(add(springLetter(u"tea"_s, u"x"_s, 50, 1)));
+        QCOMPARE(sendBack().code, 0);
+        QVERIFY(add(springLetter(u"tea"_s, u"x"_s, 0, 1)));
+        const auto again = sendBack();
+        QVERIFY2(again.code == 0 && again.err.contains("already sent it") && !again.err.contains("keys left out"),
+                 again.err);
     }
 
     void ownHeadersMakeDeadLetters() {

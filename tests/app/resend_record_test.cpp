@@ -156,6 +156,7 @@ private slots:
         QVERIFY2(fast.code == 0, fast.err);
         const auto fenced = finish(slow);
         QVERIFY2(fenced.code == 0 && fenced.err.contains("left out because admin already sent them"), fenced.err);
+        QVERIFY2(!fenced.err.contains(": 0 messages arrived"), fenced.err);
         QCOMPARE(read(m_topic), values);
     }
 #endif
@@ -202,6 +203,56 @@ private slots:
         QCOMPARE(outcomes(), u"0 2 2 0 0"_s);
     }
 
+    void anOpenTransactionMayHideANewLetter() {
+        QCOMPARE(addLetters(1).size(), 1);
+        QVERIFY(sendBack(u"admin"_s).code == 0 && commit({}, 1));
+        QCOMPARE(outcomes(), u"0 0 1 0 0"_s);
+        QProcess other;
+        other.start(u"kcat"_s,
+                    u"-P -t %1.DLT -K = -X transactional.id=open -b %2 -F"_s.arg(m_topic, m_servers).split(u' ')
+                        << loginOf(u"admin"_s));
+        other.write(QByteArray("other=" + QByteArray(9000, 'x') + '\n').repeated(2)); // kcat reads in blocks.
+        QTRY_VERIFY_WITH_TIMEOUT(
+            read(m_topic + u".DLT"_s, u"-X isolation.level=read_uncommitted -f %k\\n"_s).contains("other"), kWaitMs);
+        QVERIFY(add(letter("order-0", 0)));
+        QCOMPARE(outcomes(), u"0 0 0 0 1"_s);
+        QCOMPARE(finish(other).code, 0);
+        QCOMPARE(outcomes(), u"0 0 0 1 0"_s);
+    }
+
+    void restoredLettersStaySent() {
+        const auto values = addLetters(4);
+        QCOMPARE(sendBack(u"admin"_s, u"--limit 2"_s).code, 0);
+        QVERIFY(change(u"topic delete %1.DLT"_s) && change(u"undo"_s));
+        for (int run = 0; run < 3; ++run)
+            QCOMPARE(sendBack(u"admin"_s, u"--limit 1"_s).code, 0);
+        QCOMPARE(read(m_topic), values);
+    }
+
+    void onlyAFencedRunPromisesNoDuplicates() {
+        QCOMPARE(addLetters(2).size(), 2);
+        QVERIFY(sendBack(u"admin"_s, u"--limit 1"_s).err.contains("exactly once"));
+        const auto plain = sendBack(u"admin"_s, u"--without-transactions"_s);
+        QVERIFY2(plain.err.contains("none is missing") && !plain.err.contains("none was sent twice"), plain.err);
+    }
+
+    void aLoginThatCannotCheckNeedsConsent() {
+        const auto values = addLetters(1);
+        QCOMPARE(sendBack(u"admin"_s).code, 0);
+        QVERIFY(allowAlice(u"--topic %1.DLT"_s) && change(u"topic set %1 cleanup.policy=compact"_s));
+        QVERIFY(change(u"acl add alice --operation Write --operation DescribeConfigs --topic %1"_s));
+        QVERIFY(change(u"acl add alice --operation Describe --topic __samsa_resends"_s));
+        QVERIFY(add(letter("keyed", 7).replace("\"value\"", "\"key\":\"k\",\"value\"")));
+        const auto refused = sendBack(u"alice"_s, u"--offsets 0:1"_s);
+        for (const char* text : {"others have already sent may be sent again", "duplicates", "overwriting"})
+            QVERIFY2(refused.code == 3 && refused.err.contains(text), refused.err);
+        QCOMPARE(read(m_topic), values);
+        const auto sent = sendBack(u"alice"_s, u"--offsets 0:1 --allow duplicates --allow overwriting"_s);
+        QVERIFY2(sent.code == 0 && !sent.err.contains("none was sent twice"), sent.err);
+        QCOMPARE(read(m_topic), values + QByteArrayList{"keyed"});
+        QVERIFY(change(u"acl remove alice --operation Describe --topic __samsa_resends"_s));
+    }
+
     void entriesEndWithTheirLetters() {
         const auto tombstones = [this] {
             return read(u"__samsa_resends"_s, u"-Z -K ="_s).removeIf([this](const QByteArray& line) {
@@ -213,11 +264,11 @@ private slots:
         QVERIFY(change(u"topic delete %1.DLT"_s) && change(u"topic create %1.DLT --partitions 1"_s));
         values += addLetters(1);
         QCOMPARE(sendBack(u"admin"_s).code, 0);
-        QCOMPARE(tombstones(), 1);
+        QCOMPARE(tombstones(), 0); // The earlier topic may yet be restored.
         QVERIFY(change(u"topic purge %1.DLT"_s));
         values += addLetters(1, 1);
         QCOMPARE(sendBack(u"admin"_s).code, 0);
-        QCOMPARE(tombstones(), 2);
+        QCOMPARE(tombstones(), 1);
         QCOMPARE(read(m_topic), values);
     }
 
@@ -225,7 +276,8 @@ private slots:
         auto values = addLetters(2);
         QVERIFY(allowAlice(u"--topic %1"_s));
         const auto sent = sendBack(u"alice"_s);
-        for (const char* text : {"Read and Write on the topic __samsa_resends", "not allowed to use transactions"})
+        for (const char* text : {"Read and Write on the topic __samsa_resends", "not allowed to use transactions",
+                                 "others have already sent may be sent again"})
             QVERIFY2(sent.code == 0 && sent.err.contains(text), sent.err);
         QVERIFY(sendBack(u"alice"_s).err.contains("no open dead letter"));
         QCOMPARE(outcomes(), u"2 0 0 0 0"_s);
@@ -238,6 +290,24 @@ private slots:
         QCOMPARE(outcomes(), u"2 0 0 0 1"_s);
         QCOMPARE(read(m_topic), values);
         QVERIFY(change(u"acl add alice --deny --operation Write --topic __samsa_resends"_s));
+    }
+
+    void aCommitWithoutAnAnswerReachesTheLocalRecord() {
+        const auto values = addLetters(2);
+        QVERIFY(allowAlice(u"--topic %1 --group samsa-replay-"_s) &&
+                change(u"acl add alice --prefixed --operation Write --transactional-id samsa-replay-letters:%1"_s));
+        QVERIFY(QFile::copy(loginOf(u"alice"_s), loginOf(u"shop"_s)));
+        QFile login(loginOf(u"shop"_s));
+        QVERIFY(login.open(QIODevice::Append));
+        login.write("\nclient.id=shop\n"); // Faults spare Samsa's own client ID.
+        login.close();
+        const QString fault = u"cluster fault dev error EndTxn UNKNOWN_SERVER_ERROR --after --client shop --nth 1"_s;
+        QCOMPARE(tests::samsa(fault.split(u' ')).code, 0);
+        const auto sent = sendBack(u"shop"_s);
+        QVERIFY2(sent.code == 0 && sent.err.contains("Only this computer") && sent.err.contains("was interrupted"),
+                 sent.err);
+        QVERIFY(sendBack(u"shop"_s).err.contains("no open dead letter"));
+        QCOMPARE(read(m_topic), values);
     }
 
     void aRewindTakesTheRecordAlong_data() {

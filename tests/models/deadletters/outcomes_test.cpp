@@ -88,6 +88,15 @@ private slots:
         QCOMPARE(messages[1].outcome, Outcome::Open);
     }
 
+    void restoredLettersAreKnownByTheirOriginals() {
+        const auto entry = sent(lettersNaming({5}).letters[0], 20, 1);
+        const ResendRecord record(u"restored"_s, u"ann"_s, {entry});
+        const auto messages = joinLetters(lettersNaming({6, 5}), record);
+        QVERIFY(messages.size() == 2 && messages[0].outcome == Outcome::Open && !messages[1].needsSending());
+        QCOMPARE(joinLetters(lettersNaming({6, 5, 20}), record).last().outcome, Outcome::FailedAgain);
+        QVERIFY(record.expiredKeys({100}).isEmpty() && record.sentRanges().isEmpty());
+    }
+
     void whatEarlierVersionsSentStillCounts() {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"samsa.db"_s);
