@@ -167,6 +167,15 @@ QString reasonWithoutContent(const Plan& plan, const QList<operations::Harm>& ha
                            : Text::tr("its harms were not allowed: %1").arg(names.join(u", "));
 }
 
+/// Says which harms the new plan has that the user has not allowed. It is empty if there are none.
+QString harmSincePlan(const Plan& plan, const Plan& again) {
+    auto harms = again.harms;
+    harms.removeIf([&plan](const operations::Harm& harm) { return plan.allowed.contains(harm.kind); });
+    if (harms.isEmpty())
+        return {};
+    return Text::tr("it would now do harm that the plan did not show. %1").arg(operations::textsOf(harms).join(u' '));
+}
+
 Applied verifyChange(const Pipeline::Setup& setup, const Plan& plan) {
     Applied applied;
     for (const auto pause : kSettlingPauses) {
@@ -293,9 +302,9 @@ Result<Applied> Pipeline::apply(const Plan& plan) const {
         return refuse(m_setup, recorded, again.error(), {}, reasonWithoutContent(plan));
     if (const QString difference = changedSincePlan(plan, *again); !difference.isEmpty())
         return refuse(m_setup, recorded, {ErrorCode::ChangedMeanwhile, {}, difference});
-    if (!operations::checkAllowed(again->harms, plan.allowed))
-        return refuse(m_setup, recorded,
-                      {ErrorCode::ChangedMeanwhile, {}, Text::tr("it would now do harm that the plan did not show")});
+    if (const QString harm = harmSincePlan(plan, *again); !harm.isEmpty())
+        return refuse(m_setup, recorded, {ErrorCode::ChangedMeanwhile, {}, harm}, {},
+                      reasonWithoutContent(plan, again->harms));
 
     const Protection protection = protectionFor(m_setup, *again);
     if (protection.refusal)

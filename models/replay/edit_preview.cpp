@@ -8,6 +8,7 @@
 #include "models/replay/replay_control.h"
 #include "models/replay/rewriter.h"
 #include "models/replay/text.h"
+#include "models/serdes/decode.h"
 
 #include <QRegularExpression>
 #include <QSet>
@@ -89,6 +90,21 @@ void noteFields(EditPreview& editPreview, const client::Record& record, const Ed
             editPreview.fields << path;
 }
 
+QString shownKey(const client::Record& record, const PreviewMaskers& maskers) {
+    constexpr int kKeyLengthMax = 80;
+    const auto key =
+        maskers.shown && maskers.shown->appliesTo(record) ? maskers.shown->maskOrWithhold(record).key : record.key;
+    return key ? serdes::preview(*key, serdes::Format::Automatic, kKeyLengthMax) : QString();
+}
+
+QString problemSentence(const EditPreview::Example& example) {
+    const QString partition = QString::number(example.partition), offset = format::count(example.offset);
+    if (example.key.isEmpty())
+        return ReplayEditsText::tr("Partition %1, offset %2: %3").arg(partition, offset, example.problem);
+    return ReplayEditsText::tr("Key %1 (partition %2, offset %3): %4")
+        .arg(example.key, partition, offset, example.problem);
+}
+
 void look(EditPreview& editPreview, const client::Record& stored, Editor& editor, const PreviewMaskers& maskers) {
     ++editPreview.looked;
     const auto record = maskers.sent ? maskers.sent->mask(stored) : stored;
@@ -97,12 +113,12 @@ void look(EditPreview& editPreview, const client::Record& stored, Editor& editor
     EditPreview::Example example{stored.partition, stored.offset, {}, -1, {}, {}};
     if (shown && record)
         noteFields(editPreview, maskers.shown ? maskers.shown->maskOrWithhold(*record) : *record, editor);
+    if (record && editor.edits().toOriginal && (shown || !made))
+        example.key = shownKey(*record, maskers);
     if (!made) {
         example.problem = record ? shownProblem(made.error(), *record, maskers) : made.error();
         if (editPreview.problemCount++ < EditPreview::kProblemsMax)
-            editPreview.problems << ReplayEditsText::tr("Partition %1, offset %2: %3")
-                                        .arg(stored.partition)
-                                        .arg(format::count(stored.offset), example.problem);
+            editPreview.problems << problemSentence(example);
     } else {
         example.topic = made->topic;
         example.toPartition = made->partition;
@@ -132,6 +148,10 @@ void look(EditPreview& editPreview, const client::Record& stored, Editor& editor
 }
 
 } // namespace
+
+QString EditPreview::Example::title() const {
+    return key.isEmpty() ? Text::tr("partition %1, offset %2").arg(partition).arg(format::count(offset)) : key;
+}
 
 QString generalPath(QString path) {
     static const QRegularExpression index(QStringLiteral("\\[\\d+\\]"));

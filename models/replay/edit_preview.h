@@ -27,7 +27,10 @@ struct EditPreview {
         QString topic; ///< where it goes; empty = the replay's target
         int toPartition = -1;
         QList<Change> changes;
-        QString problem; ///< why it cannot be sent so; a sentence
+        QString problem;  ///< why it cannot be sent so; a sentence
+        QString key = {}; ///< Only a dead letter has it here. It is masked, and one short line.
+        /// The key, or else the partition and the offset.
+        [[nodiscard]] QString title() const;
         bool operator==(const Example&) const = default;
     };
     static constexpr int kExamplesMax = 10;

@@ -199,6 +199,9 @@ QList<Finding> checkEdits(const EditPreview& editPreview, const Edits& edits, bo
         all.append({Level::Blocker, (more == 1 ? Text::tr("%1 more message cannot be changed like this.")
                                                : Text::tr("%1 more messages cannot be changed like this."))
                                         .arg(format::count(more))});
+    if (edits.toOriginal && editPreview.problemCount > 0 && editPreview.problemCount < editPreview.looked)
+        all.append(
+            {Level::Blocker, Text::tr("To repair the other dead letters, choose them by their cause (--cause).")});
     for (const auto& sentence : editPreview.unchecked)
         all.append({Level::Warning, sentence});
     for (const auto& place : editPreview.missed) {

@@ -41,7 +41,7 @@ QList<SendOption> changeOptions() {
          .scope = Scope::Positioned,
          .binding = bindings::edits(Edit::Kind::Replace)},
         {.usage = u"--to-original"_s,
-         .help = Text::tr("Send dead letters back to the topic and partition they failed in, without their error "
+         .help = Text::tr("Send dead letters back to the topic and partition they failed in, without their failure "
                           "headers. Each original is sent once."),
          .commands = Command::Replay,
          .scope = Scope::Positioned,
@@ -140,13 +140,15 @@ QList<SendOption> deadLetterOptions() {
     return {
         {.usage = u"--cause TEXT"_s,
          .help = Text::tr("With --to-original, only dead letters with this cause, as samsa topic dead-letters lists "
-                          "it. A part of its name is enough."),
+                          "it. A part of its name is enough. If no name matches, it looks in the error messages and in "
+                          "the names of wrapped exceptions."),
          .commands = Command::Replay,
          .scope = Scope::Selection,
          .binding = bindings::asContent(bindings::text(&CopyOptions::cause)),
          .needs = "to-original"},
         {.usage = u"--open"_s,
-         .help = Text::tr("With --to-original, only dead letters that nobody has sent again. This is the default."),
+         .help =
+             Text::tr("With --to-original, only dead letters that are open or have failed again. This is the default."),
          .commands = Command::Replay,
          .scope = Scope::Selection,
          .binding = bindings::flag(&CopyOptions::onlyOpen, true),

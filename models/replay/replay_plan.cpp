@@ -101,13 +101,6 @@ void describeLetters(const Prepared& prepared, operations::Plan& plan) {
 constexpr qsizetype kChangesShown = 4; ///< of one message
 
 /// A dead letter is named by its key, and any other message by its place.
-QString exampleTitle(const EditPreview::Example& example, const deadletters::LetterList& letters) {
-    for (const auto& letter : letters.listed)
-        if (letter.partition == example.partition && letter.offset == example.offset && !letter.key.isEmpty())
-            return letter.key;
-    return Text::tr("partition %1, offset %2").arg(example.partition).arg(format::count(example.offset));
-}
-
 /// What the edits are, and what they make of the first messages.
 void describeEdits(const Prepared& prepared, operations::Plan& plan) {
     const Edits& edits = *prepared.order.edits;
@@ -121,7 +114,7 @@ void describeEdits(const Prepared& prepared, operations::Plan& plan) {
     places.removeDuplicates();
     plan.lines.append({Text::tr("changed fields"), {}, places.join(u", ")});
     for (const auto& example : prepared.editPreview->examples) {
-        const QString where = exampleTitle(example, prepared.letters.sent);
+        const QString where = example.title();
         for (const auto& change : example.changes.mid(0, kChangesShown))
             plan.lines.append(
                 {QStringLiteral("%1: %2").arg(where, change.path), change.before, change.after, {}, true});

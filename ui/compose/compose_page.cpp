@@ -347,7 +347,7 @@ QString ComposePage::originText() const {
                              .arg(origin.topic, m_services.session->name(), QString::number(origin.partition),
                                   models::format::count(origin.offset));
     if (origin.isDeadLetter)
-        return tr("From %1. It goes back without its error headers; the dead letter stays.").arg(from);
+        return tr("From %1. It goes back without its failure headers; the dead letter stays.").arg(from);
     const auto destination = m_composer->destination();
     const bool keepsOriginal = destination && !destination->profile.mayBeCompacted();
     return keepsOriginal ? tr("From %1. Sending creates a new message; the original stays.").arg(from)

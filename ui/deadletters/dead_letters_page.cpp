@@ -38,6 +38,14 @@ QString registryUrlOf(const ClusterSession& session) {
     return session.config().client.properties.value(u"schema.registry.url"_s);
 }
 
+Ranges lettersToSend(const Listing& listing) {
+    Ranges letters;
+    for (const auto& row : listing.rows)
+        if (row.needsSending())
+            addLetter(letters, row.letter.partition, row.letter.offset);
+    return models::replay::joined(letters);
+}
+
 } // namespace
 
 DeadLettersPage::DeadLettersPage(shell::PageContext& context, ClusterSession* session, DeadLettersTools tools,
@@ -64,10 +72,10 @@ DeadLettersPage::DeadLettersPage(shell::PageContext& context, ClusterSession* se
         updateActions();
     });
     connect(m_resending, &Resending::changed, this, &DeadLettersPage::followPlan);
-    connect(m_resending, &Resending::ended, this, [this](const QString& topic, const Ranges& sent) {
+    connect(m_resending, &Resending::ended, this, [this](const QString& topic, const Ranges& done) {
         if (topic != m_topic)
             return;
-        m_list->setTicked(sent, false);
+        m_list->setTicked(done, false);
         m_list->showAll();
     });
     followCluster();
@@ -250,16 +258,26 @@ void DeadLettersPage::read() {
 }
 
 void DeadLettersPage::takeListing() {
-    const bool isNew = std::exchange(m_listing, m_feed->listing()) != m_listing;
+    const ListingPtr before = std::exchange(m_listing, m_feed->listing());
     m_causes->setListing(*m_listing, m_feed->hasRead() && certainty().kind != models::Certainty::Kind::AtLeast);
     if (m_wantedTopic == m_topic && m_listing->messageOf(m_wantedLetter) >= 0)
         showLetter(std::exchange(m_wantedLetter, {}));
     showDetails();
     showState();
-    if (isNew)
+    if (before != m_listing) {
+        untickSentSince(*before);
         m_resending->readOutcomes();
+    }
     if (m_wantedSelection && m_feed->hasRead())
         planSelection(*std::exchange(m_wantedSelection, std::nullopt));
+}
+
+/// An open plan follows the ticks, so it drops what a colleague has sent meanwhile.
+void DeadLettersPage::untickSentSince(const Listing& before) {
+    if (m_listing->rows.isEmpty() || m_resending->hasUnfinishedRun())
+        return;
+    if (const Ranges sent = models::replay::without(lettersToSend(before), lettersToSend(*m_listing)); !sent.isEmpty())
+        m_list->setTicked(sent, false);
 }
 
 void DeadLettersPage::showLetter(const QString& place) {
@@ -336,7 +354,7 @@ void DeadLettersPage::showNoLetters() {
     const auto& letters = m_listing->failures.read;
     if (letters.withheld > 0)
         return state->showEmpty(tr("The dead letters are withheld"),
-                                tr("They could not be masked, or the masking rules cover their error headers. %1")
+                                tr("They could not be masked, or the masking rules cover their failure headers. %1")
                                     .arg(m_feed->source().masks.problem)
                                     .trimmed(),
                                 nullptr, u"masked"_s);

@@ -77,6 +77,7 @@ private:
     void forget();
     void read();
     void takeListing();
+    void untickSentSince(const Listing& before);
     void showLetter(const QString& place);
     void showDetails();
     void arrangeSide();

@@ -75,8 +75,8 @@ void LetterDetails::makeLinks() {
         row->addWidget((new widgets::Button(link, theme::ButtonKind::Normal, m_links))->small());
         return link;
     };
-    m_earlier = addLink(tr("Earlier letter"));
-    m_later = addLink(tr("Later letter"));
+    m_earlier = addLink(tr("Earlier dead letter"));
+    m_later = addLink(tr("Later dead letter"));
     m_links->hide();
     body()->addWidget(m_links);
 }

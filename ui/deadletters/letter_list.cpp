@@ -235,8 +235,9 @@ void LetterList::countTicks() {
     const auto& fixed = m_ticks.fixed();
     m_tickedCount = fixed ? models::replay::offsetCountOf(*fixed) : listed;
     const QString count = models::format::count(m_tickedCount);
-    m_count->setText(m_tickedCount == listed ? tr("%1 of %2 ticked").arg(count, models::format::count(rows.size()))
-                                             : tr("%1 ticked, %2 here").arg(count, models::format::count(listed)));
+    m_count->setText(m_tickedCount == listed
+                         ? tr("%1 of %2 ticked").arg(count, models::format::count(rows.size()))
+                         : tr("%1 ticked (%2 in this list)").arg(count, models::format::count(listed)));
     m_table->showTicks(listed == 0 ? Qt::Unchecked : listed == rows.size() ? Qt::Checked : Qt::PartiallyChecked);
     emit ticksChanged();
 }

@@ -154,9 +154,27 @@ models::deadletters::LetterPlan Resending::letters() const {
     return m_parts.isEmpty() ? models::deadletters::LetterPlan() : m_parts.first().letters;
 }
 
+bool Resending::hasUnfinishedRun() const {
+    if (m_stage == Stage::Running || m_stage == Stage::Ended)
+        return !m_task->isFinished();
+    return !m_parts.isEmpty() && m_parts.first().earlier;
+}
+
+/// A plan lists only the first of them, which has to do for a trial.
+Ranges Resending::leftOutByPlan() const {
+    const auto& part = m_parts.first();
+    if (part.order.options.limit == 0)
+        return models::replay::without(m_letters, part.order.ranges);
+    Ranges leftOut;
+    for (const auto& group : part.letters.leftOut)
+        leftOut += rangesOf(group.letters);
+    return leftOut;
+}
+
 void Resending::send() {
     if (m_stage != Stage::Planned)
         return;
+    m_leftOut = leftOutByPlan();
     m_task = replay::startReplayTask(m_cluster.changes, withHarmsAllowed(*m_plan), m_context, [self = QPointer(this)] {
         if (self)
             self->takeEnd();
@@ -184,14 +202,16 @@ void Resending::stop() {
 void Resending::takeEnd() {
     if (!m_task || !m_task->outcome) // It was the run of a topic that the page has left.
         return;
-    const Ranges sent = m_task->isFinished() ? m_task->context->report->ranges.value(m_topic) : Ranges();
+    const Ranges done = m_task->isFinished()
+                            ? models::replay::joined(m_task->context->report->ranges.value(m_topic) + m_leftOut)
+                            : Ranges();
     m_plan = std::unexpected(QString());
     m_parts.clear();
     if (m_stage == Stage::Running) {
         enter(Stage::Ended);
         readOutcomes();
     }
-    emit ended(m_topic, sent);
+    emit ended(m_topic, done);
 }
 
 void Resending::readOutcomes() {

@@ -68,6 +68,8 @@ public:
     [[nodiscard]] models::deadletters::LetterPlan letters() const;
     /// The run, in the stages Running and Ended.
     [[nodiscard]] const replay::ReplayTask* task() const { return m_task.get(); }
+    /// Whether the letters belong to a run that is at work or can be continued.
+    [[nodiscard]] bool hasUnfinishedRun() const;
     /// It is empty until the outcomes of the run have been asked for.
     [[nodiscard]] const std::optional<models::Result<models::deadletters::RunOutcomes>>& outcomes() const {
         return m_outcomes;
@@ -75,13 +77,14 @@ public:
 
 signals:
     void changed();
-    /// A run has ended. `letters` are those that it has sent, and are empty unless it has finished.
+    /// A run has ended. `letters` are those that it has sent or left out, and are empty unless it has finished.
     void ended(const QString& topic, const Ranges& letters);
 
 private:
     void enter(Stage stage);
     void dropPlanning();
     void requestPlan(qint64 limit, const std::function<void()>& planned);
+    [[nodiscard]] Ranges leftOutByPlan() const;
     void takeEnd();
 
     shell::PageContext& m_context;
@@ -91,6 +94,7 @@ private:
     Stage m_stage = Stage::Closed;
     QString m_topic;
     Ranges m_letters;
+    Ranges m_leftOut; ///< The letters that the plan of the last run has left out.
     ResendChoices m_choices;
     std::shared_ptr<models::replay::ReplayContext> m_planning; ///< The plan of any other context is dropped.
     std::expected<models::operations::Plan, QString> m_plan = std::unexpected(QString());

@@ -262,7 +262,7 @@ void EditsPanel::showEditPreview(const EditPreview& editPreview) {
     QList<Row> rows;
     int problems = 0;
     for (const auto& example : editPreview.examples) {
-        const QString message = tr("partition %1, offset %2").arg(example.partition).arg(format::count(example.offset));
+        const QString message = example.title();
         const auto add = [&](const QString& path, const QString& before, const QString& after, bool bad) {
             rows.append({static_cast<int>(rows.size()), message, path, before, after, bad});
         };

@@ -372,7 +372,7 @@ private slots:
         VERIFY_AT(desk, desk.comesToSay(u"Failure 2 of 2"_s));
         QCOMPARE(desk.page->location().view.value(u"selected"_s), u"0:12"_s);
         desk.keepPicture(u"inspector"_s);
-        VERIFY_AT(desk, desk.press(u"Earlier letter"_s) && desk.comesToSay(u"Failure 1 of 2"_s));
+        VERIFY_AT(desk, desk.press(u"Earlier dead letter"_s) && desk.comesToSay(u"Failure 1 of 2"_s));
         QCOMPARE(desk.page->location().view.value(u"selected"_s), u"0:1"_s);
 
         QVERIFY(desk.press(u"Send 11 again…"_s) && desk.press(u"Edit…"_s));
@@ -381,6 +381,9 @@ private slots:
         desk.named<QLineEdit>(u"New value"_s)->setText(u"12"_s);
         desk.named<QLineEdit>(u"Name of the repair"_s)->setText(u"Positive amounts"_s);
         VERIFY_AT(desk, desk.comesToSay(u"Preview of"_s));
+        const auto tables = desk.window.findChild<ui::widgets::Dialog*>()->findChildren<TableView*>();
+        QCOMPARE(tables.size(), 1);
+        QTRY_VERIFY(tables.first()->model()->index(0, 0).data().toString().startsWith(u"o-"));
         desk.keepPicture(u"repair"_s);
         VERIFY_AT(desk, desk.press(u"Use"_s) && desk.comesToSay(u"value.amount = 12"_s));
         // The saved repair is offered in the next plan, and is not applied unasked.
@@ -436,6 +439,34 @@ private slots:
         for (const auto& message : contentOf(u"shipped"_s).sliced(3))
             keys << *message.key;
         QCOMPARE(keys, (QByteArrayList{"o-0", "o-0", "o-1"}));
+    }
+
+    void anOpenPlanDropsWhatAColleagueSends() {
+        QVERIFY(makeFailedOrders("packed", 3));
+        Desk desk(m_servers, u"packed.DLT"_s);
+        VERIFY_AT(desk, desk.press(u"Send 3 again…"_s) && desk.comesToSay(u"3 messages will be sent"_s));
+        Desk colleague(m_servers, u"packed.DLT"_s);
+        const QString selection = colleague.selections.put({u"packed.DLT"_s, {}, {{0, 0, 1}}, 1});
+        colleague.open(u"packed.DLT"_s, {{u"selection"_s, selection}});
+        VERIFY_AT(colleague, colleague.press(u"Send 1 to packed"_s));
+        VERIFY_AT(desk, desk.comesToSay(u"2 messages will be sent"_s));
+        QCOMPARE(desk.cellOf(u"o-0"_s, LetterTable::TickColumn).data(Qt::CheckStateRole).toInt(), Qt::Unchecked);
+    }
+
+    void theResultDoesNotOfferWhatWasLeftOut() {
+        QVERIFY(makeFailedOrders("noted", 2));
+        Desk desk(m_servers, u"noted.DLT"_s);
+        {
+            Desk colleague(m_servers, u"noted.DLT"_s);
+            const QString selection = colleague.selections.put({u"noted.DLT"_s, {}, {{0, 0, 1}}, 1});
+            colleague.open(u"noted.DLT"_s, {{u"selection"_s, selection}});
+            VERIFY_AT(colleague, colleague.press(u"Send 1 to noted"_s) && colleague.comesToSay(u"is waiting"_s));
+        }
+        QTRY_COMPARE_WITH_TIMEOUT(desk.cell(u"o-0"_s, LetterTable::OutcomeColumn), u"Waiting"_s, kWaitMs);
+        desk.clickTick(u"o-0"_s);
+        VERIFY_AT(desk, desk.press(u"Send 2 again…"_s) && desk.comesToSay(u"1 dead letter is left out because"_s));
+        VERIFY_AT(desk, desk.press(u"Send 1 to noted"_s) && desk.comesToSay(u"1 message was sent"_s));
+        VERIFY_AT(desk, !desk.offers(u"Plan the other 1"_s));
     }
 
     void aHarmNeedsItsCheckBox() {
