@@ -148,6 +148,15 @@ int countOf(qint64 number) {
     return static_cast<int>(std::clamp<qint64>(number, 0, INT_MAX));
 }
 
+/// Spring puts the listener's signature, or the words "Listener failed", before the message of the exception.
+QString withoutListenerPrefix(const QString& message) {
+    constexpr QStringView kFailed = u"Listener failed; ", kThrew = u"threw exception; ";
+    QStringView rest = message;
+    while (rest.startsWith(kFailed) || (rest.startsWith(u"Listener method ") && rest.contains(kThrew)))
+        rest = rest.sliced(rest.startsWith(kFailed) ? kFailed.size() : rest.indexOf(kThrew) + kThrew.size());
+    return rest.isEmpty() ? message : rest.toString();
+}
+
 /// Reads the headers `prefix` + "exception-...". A key that could not be deserialized has "key-exception-..." instead.
 void readSpringFailure(const QList<Header>& headers, const QByteArray& prefix, DeadLetter& letter) {
     const auto part = [&](const char* name) {
@@ -157,7 +166,7 @@ void readSpringFailure(const QList<Header>& headers, const QByteArray& prefix, D
     // The container wraps every failure in the same exception, so the cause says more.
     const QString cause = part("cause-fqcn");
     letter.exception = cause.isEmpty() ? part("fqcn") : cause;
-    letter.message = part("message");
+    letter.message = withoutListenerPrefix(part("message"));
     letter.stackTrace = part("stacktrace");
     letter.group = textOf(headers, prefix + "original-consumer-group");
     if (letter.group.isEmpty()) // retries keep it under the other name

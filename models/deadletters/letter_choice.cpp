@@ -17,17 +17,28 @@ void linkToOldestChosen(std::span<ReadLetter*> ofOneOriginal) {
 
 } // namespace
 
-void LetterChoice::note(const client::Record& record, bool isChosen, const QString& shownKey) {
+bool mentions(const DeadLetter& failure, const QString& text) {
+    constexpr QStringView kCausedBy = u"Caused by: ";
+    const auto namesIt = [&](QStringView line) {
+        return line.startsWith(kCausedBy) &&
+               line.sliced(kCausedBy.size()).split(u':').first().contains(text, Qt::CaseInsensitive);
+    };
+    return failure.message.contains(text, Qt::CaseInsensitive) ||
+           std::ranges::any_of(QStringView(failure.stackTrace).split(u'\n'), namesIt);
+}
+
+ReadLetter& LetterChoice::note(const client::Record& record, bool isChosen, const QString& shownKey) {
     auto& letter = m_letters.emplace_back(ReadLetter{record.partition, record.offset, record.timestampMs, shownKey});
     letter.isChosen = isChosen;
     const auto failure = deadLetterOf(record.headers);
     if (!failure)
-        return;
+        return letter;
     letter.exception = *m_names.insert(failure->exception);
     letter.fromTopic = *m_names.insert(failure->topic);
     letter.fromPartition = failure->partition;
     letter.fromOffset = failure->offset;
     letter.original = originalIdOf(*failure, record);
+    return letter;
 }
 
 void LetterChoice::sort() {

@@ -27,6 +27,8 @@ struct ReadLetter {
     QString sentBy = {};
     const ReadLetter* sentThrough = nullptr; ///< Another dead letter of its original that is chosen.
     bool isOriginalGone = false;
+    bool mayLackFields = false; ///< See RestoredLetter.
+    bool mentionsCause = false; ///< Its error text, or an exception that it wraps, has the text that the user chose.
     std::optional<LeftOutLetters::Reason> leftOutFor = {};
 
     [[nodiscard]] auto place() const { return std::tie(partition, offset); }
@@ -34,11 +36,16 @@ struct ReadLetter {
     [[nodiscard]] auto origin() const { return std::tie(fromOffset, fromPartition, fromTopic); }
 };
 
+/// Whether `text` is a part of the error message, or of the class of an exception that the stack trace names as a
+/// cause.
+bool mentions(const DeadLetter& failure, const QString& text);
+
 class LetterChoice {
 public:
     using Predicate = std::function<bool(const ReadLetter&)>;
 
-    void note(const client::Record& record, bool isChosen, const QString& shownKey);
+    /// The result is valid until the next call.
+    ReadLetter& note(const client::Record& record, bool isChosen, const QString& shownKey);
     /// Call it once, after the last note() and before anything else.
     void sort();
     [[nodiscard]] std::vector<ReadLetter>& all() { return m_letters; }

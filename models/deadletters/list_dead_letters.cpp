@@ -122,6 +122,7 @@ public:
         addCauses(topic, failures);
         addWhatIsMissing(topic, failures.read);
         addDoubts(failures);
+        addLost(topic, failures);
         return {};
     }
 
@@ -209,6 +210,21 @@ private:
         for (const auto& [doubt, count] : counts.asKeyValueRange())
             m_notes.append(describe({.counts = {.unknown = count}, .groups = {}, .doubt = doubt}));
         m_notes.removeDuplicates();
+    }
+
+    void addLost(const QString& topic, const Failures& failures) {
+        constexpr qsizetype kOffsetsMax = 100;
+        QStringList offsets;
+        for (const auto& message : failures.messages)
+            if (const Letter& letter = failures.read.letters[message.letter];
+                message.isLost && offsets.size() < kOffsetsMax)
+                offsets << u"%1:%2"_s.arg(letter.partition).arg(letter.offset);
+        if (!offsets.isEmpty())
+            m_commands.append(
+                Text::tr("To send %1 of those that were deleted unread: %2")
+                    .arg(format::count(offsets.size()),
+                         commandOn(m_context, {u"replay"_s, topic, u"--to-original"_s, u"--include-sent"_s,
+                                               u"--offsets"_s, offsets.join(u',')})));
     }
 
     void addWhatIsMissing(const QString& topic, const Letters& letters) {

@@ -81,6 +81,31 @@ void takeOriginal(RestoredLetter& letter, const client::Record& original) {
     letter.original = Original::Found;
 }
 
+/// Spring's JSON serializer writes bytes as a base64 string, and names their type in `typeHeader`. It returns whether
+/// `part` was such a string.
+bool unwrapBytes(std::optional<QByteArray>& part, QList<client::Header>& headers, const QByteArray& typeHeader) {
+    const auto namesBytes = [&](const client::Header& each) { return each.name == typeHeader && each.value == "[B"; };
+    if (!part || part->size() < 2 || !part->startsWith('"') || !part->endsWith('"') ||
+        std::ranges::none_of(headers, namesBytes))
+        return false;
+    const auto bytes =
+        QByteArray::fromBase64Encoding(part->sliced(1).chopped(1), QByteArray::AbortOnBase64DecodingErrors);
+    if (!bytes)
+        return false;
+    part = *bytes;
+    headers.removeIf(namesBytes);
+    return true;
+}
+
+void takeLetterItself(RestoredLetter& letter) {
+    client::Record& record = letter.record;
+    const auto source = letter.failure->source;
+    if (copiesBytes(source) || source == DeadLetter::Source::Samsa || source == DeadLetter::Source::Karafka)
+        return;
+    unwrapBytes(record.key, record.headers, "__Key_TypeId__");
+    letter.mayLackFields = !unwrapBytes(record.value, record.headers, "__TypeId__");
+}
+
 } // namespace
 
 bool RestoredLetter::hasNothingToSend() const {
@@ -136,6 +161,9 @@ Result<QList<RestoredLetter>> Originals::restore(const QList<client::Record>& le
             if (letter->original != Original::Found)
                 letter->original = isDenied ? Original::Unreadable : Original::Gone;
     }
+    for (auto& letter : restored)
+        if (letter.failure && letter.original != Original::Found)
+            takeLetterItself(letter);
     return restored;
 }
 

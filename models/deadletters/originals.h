@@ -23,6 +23,7 @@ struct RestoredLetter {
     client::Record record;
     std::optional<DeadLetter> failure = {}; ///< It is empty if the message is no dead letter.
     Original original = Original::Unknown;
+    bool mayLackFields = false; ///< The original is missing, and the letter may be an object that was serialized again.
 
     /// Whether the original is missing, and the letter lacks the value or the key to take its place.
     [[nodiscard]] bool hasNothingToSend() const;

@@ -136,7 +136,7 @@ Verdict verdictOnMessage(const Failure& message, const Letters& read, const QStr
             continue;
         const Verdict one =
             progress.verdictOn(message.resends.last(), failedGroupOf(read.groups[read.letters[index].group]));
-        if (one.outcome == Outcome::Waiting)
+        if (one.outcome == Outcome::Waiting || one.isLost)
             return one;
         if (one.outcome == Outcome::Unknown)
             all = one;
@@ -151,6 +151,7 @@ Failures judgeFailures(const Letters& read, const ResendRecord& record, ResendPr
             const Verdict verdict = verdictOnMessage(message, read, gap, progress);
             message.outcome = verdict.outcome;
             message.doubt = verdict.doubt;
+            message.isLost = verdict.isLost;
         }
         failures.counts.add(message.outcome);
         failures.byGroup[read.letters[message.letter].group].add(message.outcome);

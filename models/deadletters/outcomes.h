@@ -29,6 +29,7 @@ struct Failure {
     QString doubt = {}; ///< A translated sentence that says why the outcome is unknown.
     qint64 firstFailedMs = client::kUnknown;
     QList<Resend> resends = {}; ///< The oldest first. The outcome is that of the last one.
+    bool isLost = false; ///< Its outcome is unknown, because it was deleted before its group's offset had passed it.
 
     [[nodiscard]] bool needsSending() const { return outcome == Outcome::Open || outcome == Outcome::FailedAgain; }
     bool operator==(const Failure&) const = default;

@@ -4,6 +4,8 @@
 #include "models/deadletters/text.h"
 #include "models/wire/fetch_reader.h"
 
+#include <QDateTime>
+
 namespace models::deadletters {
 namespace {
 
@@ -26,7 +28,8 @@ QStringList groupsMeantBy(const QString& group) {
 ResendProgress::ResendProgress(const LetterTopic& topic, client::ClusterMetadata metadata, const ResendRecord& record)
     : m_config(topic.config)
     , m_metadata(std::move(metadata))
-    , m_cluster(topic.config) {
+    , m_cluster(topic.config)
+    , m_passed(topic.database, topic.clusterId) {
     QMap<QString, ResendTarget> targets;
     for (const auto& entry : record.entries()) {
         if (entry.group.isEmpty())
@@ -38,6 +41,7 @@ ResendProgress::ResendProgress(const LetterTopic& topic, client::ClusterMetadata
             (void)committedBy(group);
         }
     }
+    readStarts(record);
     // The topics are sorted by name, which is usually the order in which a message passes through them.
     for (const auto& [name, target] : targets.asKeyValueRange())
         for (const auto& other : m_metadata.topics) {
@@ -78,12 +82,46 @@ Verdict ResendProgress::verdictOfOffsets(const Resend& resend, const QString& gr
         if (!offsets)
             return {.doubt =
                         Text::tr("The offsets of the group %1 could not be read (%2).").arg(name, offsets.error().why)};
-        if (offsets->value(resend.place) > resend.offset)
-            return {Outcome::Read};
         if (std::any_of(offsets->keyBegin(), offsets->keyEnd(), isOfTarget))
-            return {Outcome::Waiting};
+            return verdictOfCommit(resend, name, offsets->value(resend.place));
     }
     return {.doubt = Text::tr("The group %1 has no committed offsets for %2.").arg(group, resend.place.topic)};
+}
+
+Verdict ResendProgress::verdictOfCommit(const Resend& resend, const QString& group, qint64 committed) {
+    const QString& topic = resend.place.topic;
+    const bool hasPassed = committed > resend.offset;
+    const qint64 start = m_starts.value(resend.place, client::kUnknown);
+    if (start <= resend.offset && !hasPassed)
+        return {Outcome::Waiting};
+    if (m_passed.has(group, resend))
+        return {Outcome::Read};
+    if (start < 0)
+        return {.doubt = Text::tr("The offsets of %1 could not be read.").arg(topic)};
+    if (start <= resend.offset) {
+        m_passed.add(group, resend, start, committed);
+        return {Outcome::Read};
+    }
+    if (!hasPassed)
+        return {.doubt = Text::tr("It was deleted from %1 before %2 reached it, so it has to be sent once more.")
+                             .arg(topic, group),
+                .isLost = true};
+    if (QDateTime::currentMSecsSinceEpoch() - resend.sentMs > PassedRanges::kKeptMs)
+        return {Outcome::Read};
+    return {.doubt = Text::tr("It has been deleted from %1, and %2 may have jumped over it.").arg(topic, group)};
+}
+
+/// Call it after the groups' offsets were read, so that what is still there now was there when they passed it.
+void ResendProgress::readStarts(const ResendRecord& record) {
+    QHash<client::TopicPartition, client::OffsetQuery> queries;
+    for (const auto& entry : record.entries())
+        if (changes::topicIn(m_metadata, entry.target.topic) != nullptr)
+            queries.insert(entry.target, {entry.target, client::OffsetAt::Earliest});
+    if (queries.isEmpty())
+        return;
+    for (const auto& start : m_cluster.offsetsQuickly(queries.values()).value_or(QList<client::OffsetResult>()))
+        if (!start.error)
+            m_starts.insert(start.partition, start.offset);
 }
 
 const Result<ResendProgress::Offsets>& ResendProgress::committedBy(const QString& group) {

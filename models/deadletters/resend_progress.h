@@ -2,6 +2,7 @@
 // How far the groups that failed have come with the messages that were sent again. The calls block.
 
 #include "models/deadletters/outcomes.h"
+#include "models/deadletters/passed_ranges.h"
 #include "models/deadletters/resend_storage.h"
 #include "models/wire/admin_client.h"
 
@@ -10,6 +11,7 @@ namespace models::deadletters {
 struct Verdict {
     Outcome outcome = Outcome::Unknown;
     QString doubt = {};
+    bool isLost = false; ///< See Failure::isLost.
 };
 
 class ResendProgress {
@@ -26,13 +28,17 @@ private:
 
     const Result<Offsets>& committedBy(const QString& group);
     Verdict verdictOfOffsets(const Resend& resend, const QString& group);
+    Verdict verdictOfCommit(const Resend& resend, const QString& group, qint64 committed);
+    void readStarts(const ResendRecord& record);
     Result<void> readRetries(const client::TopicState& retries, const QSet<QString>& groups, const QString& target,
                              qint64 sinceMs);
 
     const client::ClientConfig m_config;
     const client::ClusterMetadata m_metadata;
     wire::AdminClient m_cluster;
-    std::map<QString, Result<Offsets>> m_committed;            ///< By group.
+    PassedRanges m_passed;
+    Offsets m_starts;                               ///< The first offsets of the partitions that messages were sent to.
+    std::map<QString, Result<Offsets>> m_committed; ///< By group.
     QSet<std::pair<client::TopicPartition, qint64>> m_retried; ///< The messages that wait in a retry topic.
     QHash<QString, QString> m_retryDoubts;                     ///< By the topic whose retries could not be read.
 };

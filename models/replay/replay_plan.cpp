@@ -100,7 +100,6 @@ void describeLetters(const Prepared& prepared, operations::Plan& plan) {
 
 constexpr qsizetype kChangesShown = 4; ///< of one message
 
-/// A dead letter is named by its key, and any other message by its place.
 /// What the edits are, and what they make of the first messages.
 void describeEdits(const Prepared& prepared, operations::Plan& plan) {
     const Edits& edits = *prepared.order.edits;

@@ -240,6 +240,13 @@ const QList<Migration>& migrations() {
                        partition, first, until
                 FROM run JOIN sent USING (id) WHERE first < until;
         )sql"},
+        {16, R"sql(
+            -- Offsets that a group had passed while the topic still held them. An empty ID is unknown.
+            CREATE TABLE passed_range (
+                cluster_id TEXT NOT NULL, topic TEXT NOT NULL, topic_id TEXT NOT NULL, group_id TEXT NOT NULL,
+                partition INTEGER NOT NULL, first INTEGER NOT NULL, until INTEGER NOT NULL, seen_ms INTEGER NOT NULL
+            ) STRICT;
+        )sql"},
     };
     return all;
 }

@@ -149,12 +149,54 @@ private slots:
         QVERIFY(add(springLetter(u"k-1"_s, u"{\"id\":1}"_s, 0, 1) +
                     springLetter(u"k-2"_s, u"{\"old\":1,\"id\":9}"_s, 1, 0)));
         const auto sent = sendBack(u"--set value.id=7"_s);
-        for (const char* text : {"k-1, k-2", "k-2: value.id", "1 dead letter is sent as it is"})
+        for (const char* text : {"k-1, k-2", "k-2: value.id", "Warning: 1 dead letter is sent in place of its original",
+                                 "may lack some of its fields"})
             QVERIFY2(sent.code == 0 && sent.err.contains(text), sent.err);
         QCOMPARE(arrived(u"-o 2 -f %k/%h/%s\\n"_s),
                  "k-1/trace=t/{\"id\":7,\"note\":\"kept\"} k-2//{\"old\":1,\"id\":7}");
         const auto log = tests::samsa(u"audit list --json -c dev"_s.split(u' '));
         QVERIFY2(log.code == 0 && log.out.contains(m_topic.toUtf8()) && !log.out.contains("k-1"), log.err);
+    }
+
+    void bytesThatSpringHasWrappedGoBackUnwrapped() {
+        auto headers = originOf(u"kafka_dlt-original-"_s, 7);
+        headers.insert(u"__TypeId__"_s, u"[B"_s);
+        QVERIFY(add(message(u"k"_s, u"\"bm90IGpzb24=\""_s, 1, headers)));
+        const auto sent = sendBack();
+        QVERIFY2(sent.code == 0 && !sent.err.contains("may lack"), sent.err);
+        QCOMPARE(arrived(u"-f %k/%h/%s"_s), "k//not json");
+    }
+
+    void aCauseIsAlsoFoundInTheErrorText() {
+        const auto failed = [this](const QString& key, int offset, const QString& error, const QString& trace = {}) {
+            auto headers = originOf(u"kafka_dlt-original-"_s, offset);
+            headers.insert(u"kafka_dlt-exception-cause-fqcn"_s, u"shop.Failure"_s);
+            headers.insert(u"kafka_dlt-exception-message"_s, error);
+            headers.insert(u"kafka_dlt-exception-stacktrace"_s, trace);
+            return message(key, key, 1, headers);
+        };
+        QVERIFY(add(failed(u"a"_s, 7, u"Listener failed; late"_s, u"at shop.Currency\nCaused by: net.Timeout: x"_s) +
+                    failed(u"b"_s, 8, u"Listener method 'void on()' threw exception; Unknown currency EURO"_s)));
+        const auto listed = tests::samsa(u"topic dead-letters %1 --json -c dev"_s.arg(m_topic).split(u' '));
+        QCOMPARE(listed.json()[u"examples"][0][u"error"].toString(), u"Unknown currency EURO"_s);
+        QCOMPARE(sendBack(u"--cause listener"_s).code, 1);
+        QCOMPARE(sendBack(u"--cause currency"_s).code, 0);
+        QCOMPARE(arrived(), "b");
+        QCOMPARE(sendBack(u"--cause timeout"_s).code, 0);
+        QCOMPARE(arrived(), "b a");
+    }
+
+    void aRefusedRepairNamesTheKeys() {
+        QVERIFY(add(springLetter(u"good"_s, u"{\"id\":1}"_s, 7, 1) + springLetter(u"bad"_s, u"text"_s, 8, 1)));
+        const auto refused = sendBack(u"--set value.id=7"_s);
+        for (const char* text : {"Key bad (partition 0, offset 1)", "(--cause)"})
+            QVERIFY2(refused.code == 3 && refused.err.contains(text), refused.err);
+    }
+
+    void aTopicWithoutLettersPointsToThem() {
+        QVERIFY(addOriginals(message(u"k"_s, u"whole"_s, 1)));
+        const auto refused = command(u"replay %1 --to-original"_s.arg(m_topic));
+        QVERIFY2(refused.code == 3 && refused.err.contains("be in " + m_topic.toUtf8() + ".DLT"), refused.err);
     }
 
     void anEmptyLetterIsNeverSent() {

@@ -253,6 +253,21 @@ private slots:
         QVERIFY(change(u"acl remove alice --operation Describe --topic __samsa_resends"_s));
     }
 
+    void aResendThatWasDeletedUnreadIsNotRead() {
+        QCOMPARE(addLetters(3).size(), 3);
+        QCOMPARE(sendBack(u"admin"_s).code, 0);
+        QVERIFY(commit({}, 1));
+        QCOMPARE(outcomes(), u"0 2 1 0 0"_s);
+        QVERIFY(change(u"topic purge %1"_s));
+        QCOMPARE(outcomes(), u"0 0 1 0 2"_s);
+        const auto listed = run(u"admin"_s, u"topic dead-letters %1"_s);
+        const QByteArray said = listed.out + listed.err;
+        QVERIFY2(said.contains("--include-sent --offsets 0:1,0:2"), said);
+        QCOMPARE(sendBack(u"admin"_s, u"--include-sent --offsets 0:1"_s).code, 0);
+        QVERIFY(commit({}, 4));
+        QCOMPARE(outcomes(), u"0 0 2 0 1"_s);
+    }
+
     void entriesEndWithTheirLetters() {
         const auto tombstones = [this] {
             return read(u"__samsa_resends"_s, u"-Z -K ="_s).removeIf([this](const QByteArray& line) {

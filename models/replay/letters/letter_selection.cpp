@@ -1,5 +1,6 @@
 #include "models/replay/letters/letter_selection.h"
 
+#include "models/base/failure_names.h"
 #include "models/base/format.h"
 #include "models/deadletters/letter_choice.h"
 #include "models/deadletters/letter_reader.h"
@@ -8,6 +9,7 @@
 #include "models/replay/replay_ranges.h"
 #include "models/replay/rewriter.h"
 #include "models/replay/text.h"
+#include "models/wire/admin_client.h"
 #include "models/wire/fetch_reader.h"
 #include "models/wire/shared_connections.h"
 
@@ -30,6 +32,10 @@ Finding visibleNote(const QString& text) {
 Result<void> keepCause(LetterChoice& letters, Prepared& prepared) {
     const Order& order = prepared.order;
     const QStringList causes = letters.causesMatching(order.options.cause);
+    if (causes.isEmpty() && letters.countChosen(&ReadLetter::mentionsCause) > 0) {
+        letters.leaveOut(std::not_fn(&ReadLetter::mentionsCause));
+        return {};
+    }
     if (causes.isEmpty())
         return fail(ErrorCode::NotFound, Text::tr("replay %1").arg(order.sourceTopic),
                     Text::tr("no dead letter in that range has the cause “%1”. To list the causes, run: samsa topic "
@@ -113,12 +119,9 @@ Result<void> applyLimit(Order& order, MessageSelection& selection, ReplayControl
 Result<void> keepOnePerOriginal(LetterChoice& letters, Prepared& prepared) {
     Order& order = prepared.order;
     auto& findings = prepared.findings;
-    // If none is a dead letter, the plan is refused later, and says why.
-    if (letters.countChosen([](const ReadLetter& each) { return each.exception.has_value(); }) > 0)
-        if (const qint64 others = letters.leaveOut([](const ReadLetter& each) { return !each.exception; }); others > 0)
-            findings.append(
-                {Finding::Level::Warning,
-                 Text::tr("Messages without failure headers are left out (%1).").arg(format::count(others))});
+    if (const qint64 others = letters.leaveOut([](const ReadLetter& each) { return !each.exception; }); others > 0)
+        findings.append({Finding::Level::Warning,
+                         Text::tr("Messages without failure headers are left out (%1).").arg(format::count(others))});
     if (!order.options.cause.isEmpty())
         TRY(keepCause(letters, prepared));
     letters.linkOriginals();
@@ -142,11 +145,43 @@ Result<std::unique_ptr<deadletters::LetterReader>> openKeyReader(const Order& or
         deadletters::LetterSource{order.sourceTopic, masks, decoders.key, decoders.value});
 }
 
-QString withoutOriginalText(qint64 count) {
-    return (count == 1 ? Text::tr("%1 dead letter is sent as it is, because its original is gone or cannot be read.")
-                       : Text::tr("%1 dead letters are sent as they are, because their originals are gone or cannot "
-                                  "be read."))
-        .arg(format::count(count));
+/// It looks only at what the masks let the user see.
+bool showsCause(deadletters::LetterReader& reader, const client::Record& record, const QString& cause) {
+    const auto shown = cause.isEmpty() ? std::nullopt : reader.read(record);
+    return shown && deadletters::mentions(shown->failure, cause);
+}
+
+Finding withoutOriginalFinding(qint64 count, bool mayLackFields) {
+    if (mayLackFields)
+        return {Finding::Level::Warning,
+                (count == 1 ? Text::tr("%1 dead letter is sent in place of its original, which is gone or cannot be "
+                                       "read, and may lack some of its fields.")
+                            : Text::tr("%1 dead letters are sent in place of their originals, which are gone or cannot "
+                                       "be read, and may lack some of their fields."))
+                    .arg(format::count(count))};
+    return visibleNote(
+        (count == 1
+             ? Text::tr("%1 dead letter is sent in place of its original, which is gone or cannot be read.")
+             : Text::tr("%1 dead letters are sent in place of their originals, which are gone or cannot be read."))
+            .arg(format::count(count)));
+}
+
+/// It fails if messages are chosen, and none of them is a dead letter.
+Result<void> checkHasLetters(const LetterChoice& letters, const QString& topic, wire::AdminClient& cluster) {
+    if (letters.countChosen([](const ReadLetter& each) { return each.exception.has_value(); }) > 0 ||
+        letters.countChosen([](const ReadLetter&) { return true; }) == 0)
+        return {};
+    const auto metadata = TRY(cluster.metadata());
+    QStringList related;
+    for (const auto& other : metadata.topics)
+        if (isDeadLetterTopicOf(other.name, topic))
+            related << other.name;
+    related.sort();
+    return fail(ErrorCode::Refused, Text::tr("replay %1").arg(topic),
+                related.isEmpty()
+                    ? Text::tr("none of these messages has failure headers that Samsa knows")
+                    : Text::tr("none of these messages is a dead letter. The dead letters of %1 seem to be in %2")
+                          .arg(topic, related.join(u", ")));
 }
 
 /// Narrows the order's ranges to the dead letters that have something to send, and would replace no newer value.
@@ -160,6 +195,7 @@ Result<void> keepSendable(LetterChoice& letters, Prepared& prepared, deadletters
         if (letter == nullptr)
             return;
         letter->isOriginalGone = restored.original != deadletters::RestoredLetter::Original::Found;
+        letter->mayLackFields = restored.mayLackFields;
         if (!letter->isOriginalGone)
             letter->key = keys.keyOf(restored.record);
         if (restored.hasNothingToSend())
@@ -202,11 +238,13 @@ Result<std::optional<MessageSelection>> chooseLetters(Prepared& prepared, wire::
     TRY(readRanges(reading, control, Text::tr("Comparing dead letters: %1 of at most %2"),
                    reading.offsetCount() > kUnscannedOffsetsMax, [&](const client::Record& record) -> Result<bool> {
                        const bool isChosen = covers(order.ranges, record.partition, record.offset);
-                       letters.note(record, isChosen, isChosen ? keys->keyOf(record) : QString());
+                       auto& letter = letters.note(record, isChosen, isChosen ? keys->keyOf(record) : QString());
+                       letter.mentionsCause = isChosen && showsCause(*keys, record, order.options.cause);
                        return true;
                    }));
     letters.sort();
     letters.markSent(resent);
+    TRY(checkHasLetters(letters, order.sourceTopic, cluster));
     TRY(keepOnePerOriginal(letters, prepared));
     TRY(keepSendable(letters, prepared, *keys, control));
     TRY(applyLimit(order, selection, control));
@@ -217,7 +255,7 @@ Result<std::optional<MessageSelection>> chooseLetters(Prepared& prepared, wire::
     reportDoubts(letters, selection.messages, prepared.findings);
     prepared.letters = letters.plan();
     if (const qint64 count = prepared.letters.withoutOriginal; count > 0)
-        prepared.findings.append(visibleNote(withoutOriginalText(count)));
+        prepared.findings.append(withoutOriginalFinding(count, letters.countChosen(&ReadLetter::mayLackFields) > 0));
     prepared.messagesLeft = selection.messages;
     prepared.duplicates = selection.duplicates;
     return selection;
