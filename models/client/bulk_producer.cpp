@@ -335,6 +335,7 @@ Result<void> BulkProducer::send(const Record& record, int partition, const std::
 }
 
 Result<QList<StoredAt>> BulkProducer::flush(std::chrono::milliseconds timeout) {
+    TRY(d->handOverGroups());
     TRY(d->awaitReports(timeout));
     const std::lock_guard lock(d->mutex);
     return d->places.value_or(QList<StoredAt>());

@@ -80,6 +80,7 @@ private:
         const auto& options = m_lines->options();
         transfer.origin = sending::Transfer::Origin::Lines;
         transfer.isStream = true;
+        transfer.wantsTextValues = options.takesAnyText;
         auto& messages = transfer.messages; // One message stands for all of them.
         messages.count = 1;
         ++(draft().key.format == PartFormat::Null ? messages.keyless : messages.keyed);

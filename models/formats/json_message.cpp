@@ -501,6 +501,28 @@ std::expected<std::optional<QByteArray>, QString> bytesOfJson(std::string_view j
     return std::unexpected(Text::tr("It is not valid JSON."));
 }
 
+namespace {
+
+/// The name of the object's field that differs from `name` only in case, unless there are several.
+std::optional<std::string> onlyNameInOtherCase(simdjson::ondemand::object& object, const QString& name) {
+    std::optional<std::string> found;
+    if (object.reset().error())
+        return std::nullopt;
+    for (auto entry : object) {
+        std::string_view each;
+        if (entry.unescaped_key().get(each))
+            return std::nullopt;
+        if (name.compare(QString::fromUtf8(each.data(), std::ssize(each)), Qt::CaseInsensitive) != 0)
+            continue;
+        if (found)
+            return std::nullopt;
+        found = each;
+    }
+    return found;
+}
+
+} // namespace
+
 std::optional<QByteArray> fieldOfJson(std::string_view json, const QString& path) {
     thread_local simdjson::ondemand::parser parser;
     const simdjson::padded_string padded(json);
@@ -509,7 +531,12 @@ std::optional<QByteArray> fieldOfJson(std::string_view json, const QString& path
     const auto open = [&] { return !parser.iterate(padded).get(document) && !document.get_value().get(at); };
     const auto down = [&at](const QString& name) {
         simdjson::ondemand::object object;
-        return !at.get_object().get(object) && !object.find_field_unordered(name.toStdString()).get(at);
+        if (at.get_object().get(object))
+            return false;
+        if (!object.find_field_unordered(name.toStdString()).get(at))
+            return true;
+        const auto other = onlyNameInOtherCase(object, name);
+        return other && !object.reset().error() && !object.find_field_unordered(*other).get(at);
     };
     bool found = open() && down(path); // a name may have points in it
     if (!found && path.contains(u'.') && open()) {

@@ -25,6 +25,20 @@ void addChoices(const CopyOptions& options, QJsonObject& json) {
         json.insert(u"value"_s, options.value.toJson());
 }
 
+QJsonObject openEndsToJson(const QMap<int, qint64>& ends) {
+    QJsonObject json;
+    for (const auto& [partition, end] : ends.asKeyValueRange())
+        json.insert(QString::number(partition), end);
+    return json;
+}
+
+QMap<int, qint64> openEndsFromJson(const QJsonObject& json) {
+    QMap<int, qint64> ends;
+    for (auto it = json.begin(); it != json.end(); ++it)
+        ends.insert(it.key().toInt(), it.value().toInteger());
+    return ends;
+}
+
 QString compactText(const QJsonObject& json) {
     return json.isEmpty() ? QString() : QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
 }
@@ -76,6 +90,12 @@ QString toStored(const Order& order) {
         json.insert(u"targetMarks"_s, decided.targetMarks);
     if (decided.firstJob != 0)
         json.insert(u"firstJob"_s, decided.firstJob);
+    if (!decided.inputDigest.isEmpty())
+        json.insert(u"inputDigest"_s, decided.inputDigest);
+    if (decided.newestMs > 0)
+        json.insert(u"newestMs"_s, decided.newestMs);
+    if (!decided.openEnds.isEmpty())
+        json.insert(u"openEnds"_s, openEndsToJson(decided.openEnds));
     if (json.isEmpty())
         return {};
     if (!options.registry.isEmpty() && !options.registry.contains(u'@')) // An address may contain a password.
@@ -121,6 +141,9 @@ Result<void> readStored(const QString& text, Order& order) {
     decided.refusedAt = json[u"refusedAt"].toString();
     decided.targetMarks = json[u"targetMarks"].toString();
     decided.firstJob = json[u"firstJob"].toInteger();
+    decided.inputDigest = json[u"inputDigest"].toString();
+    decided.newestMs = json[u"newestMs"].toInteger();
+    decided.openEnds = openEndsFromJson(json[u"openEnds"].toObject());
     return {};
 }
 

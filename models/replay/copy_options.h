@@ -61,6 +61,10 @@ struct CopyDecisions {
     QString refusedAt = {};       ///< The message at which a run was refused, so that the next plan's sample has it.
     QString targetMarks = {};     ///< See TargetMarks::toText().
     qint64 firstJob = 0;          ///< The Order::job that an import began with, if it has continued with other input.
+    QString inputDigest = {};     ///< Of an import: how many lines it has, and one digest of them all.
+    qint64 newestMs = 0;          ///< The newest message has at least this timestamp. It is 0 if that is unknown.
+    /// If a transaction held back a replay without an end: by partition, the offset at which its plan ended.
+    QMap<int, qint64> openEnds = {};
     bool operator==(const CopyDecisions&) const = default;
 };
 

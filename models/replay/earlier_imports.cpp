@@ -1,6 +1,7 @@
 #include "models/replay/earlier_imports.h"
 
 #include "models/base/format.h"
+#include "models/replay/edits.h"
 #include "models/replay/piped_input.h"
 #include "models/replay/replay_history.h"
 #include "models/replay/request_text.h"
@@ -14,6 +15,7 @@ namespace models::replay {
 namespace {
 
 constexpr int kUnfinishedExaminedMax = 200;
+constexpr int kFinishedExaminedMax = 5'000;
 
 bool isSameFile(const Order& order, const StoredReplay& earlier) {
     return !isPipedInput(order.file) && QFileInfo(order.file) == QFileInfo(earlier.sourceServers);
@@ -65,7 +67,65 @@ std::optional<Finding> compareWithUnfinished(const Prepared& prepared, const Sto
     return std::nullopt;
 }
 
+/// If the plan's input begins with all lines of this finished import, and goes to its topic, it returns their number.
+qint64 linesOfFinished(const Prepared& prepared, const StoredReplay& earlier) {
+    const Order& order = prepared.order;
+    const bool isRestarted = earlier.id == order.replaces && order.restart != Order::Restart::None;
+    if (earlier.state != ReplayState::Done || earlier.tally.sent == 0 || earlier.targetTopic != order.targetTopic ||
+        isRestarted)
+        return 0;
+    const CopyDecisions then = fromStored(earlier.options).value_or(StoredOptions()).decided;
+    const bool isSameTopic = then.targetTopicId.isEmpty() || prepared.target.topicId.isEmpty()
+                                 ? earlier.targetServers == order.target.bootstrapServers
+                                 : then.targetTopicId == prepared.target.topicId;
+    const qint64 lines = then.inputDigest.section(u' ', 0, 0).toLongLong();
+    return isSameTopic && then.inputDigest == inputDigestOf(prepared.source.file, lines) ? lines : 0;
+}
+
+/// The same lines give other messages if they are read or edited in another way.
+bool makesSameMessages(const Order& order, const StoredReplay& earlier) {
+    const auto digestOfEdits = [](const std::shared_ptr<const Edits>& edits) {
+        return edits && !edits->isEmpty() ? std::optional(edits->digest()) : std::nullopt;
+    };
+    return earlier.request.section(u' ', 2) == order.request.section(u' ', 2) &&
+           digestOfEdits(earlier.edits) == digestOfEdits(order.edits);
+}
+
+Finding repeatedImport(const Prepared& prepared, const StoredReplay& earlier, qint64 lines) {
+    const FileFacts& file = prepared.source.file;
+    QString text = Text::tr("This input repeats the messages that were imported from %1 into %2 by %3 (%4): they will "
+                            "be duplicated.")
+                       .arg(earlier.sourceTopic, earlier.targetTopic, format::dateTime(earlier.updatedMs),
+                            format::count(earlier.tally.sent));
+    if (file.lines > lines && file.format.framing == formats::Framing::Lines && !isForgotten(earlier))
+        text += u' ' + Text::tr("To send only the new ones, import what 'tail -n +%1' prints of it.").arg(lines + 1);
+    return Finding::harm(HarmKind::Duplicates, text);
+}
+
 } // namespace
+
+QString inputDigestOf(const FileFacts& file, qint64 lines) {
+    return QStringLiteral("%1 %2").arg(lines).arg(file.digests.ofFirst(lines), 0, 16);
+}
+
+QList<Finding> checkFinishedImports(const Prepared& prepared, ReplayStore& store) {
+    if (prepared.order.file.isEmpty() || !prepared.target.exists || prepared.target.isEmpty)
+        return {};
+    const auto newest = store.newest(kFinishedExaminedMax);
+    if (!newest)
+        return {{Finding::Level::Warning,
+                 Text::tr("Samsa could not look for earlier imports: %1").arg(newest.error().why)}};
+    for (const auto& listed : *newest) {
+        const qint64 lines = linesOfFinished(prepared, listed);
+        if (lines == 0)
+            continue;
+        auto earlier = store.find(listed.id).value_or(std::nullopt).value_or(listed);
+        if (makesSameMessages(prepared.order, earlier) &&
+            findEarlierMessages(earlier, prepared) != EarlierMessages::Gone)
+            return {repeatedImport(prepared, earlier, lines)};
+    }
+    return {};
+}
 
 Result<QList<StoredReplay>> unfinishedImports(const Order& order, ReplayStore& store) {
     const auto newest = TRY(store.newest(kUnfinishedExaminedMax, true));

@@ -5,6 +5,7 @@
 #include "models/client/registry_settings.h"
 #include "models/providers/provider_admin.h"
 #include "models/replay/copy_checks.h"
+#include "models/replay/earlier_imports.h"
 #include "models/replay/edit_preview.h"
 #include "models/replay/export_findings.h"
 #include "models/replay/letters/letter_selection.h"
@@ -22,6 +23,7 @@
 #include "models/wire/batch_producer.h"
 #include "models/wire/fetch_reader.h"
 
+#include <QDateTime>
 #include <QFileInfo>
 #include <QRandomGenerator>
 #include <algorithm>
@@ -135,6 +137,26 @@ void decideTransactions(Prepared& prepared, bool areDenied) {
     prepared.transactional = wanted && !areDenied;
 }
 
+/// A later plan tells by this time whether retention can have deleted the messages.
+void noteNewestTimestamp(Prepared& prepared) {
+    if (prepared.earlier)
+        return;
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    const qint64 newestMs = prepared.order.options.keepTimestamps ? prepared.source.sample.newestMs : -1;
+    prepared.order.decided.newestMs = newestMs < 0 ? nowMs : std::min(newestMs, nowMs);
+}
+
+QList<Finding> checkKeyField(const Prepared& prepared) {
+    const FileFacts& file = prepared.source.file;
+    const QString& field = prepared.order.reading.keyField;
+    if (field.isEmpty() || prepared.earlier || file.messages == 0 || file.keyless < file.messages)
+        return {};
+    return {
+        {Level::Blocker,
+         Text::tr("No message has a value in the field “%1”, so none would get a key. Check its spelling.").arg(field),
+         ErrorCode::Invalid}};
+}
+
 /// A file instead of a topic: every line is looked at, so nothing of it is a guess.
 Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, ReplayControl& control, PlanMemory& memory) {
     Prepared prepared;
@@ -177,7 +199,9 @@ Result<Prepared> prepareFileReplay(const Order& asked, ReplayStore& store, Repla
         decideTransactions(prepared, wire::isTransactionalIdDenied(order.target, groupOf(order.id)));
     }
     planTargetTopic(prepared);
-    prepared.findings = judge(order, source, prepared.target, prepared.transactional);
+    order.decided.inputDigest = inputDigestOf(file, file.lines);
+    noteNewestTimestamp(prepared);
+    prepared.findings = judge(order, source, prepared.target, prepared.transactional) + checkKeyField(prepared);
     if (!prepared.blocked() && !prepared.done()) {
         const auto newest = sampleOfTarget(prepared, memory, order.targetTopic, prepared.target).get();
         memory.samples.insert(order.targetTopic, newest);
@@ -396,6 +420,22 @@ sending::KeySample sourceKeysToFollow(const Order& order, const sending::KeySamp
     return read && found && detectPartitioner(chosen).matches.value(*found) == chosen.keys.size() ? more : chosen;
 }
 
+/// Waits a moment for open transactions, and returns what they still hold back. The run extends the ranges later if
+/// the plan cannot.
+Result<QList<Range>> awaitWholeTransactions(Prepared& prepared, client::RecordReader& reader,
+                                            const QList<Range>& heldBack, ReplayControl& control) {
+    Order& order = prepared.order;
+    const auto rest = TRY(awaitTransactions(reader, order.sourceTopic, heldBack, control));
+    if (rest.isEmpty())
+        TRY(extendPastTransactions(order, reader));
+    else if (selectsByContent(order))
+        order.decided.openEnds.clear();
+    // Later, the end of the transaction would lie among the replay's own copies.
+    if (!order.decided.openEnds.isEmpty() && prepared.withinCluster && order.sourceTopic == order.targetTopic)
+        return cannotSelectYet(order.sourceTopic, rest);
+    return rest;
+}
+
 /// Decides the ranges of a new replay. Returns what it found out if it had to read messages for that.
 Result<std::optional<MessageSelection>> chooseMessages(Prepared& prepared, wire::AdminClient& cluster,
                                                        client::RecordReader& reader, const client::TopicState& topic,
@@ -406,7 +446,7 @@ Result<std::optional<MessageSelection>> chooseMessages(Prepared& prepared, wire:
     if (hadRanges || !order.planned)
         heldBack = TRY(fillRanges(order, cluster, reader, topic));
     if (!order.planned)
-        heldBack = TRY(awaitTransactions(reader, order.sourceTopic, heldBack, control));
+        heldBack = TRY(awaitWholeTransactions(prepared, reader, heldBack, control));
     if (prepared.newTopic)
         order.alreadySent.clear();
     if (!order.planned && !order.options.distinct.isEmpty()) {
@@ -608,6 +648,7 @@ Result<Prepared> prepareReplay(const Order& asked, ReplayStore& store, ReplayCon
         source.sample.widen({.oldestMs = selection->oldestMs, .newestMs = selection->newestMs});
     }
     planTargetTopic(prepared); // The sample may have raised the size of the largest message.
+    noteNewestTimestamp(prepared);
 
     auto& findings = prepared.findings;
     if (order.chosen && !resumes && !order.edits && sampled.messages.isComplete &&

@@ -6,6 +6,7 @@
 #include "models/base/error.h"
 
 #include <QList>
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string_view>
@@ -28,6 +29,11 @@ public:
     }
     /// The number of the first line that differs or that either input lacks, if there is one among the first `count`.
     [[nodiscard]] std::optional<qint64> firstDifference(const InputDigests& other, qint64 count) const;
+    /// One digest of the first `count` lines, or of all if there are fewer.
+    [[nodiscard]] Digest ofFirst(qint64 count) const {
+        const auto lines = static_cast<std::size_t>(std::clamp<qint64>(count, 0, m_digests.size()));
+        return of({reinterpret_cast<const char*>(m_digests.constData()), lines * sizeof(Digest)});
+    }
     /// The digests of the first `count` lines, in ascending order.
     [[nodiscard]] QList<Digest> sorted(qint64 count) const;
 

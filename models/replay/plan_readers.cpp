@@ -77,9 +77,6 @@ QList<operations::Affected> readersOf(const QList<Prepared>& parts, const wire::
     else if (!completeness.isExact())
         affected.append({Kind::Clients, Text::tr("Other groups"),
                          Text::tr("There may be more, because %1.").arg(completeness.reason), true});
-    else if (affected.isEmpty())
-        affected.append(
-            {Kind::Clients, Text::tr("Groups"), Text::tr("No group reads %1.").arg(changes::someOf(readers.topics))});
     return affected;
 }
 

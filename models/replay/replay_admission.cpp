@@ -42,6 +42,7 @@ Result<void> describeFileMessages(Prepared& part, const ReplayControl& control, 
     transfer.origin = Transfer::Origin::File;
     transfer.byKey = !keepsPartitions(part) || file.placed < file.messages;
     transfer.areEncoded = file.encoder && file.alreadyEncoded == 0;
+    transfer.wantsTextValues = part.order.reading.valuesAsText;
     transfer.encodesKeys = transfer.areEncoded && !file.keyEncoding.isEmpty();
     if (transfer.checksOnlyLimits)
         return {};

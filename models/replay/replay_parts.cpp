@@ -103,6 +103,9 @@ Result<Report> run(const client::ApprovedPlan& approved, operations::Context& co
             total.leftOut += report.leftOut;
             total.arrivals.insert(report.arrivals);
             addTally(total.tally, report.tally);
+            if (!part.order.decided.openEnds.isEmpty()) // The run may have extended the ranges.
+                if (const auto stored = TRY(store.find(part.order.id)))
+                    part.order.ranges = stored->ranges;
         }
         total.ranges.insert(part.order.sourceTopic, part.order.ranges);
         others.tally = total.tally;

@@ -100,6 +100,13 @@ void describeLetters(const Prepared& prepared, operations::Plan& plan) {
 
 constexpr qsizetype kChangesShown = 4; ///< of one message
 
+QString shortenedExample(const QString& text) {
+    constexpr qsizetype kCharactersShown = 200;
+    if (text.size() <= kCharactersShown)
+        return text;
+    return text.left(kCharactersShown - (text[kCharactersShown].isLowSurrogate() ? 1 : 0)) + u'…';
+}
+
 /// What the edits are, and what they make of the first messages.
 void describeEdits(const Prepared& prepared, operations::Plan& plan) {
     const Edits& edits = *prepared.order.edits;
@@ -115,8 +122,11 @@ void describeEdits(const Prepared& prepared, operations::Plan& plan) {
     for (const auto& example : prepared.editPreview->examples) {
         const QString where = example.title();
         for (const auto& change : example.changes.mid(0, kChangesShown))
-            plan.lines.append(
-                {QStringLiteral("%1: %2").arg(where, change.path), change.before, change.after, {}, true});
+            plan.lines.append({QStringLiteral("%1: %2").arg(where, change.path),
+                               shortenedExample(change.before),
+                               shortenedExample(change.after),
+                               {},
+                               true});
         if (const qsizetype more = example.changes.size() - kChangesShown; more > 0)
             plan.lines.append({where,
                                {},
@@ -319,6 +329,9 @@ void describeWhole(const QList<Prepared>& parts, operations::Plan& plan) {
         plan.lines.append({Text::tr("speed"), {}, speedText(parts)});
     if (!rulesOf(parts).isEmpty())
         plan.details.append(Text::tr("If a message cannot be masked, the copy stops before sending it."));
+    if (std::ranges::any_of(parts, [](const Prepared& part) { return !part.order.decided.openEnds.isEmpty(); }))
+        plan.consequences.append(Text::tr("So that no transaction is cut, the replay also sends what is committed "
+                                          "after these offsets, up to the time when it is no longer held back."));
     if (parts.first().earlier) {
         qint64 sent = 0;
         for (const auto& part : parts)
@@ -421,6 +434,8 @@ void describeReaders(const QList<Prepared>& parts, const QString& cluster, const
     const auto& groups = memory.groups.get();
     plan.headline = headlineOf(parts, cluster, groups);
     plan.affected = readersOf(parts, groups);
+    if (plan.affected.isEmpty() && !parts.first().newTopic)
+        plan.details.append(Text::tr("No group reads %1.").arg(plan.target));
 }
 
 /// The pipeline cannot word this command, because it names the source's cluster and may hold a filter's literals.

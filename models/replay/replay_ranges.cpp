@@ -4,6 +4,7 @@
 #include "models/base/task.h"
 #include "models/base/time_as_offset.h"
 #include "models/replay/edit_preview.h"
+#include "models/replay/edits.h"
 #include "models/replay/letters/letter_source.h"
 #include "models/replay/message_selection.h"
 #include "models/replay/replay_control.h"
@@ -108,12 +109,16 @@ Result<QList<Range>> fillRanges(Order& order, wire::AdminClient& cluster, client
     const Edges committed = TRY(wire::committedExtents(reader, order.sourceTopic, partitions, kExtentTimeout));
     const bool areAllCommitted = !order.ranges.isEmpty() && outsideOf(committed, order.ranges).heldBack.isEmpty();
     const Edges edges = areAllCommitted ? committed : TRY(withUncommitted(committed, cluster, order.sourceTopic));
+    QMap<int, qint64> openEnds;
     if (order.ranges.isEmpty()) {
         const auto from = TRY(startOffsets(cluster, order.sourceTopic, order.from, edges));
         const qint64 until =
             order.until.kind == Bound::Kind::Offset ? order.until.value : std::numeric_limits<qint64>::max();
         for (auto it = edges.cbegin(); it != edges.cend(); ++it)
             order.ranges.append({it.key(), std::max(it->first, from.value(it.key())), std::min(it->second, until)});
+        if (order.until.kind != Bound::Kind::Offset && !(order.edits && order.edits->toOriginal))
+            for (const auto& range : std::as_const(order.ranges))
+                openEnds.insert(range.partition, std::max(range.first, range.until));
     } else {
         for (const auto& range : order.ranges)
             if (!edges.contains(range.partition) || range.first < edges.value(range.partition).first ||
@@ -125,7 +130,22 @@ Result<QList<Range>> fillRanges(Order& order, wire::AdminClient& cluster, client
                                 .arg(range.partition));
     }
     order.ranges = joined(order.ranges);
-    return outsideOf(committed, order.ranges).heldBack;
+    const auto heldBack = outsideOf(committed, order.ranges).heldBack;
+    if (!order.planned)
+        order.decided.openEnds = heldBack.isEmpty() ? QMap<int, qint64>() : openEnds;
+    return heldBack;
+}
+
+Result<void> extendPastTransactions(Order& order, client::RecordReader& reader) {
+    auto& ends = order.decided.openEnds;
+    if (ends.isEmpty())
+        return {};
+    const Edges committed = TRY(wire::committedExtents(reader, order.sourceTopic, ends.keys(), kExtentTimeout));
+    for (const auto& [partition, end] : ends.asKeyValueRange())
+        order.ranges.append({partition, end, std::max(end, committed.value(partition).second)});
+    order.ranges = joined(order.ranges);
+    ends.clear();
+    return {};
 }
 
 Result<UnavailableOffsets> findUnavailable(client::RecordReader& reader, const QString& topic,

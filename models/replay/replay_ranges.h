@@ -31,6 +31,9 @@ Result<UnavailableOffsets> findUnavailable(client::RecordReader& reader, const Q
 /// Waits a few seconds at most for the transactions that hold these offsets back. Returns those that are still held.
 Result<QList<Range>> awaitTransactions(client::RecordReader& reader, const QString& topic, QList<Range> heldBack,
                                        ReplayControl& control);
+/// A transaction that held a replay back may have written more after the plan, also to other partitions. So once it
+/// has ended, this extends the ranges from `decided.openEnds` to all that is committed, and clears those.
+Result<void> extendPastTransactions(Order& order, client::RecordReader& reader);
 /// A sentence about offsets that are held back.
 QString heldBackText(const QString& topic, const QList<Range>& heldBack);
 /// The refusal of a replay that chooses messages by their content. Only its offsets are stored, so it could not choose

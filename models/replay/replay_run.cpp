@@ -9,6 +9,7 @@
 #include "models/replay/run/message_step.h"
 #include "models/replay/run/run_input.h"
 #include "models/replay/run/run_ledger.h"
+#include "models/replay/run/send_window.h"
 #include "models/replay/text.h"
 #include "models/replay/topic_source.h"
 #include "models/sending/batch_gate.h"
@@ -78,6 +79,8 @@ private:
     Result<Report> carryOut() {
         m_tally = TRY(m_ledger->open());
         TRY(start());
+        if (TRY(m_input.extendIfReleased()))
+            TRY(openInput());
         TRY(m_input.letters().findNewerValues(m_prepared, m_cursor.left(), m_control));
         m_input.resetTimeout();
         TRY(sendAll());
@@ -210,6 +213,7 @@ private:
             }
             m_hasAborted = true;
             m_scale = 1;
+            m_window.noteFailure();
             m_progress.setWaiting(error.toString());
             m_control.waitFor(500ms * failures);
         }
@@ -285,7 +289,7 @@ private:
         if (batch.whole)
             return forward(*batch.whole, portion);
         for (const auto& record : batch.records) {
-            portion.isCut = mustCut(portion);
+            portion.isCut = TRY(isTargetSlow(portion)) || mustCut(portion);
             if (portion.isCut)
                 return {};
             if (!m_cursor.isReading(record.partition))
@@ -302,6 +306,15 @@ private:
     /// A letter that somebody else has sent also has a newer value, so that reason comes first.
     bool passesOver(const client::Record& record) {
         return m_resend && (m_resend->wasSent(record.partition, record.offset) || m_input.letters().passesOver(record));
+    }
+
+    /// Waits for the target if the portion has filled the window. If that takes long, the portion has to end.
+    Result<bool> isTargetSlow(const Portion& portion) {
+        if (!m_window.isFull(portion.bytes) || !m_order.canBeReadAgain())
+            return false;
+        const auto before = Clock::now();
+        TRY(m_target.sender().flush(m_prepared.transactional ? 60s : 320s));
+        return m_window.noteAcknowledged(portion.bytes, Clock::now() - before);
     }
 
     /// At a slow rate a batch takes long, and a transaction must end long before its coordinator aborts it.
@@ -332,6 +345,7 @@ private:
         portion.messages += passed.batch().count;
         portion.bytes += passed.contentBytes();
         m_cursor.moveTo(passed.batch().partition, passed.batch().next());
+        TRY(isTargetSlow(portion)); // A long wait has used up the portion's time.
         return {};
     }
 
@@ -372,7 +386,9 @@ private:
             noteUnseenRetries(portion.messages);
         if (m_resend)
             TRY(m_resend->write(m_target.sender()));
+        const auto before = Clock::now();
         const auto arrivals = TRY(m_target.commit({m_cursor.positions(), m_tally, m_order.job}));
+        m_window.noteAcknowledged(portion.bytes, Clock::now() - before);
         if (m_resend)
             TRY(m_resend->finishPortion());
         for (const auto& [partition, arrival] : arrivals.asKeyValueRange())
@@ -446,6 +462,7 @@ private:
     std::unique_ptr<RunLedger> m_ledger;
     std::optional<ResendRun> m_resend;
     Throttle m_throttle;
+    SendWindow m_window;
     Tally m_tally;            ///< It includes the portion that is being committed.
     TargetPosition m_arrived; ///< What the target has acknowledged.
     client::Arrivals m_arrivals;

@@ -65,7 +65,7 @@ public:
     /// Marks all of them as done, or none.
     Result<void> setDone(const QStringList& ids);
     Result<void> setOptions(const Order& order);
-    /// Gives a stored import the file, the request and the ranges of the order.
+    /// Gives a stored run the source, the request and the ranges of the order.
     Result<void> setInput(const Order& order);
     /// Deletes everything about a replay, so that its name can be used again.
     Result<void> remove(const QString& id);

@@ -156,8 +156,8 @@ void noteRestart(Prepared& prepared) {
     if (order.restart == Order::Restart::None)
         return;
     const QString text =
-        Text::tr("%1 has lost messages that %2 had sent, because it was deleted, rewound or truncated. Sending starts "
-                 "over.")
+        Text::tr("%1 has lost messages that %2 had sent, because it was deleted, purged, rewound or truncated. "
+                 "Sending starts over.")
             .arg(order.targetTopic, order.replaces);
     if (order.restart == Order::Restart::MayRepeat && !prepared.target.isEmpty)
         prepared.findings.prepend(Finding::harm(
@@ -263,6 +263,8 @@ void warnOfEarlierRuns(Prepared& prepared, ReplayStore& store) {
     const auto ofUnfinished = checkUnfinishedImports(prepared, store);
     prepared.findings += ofUnfinished;
     const auto before = sentBefore(store, prepared.order).value_or(std::nullopt);
+    if (!before && ofUnfinished.isEmpty())
+        prepared.findings += checkFinishedImports(prepared, store);
     if (!before || prepared.target.isEmpty)
         return;
     const QString count = format::count(before->offsets), when = format::dateTime(before->whenMs);

@@ -56,6 +56,22 @@ bool TargetMarks::showTotalLoss(const EndOffsets& ends) const {
     return true;
 }
 
+bool TargetMarks::showDeletion(const EndOffsets& firsts) const {
+    for (qsizetype partition = 0; partition < std::min(firsts.size(), start.size()); ++partition)
+        if (start[partition] >= 0 && std::min(firsts[partition], latest.value(partition)) > start[partition])
+            return true;
+    return false;
+}
+
+bool TargetMarks::showTotalDeletion(const EndOffsets& firsts) const {
+    if (!areKnown(latest) || !areKnown(firsts))
+        return false;
+    for (qsizetype partition = 0; partition < latest.size(); ++partition)
+        if (firsts.value(partition) < latest[partition])
+            return false;
+    return true;
+}
+
 QString TargetMarks::toText() const {
     return QStringList{endOffsetsText(start), endOffsetsText(latest), QString::number(sentAtStart)}.join(u' ');
 }

@@ -21,6 +21,10 @@ struct TargetMarks {
     [[nodiscard]] bool showLoss(const EndOffsets& ends, qint64 sent) const;
     /// Whether the topic is back where it was before the first message.
     [[nodiscard]] bool showTotalLoss(const EndOffsets& ends) const;
+    /// Whether a partition that has grown now begins later than it ended before the run. `firsts` are start offsets.
+    [[nodiscard]] bool showDeletion(const EndOffsets& firsts) const;
+    /// Whether every partition now begins after the run's messages.
+    [[nodiscard]] bool showTotalDeletion(const EndOffsets& firsts) const;
 
     [[nodiscard]] QString toText() const;
     /// Any other text gives empty marks, which show no loss.

@@ -28,6 +28,21 @@ Result<QList<Finding>> checkCompressedSizes(const Transfer& transfer) {
     return findings;
 }
 
+/// Advises compression if it makes all messages fit that are too large without it.
+Result<QList<Finding>> adviseCompression(const Transfer& transfer) {
+    const qint64 limit = transfer.target.messageBytesMax().value_or(INT64_MAX);
+    if (!transfer.visit || transfer.messages.largestBatchBytes <= limit || isLimitedAfterCompression(transfer))
+        return QList<Finding>();
+    std::optional<bool> helps;
+    TRY(transfer.visit([&](const client::Record& record, int) {
+        if (helps.value_or(true) && batchBytesOf(record) > limit)
+            helps = wouldFitCompressed(record, transfer);
+    }));
+    if (!helps.value_or(false))
+        return QList<Finding>();
+    return QList<Finding>{{Finding::Level::Blocker, Text::tr("It would fit with compression (-z zstd).")}};
+}
+
 } // namespace
 
 bool Admission::mayHideSubstitutes(const Transfer& transfer, const operations::ClusterInfo& cluster) {
@@ -157,6 +172,7 @@ Result<AdmissionPointer> admit(operations::Context& context, Transfer transfer, 
     std::shared_ptr<Admission> admission(new Admission(std::move(transfer)));
     admission->m_findings = checkLimits(admission->m_transfer, QDateTime::currentMSecsSinceEpoch());
     admission->m_findings += TRY(checkCompressedSizes(admission->m_transfer));
+    admission->m_findings += TRY(adviseCompression(admission->m_transfer));
     if (earlier)
         admission->m_inspection = earlier->m_inspection;
     else if (!admission->isBlocked())

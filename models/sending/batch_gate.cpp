@@ -19,7 +19,8 @@ std::optional<qint64> contentBytesOf(const wire::RawRecord& record) {
 } // namespace
 
 bool BatchGate::fits(const wire::ScanBatch& batch) const {
-    if (std::ssize(batch.records) < kForwardedBytesMin || !wire::isWhole(batch) ||
+    // A batch that fits only because it is compressed may hold a message that cannot be sent in any other way.
+    if (std::ssize(batch.records) < std::min(kForwardedBytesMin, m_rules.bytesMax) || !wire::isWhole(batch) ||
         batch.partition >= m_rules.partitionCount || std::ssize(batch.wire) > m_rules.bytesMax)
         return false;
     const QString codec = wire::codecNameOf(batch);

@@ -38,9 +38,17 @@ qint64 limitedBytesOf(const client::Record& record, const Transfer& transfer) {
         return plainBytes;
     // A broker checks a batch as it arrives, and again if it changes the codec.
     const QString sent = codecOf(transfer), stored = storedCodec(transfer.target);
-    const qint64 sentBytes = wire::packedBytesOf(record, sent);
-    const bool isRepacked = !stored.isEmpty() && stored != sent;
-    return std::min(plainBytes, isRepacked ? std::max(sentBytes, wire::packedBytesOf(record, stored)) : sentBytes);
+    // Both producers send a message near the limit uncompressed if that is smaller.
+    const qint64 sentBytes = std::min(plainBytes, wire::packedBytesOf(record, sent));
+    return stored.isEmpty() ? sentBytes : std::max(sentBytes, wire::packedBytesOf(record, stored));
+}
+
+bool wouldFitCompressed(const client::Record& record, const Transfer& transfer) {
+    if (wire::compresses(codecOf(transfer)))
+        return false;
+    Transfer compressed{.target = {.settings = transfer.target.settings}};
+    compressed.config.properties.insert(u"compression.type"_s, u"zstd"_s);
+    return limitedBytesOf(record, compressed) <= transfer.target.messageBytesMax().value_or(0);
 }
 
 } // namespace models::sending

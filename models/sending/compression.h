@@ -16,5 +16,7 @@ QString storedCodec(const TopicProfile& target);
 bool isLimitedAfterCompression(const Transfer& transfer);
 /// The size that the brokers compare with max.message.bytes. It may compress the message.
 qint64 limitedBytesOf(const client::Record& record, const Transfer& transfer);
+/// Whether the message is sent without compression, and would fit the topic with zstd.
+bool wouldFitCompressed(const client::Record& record, const Transfer& transfer);
 
 } // namespace models::sending

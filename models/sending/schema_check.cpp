@@ -179,6 +179,25 @@ private:
                  client::registryOf(m_transfer.source.config).url == client::registryOf(m_transfer.config).url));
     }
 
+    /// Whether new values would have been encoded like those of the topic, had Samsa known the registry.
+    [[nodiscard]] bool lacksRegistryForValues() const {
+        const SchemaUse& present = m_newest.values;
+        return !m_target.isNamed() && m_transfer.source.topic.isEmpty() && m_transfer.messages.values.withId == 0 &&
+               present.withId > present.withoutId && !present.hasMoreIds;
+    }
+
+    void reportMissingRegistry() {
+        const QString fact =
+            m_newest.values.mostlyNamesSchemas()
+                ? Text::tr("The newest messages in %1 were written with a schema.")
+                : Text::tr("The newest values in %1 are binary: short ones with a schema, or numbers.");
+        const QString text = fact.arg(m_transfer.target.topic) + u' ' +
+                             Text::tr("Samsa knows no schema registry, so it would send plain text, on which the "
+                                      "topic's consumers may fail. Name the registry (--registry).");
+        add(m_transfer.wantsTextValues ? Finding{Finding::Level::Warning, text}
+                                       : Finding::harm(HarmKind::Unreadable, text));
+    }
+
     void checkPlain(bool ofKey) {
         const QString& topic = m_transfer.target.topic;
         QString effect =
@@ -198,6 +217,8 @@ private:
             add(isPlainUsual ? Finding{Finding::Level::Warning, text} : Finding::harm(HarmKind::Unreadable, text));
             if (!isPlainUsual || !m_transfer.isCopy())
                 checkRules(**latest);
+        } else if (!ofKey && lacksRegistryForValues()) {
+            reportMissingRegistry();
         } else if (present.mostlyNamesSchemas()) {
             add(Finding::harm(HarmKind::Unreadable,
                               Text::tr("The newest messages in %1 were written with a schema.").arg(topic) + u' ' +

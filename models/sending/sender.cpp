@@ -299,7 +299,10 @@ Result<void> Sender::check(Route& route, const client::Record& record) {
     if (contentBytes + kOverheadBytesMax + kHeaderOverheadBytesMax * record.headers.size() > route.bytesMax)
         if (const qint64 bytes = limitedBytesOf(record, route.transfer); bytes > route.bytesMax)
             return refuse(ErrorCode::Refused,
-                          Text::tr("it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)")
+                          (wouldFitCompressed(record, route.transfer)
+                               ? Text::tr("it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes). It would "
+                                          "fit with compression (-z zstd)")
+                               : Text::tr("it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)"))
                               .arg(format::count(bytes), topic, format::count(route.bytesMax)));
     if (record.timestampMs >= 0 && record.timestampMs < route.expiredBeforeMs) {
         TRY(report(expiringMessages(route.transfer)));

@@ -58,6 +58,7 @@ struct Transfer {
     // What the user wants.
     /// With Check, an ID that means another schema on the target is a blocker. With Copy, IDs are not looked at.
     SchemaIds schemaIds = SchemaIds::Keep;
+    bool wantsTextValues = false; ///< The user has chosen the format, instead of leaving it to the topic.
     /// Their schemas, partitions and tombstones do not matter, as for a dead letter. Limits and masks still do.
     bool checksOnlyLimits = false;
     /// It is false if the caller leaves out keys that have newer values, or if the user wants to replace those.

@@ -8,6 +8,7 @@
 #include "models/client/partitioner.h"
 #include "models/wire/batch_format.h"
 #include "models/wire/batch_pipeline.h"
+#include "models/wire/packing.h"
 #include "models/wire/request_router.h"
 
 #include <QRandomGenerator>
@@ -63,6 +64,8 @@ public:
         const bool isFull = !builder.empty() && sizeOf(builder) + bytes > m_options.batchBytesMax;
         if (isFull)
             close(place, builder);
+        if (builder.empty() && mustStayUncompressed(record, bytes))
+            builder = protocol::RecordBatchBuilder({.codec = protocol::Codec::None});
         const qint64 before = builder.empty() ? 0 : sizeOf(builder);
         appendMessage(builder, record);
         m_openBytes += sizeOf(builder) - before;
@@ -142,6 +145,12 @@ private:
     }
     static qint64 sizeOf(const protocol::RecordBatchBuilder& builder) {
         return static_cast<qint64>(builder.sizeInBytes());
+    }
+
+    /// Compression enlarges random data, so a message near the limit may fit only without it.
+    [[nodiscard]] bool mustStayUncompressed(const client::Record& record, qint64 bytes) const {
+        return m_codec != protocol::Codec::None && bytes > m_options.batchBytesMax &&
+               packedBytesOf(record, QString::fromUtf8(protocol::toString(m_codec))) > packedBytesOf(record, {});
     }
 
     Result<void> advanceUntil(qint64 bytesMax, BatchWriter::Deadline until) {

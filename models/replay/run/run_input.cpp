@@ -77,6 +77,18 @@ Result<bool> RunInput::awaitHeldBack() {
         return false;
     m_prepared.heldBack = rest;
     m_cursor.setRanges(without(m_order.ranges, rest));
+    TRY(extendIfReleased());
+    return true;
+}
+
+Result<bool> RunInput::extendIfReleased() {
+    if (m_order.decided.openEnds.isEmpty() || !m_prepared.heldBack.isEmpty())
+        return false;
+    const auto reader = TRY(wire::openReader(m_order.source, m_order.sourceTopic, true, true));
+    TRY(extendPastTransactions(m_order, *reader));
+    TRY(m_store.setInput(m_order)); // The ranges come first, so that a crash cannot lose them.
+    TRY(m_store.setOptions(m_order));
+    m_cursor.setRanges(m_order.ranges);
     return true;
 }
 

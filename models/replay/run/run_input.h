@@ -27,6 +27,9 @@ public:
     void resetTimeout() { m_lastRead = Clock::now(); }
     /// Waits a few seconds for open transactions. Returns whether they have released offsets; open() is then due.
     Result<bool> awaitHeldBack();
+    /// If the transactions that held the replay back have ended, it stores ranges that reach their ends. Returns
+    /// whether it has; open() is then due.
+    Result<bool> extendIfReleased();
 
     [[nodiscard]] RangeCursor& cursor() { return m_cursor; }
     [[nodiscard]] RunLetters& letters() { return m_letters; }

@@ -29,6 +29,8 @@ void RunProgress::setArrived(const TargetPosition& arrived) {
     m_progress.tally.bytes += m_others.tally.bytes;
     m_progress.offsetsDone =
         m_others.offsetsDone + m_order.offsetCount() - offsetCountOf(leftOf(m_order.ranges, arrived.positions));
+    // The ranges grow when a transaction that held them back has ended.
+    m_progress.offsetsTotal = std::max(m_progress.offsetsTotal, m_others.offsetsDone + m_order.offsetCount());
     tell();
 }
 

@@ -141,9 +141,16 @@ private:
     /// It fails if the target lacks what it has acknowledged.
     Result<void> compareWithTarget(Report& report) {
         auto position = wire::sideBySide([this, tally = report.tally] { return m_run.target.holdsPosition(tally); });
+        auto firsts = wire::sideBySide(
+            [this] { return m_prepared.goesBack() ? EndOffsets() : startOffsetsOfTarget(m_prepared); });
         const bool hasMessages = TRY(m_watch.compare(report.tally.sent, report.arrivals));
         const bool hasPosition = TRY(position.get());
-        report.isConfirmed = hasMessages && hasPosition && m_expiryNote.isEmpty() && m_doubt.isEmpty();
+        const bool hasDeleted = TargetMarks::fromText(m_order.decided.targetMarks).showDeletion(firsts.get());
+        report.isConfirmed = hasMessages && hasPosition && !hasDeleted && m_expiryNote.isEmpty() && m_doubt.isEmpty();
+        if (hasDeleted)
+            report.notes.append(Text::tr("A purge or retention has deleted messages that arrived in %1 after sending "
+                                         "began. They are not sent again.")
+                                    .arg(m_order.targetTopic));
         if (!m_expiryNote.isEmpty())
             report.notes.append(m_expiryNote);
         if (!m_doubt.isEmpty())

@@ -5,6 +5,7 @@
 #include "models/replay/text.h"
 #include "models/wire/shared_connections.h"
 
+#include <QDateTime>
 #include <thread>
 
 namespace models::replay {
@@ -53,7 +54,34 @@ bool mayHaveWrittenToNewTopic(const StoredReplay& earlier, const Prepared& prepa
     return !position || position->has_value();
 }
 
+/// Whether the topic's retention cannot have deleted a message with this timestamp yet.
+bool isStillRetained(const TargetFacts& target, qint64 timestampMs) {
+    if (target.configs.isEmpty())
+        return false;
+    if (!target.configs.value(QStringLiteral("cleanup.policy")).contains(u"delete"))
+        return true; // Compaction leaves the start offsets as they are.
+    const qint64 retentionMs = target.configs.value(QStringLiteral("retention.ms")).toLongLong();
+    return target.configs.value(QStringLiteral("retention.bytes")).toLongLong() < 0 &&
+           (retentionMs < 0 || QDateTime::currentMSecsSinceEpoch() - timestampMs < retentionMs);
+}
+
+/// Whether all messages of a finished run were deleted on purpose. Messages that may have expired do not count.
+bool wasPurged(const StoredReplay& earlier, const CopyDecisions& decided, const Prepared& prepared) {
+    return earlier.state == ReplayState::Done && earlier.tally.sent > 0 &&
+           isStillRetained(prepared.target, decided.newestMs) &&
+           TargetMarks::fromText(decided.targetMarks).showTotalDeletion(startOffsetsOfTarget(prepared));
+}
+
 } // namespace
+
+EndOffsets startOffsetsOfTarget(const Prepared& prepared) {
+    const QString& topic = prepared.order.targetTopic;
+    auto queries = endQueries(topic, prepared.target.partitions);
+    for (auto& query : queries)
+        query.at = client::OffsetAt::Earliest;
+    const auto answers = wire::AdminClient(prepared.order.target).offsetsQuickly(queries);
+    return endsAmong(answers.value_or(QList<client::OffsetResult>()), topic, prepared.target.partitions);
+}
 
 TargetWatch::TargetWatch(Prepared& prepared)
     : m_prepared(prepared) {
@@ -170,7 +198,7 @@ EarlierMessages findEarlierMessages(StoredReplay& earlier, const Prepared& prepa
     const auto ends =
         endsAmong(answers.value_or(QList<client::OffsetResult>()), earlier.targetTopic, target.partitions);
     if (!marks.showLoss(ends, earlier.tally.sent))
-        return Kept;
+        return wasPurged(earlier, stored.decided, prepared) ? Unclear : Kept;
     if (marks.showTotalLoss(ends))
         return Gone;
     // A rewind takes the position back with the messages. A truncation does not.

@@ -48,11 +48,14 @@ private:
     bool m_hasFoundLoss = false;
 };
 
+/// The start offset of each partition of the plan's target. Another thread may call it.
+EndOffsets startOffsetsOfTarget(const Prepared& prepared);
+
 /// What has become of the messages that a stored replay sent to the target of a plan.
 enum class EarlierMessages {
     Kept,    ///< They are there, or the target's position says which of them are.
     Gone,    ///< Sending them again repeats nothing.
-    Unclear, ///< Some are gone, and others may be there.
+    Unclear, ///< Some or all are gone, but the target may still have their position.
 };
 /// If the target was rewound together with the replay's position, this also takes `earlier` back to that position.
 EarlierMessages findEarlierMessages(StoredReplay& earlier, const Prepared& prepared);

@@ -2,7 +2,9 @@
 
 usage: commands_test.py SAMSA
 """
+import base64
 import os
+import random
 import signal
 import sys
 import unittest
@@ -114,6 +116,91 @@ class RunCommandsTest(unittest.TestCase):
         ended = run.wait()
         self.assertNotIn("same command", ended.err)
         self.assertTrue(ended.code != 0 or self.rig.read(self.topic) == LINES, ended)
+
+    def test_a_grown_or_copied_file_is_not_repeated(self) -> None:
+        self.assert_ends(self.rig.samsa(*self.importing), 0, "exactly once")
+        copy = self.rig.path / "copy.txt"
+        copy.write_text(TEXT)
+        self.assert_ends(self.rig.samsa("import", str(copy), *self.importing[2:]), 3, "--allow duplicates")
+        self.file.write_text(f"{TEXT}new\n")
+        self.assert_ends(self.rig.samsa(*self.importing), 3, f"tail -n +{len(LINES) + 1}")
+        self.file.write_text("new\n")
+        self.assert_ends(self.rig.samsa(*self.importing), 0, "exactly once")
+        self.assertEqual(self.rig.read(self.topic), [*LINES, "new"])
+
+    def test_a_continued_replay_sends_the_whole_transaction(self) -> None:
+        self.rig.create("held")
+        self.rig.write("held", [("key", "before")])
+        end = self.rig.open_transaction("held", [("key", "first")])
+        replay = ["replay", "held", "--to-topic", self.topic, "-c", "dev", "-y"]
+        self.assert_ends(self.rig.samsa(*replay), 3, "sends the rest")
+        writer = next(child for child in self.rig.children if child.stdin is not None)
+        assert writer.stdin is not None
+        writer.stdin.write("key|second\n")
+        end(True)
+        self.assert_ends(self.rig.samsa(*replay), 0, "exactly once")
+        self.assertEqual(self.rig.read(self.topic), ["before", "first", "second"])
+
+    def test_a_name_ends_with_a_purge_but_not_with_retention(self) -> None:
+        seed = [*self.importing, "--id", "purged"]
+        self.assert_ends(self.rig.samsa(*seed), 0, "exactly once")
+        self.rig.must("topic", "purge", self.topic, "--allow", "data-loss", "-y")
+        self.assert_ends(self.rig.samsa(*seed), 0, "exactly once")
+        self.assertEqual(self.rig.read(self.topic), LINES)
+        self.rig.must("topic", "purge", self.topic, "--allow", "data-loss", "-y")
+        self.rig.must("topic", "set", self.topic, "retention.ms=1", "--allow", "data-loss", "-y")
+        self.assert_ends(self.rig.samsa(*seed), 0, "is done")
+
+    def test_a_purge_during_a_run_is_named(self) -> None:
+        self.stop(*self.importing)
+        self.rig.must("topic", "purge", self.topic, "--allow", "data-loss", "-y")
+        ended = self.rig.samsa(*self.importing)
+        self.assert_ends(ended, 0, "A purge or retention has deleted")
+        self.assertNotIn("exactly once", ended.err)
+
+    def test_a_key_field_may_differ_in_case_but_must_exist(self) -> None:
+        table = self.rig.path / "people.csv"
+        table.write_text("ID,name\n7,Ana\n8,Bo\n")
+        importing = ["import", str(table), *self.importing[3:], "--key-field"]
+        ended = self.rig.samsa(*importing, "number")
+        self.assertNotEqual(ended.code, 0)
+        self.assertIn("none would get a key", " ".join(ended.err.split()))
+        self.assert_ends(self.rig.samsa(*importing, "id"), 0, "exactly once")
+        self.assertEqual(self.rig.kcat("-C", "-e", "-t", self.topic, "-f", "%k "), "7 8 ")
+
+    def test_plain_values_need_the_registry_of_a_topic_with_schemas(self) -> None:
+        self.rig.write(self.topic, [("key", "\0\0\0\0\1\4ab")])
+        target = ["-t", self.topic, "-b", self.rig.servers, "-y"]
+        for words in (["produce", *target], ["import", str(self.file), "--lines", *target]):
+            self.assert_ends(self.rig.samsa(*words, profile="stranger", stdin="{}\n"), 3, "--registry")
+        forced = self.rig.samsa("produce", *target, "--format", "text", profile="stranger", stdin="{}\n")
+        self.assertEqual(forced.code, 0, forced)
+
+    def test_a_message_that_fits_only_with_compression(self) -> None:
+        self.rig.must("topic", "set", self.topic, "max.message.bytes=50000", "-y")
+        self.rig.create("mixed")
+        self.rig.write("mixed", (("key", line) for line in LINES))
+        self.rig.write("mixed", [("key", "x" * 100_000)], "-z", "zstd")
+        self.rig.write("mixed", (("key", line) for line in LINES))
+        self.rig.must("replay", "mixed", "--to-topic", self.topic, "-y")
+        self.assertEqual(self.rig.read(self.topic), self.rig.read("mixed"))
+        self.file.write_text("x" * 100_000 + "\n")
+        self.assert_ends(self.rig.samsa(*self.importing), 3, "-z zstd")
+        self.assert_ends(self.rig.samsa(*self.importing, "-z", "zstd"), 0, "exactly once")
+
+    def test_a_message_that_fits_only_without_compression(self) -> None:
+        self.rig.must("topic", "set", self.topic, "max.message.bytes=10000", "-y")
+        self.rig.create("random")
+        value = base64.b64encode(random.Random(1).randbytes(9925)).decode()
+        self.rig.must("produce", "random", "--format", "base64", stdin=f"{value}\n")
+        ended = self.rig.must("replay", "random", "--to-topic", self.topic, "-z", "gzip", "-y")
+        self.assertNotIn("interrupted", ended.err)
+
+    def test_a_plan_shortens_its_examples(self) -> None:
+        self.rig.create("large")
+        self.rig.write("large", [("key", '{"text": "' + "x" * 100_000 + '"}')])
+        plan = self.rig.must("replay", "large", "--to-topic", self.topic, "--set", "value.text=y", "--plan")
+        self.assertLess(len(plan.out + plan.err), 5000)
 
     def test_z_a_name_ends_with_its_cluster(self) -> None:
         """It comes last, because it empties the cluster."""

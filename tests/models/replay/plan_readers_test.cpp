@@ -31,7 +31,7 @@ private slots:
         groups.descriptions.append({u"new"_s, {}, {}, {}, {{{}, {}, {}, {}, {{u"audit"_s, 0}}}}, {}});
         QCOMPARE(effects(groups), u"billing: It reads orders, so it will get the message a second time."_s);
         QCOMPARE(effects(groups, u"audit"_s), u"new: It reads audit, so it will get this message."_s);
-        QCOMPARE(effects(groups, u"other"_s), u"Groups: No group reads other."_s);
+        QCOMPARE(effects(groups, u"other"_s), QString());
     }
 
     void whatIsUnknownIsSaid() {
