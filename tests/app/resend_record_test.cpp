@@ -239,7 +239,7 @@ private slots:
     void aLoginThatCannotCheckNeedsConsent() {
         const auto values = addLetters(1);
         QCOMPARE(sendBack(u"admin"_s).code, 0);
-        QVERIFY(allowAlice(u"--topic %1.DLT"_s) && change(u"topic set %1 cleanup.policy=compact"_s));
+        QVERIFY(allowAlice(u"--topic %1.DLT"_s) && change(u"topic set %1 cleanup.policy=compact --allow data-loss"_s));
         QVERIFY(change(u"acl add alice --operation Write --operation DescribeConfigs --topic %1"_s));
         QVERIFY(change(u"acl add alice --operation Describe --topic __samsa_resends"_s));
         QVERIFY(add(letter("keyed", 7).replace("\"value\"", "\"key\":\"k\",\"value\"")));
@@ -309,7 +309,8 @@ private slots:
 
     void aCommitWithoutAnAnswerReachesTheLocalRecord() {
         const auto values = addLetters(2);
-        QVERIFY(allowAlice(u"--topic %1 --group samsa-replay-"_s) &&
+        QVERIFY(allowAlice(u"--topic %1"_s) &&
+                change(u"acl add alice --prefixed --operation All --group samsa-replay-"_s) &&
                 change(u"acl add alice --prefixed --operation Write --transactional-id samsa-replay-letters:%1"_s));
         QVERIFY(QFile::copy(loginOf(u"alice"_s), loginOf(u"shop"_s)));
         QFile login(loginOf(u"shop"_s));
