@@ -85,8 +85,8 @@ private slots:
     void allCountsOfOpenLettersAgree() {
         QVERIFY(add(letter("a", 50)));
         QCOMPARE(sendBack().code, 0);
-        // The first repeats an original that was sent back, and the second has only its offset.
-        QVERIFY(add(letter("a", 50) + letter("b", 50)));
+        // The second repeats an original that was sent back, and the first has only its offset.
+        QVERIFY(add(letter("b", 50) + letter("a", 50)));
         const auto answer = [](const QString& line) {
             return QJsonDocument::fromJson(tests::samsa(line.split(u' ')).out);
         };
