@@ -264,7 +264,7 @@ private slots:
         const QByteArray said = listed.out + listed.err;
         QVERIFY2(said.contains("--include-sent --offsets 0:1,0:2"), said);
         QCOMPARE(sendBack(u"admin"_s, u"--include-sent --offsets 0:1"_s).code, 0);
-        QVERIFY(commit({}, 4));
+        QVERIFY(commit({}, 5)); // The marker of the first run is at offset 3.
         QCOMPARE(outcomes(), u"0 0 2 0 1"_s);
     }
 
