@@ -296,7 +296,7 @@ Result<void> LineFeed::parse(std::string_view line, client::Record& record) {
     return refuse(Text::tr("it does not fit the schema"));
 }
 
-Error LineFeed::refusalOf(qint64 line, Error error) {
+Error LineFeed::refusalOf(qint64 line, const Error& error) {
     const QString clause = error.why.endsWith(u'.') ? error.why.chopped(1) : error.why;
     return fail(error.code, {}, Text::tr("line %1 was not sent: %2").arg(QString::number(line), clause),
                 error.kafkaCode)

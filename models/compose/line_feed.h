@@ -41,7 +41,7 @@ public:
     /// false if none has come within `wait`. After a failure, the next call tries the same line again.
     Result<bool> next(client::Record& record, std::chrono::milliseconds wait, replay::ReplayControl& control);
     /// Adds to an error which line it is about.
-    static Error refusalOf(qint64 line, Error error);
+    static Error refusalOf(qint64 line, const Error& error);
     /// Notes that the brokers have acknowledged the messages of all lines before `next`.
     void confirm(qint64 next);
     /// Puts back the messages from this line on. It reaches back to beginBatch(), or to the start if none has arrived.

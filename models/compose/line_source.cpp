@@ -60,7 +60,7 @@ public:
         return m_lines->isMasked(record.offset);
     }
     [[nodiscard]] Error refusalOf(qint64 number, Error error) const override {
-        return LineFeed::refusalOf(number, std::move(error));
+        return LineFeed::refusalOf(number, error);
     }
     void confirm(qint64 next) override { m_lines->confirm(next); }
 

@@ -3,6 +3,7 @@
 #include "models/base/moment.h"
 #include "models/formats/text.h"
 #include "models/masking/mask_column.h"
+#include "models/serdes/decode.h"
 #include "models/serdes/json_reader.h"
 
 #include <QJsonArray>
@@ -32,7 +33,7 @@ QByteArray bytesOf(std::string_view text) {
     return {text.data(), static_cast<qsizetype>(text.size())};
 }
 QString shown(std::string_view text) {
-    return QString::fromUtf8(text.substr(0, 60).data(), static_cast<qsizetype>(std::min<std::size_t>(text.size(), 60)));
+    return QString::fromUtf8(bytesOf(text.substr(0, 60)));
 }
 
 /// What is no text, as it stands in the line.
@@ -250,7 +251,7 @@ enum class Role {
 struct OwnField {
     std::string_view name;
     Role role;
-    QString title = QString::fromLatin1(name.data(), std::ssize(name));
+    QString title = QString::fromLatin1(bytesOf(name));
 };
 
 constexpr std::size_t kOwnFieldsMax = 32;
@@ -380,7 +381,7 @@ bool passesQuickCheck(std::string_view text) {
 
 Read<void> requireJson(std::string_view text) {
     QString problem;
-    if (passesQuickCheck(text) || serdes::checkJson(QByteArray::fromRawData(text.data(), std::ssize(text)), &problem))
+    if (passesQuickCheck(text) || serdes::checkJson(serdes::asByteArray(text), &problem))
         return {};
     return std::unexpected(problem.isEmpty() ? Text::tr("It is not valid JSON.")
                                              : Text::tr("It is not valid JSON: %1.").arg(problem));
@@ -428,7 +429,7 @@ std::expected<qint64, QString> timestampOf(const QString& text) {
 }
 
 bool isJson(std::string_view text) {
-    return passesQuickCheck(text) || serdes::checkJson(QByteArray::fromRawData(text.data(), std::ssize(text)));
+    return passesQuickCheck(text) || serdes::checkJson(serdes::asByteArray(text));
 }
 
 std::optional<QByteArray> bytesOfBase64(const QByteArray& text) {

@@ -1,5 +1,7 @@
 #include "models/sending/batch_gate.h"
 
+#include "models/serdes/decode.h"
+
 namespace models::sending {
 namespace {
 
@@ -38,10 +40,8 @@ bool BatchGate::admits(const wire::RawRecord& record, int partition) const {
         return !m_rules.needsKeys;
     if (!record.hasValue() && m_rules.routesTombstones)
         return false;
-    return !m_rules.partitioner ||
-           client::partitionOfKey(*m_rules.partitioner,
-                                  QByteArray::fromRawData(record.key.data(), std::ssize(record.key)),
-                                  m_rules.partitionCount) == partition;
+    return !m_rules.partitioner || client::partitionOfKey(*m_rules.partitioner, serdes::asByteArray(record.key),
+                                                          m_rules.partitionCount) == partition;
 }
 
 std::shared_ptr<const PassedBatch> BatchGate::pass(const wire::ScanBatch& batch) const {

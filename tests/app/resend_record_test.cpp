@@ -174,7 +174,7 @@ private slots:
         QProcess waiting;
         start(waiting, u"admin@laptop"_s, u"replay %1.DLT --to-original -y"_s);
         QByteArray said;
-        QTRY_VERIFY_WITH_TIMEOUT((said += waiting.readAllStandardError()).contains("transaction is open in __samsa"),
+        QTRY_VERIFY_WITH_TIMEOUT(said.append(waiting.readAllStandardError()).contains("transaction is open in __samsa"),
                                  kWaitMs);
         QCOMPARE(read(m_topic), values.first(1));
         QCOMPARE(finish(other).code, 0);
