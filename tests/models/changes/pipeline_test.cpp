@@ -95,7 +95,8 @@ private slots:
         rig.counters->messages = 0;
         const auto plan = withHarmsAllowed(rig.plan(SetRepeatingCounter{{u"a"_s, 1}}).value());
         rig.counters->messages = 1;
-        QVERIFY(rig.apply(plan).error().code == ErrorCode::ChangedMeanwhile);
+        const Error refusal = rig.apply(plan).error();
+        QVERIFY(refusal.code == ErrorCode::ChangedMeanwhile && refusal.why.endsWith(u"A message arrives twice."));
         QCOMPARE(rig.counters->writes, 0);
     }
 

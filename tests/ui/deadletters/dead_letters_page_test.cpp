@@ -329,7 +329,10 @@ private slots:
         desk.open(u"orders-dlq"_s, {{u"selected"_s, u"0:0"_s}});
         QTRY_VERIFY_WITH_TIMEOUT(!amount().isEmpty(), kWaitMs);
         QVERIFY(amount() != u"4711");
-        QTRY_COMPARE_WITH_TIMEOUT(desk.cell(u"o-1"_s, LetterTable::MaskColumn), u"value.amount"_s, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(desk.cell(u"o-1"_s, LetterTable::MaskColumn),
+                                  u"value.amount, headers.__connect.errors.exception.message, "
+                                  "headers.__connect.errors.exception.stacktrace"_s,
+                                  kWaitMs);
         QVERIFY(letters->textOf(TableView::Format::Csv, false).contains(u"maskedFields"));
         desk.filter()->setText(u"4711"_s);
         QTRY_COMPARE(letters->model()->rowCount(), 0);
