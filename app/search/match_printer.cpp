@@ -2,6 +2,7 @@
 
 #include "app/common/terminal.h"
 #include "embedded-broker/platform/descriptor.h"
+#include "embedded-broker/platform/pipe.h"
 #include "embedded-broker/platform/terminal.h"
 
 #include <cerrno>
@@ -36,6 +37,7 @@ MatchPrinter::MatchPrinter(const Request& request, const QString& topic, const m
     , m_sorts(request.tail.has_value()) {
     for (auto& worker : m_workers)
         worker.message.topic = m_topic;
+    platform::widenPipe(platform::kStandardOutput);
 }
 
 void MatchPrinter::append(std::string& lines, const messages::MessageView& message) {

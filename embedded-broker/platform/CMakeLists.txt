@@ -8,7 +8,8 @@ else()
 endif()
 set(SAMSA_PLATFORM ${default} CACHE STRING "The back end of embedded-broker/platform: linux, portable or windows")
 
-set(posix posix/descriptor.cpp posix/desktop.cpp posix/files.cpp posix/own_program.cpp posix/process.cpp posix/signals.cpp
+set(posix posix/descriptor.cpp posix/desktop.cpp posix/files.cpp posix/own_program.cpp posix/pipe.cpp
+  posix/process.cpp posix/signals.cpp
   posix/socket.cpp posix/system.cpp posix/terminal.cpp)
 set(fallback fallback/crc32c.cpp fallback/files.cpp fallback/poller.cpp fallback/port_owner.cpp fallback/system.cpp)
 if(SAMSA_PLATFORM STREQUAL "linux")
@@ -22,7 +23,7 @@ else()
   set(libraries ws2_32 iphlpapi ntdll winmm crypt32)
   set(sources ${fallback} windows/code_pages.cpp windows/credentials.cpp windows/descriptor.cpp windows/desktop.cpp
     windows/files.cpp windows/process.cpp windows/process_table.cpp
-    windows/signals.cpp windows/socket.cpp windows/system.cpp windows/terminal.cpp)
+    windows/pipe.cpp windows/signals.cpp windows/socket.cpp windows/system.cpp windows/terminal.cpp)
 endif()
 
 samsa_library(platform SOURCES descriptor.cpp file_writer.cpp files.cpp port_owner.cpp process.cpp socket.cpp system.cpp
