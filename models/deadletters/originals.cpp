@@ -128,12 +128,15 @@ bool isOriginalOf(const client::Record& candidate, const client::Record& letter,
     const Likeness likeness = likenessOf(candidate.value.value_or("null"), *letter.value);
     if (likeness == Likeness::Identical)
         return true;
-    if (likeness == Likeness::Different || (!candidate.value && !letter.value->isEmpty()))
+    if (!candidate.value && !letter.value->isEmpty())
         return false;
+    const bool isKeyed = knowsKey && letter.key, agrees = likeness == Likeness::Agreeing;
+    // A listener may have changed a field of its object before it failed.
+    if (likeness == Likeness::Different)
+        return namesTime && isKeyed && mostFieldsAgree(candidate.value.value_or(QByteArray()), *letter.value);
     if (namesTime || candidate.timestampMs == letter.timestampMs)
         return true;
     // Without the time, the key or the fields must speak for it. Where the bytes should be equal, both must.
-    const bool isKeyed = knowsKey && letter.key, agrees = likeness == Likeness::Agreeing;
     return copiesBytes(failure.source) ? isKeyed && agrees : isKeyed || agrees;
 }
 

@@ -141,4 +141,15 @@ Likeness likenessOf(const QByteArray& original, const QByteArray& ofLetter) {
     return compareJson(before, after);
 }
 
+bool mostFieldsAgree(const QByteArray& original, const QByteArray& ofLetter) {
+    const QJsonObject before = comparableOf(original).toObject(), after = comparableOf(ofLetter).toObject();
+    qsizetype agreeing = 0, different = 0;
+    for (auto field = after.begin(); field != after.end(); ++field) {
+        const Likeness likeness = compareJson(before.value(field.key()), field.value());
+        agreeing += likeness == Likeness::Agreeing ? 1 : 0;
+        different += likeness == Likeness::Different ? 1 : 0;
+    }
+    return agreeing > different;
+}
+
 } // namespace models::deadletters

@@ -16,5 +16,7 @@ enum class Likeness {
 };
 
 Likeness likenessOf(const QByteArray& original, const QByteArray& ofLetter);
+/// Whether both are JSON objects, and more of their shared fields agree than differ.
+bool mostFieldsAgree(const QByteArray& original, const QByteArray& ofLetter);
 
 } // namespace models::deadletters

@@ -119,6 +119,9 @@ private slots:
         for (const auto& key : {"k-1"_ba, "\"k-1\""_ba, "\"ay0x\""_ba})
             QVERIFY(isOriginalOf(original, message(key, half, 200), failure));
         QVERIFY(!isOriginalOf(original, message("k-2", half, 200), failure));
+        const auto order = message("k-1", "{\"id\":1,\"sum\":2,\"state\":\"new\"}", 100);
+        QVERIFY(isOriginalOf(order, message("k-1", "{\"id\":1,\"sum\":2,\"state\":\"busy\"}", 200), failure));
+        QVERIFY(!isOriginalOf(order, message("k-1", "{\"id\":2,\"sum\":3,\"state\":\"new\"}", 200), failure));
         failure.timestampMs = 99;
         QVERIFY(!isOriginalOf(original, message("k-1", half, 200), failure));
         failure.timestampMs = client::kUnknown;
