@@ -2854,8 +2854,8 @@
     <translation>es würde jetzt Clients betreffen</translation></message>
   <message><source>it would now delete data</source>
     <translation>es würde jetzt Daten löschen</translation></message>
-  <message><source>it would now do harm that the plan did not show</source>
-    <translation>die Änderung würde jetzt einen Schaden anrichten, der nicht in ihrem Plan stand</translation></message>
+  <message><source>it would now do harm that the plan did not show. %1</source>
+    <translation>es würde jetzt einen Schaden anrichten, den der Plan nicht gezeigt hat. %1</translation></message>
   <message><source>its harms were not allowed: %1</source>
     <translation>die Schäden der Änderung wurden nicht erlaubt: %1</translation></message>
   <message><source>killed</source>
@@ -5622,8 +5622,12 @@
     <translation>Fehler-Header %1 verworfen</translation></message>
   <message><source>Group</source>
     <translation>Gruppe</translation></message>
+  <message><source>It has been deleted from %1, and %2 may have jumped over it.</source>
+    <translation>Sie wurde aus %1 gelöscht, und %2 hat sie möglicherweise übersprungen.</translation></message>
   <message><source>It has been sent once more since.</source>
     <translation>Die Nachricht wurde seitdem noch einmal gesendet.</translation></message>
+  <message><source>It was deleted from %1 before %2 reached it, so it has to be sent once more.</source>
+    <translation>Sie wurde aus %1 gelöscht, bevor %2 sie erreicht hat, und muss daher noch einmal gesendet werden.</translation></message>
   <message><source>Kafka Connect writes failure headers only with errors.deadletterqueue.context.headers.enable=true. If your application writes its own, name them (samsa topic failure-headers).</source>
     <translation>Kafka Connect schreibt Fehler-Header nur mit errors.deadletterqueue.context.headers.enable=true. Wenn Ihre Anwendung eigene schreibt, benennen Sie diese (samsa topic failure-headers).</translation></message>
   <message><source>Last</source>
@@ -5714,6 +5718,8 @@
     <translation>Die Nachrichten von %1 haben keine Fehler-Header, die Samsa kennt.</translation></message>
   <message><source>The names are kept on this computer. No cluster is changed.</source>
     <translation>Die Namen werden auf diesem Computer gespeichert. Kein Cluster wird geändert.</translation></message>
+  <message><source>The offsets of %1 could not be read.</source>
+    <translation>Die Offsets von %1 konnten nicht gelesen werden.</translation></message>
   <message><source>The offsets of the group %1 could not be read (%2).</source>
     <translation>Die Offsets der Gruppe %1 konnten nicht gelesen werden (%2).</translation></message>
   <message><source>The outcome of %1 message is unknown.</source>
@@ -5734,6 +5740,8 @@
     <translation>Zeitstempel</translation></message>
   <message><source>To send</source>
     <translation>Zu senden</translation></message>
+  <message><source>To send %1 of those that were deleted unread: %2</source>
+    <translation>So senden Sie %1 der ungelesen gelöschten Nachrichten: %2</translation></message>
   <message><source>To send those that are open or failed again (--cause TEXT chooses one cause): %1</source>
     <translation>So senden Sie die offenen und die erneut fehlgeschlagenen (--cause TEXT wählt eine Ursache): %1</translation></message>
   <message><source>Topic</source>
@@ -5748,8 +5756,12 @@
     <translation>Ohne Partition und Offset kann Samsa die Originale nicht abrufen und sendet daher die Dead Letters selbst.</translation></message>
   <message><source>Your own headers</source>
     <translation>Eigene Header</translation></message>
+  <message><source>a transaction is open in %1</source>
+    <translation>in %1 ist eine Transaktion offen</translation></message>
   <message><source>an entry for %1 is damaged, or a newer version of Samsa has written it</source>
     <translation>ein Eintrag für %1 ist beschädigt oder stammt von einer neueren Samsa-Version</translation></message>
+  <message><source>check %1 for newer values</source>
+    <translation>%1 auf neuere Werte prüfen</translation></message>
   <message><source>it has no leader</source>
     <translation>sie hat keinen Leader</translation></message>
   <message><source>it is damaged. Delete it, and name the headers again</source>
@@ -14978,12 +14990,16 @@
     <translation>%1 ändert in %2 der Nachrichten seinen Typ. Ein Wert, der kein JSON ist, etwa 12,5, wird als Text geschrieben.</translation></message>
   <message><source>%1 contains secrets of Kafka Connect. The copy works only with their originals (--show-originals), which it stores in clear.</source>
     <translation>%1 enthält Secrets von Kafka Connect. Das Kopieren funktioniert nur mit deren Originalen (--show-originals), die dabei im Klartext gespeichert werden.</translation></message>
-  <message><source>%1 dead letter is sent as it is, because its original is gone or cannot be read.</source>
-    <translation>%1 Dead Letter wird so gesendet, wie er ist, weil sein Original nicht mehr vorhanden oder nicht lesbar ist.</translation></message>
-  <message><source>%1 dead letters are sent as they are, because their originals are gone or cannot be read.</source>
-    <translation>%1 Dead Letters werden so gesendet, wie sie sind, weil ihre Originale nicht mehr vorhanden oder nicht lesbar sind.</translation></message>
-  <message><source>%1 dead letters name the same partition and offset as another, but differ in content or time, as they do if their topic was created again. They are all sent.</source>
-    <translation>%1 Dead Letters nennen dieselbe Partition und denselben Offset wie ein anderer, unterscheiden sich aber in Inhalt oder Zeit, etwa weil ihr Topic neu erstellt wurde. Sie werden alle gesendet.</translation></message>
+  <message><source>%1 dead letter is sent in place of its original, which is gone or cannot be read, and may lack some of its fields.</source>
+    <translation>%1 Dead Letter wird anstelle seines Originals gesendet, das fehlt oder nicht lesbar ist. Ihm können Felder fehlen.</translation></message>
+  <message><source>%1 dead letter is sent in place of its original, which is gone or cannot be read.</source>
+    <translation>%1 Dead Letter wird anstelle seines Originals gesendet, das fehlt oder nicht lesbar ist.</translation></message>
+  <message><source>%1 dead letters are sent in place of their originals, which are gone or cannot be read, and may lack some of their fields.</source>
+    <translation>%1 Dead Letters werden anstelle ihrer Originale gesendet, die fehlen oder nicht lesbar sind. Ihnen können Felder fehlen.</translation></message>
+  <message><source>%1 dead letters are sent in place of their originals, which are gone or cannot be read.</source>
+    <translation>%1 Dead Letters werden anstelle ihrer Originale gesendet, die fehlen oder nicht lesbar sind.</translation></message>
+  <message><source>%1 dead letters name the same partition and offset as another, but nothing proves that they are about the same message. They are all sent, so a message may arrive twice.</source>
+    <translation>%1 Dead Letters nennen dieselbe Partition und denselben Offset wie ein anderer, aber nichts belegt, dass es dieselbe Nachricht ist. Alle werden gesendet, daher kann eine Nachricht zweimal ankommen.</translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms), so old messages would be deleted soon after they arrive.</source>
     <translation>%1 löscht Nachrichten, die älter sind als %2 (retention.ms), daher würden alte Nachrichten bald nach ihrer Ankunft gelöscht.</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
@@ -14992,8 +15008,8 @@
     <translation>Die Nachricht wurde schon von %1 erneut gesendet. Ein weiteres Senden erzeugt ein Duplikat.</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
     <translation>%1 hat weniger Partitionen als beim Fehlschlagen der Nachrichten. Nachrichten, deren Partition fehlt, werden nach Key verteilt.</translation></message>
-  <message><source>%1 has lost messages that %2 had sent, because it was deleted, rewound or truncated. Sending starts over.</source>
-    <translation>%1 hat Nachrichten verloren, die %2 gesendet hatte, weil es gelöscht, zurückgespult oder gekürzt wurde. Das Senden beginnt von vorn.</translation></message>
+  <message><source>%1 has lost messages that %2 had sent, because it was deleted, purged, rewound or truncated. Sending starts over.</source>
+    <translation>%1 hat Nachrichten verloren, die %2 gesendet hatte, weil es gelöscht, geleert, zurückgespult oder gekürzt wurde. Das Senden beginnt von vorn.</translation></message>
   <message numerus="yes"><source>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</source>
     <translation><numerusform>%1 hat für %n seiner Partitionen keinen Leader. Das Senden wartet und schlägt fehl, wenn kein Leader gewählt wird.</numerusform><numerusform>%1 hat für %n seiner Partitionen keinen Leader. Das Senden wartet und schlägt fehl, wenn kein Leader gewählt wird.</numerusform></translation></message>
   <message><source>%1 has no partition %2.</source>
@@ -15164,6 +15180,8 @@
     <translation>Eine Nachricht mit Wert kann in einer anderen Partition landen als frühere mit ihrem Key.</translation></message>
   <message><source>A name for this run. Under the same name, it continues and never starts over.</source>
     <translation>Ein Name für diesen Lauf. Unter demselben Namen wird er fortgesetzt und beginnt nie von vorn.</translation></message>
+  <message><source>A purge or retention has deleted messages that arrived in %1 after sending began. They are not sent again.</source>
+    <translation>Durch Leeren oder Retention wurden Nachrichten gelöscht, die nach Beginn des Sendens in %1 angekommen waren. Sie werden nicht erneut gesendet.</translation></message>
   <message><source>A row begins with “Total”. It is sent like the others.</source>
     <translation>Eine Zeile beginnt mit „Total“. Sie wird wie die anderen gesendet.</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
@@ -15338,6 +15356,8 @@
     <translation>Es wurde zuvor unterbrochen: Bis zu %1 Nachrichten können doppelt angekommen sein.</translation></message>
   <message><source>It was limited to %1, and now continues without a rate limit.</source>
     <translation>Es war auf %1 begrenzt und wird nun ohne Ratenlimit fortgesetzt.</translation></message>
+  <message><source>It would fit with compression (-z zstd).</source>
+    <translation>Mit Komprimierung würde sie passen (-z zstd).</translation></message>
   <message><source>Its headers are not NAME:VALUE, separated by commas.</source>
     <translation>Ihre Header haben nicht die Form NAME:VALUE, durch Kommas getrennt.</translation></message>
   <message><source>Its input is not kept, so it continues only with input that begins with the same lines.</source>
@@ -15418,6 +15438,8 @@
     <translation>Kein bekannter Partitioner erklärt die %1 Keys der Stichprobe; %2 passt zu %3.</translation></message>
   <message><source>No message arrived.</source>
     <translation>Keine Nachricht ist angekommen.</translation></message>
+  <message><source>No message has a value in the field “%1”, so none would get a key. Check its spelling.</source>
+    <translation>Keine Nachricht hat einen Wert im Feld „%1“, daher bekäme keine einen Key. Prüfen Sie die Schreibweise.</translation></message>
   <message><source>No replay or import is unfinished.</source>
     <translation>Es gibt keine nicht abgeschlossenen Replays oder Importe.</translation></message>
   <message><source>No sampled message has %1 (%2 were read). Check its spelling. If the field is only rare, add it to the source's masking rules.</source>
@@ -15506,6 +15528,8 @@
     <translation>Samsa konnte nicht prüfen, welcher Partitioner die Keys von %1 verteilt hat, weil das Topic nicht lesbar war: %2</translation></message>
   <message><source>Samsa could not list them: %1.</source>
     <translation>Samsa konnte sie nicht auflisten: %1.</translation></message>
+  <message><source>Samsa could not look for earlier imports: %1</source>
+    <translation>Samsa konnte nicht nach früheren Importen suchen: %1</translation></message>
   <message><source>Samsa could not look for the keys of tombstones in all of %1 (%2). A value in another partition or under another schema ID may stay.</source>
     <translation>Samsa konnte %1 nicht vollständig nach den Keys der Tombstones durchsuchen (%2). Ein Wert in einer anderen Partition oder unter einer anderen Schema-ID kann erhalten bleiben.</translation></message>
   <message><source>Samsa could not look for unfinished imports: %1</source>
@@ -15514,6 +15538,8 @@
     <translation>Samsa konnte keine Stichprobe der Nachrichten lesen, daher wurden ihre Schemas und die Partitionen ihrer Keys nicht geprüft.</translation></message>
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
     <translation>Samsa konnte die neuesten Nachrichten von %1 nicht lesen (%2) und nimmt daher an, dass ihre Schema-ID vor den Daten steht.</translation></message>
+  <message><source>Samsa knows no schema registry, so it would send plain text, on which the topic's consumers may fail. Name the registry (--registry).</source>
+    <translation>Samsa kennt keine Schema Registry und würde daher reinen Text senden, an dem die Consumer des Topics scheitern können. Geben Sie die Registry an (--registry).</translation></message>
   <message><source>Samsa sends in transactions, so consumers with isolation.level=read_committed get each message once, even if Samsa is killed. After an interruption, other consumers may get some twice.</source>
     <translation>Samsa sendet in Transaktionen. Consumer mit isolation.level=read_committed erhalten daher jede Nachricht einmal, auch wenn Samsa hart beendet wird. Nach einer Unterbrechung können andere Consumer manche doppelt erhalten.</translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
@@ -15550,8 +15576,8 @@
     <translation>Höchstens so viele Nachrichten je Topic senden.</translation></message>
   <message><source>Send at most this many messages per second.</source>
     <translation>Höchstens so viele Nachrichten pro Sekunde senden.</translation></message>
-  <message><source>Send dead letters back to the topic and partition they failed in, without their error headers. Each original is sent once.</source>
-    <translation>Dead Letters ohne ihre Fehler-Header an das Topic und die Partition zurücksenden, in denen sie fehlgeschlagen sind. Jedes Original wird einmal gesendet.</translation></message>
+  <message><source>Send dead letters back to the topic and partition they failed in, without their failure headers. Each original is sent once.</source>
+    <translation>Sendet Dead Letters ohne ihre Fehler-Header an das Topic und die Partition zurück, in denen sie fehlgeschlagen sind. Jedes Original wird einmal gesendet.</translation></message>
   <message><source>Send each line as a message value, whatever the file looks like.</source>
     <translation>Jede Zeile als Wert einer Nachricht senden, egal wie die Datei aussieht.</translation></message>
   <message><source>Send each message to the partition that it has. Without this, its key decides.</source>
@@ -15590,6 +15616,8 @@
     <translation>Ein Feld, den Key, einen Header oder den Zeitstempel setzen: value.amount=12.5, timestamp=now. Eine Stelle wird wie in Bedingungen geschrieben: value.lines[*].sku, key, headers.source.</translation></message>
   <message><source>Set a place from an SQL expression over the message: 'value.cents=amount * 100'</source>
     <translation>Eine Stelle mit einem SQL-Ausdruck über die Nachricht setzen: 'value.cents=amount * 100'</translation></message>
+  <message><source>So that no transaction is cut, the replay also sends what is committed after these offsets, up to the time when it is no longer held back.</source>
+    <translation>Damit keine Transaktion zerschnitten wird, sendet das Replay auch, was nach diesen Offsets committet wird, bis es nicht mehr zurückgehalten wird.</translation></message>
   <message><source>Some dead letters (%1) do not name their original's partition and offset, so Samsa cannot tell whether they repeat one. They are all sent.</source>
     <translation>Einige Dead Letters (%1) nennen Partition und Offset ihres Originals nicht, daher kann Samsa nicht erkennen, ob sie eines wiederholen. Sie werden alle gesendet.</translation></message>
   <message><source>Some headers contain commas, which the console consumer also puts between headers. Check that they were split correctly.</source>
@@ -15702,6 +15730,8 @@
     <translation>Die neuesten Nachrichten in %1 wurden mit einem Schema geschrieben.</translation></message>
   <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
     <translation>Die neuesten Werte in %1 sind binär: Zahlen oder kurze Werte mit Schema. Text passt nicht dazu; wählen Sie für den Wert ein Subject oder Base64.</translation></message>
+  <message><source>The newest values in %1 are binary: short ones with a schema, or numbers.</source>
+    <translation>Die neuesten Werte in %1 sind binär: kurze Werte mit einem Schema oder Zahlen.</translation></message>
   <message><source>The others did not.</source>
     <translation>Die übrigen nicht.</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
@@ -15774,6 +15804,8 @@
     <translation>Unter diesen Nachrichten sind Dead Letters von %1. Auf diesem Weg gesendet, behalten sie ihre Fehler-Header und bleiben offen, sodass sie ein zweites Mal gesendet werden könnten. Um sie an ihr ursprüngliches Topic zu senden, verwenden Sie samsa replay --to-original.</translation></message>
   <message><source>This input repeats messages that have already arrived (%1).</source>
     <translation>Diese Eingabe wiederholt Nachrichten, die bereits angekommen sind (%1).</translation></message>
+  <message><source>This input repeats the messages that were imported from %1 into %2 by %3 (%4): they will be duplicated.</source>
+    <translation>Diese Eingabe wiederholt die Nachrichten, die %3 aus %1 nach %2 importiert hat (%4): Sie werden verdoppelt.</translation></message>
   <message><source>This input starts a new import, which may repeat messages of an earlier one.</source>
     <translation>Diese Eingabe startet einen neuen Import, der Nachrichten eines früheren wiederholen kann.</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
@@ -15782,6 +15814,8 @@
     <translation>Dies ist der eigene Inhalt des Dead Letters, weil sein Original nicht mehr vorhanden oder nicht lesbar ist.</translation></message>
   <message><source>This login is not allowed to use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
     <translation>Diese Anmeldung darf keine Transaktionen verwenden: Nach einem Absturz können bis zu %1 Nachrichten doppelt ankommen. Keine geht verloren. Für Transaktionen braucht sie Zugriff auf die Transaktions-IDs und Gruppen, die mit %2 beginnen.</translation></message>
+  <message><source>This login may not read %1, so dead letters that others have already sent may be sent again.</source>
+    <translation>Diese Anmeldung darf %1 nicht lesen. Dead Letters, die andere schon gesendet haben, werden daher möglicherweise erneut gesendet.</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>Diese Nachricht wurde von der Maskierung zurückgehalten, daher enthält die Datei ihren Inhalt nicht.</translation></message>
   <message><source>Those that are still there will be duplicated.</source>
@@ -15806,6 +15840,10 @@
     <translation>Um sie zu behalten, erhöhen Sie zuerst die Retention des Topics, oder geben Sie ihnen den Zeitpunkt des Sendens (--drop-timestamps).</translation></message>
   <message><source>To keep them, raise its retention first.</source>
     <translation>Um sie zu behalten, erhöhen Sie zuerst die Retention des Topics.</translation></message>
+  <message><source>To repair the other dead letters, choose them by their cause (--cause).</source>
+    <translation>Um die anderen Dead Letters zu reparieren, wählen Sie sie nach ihrer Ursache aus (--cause).</translation></message>
+  <message><source>To send only the new ones, import what 'tail -n +%1' prints of it.</source>
+    <translation>Um nur die neuen zu senden, importieren Sie, was „tail -n +%1“ davon ausgibt.</translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>Um die Nachrichten trotzdem mit diesen IDs zu senden, behalten Sie die IDs bei (--keep-schema-ids).</translation></message>
   <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
@@ -15838,10 +15876,10 @@
     <translation>Mit --to-original auch Dead Letters senden, die schon erneut gesendet wurden.</translation></message>
   <message><source>With --to-original, also send dead letters whose keys have newer values in a compacted topic.</source>
     <translation>Mit --to-original auch Dead Letters senden, deren Keys in einem Topic mit Compaction neuere Werte haben.</translation></message>
-  <message><source>With --to-original, only dead letters that nobody has sent again. This is the default.</source>
-    <translation>Mit --to-original nur Dead Letters, die niemand erneut gesendet hat. Dies ist der Standard.</translation></message>
-  <message><source>With --to-original, only dead letters with this cause, as samsa topic dead-letters lists it. A part of its name is enough.</source>
-    <translation>Mit --to-original nur Dead Letters mit dieser Ursache, wie samsa topic dead-letters sie auflistet. Ein Teil ihres Namens genügt.</translation></message>
+  <message><source>With --to-original, only dead letters that are open or have failed again. This is the default.</source>
+    <translation>Mit --to-original nur Dead Letters, die offen oder erneut fehlgeschlagen sind. Das ist die Voreinstellung.</translation></message>
+  <message><source>With --to-original, only dead letters with this cause, as samsa topic dead-letters lists it. A part of its name is enough. If no name matches, it looks in the error messages and in the names of wrapped exceptions.</source>
+    <translation>Mit --to-original nur Dead Letters mit dieser Ursache, wie samsa topic dead-letters sie auflistet. Ein Teil des Namens genügt. Passt kein Name, wird in den Fehlermeldungen und in den Namen umhüllter Exceptions gesucht.</translation></message>
   <message><source>With one partition, the partitioner makes no difference.</source>
     <translation>Bei einer Partition spielt der Partitioner keine Rolle.</translation></message>
   <message><source>Without transactions, a colleague who sends the same dead letters at the same time would duplicate them.</source>
@@ -15992,6 +16030,8 @@
     <translation>der Lauf sendet an einen anderen Cluster (%1)</translation></message>
   <message><source>it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)</source>
     <translation>sie belegt %1 Bytes, und %2 akzeptiert höchstens %3 (max.message.bytes)</translation></message>
+  <message><source>it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes). It would fit with compression (-z zstd)</source>
+    <translation>sie belegt %1 Bytes, und %2 nimmt höchstens %3 an (max.message.bytes). Mit Komprimierung würde sie passen (-z zstd)</translation></message>
   <message><source>it was started for another cluster or with other settings: start a new one</source>
     <translation>es wurde für einen anderen Cluster oder mit anderen Einstellungen gestartet: Starten Sie ein neues</translation></message>
   <message><source>it was started with different options. Leave yours out to continue with the original ones</source>
@@ -16070,6 +16110,10 @@
     <translation>keine Nachricht in diesem Bereich passt</translation></message>
   <message><source>none</source>
     <translation>keine</translation></message>
+  <message><source>none of these messages has failure headers that Samsa knows</source>
+    <translation>keine dieser Nachrichten hat Fehler-Header, die Samsa kennt</translation></message>
+  <message><source>none of these messages is a dead letter. The dead letters of %1 seem to be in %2</source>
+    <translation>keine dieser Nachrichten ist ein Dead Letter. Die Dead Letters von %1 scheinen in %2 zu liegen</translation></message>
   <message><source>none that could be named, but the bytes differ</source>
     <translation>keine benennbaren, aber die Bytes unterscheiden sich</translation></message>
   <message><source>not found</source>
@@ -16390,6 +16434,8 @@
     <translation>Es ist reiner Text ohne Felder.</translation></message>
   <message><source>Its headers do not say where it came from.</source>
     <translation>Ihre Header sagen nicht, woher sie stammt.</translation></message>
+  <message><source>Key %1 (partition %2, offset %3): %4</source>
+    <translation>Key %1 (Partition %2, Offset %3): %4</translation></message>
   <message><source>Partition %1, offset %2: %3</source>
     <translation>Partition %1, Offset %2: %3</translation></message>
   <message><source>The expression failed: %1.</source>
@@ -16435,8 +16481,12 @@
     <translation>Für Consumer mit isolation.level=read_committed ist jede genau einmal angekommen.</translation></message>
   <message><source>None is missing, and none was sent twice.</source>
     <translation>Keine fehlt, keine wurde doppelt gesendet.</translation></message>
+  <message><source>None is missing.</source>
+    <translation>Keine fehlt.</translation></message>
   <message><source>None is missing. Up to %1 may have arrived twice.</source>
     <translation>Keine fehlt. Bis zu %1 können doppelt angekommen sein.</translation></message>
+  <message><source>Nothing was left to send.</source>
+    <translation>Es war nichts mehr zu senden.</translation></message>
   <message numerus="yes"><source>Paused after %1 message(s), %2.</source>
     <translation><numerusform>Nach %1 Nachricht angehalten, %2.</numerusform><numerusform>Nach %1 Nachrichten angehalten, %2.</numerusform></translation></message>
   <message><source>Starting…</source>
@@ -23975,8 +24025,8 @@
     <translation>Formatieren</translation></message>
   <message><source>From %1.</source>
     <translation>Aus %1.</translation></message>
-  <message><source>From %1. It goes back without its error headers; the dead letter stays.</source>
-    <translation>Aus %1. Die Nachricht geht ohne ihre Fehler-Header zurück; der Dead Letter bleibt.</translation></message>
+  <message><source>From %1. It goes back without its failure headers; the dead letter stays.</source>
+    <translation>Aus %1. Sie geht ohne ihre Fehler-Header zurück; der Dead Letter bleibt.</translation></message>
   <message><source>From %1. Sending creates a new message; the original stays.</source>
     <translation>Aus %1. Das Senden erzeugt eine neue Nachricht; das Original bleibt.</translation></message>
   <message><source>Go to Topics</source>
@@ -25748,7 +25798,7 @@
     <translation>Dies sind die ersten %1.</translation></message>
   <message><source>These dead letters could not be masked, so they are not listed.</source>
     <translation>Diese Dead Letters konnten nicht maskiert werden und sind daher nicht aufgeführt.</translation></message>
-  <message><source>They could not be masked, or the masking rules cover their error headers. %1</source>
+  <message><source>They could not be masked, or the masking rules cover their failure headers. %1</source>
     <translation>Sie konnten nicht maskiert werden, oder die Maskierungsregeln erfassen ihre Fehler-Header. %1</translation></message>
   <message><source>Tick the messages that you want to send</source>
     <translation>Markieren Sie die Nachrichten, die Sie senden möchten</translation></message>
@@ -25763,8 +25813,8 @@
     <translation><numerusform>%n Versuch</numerusform><numerusform>%n Versuche</numerusform></translation></message>
   <message><source>Copy</source>
     <translation>Kopieren</translation></message>
-  <message><source>Earlier letter</source>
-    <translation>Früherer</translation></message>
+  <message><source>Earlier dead letter</source>
+    <translation>Früherer Dead Letter</translation></message>
   <message><source>Error message</source>
     <translation>Fehlermeldung</translation></message>
   <message><source>Exception</source>
@@ -25773,8 +25823,8 @@
     <translation>Fehlschlag %1 von %2</translation></message>
   <message><source>From %1</source>
     <translation>Aus %1</translation></message>
-  <message><source>Later letter</source>
-    <translation>Späterer</translation></message>
+  <message><source>Later dead letter</source>
+    <translation>Späterer Dead Letter</translation></message>
   <message><source>Message</source>
     <translation>Nachricht</translation></message>
   <message><source>Part of the dead letter</source>
@@ -25811,8 +25861,8 @@
   <name>ui::deadletters::LetterList</name>
   <message><source>%1 of %2 ticked</source>
     <translation>%1 von %2 markiert</translation></message>
-  <message><source>%1 ticked, %2 here</source>
-    <translation>%1 markiert, %2 hier</translation></message>
+  <message><source>%1 ticked (%2 in this list)</source>
+    <translation>%1 markiert (%2 in dieser Liste)</translation></message>
   <message><source>Failed messages</source>
     <translation>Fehlgeschlagene Nachrichten</translation></message>
   <message><source>Filter by key, value or login</source>
@@ -29716,8 +29766,6 @@
     <translation>keine Änderung</translation></message>
   <message><source>old text</source>
     <translation>alter Text</translation></message>
-  <message><source>partition %1, offset %2</source>
-    <translation>Partition %1, Offset %2</translation></message>
   <message><source>removed</source>
     <translation>entfernt</translation></message>
   <message><source>value.amount</source>

@@ -2854,8 +2854,8 @@
     <translation>现在会影响客户端</translation></message>
   <message><source>it would now delete data</source>
     <translation>现在会删除数据</translation></message>
-  <message><source>it would now do harm that the plan did not show</source>
-    <translation>该变更现在会造成其计划中没有的损害</translation></message>
+  <message><source>it would now do harm that the plan did not show. %1</source>
+    <translation>现在会造成计划中未显示的损害。%1</translation></message>
   <message><source>its harms were not allowed: %1</source>
     <translation>其损害未获允许：%1</translation></message>
   <message><source>killed</source>
@@ -5622,8 +5622,12 @@
     <translation>已放弃失败信息消息头 %1</translation></message>
   <message><source>Group</source>
     <translation>组</translation></message>
+  <message><source>It has been deleted from %1, and %2 may have jumped over it.</source>
+    <translation>该消息已从 %1 中删除，%2 可能已将其跳过。</translation></message>
   <message><source>It has been sent once more since.</source>
     <translation>该消息此后又发送过一次。</translation></message>
+  <message><source>It was deleted from %1 before %2 reached it, so it has to be sent once more.</source>
+    <translation>该消息在 %2 读到之前已从 %1 中删除，因此需要再次发送。</translation></message>
   <message><source>Kafka Connect writes failure headers only with errors.deadletterqueue.context.headers.enable=true. If your application writes its own, name them (samsa topic failure-headers).</source>
     <translation>Kafka Connect 仅在 errors.deadletterqueue.context.headers.enable=true 时写入失败信息消息头。如果您的应用写入自定义消息头，请指定其名称（samsa topic failure-headers）。</translation></message>
   <message><source>Last</source>
@@ -5714,6 +5718,8 @@
     <translation>%1 的消息没有 Samsa 能识别的失败信息消息头。</translation></message>
   <message><source>The names are kept on this computer. No cluster is changed.</source>
     <translation>这些名称保存在本机。不会更改任何集群。</translation></message>
+  <message><source>The offsets of %1 could not be read.</source>
+    <translation>无法读取 %1 的偏移量。</translation></message>
   <message><source>The offsets of the group %1 could not be read (%2).</source>
     <translation>无法读取组 %1 的偏移量（%2）。</translation></message>
   <message><source>The outcome of %1 message is unknown.</source>
@@ -5734,6 +5740,8 @@
     <translation>时间戳</translation></message>
   <message><source>To send</source>
     <translation>待发送</translation></message>
+  <message><source>To send %1 of those that were deleted unread: %2</source>
+    <translation>要发送未读即被删除的消息中的 %1 条：%2</translation></message>
   <message><source>To send those that are open or failed again (--cause TEXT chooses one cause): %1</source>
     <translation>如需发送待处理或再次失败的消息（--cause TEXT 可选择一种原因）：%1</translation></message>
   <message><source>Topic</source>
@@ -5748,8 +5756,12 @@
     <translation>没有分区和偏移量，Samsa 无法获取原消息，因此将发送死信本身。</translation></message>
   <message><source>Your own headers</source>
     <translation>自定义消息头</translation></message>
+  <message><source>a transaction is open in %1</source>
+    <translation>%1 中有未结束的事务</translation></message>
   <message><source>an entry for %1 is damaged, or a newer version of Samsa has written it</source>
     <translation>%1 的某个条目已损坏，或由更新版本的 Samsa 写入</translation></message>
+  <message><source>check %1 for newer values</source>
+    <translation>检查 %1 中是否有更新的值</translation></message>
   <message><source>it has no leader</source>
     <translation>该分区没有 Leader</translation></message>
   <message><source>it is damaged. Delete it, and name the headers again</source>
@@ -14978,12 +14990,16 @@
     <translation>%1 在 %2 条消息中改变了类型。不是 JSON 的值（例如 12,5）会写为文本。</translation></message>
   <message><source>%1 contains secrets of Kafka Connect. The copy works only with their originals (--show-originals), which it stores in clear.</source>
     <translation>%1 含有 Kafka Connect 的机密。只有使用其原始值（--show-originals）才能复制，且原始值将以明文存储。</translation></message>
-  <message><source>%1 dead letter is sent as it is, because its original is gone or cannot be read.</source>
-    <translation>%1 条死信将原样发送，因为其原消息已不存在或无法读取。</translation></message>
-  <message><source>%1 dead letters are sent as they are, because their originals are gone or cannot be read.</source>
-    <translation>%1 条死信将原样发送，因为其原消息已不存在或无法读取。</translation></message>
-  <message><source>%1 dead letters name the same partition and offset as another, but differ in content or time, as they do if their topic was created again. They are all sent.</source>
-    <translation>%1 条死信标明的分区和偏移量与其他死信相同，但内容或时间不同，主题被重新创建后就会如此。这些死信将全部发送。</translation></message>
+  <message><source>%1 dead letter is sent in place of its original, which is gone or cannot be read, and may lack some of its fields.</source>
+    <translation>%1 条死信将代替已不存在或无法读取的原消息发送，可能缺少部分字段。</translation></message>
+  <message><source>%1 dead letter is sent in place of its original, which is gone or cannot be read.</source>
+    <translation>%1 条死信将代替已不存在或无法读取的原消息发送。</translation></message>
+  <message><source>%1 dead letters are sent in place of their originals, which are gone or cannot be read, and may lack some of their fields.</source>
+    <translation>%1 条死信将代替已不存在或无法读取的原消息发送，可能缺少部分字段。</translation></message>
+  <message><source>%1 dead letters are sent in place of their originals, which are gone or cannot be read.</source>
+    <translation>%1 条死信将代替已不存在或无法读取的原消息发送。</translation></message>
+  <message><source>%1 dead letters name the same partition and offset as another, but nothing proves that they are about the same message. They are all sent, so a message may arrive twice.</source>
+    <translation>%1 条死信与另一条死信指向相同的分区和偏移量，但无法证明是同一条消息。它们都会被发送，因此某条消息可能送达两次。</translation></message>
   <message><source>%1 deletes messages older than %2 (retention.ms), so old messages would be deleted soon after they arrive.</source>
     <translation>%1 会删除超过 %2 的消息（retention.ms），因此旧消息到达后很快就会被删除。</translation></message>
   <message><source>%1 has a schema (%2, subject %3).</source>
@@ -14992,8 +15008,8 @@
     <translation>%1 已重新发送过该消息。再次发送会产生重复消息。</translation></message>
   <message><source>%1 has fewer partitions than when the messages failed. Messages whose partition is missing are partitioned by key.</source>
     <translation>%1 的分区比消息失败时少。分区已不存在的消息将按消息键分区。</translation></message>
-  <message><source>%1 has lost messages that %2 had sent, because it was deleted, rewound or truncated. Sending starts over.</source>
-    <translation>%1 因被删除、回退或截断，丢失了 %2 已发送的消息。将从头开始发送。</translation></message>
+  <message><source>%1 has lost messages that %2 had sent, because it was deleted, purged, rewound or truncated. Sending starts over.</source>
+    <translation>%1 因被删除、清除、回退或截断而丢失了 %2 已发送的消息。将从头开始发送。</translation></message>
   <message numerus="yes"><source>%1 has no leader for %n of its partitions. Sending waits, and fails if no leader is elected.</source>
     <translation><numerusform>%1 有 %n 个分区没有 Leader。发送将等待，如果未选出 Leader 则会失败。</numerusform></translation></message>
   <message><source>%1 has no partition %2.</source>
@@ -15164,6 +15180,8 @@
     <translation>有值的消息可能与同键的早期消息落入不同分区。</translation></message>
   <message><source>A name for this run. Under the same name, it continues and never starts over.</source>
     <translation>此任务的名称。使用同一名称时会继续该任务，绝不从头开始。</translation></message>
+  <message><source>A purge or retention has deleted messages that arrived in %1 after sending began. They are not sent again.</source>
+    <translation>清除操作或保留策略删除了发送开始后送达 %1 的消息。这些消息不会重新发送。</translation></message>
   <message><source>A row begins with “Total”. It is sent like the others.</source>
     <translation>有一行以“Total”开头。它将与其他行一样发送。</translation></message>
   <message><source>A table cannot mark tombstones. Values that are empty or “null” are sent as text and delete no key.</source>
@@ -15338,6 +15356,8 @@
     <translation>此前曾中断：最多 %1 条消息可能送达了两次。</translation></message>
   <message><source>It was limited to %1, and now continues without a rate limit.</source>
     <translation>此前限速为 %1，现在将不限速继续。</translation></message>
+  <message><source>It would fit with compression (-z zstd).</source>
+    <translation>压缩后即可容纳 (-z zstd)。</translation></message>
   <message><source>Its headers are not NAME:VALUE, separated by commas.</source>
     <translation>其消息头不是以逗号分隔的 NAME:VALUE。</translation></message>
   <message><source>Its input is not kept, so it continues only with input that begins with the same lines.</source>
@@ -15418,6 +15438,8 @@
     <translation>没有已知的分区器能解释抽样的 %1 个键；%2 匹配 %3 个。</translation></message>
   <message><source>No message arrived.</source>
     <translation>没有消息送达。</translation></message>
+  <message><source>No message has a value in the field “%1”, so none would get a key. Check its spelling.</source>
+    <translation>没有消息在字段“%1”中有值，因此都不会获得键。请检查拼写。</translation></message>
   <message><source>No replay or import is unfinished.</source>
     <translation>没有未完成的重放或导入。</translation></message>
   <message><source>No sampled message has %1 (%2 were read). Check its spelling. If the field is only rare, add it to the source's masking rules.</source>
@@ -15506,6 +15528,8 @@
     <translation>Samsa 无法读取该主题，因此无法检查 %1 的键是由哪个分区器分配的：%2</translation></message>
   <message><source>Samsa could not list them: %1.</source>
     <translation>Samsa 无法列出它们：%1。</translation></message>
+  <message><source>Samsa could not look for earlier imports: %1</source>
+    <translation>Samsa 无法查找之前的导入：%1</translation></message>
   <message><source>Samsa could not look for the keys of tombstones in all of %1 (%2). A value in another partition or under another schema ID may stay.</source>
     <translation>Samsa 未能在整个 %1 中查找墓碑消息的键（%2）。位于其他分区或使用其他 Schema ID 的值可能会保留下来。</translation></message>
   <message><source>Samsa could not look for unfinished imports: %1</source>
@@ -15514,6 +15538,8 @@
     <translation>Samsa 无法读取消息样本，因此未检查其 Schema 和键所在的分区。</translation></message>
   <message><source>Samsa could not read the newest messages of %1 (%2), so it assumes that they have their schema ID before the data.</source>
     <translation>Samsa 无法读取 %1 的最新消息（%2），因此假定其 Schema ID 位于数据之前。</translation></message>
+  <message><source>Samsa knows no schema registry, so it would send plain text, on which the topic's consumers may fail. Name the registry (--registry).</source>
+    <translation>Samsa 不知道 Schema Registry，因此会发送纯文本，该主题的消费者可能无法处理。请指定 Schema Registry (--registry)。</translation></message>
   <message><source>Samsa sends in transactions, so consumers with isolation.level=read_committed get each message once, even if Samsa is killed. After an interruption, other consumers may get some twice.</source>
     <translation>Samsa 使用事务发送，因此即使 Samsa 被强制终止，isolation.level=read_committed 的消费者对每条消息也只会收到一次。中断后，其他消费者可能会重复收到部分消息。</translation></message>
   <message><source>Save the messages again as JSON with “Include raw data”.</source>
@@ -15550,8 +15576,8 @@
     <translation>每个主题最多发送这么多条消息。</translation></message>
   <message><source>Send at most this many messages per second.</source>
     <translation>每秒最多发送的消息数。</translation></message>
-  <message><source>Send dead letters back to the topic and partition they failed in, without their error headers. Each original is sent once.</source>
-    <translation>将死信发回其失败时所在的主题和分区，不带错误消息头。每条原消息只发送一次。</translation></message>
+  <message><source>Send dead letters back to the topic and partition they failed in, without their failure headers. Each original is sent once.</source>
+    <translation>将死信发回其失败所在的主题和分区，不带失败信息消息头。每条原消息只发送一次。</translation></message>
   <message><source>Send each line as a message value, whatever the file looks like.</source>
     <translation>无论文件是何种格式，都将每一行作为消息的值发送。</translation></message>
   <message><source>Send each message to the partition that it has. Without this, its key decides.</source>
@@ -15590,6 +15616,8 @@
     <translation>设置字段、键、消息头或时间戳：value.amount=12.5, timestamp=now。位置的写法与条件中相同：value.lines[*].sku、key、headers.source。</translation></message>
   <message><source>Set a place from an SQL expression over the message: 'value.cents=amount * 100'</source>
     <translation>用基于消息的 SQL 表达式设置某个位置：'value.cents=amount * 100'</translation></message>
+  <message><source>So that no transaction is cut, the replay also sends what is committed after these offsets, up to the time when it is no longer held back.</source>
+    <translation>为避免截断事务，重放还会发送这些偏移量之后提交的消息，直到不再被阻挡为止。</translation></message>
   <message><source>Some dead letters (%1) do not name their original's partition and offset, so Samsa cannot tell whether they repeat one. They are all sent.</source>
     <translation>部分死信（%1）未标明原始消息的分区和偏移量，因此 Samsa 无法判断是否重复。这些死信将全部发送。</translation></message>
   <message><source>Some headers contain commas, which the console consumer also puts between headers. Check that they were split correctly.</source>
@@ -15702,6 +15730,8 @@
     <translation>%1 中最新的消息是使用 Schema 写入的。</translation></message>
   <message><source>The newest values in %1 are binary: numbers, or short ones with a schema. Text does not match them, so choose a subject or base64 for the value.</source>
     <translation>%1 中最新的值是二进制的：数字，或带 Schema 的短值。文本与它们不匹配，请为值选择 Subject 或 base64。</translation></message>
+  <message><source>The newest values in %1 are binary: short ones with a schema, or numbers.</source>
+    <translation>%1 中最新的值是二进制的：带 Schema 的短值，或数字。</translation></message>
   <message><source>The others did not.</source>
     <translation>其余的未送达。</translation></message>
   <message><source>The partition count of %1 is %2 and the source's is %3, so order is kept only among messages with the same key.</source>
@@ -15774,6 +15804,8 @@
     <translation>这些消息中含有 %1 的死信。以这种方式发送时，死信会保留失败信息消息头并仍算作待处理，因此可能被再次发送。如需发送到其原始主题，请使用 samsa replay --to-original。</translation></message>
   <message><source>This input repeats messages that have already arrived (%1).</source>
     <translation>此输入包含已送达的消息（%1）。</translation></message>
+  <message><source>This input repeats the messages that were imported from %1 into %2 by %3 (%4): they will be duplicated.</source>
+    <translation>此输入重复了 %3 从 %1 导入到 %2 的消息（%4）：这些消息将会重复。</translation></message>
   <message><source>This input starts a new import, which may repeat messages of an earlier one.</source>
     <translation>此输入将开始新的导入，可能会重复之前导入的消息。</translation></message>
   <message><source>This is neither an offset nor a time. %1</source>
@@ -15782,6 +15814,8 @@
     <translation>这是死信自身的内容，因为其原消息已不存在或无法读取。</translation></message>
   <message><source>This login is not allowed to use transactions: after a crash up to %1 messages may arrive twice. None are lost. For transactions, it needs access to the transactional IDs and groups that begin with %2.</source>
     <translation>此登录身份无权使用事务：崩溃后最多可能有 %1 条消息重复送达，但不会丢失。如需使用事务，须有权访问以 %2 开头的事务 ID 和组。</translation></message>
+  <message><source>This login may not read %1, so dead letters that others have already sent may be sent again.</source>
+    <translation>此登录身份无权读取 %1，因此他人已发送的死信可能会被再次发送。</translation></message>
   <message><source>This message was withheld by masking, so the file does not have its content.</source>
     <translation>此消息因脱敏而被隐去，文件中没有其内容。</translation></message>
   <message><source>Those that are still there will be duplicated.</source>
@@ -15806,6 +15840,10 @@
     <translation>要保留这些消息，请先调高该主题的保留上限，或改用发送时间作为其时间戳（--drop-timestamps）。</translation></message>
   <message><source>To keep them, raise its retention first.</source>
     <translation>要保留这些消息，请先调高该主题的保留上限。</translation></message>
+  <message><source>To repair the other dead letters, choose them by their cause (--cause).</source>
+    <translation>要修复其他死信，请按原因选择 (--cause)。</translation></message>
+  <message><source>To send only the new ones, import what 'tail -n +%1' prints of it.</source>
+    <translation>如果只想发送新增的消息，请导入“tail -n +%1”输出的内容。</translation></message>
   <message><source>To send the messages with these IDs all the same, keep the IDs (--keep-schema-ids).</source>
     <translation>如仍要使用这些 ID 发送消息，请保留 ID（--keep-schema-ids）。</translation></message>
   <message><source>Tombstones delete %1 values in %2 (partitions: %3).</source>
@@ -15838,10 +15876,10 @@
     <translation>与 --to-original 同用时，也发送已重新发送过的死信。</translation></message>
   <message><source>With --to-original, also send dead letters whose keys have newer values in a compacted topic.</source>
     <translation>与 --to-original 同用时，也发送其键在压实主题中已有更新值的死信。</translation></message>
-  <message><source>With --to-original, only dead letters that nobody has sent again. This is the default.</source>
-    <translation>与 --to-original 同用时，仅限无人重新发送过的死信。这是默认行为。</translation></message>
-  <message><source>With --to-original, only dead letters with this cause, as samsa topic dead-letters lists it. A part of its name is enough.</source>
-    <translation>与 --to-original 同用时，仅限此原因的死信，原因见 samsa topic dead-letters 的列表。给出名称的一部分即可。</translation></message>
+  <message><source>With --to-original, only dead letters that are open or have failed again. This is the default.</source>
+    <translation>与 --to-original 一起使用时，只发送待处理或再次失败的死信。这是默认行为。</translation></message>
+  <message><source>With --to-original, only dead letters with this cause, as samsa topic dead-letters lists it. A part of its name is enough. If no name matches, it looks in the error messages and in the names of wrapped exceptions.</source>
+    <translation>与 --to-original 一起使用时，只发送具有此原因的死信，原因见 samsa topic dead-letters。名称的一部分即可。如果没有名称匹配，则在错误信息和被包装异常的名称中查找。</translation></message>
   <message><source>With one partition, the partitioner makes no difference.</source>
     <translation>只有一个分区时，分区器没有影响。</translation></message>
   <message><source>Without transactions, a colleague who sends the same dead letters at the same time would duplicate them.</source>
@@ -15992,6 +16030,8 @@
     <translation>该任务发送到另一个集群（%1）</translation></message>
   <message><source>it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes)</source>
     <translation>该消息有 %1 字节，而 %2 最多接受 %3 字节（max.message.bytes）</translation></message>
+  <message><source>it takes %1 bytes, and %2 accepts at most %3 (max.message.bytes). It would fit with compression (-z zstd)</source>
+    <translation>该消息占 %1 字节，而 %2 最多接受 %3 (max.message.bytes)。压缩后即可容纳 (-z zstd)</translation></message>
   <message><source>it was started for another cluster or with other settings: start a new one</source>
     <translation>它是针对其他集群或使用其他配置启动的：请重新开始</translation></message>
   <message><source>it was started with different options. Leave yours out to continue with the original ones</source>
@@ -16070,6 +16110,10 @@
     <translation>该范围内没有匹配的消息</translation></message>
   <message><source>none</source>
     <translation>无</translation></message>
+  <message><source>none of these messages has failure headers that Samsa knows</source>
+    <translation>这些消息都没有 Samsa 能识别的失败信息消息头</translation></message>
+  <message><source>none of these messages is a dead letter. The dead letters of %1 seem to be in %2</source>
+    <translation>这些消息都不是死信。%1 的死信似乎在 %2 中</translation></message>
   <message><source>none that could be named, but the bytes differ</source>
     <translation>无法指出具体字段，但字节不同</translation></message>
   <message><source>not found</source>
@@ -16390,6 +16434,8 @@
     <translation>这是纯文本，没有字段。</translation></message>
   <message><source>Its headers do not say where it came from.</source>
     <translation>其消息头未说明来源。</translation></message>
+  <message><source>Key %1 (partition %2, offset %3): %4</source>
+    <translation>键 %1（分区 %2，偏移量 %3）：%4</translation></message>
   <message><source>Partition %1, offset %2: %3</source>
     <translation>分区 %1，偏移量 %2：%3</translation></message>
   <message><source>The expression failed: %1.</source>
@@ -16435,8 +16481,12 @@
     <translation>对于使用 isolation.level=read_committed 的消费者，每条消息只送达一次。</translation></message>
   <message><source>None is missing, and none was sent twice.</source>
     <translation>没有遗漏，也没有重复发送。</translation></message>
+  <message><source>None is missing.</source>
+    <translation>没有遗漏。</translation></message>
   <message><source>None is missing. Up to %1 may have arrived twice.</source>
     <translation>没有遗漏。最多 %1 条可能送达了两次。</translation></message>
+  <message><source>Nothing was left to send.</source>
+    <translation>没有需要发送的消息。</translation></message>
   <message numerus="yes"><source>Paused after %1 message(s), %2.</source>
     <translation><numerusform>已在 %1 条消息后暂停，%2。</numerusform></translation></message>
   <message><source>Starting…</source>
@@ -23975,8 +24025,8 @@
     <translation>格式化</translation></message>
   <message><source>From %1.</source>
     <translation>来自 %1。</translation></message>
-  <message><source>From %1. It goes back without its error headers; the dead letter stays.</source>
-    <translation>来自 %1。发回时不带错误消息头；死信仍会保留。</translation></message>
+  <message><source>From %1. It goes back without its failure headers; the dead letter stays.</source>
+    <translation>来自 %1。发回时不带失败信息消息头；死信仍会保留。</translation></message>
   <message><source>From %1. Sending creates a new message; the original stays.</source>
     <translation>来自 %1。发送会创建一条新消息；原消息仍会保留。</translation></message>
   <message><source>Go to Topics</source>
@@ -25748,8 +25798,8 @@
     <translation>以上是前 %1 条。</translation></message>
   <message><source>These dead letters could not be masked, so they are not listed.</source>
     <translation>这些死信无法脱敏，因此未列出。</translation></message>
-  <message><source>They could not be masked, or the masking rules cover their error headers. %1</source>
-    <translation>它们无法脱敏，或脱敏规则覆盖了其错误消息头。%1</translation></message>
+  <message><source>They could not be masked, or the masking rules cover their failure headers. %1</source>
+    <translation>这些死信无法脱敏，或脱敏规则覆盖了其失败信息消息头。%1</translation></message>
   <message><source>Tick the messages that you want to send</source>
     <translation>请勾选要发送的消息</translation></message>
   <message><source>reading…</source>
@@ -25763,8 +25813,8 @@
     <translation><numerusform>%n 次尝试</numerusform></translation></message>
   <message><source>Copy</source>
     <translation>复制</translation></message>
-  <message><source>Earlier letter</source>
-    <translation>上一条死信</translation></message>
+  <message><source>Earlier dead letter</source>
+    <translation>较早的死信</translation></message>
   <message><source>Error message</source>
     <translation>错误信息</translation></message>
   <message><source>Exception</source>
@@ -25773,8 +25823,8 @@
     <translation>第 %1 次失败，共 %2 次</translation></message>
   <message><source>From %1</source>
     <translation>来自 %1</translation></message>
-  <message><source>Later letter</source>
-    <translation>下一条死信</translation></message>
+  <message><source>Later dead letter</source>
+    <translation>较晚的死信</translation></message>
   <message><source>Message</source>
     <translation>消息</translation></message>
   <message><source>Part of the dead letter</source>
@@ -25811,8 +25861,8 @@
   <name>ui::deadletters::LetterList</name>
   <message><source>%1 of %2 ticked</source>
     <translation>已勾选 %1 个，共 %2 个</translation></message>
-  <message><source>%1 ticked, %2 here</source>
-    <translation>已勾选 %1 条，此处 %2 条</translation></message>
+  <message><source>%1 ticked (%2 in this list)</source>
+    <translation>已勾选 %1 条（此列表中 %2 条）</translation></message>
   <message><source>Failed messages</source>
     <translation>失败的消息</translation></message>
   <message><source>Filter by key, value or login</source>
@@ -29716,8 +29766,6 @@
     <translation>无变化</translation></message>
   <message><source>old text</source>
     <translation>原文本</translation></message>
-  <message><source>partition %1, offset %2</source>
-    <translation>分区 %1，偏移量 %2</translation></message>
   <message><source>removed</source>
     <translation>已移除</translation></message>
   <message><source>value.amount</source>
