@@ -513,7 +513,7 @@ std::optional<std::string> onlyNameInOtherCase(simdjson::ondemand::object& objec
         std::string_view each;
         if (entry.unescaped_key().get(each))
             return std::nullopt;
-        if (name.compare(QString::fromUtf8(each.data(), std::ssize(each)), Qt::CaseInsensitive) != 0)
+        if (name.compare(QString::fromUtf8(bytesOf(each)), Qt::CaseInsensitive) != 0)
             continue;
         if (found)
             return std::nullopt;

@@ -425,7 +425,7 @@ sending::KeySample sourceKeysToFollow(const Order& order, const sending::KeySamp
 Result<QList<Range>> awaitWholeTransactions(Prepared& prepared, client::RecordReader& reader,
                                             const QList<Range>& heldBack, ReplayControl& control) {
     Order& order = prepared.order;
-    const auto rest = TRY(awaitTransactions(reader, order.sourceTopic, heldBack, control));
+    auto rest = TRY(awaitTransactions(reader, order.sourceTopic, heldBack, control));
     if (rest.isEmpty())
         TRY(extendPastTransactions(order, reader));
     else if (selectsByContent(order))

@@ -130,7 +130,7 @@ Result<QList<Range>> fillRanges(Order& order, wire::AdminClient& cluster, client
                                 .arg(range.partition));
     }
     order.ranges = joined(order.ranges);
-    const auto heldBack = outsideOf(committed, order.ranges).heldBack;
+    auto heldBack = outsideOf(committed, order.ranges).heldBack;
     if (!order.planned)
         order.decided.openEnds = heldBack.isEmpty() ? QMap<int, qint64>() : openEnds;
     return heldBack;
