@@ -206,6 +206,7 @@ void declareOwnHeaders(operations::Registry& registry) {
                   .description = OwnHeadersText::tr("Lists, traces, masks and replays then treat messages with these "
                                                     "headers as dead letters. Numbers may be text or big-endian."),
                   .parameters = parameters,
+                  .needs = {.savedSettings = true},
                   .examples = {{u"--topic-header"_s, u"failed-topic"_s, u"--partition-header"_s, u"failed-partition"_s,
                                 u"--offset-header"_s, u"failed-offset"_s, u"--exception-header"_s, u"error-type"_s}},
                   .change = changeOfHeaderArguments,

@@ -87,6 +87,13 @@ class HazardsTest : public QObject {
         for (int door = 0; door < doors.size(); ++door)
             QTest::newRow(qPrintable(doors[door].name)) << door;
     }
+    static void addTombstoneRows(bool sendsTombstones) {
+        QTest::addColumn<int>("door");
+        const auto& doors = tests::sendingDoors();
+        for (int door = 0; door < doors.size(); ++door)
+            if (doors[door].sendsTombstones == sendsTombstones)
+                QTest::newRow(qPrintable(doors[door].name)) << door;
+    }
     static const tests::SendingDoor& sender() {
         QFETCH(int, door);
         return tests::sendingDoors()[door];
@@ -171,7 +178,7 @@ private slots:
         QCOMPARE(messages.first().partition, partitionOfKey(Partitioner::Crc32, key, kHazardPartitions));
     }
 
-    void aTombstoneFindsItsKeyInAnyPartition_data() { addRows(tests::sendingDoors()); }
+    void aTombstoneFindsItsKeyInAnyPartition_data() { addTombstoneRows(true); }
     void aTombstoneFindsItsKeyInAnyPartition() {
         const int partition = unusualPartitionOf("C-1");
         QVERIFY(fillCompacted({messageOf("C-1", kPlainValue, partition)}));
@@ -185,7 +192,16 @@ private slots:
         QVERIFY(messages.first().key == "C-1" && !messages.first().value);
     }
 
-    void aTombstoneFindsItsKeyUnderAnOlderSchema_data() { addRows(tests::sendingDoors()); }
+    void anEmptyDeadLetterDeletesNothing_data() { addTombstoneRows(false); }
+    void anEmptyDeadLetterDeletesNothing() {
+        QVERIFY(fillCompacted({messageOf("C-1", kPlainValue)}));
+        const auto outcome = send(messageOf("C-1", std::nullopt));
+        VERIFY_FAILS(outcome);
+        VERIFY_SHOWS(outcome, "left out because it is empty");
+        QCOMPARE(arrived().size(), 0);
+    }
+
+    void aTombstoneFindsItsKeyUnderAnOlderSchema_data() { addTombstoneRows(true); }
     void aTombstoneFindsItsKeyUnderAnOlderSchema() {
         addSchema(m_topic + u"-key"_s, kFirstKeySchema);
         addSchema(m_topic + u"-key"_s, kSecondKeySchema);
@@ -199,14 +215,14 @@ private slots:
         QVERIFY(messages.first().key == storedKey && messages.first().partition == 2 && !messages.first().value);
     }
 
-    void aTombstoneSaysThatItFoundNoKey_data() { addRows(tests::sendingDoors()); }
+    void aTombstoneSaysThatItFoundNoKey_data() { addTombstoneRows(true); }
     void aTombstoneSaysThatItFoundNoKey() {
         QVERIFY(fillCompacted(manyKeys(-1)));
         const auto outcome = send(messageOf("c-1", std::nullopt));
         VERIFY_SHOWS(outcome, "found no such key");
     }
 
-    void aTombstoneThatCannotLookNeedsThePartitioner_data() { addRows(tests::sendingDoors()); }
+    void aTombstoneThatCannotLookNeedsThePartitioner_data() { addTombstoneRows(true); }
     void aTombstoneThatCannotLookNeedsThePartitioner() {
         QVERIFY(fillCompacted(manyKeys(-1)));
         must(u"cluster fault dev error Fetch TOPIC_AUTHORIZATION_FAILED --topic "_s + m_topic);
@@ -236,7 +252,7 @@ private slots:
         QCOMPARE(arrived().size(), 0);
     }
 
-    void aMaskedKeyDeletesNoOtherKey_data() { addRows(tests::sendingDoors()); }
+    void aMaskedKeyDeletesNoOtherKey_data() { addTombstoneRows(true); }
     void aMaskedKeyDeletesNoOtherKey() {
         m_topic.prepend(u"accounts-");
         const QByteArray real = "104277";

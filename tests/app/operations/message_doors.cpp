@@ -215,7 +215,11 @@ const QList<SendingDoor>& sendingDoors() {
         {.name = u"import FILE"_s, .command = u"import"_s, .send = throughImport},
         {.name = u"import -"_s, .command = u"import"_s, .send = throughPipedImport},
         {.name = u"replay"_s, .command = u"replay"_s, .isCopy = true, .send = throughReplay},
-        {.name = u"replay --to-original"_s, .command = u"replay"_s, .isCopy = true, .send = throughDeadLetters},
+        {.name = u"replay --to-original"_s,
+         .command = u"replay"_s,
+         .isCopy = true,
+         .sendsTombstones = false,
+         .send = throughDeadLetters},
         {.name = u"Compose"_s, .command = {}, .encodes = true, .send = throughCompose},
     };
     return doors;

@@ -26,9 +26,10 @@ struct Sending {
 
 struct SendingDoor {
     QString name;
-    QString command;      ///< The command or operation of the registry. It is empty for the window.
-    bool encodes = false; ///< It takes JSON and applies the topic's schemas.
-    bool isCopy = false;  ///< It reads a topic of the same cluster, and so gets the originals.
+    QString command;             ///< The command or operation of the registry. It is empty for the window.
+    bool encodes = false;        ///< It takes JSON and applies the topic's schemas.
+    bool isCopy = false;         ///< It reads a topic of the same cluster, and so gets the originals.
+    bool sendsTombstones = true; ///< A dead letter without a value may only have lost it.
     std::function<Outcome(const Sending&)> send;
 };
 const QList<SendingDoor>& sendingDoors();
