@@ -50,7 +50,7 @@ struct Letters {
     bool sampled = false;      ///< Only the newest messages were read, and none of them is a dead letter.
     qint64 cutValues = 0;      ///< Listed letters of whose value only the start is kept.
     QMap<int, QString> unread = {}; ///< The partitions that were not read to their end, with the reason.
-    bool isHeldBack = false;        ///< A partition may go on behind an open transaction.
+    bool isHeldBack = false;        ///< An open transaction may hide later dead letters.
 };
 
 enum class Depth {

@@ -17,7 +17,7 @@ qint64 countLineBreaks(std::string_view text) {
     return count;
 }
 
-/// The line break that ends the row at `begin`. It is npos if a cell in quotes may go on beyond that line break.
+/// The line break that ends the row at `begin`. It is npos if a cell in quotes may continue after that line break.
 std::size_t endOfSimpleRow(std::string_view text, std::size_t begin, char separator) {
     constexpr auto kNone = std::string_view::npos;
     const std::size_t end = text.find('\n', begin);

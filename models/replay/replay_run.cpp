@@ -96,7 +96,7 @@ private:
         const bool crashed = m_prepared.earlier && m_prepared.earlier->state != ReplayState::Stopped;
         m_cursor.setPositions(m_prepared.positions);
         markArrived();
-        std::future<void> firstRead; // It goes on while the transaction starts.
+        std::future<void> firstRead; // It runs while the transaction starts.
         if (m_target.isShort()) {
             TRY(openSource());
             firstRead = wire::sideBySide([this] { m_input.readFirstBatch(); });
@@ -303,7 +303,7 @@ private:
         return {};
     }
 
-    /// A letter that somebody else has sent also has a newer value, so that reason comes first.
+    /// A colleague's resend also looks like a newer value, so the record of resends is checked first.
     bool passesOver(const client::Record& record) {
         return m_resend && (m_resend->wasSent(record.partition, record.offset) || m_input.letters().passesOver(record));
     }

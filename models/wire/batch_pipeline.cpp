@@ -90,7 +90,7 @@ void BatchPipeline::add(const client::TopicPartition& partition, std::future<bro
     m_bytes += bytes;
 }
 
-/// Asks the coordinator to add the partitions that have batches. Meanwhile the others go on.
+/// Asks the coordinator to add the partitions that have batches. The others keep sending meanwhile.
 Result<void> BatchPipeline::joinTransaction() {
     if (isPending(m_joined))
         return {};

@@ -16,7 +16,7 @@ using models::deadletters::Failures;
 
 namespace {
 constexpr int kCheckIntervalMs = 1500;
-constexpr int kUnknownIntervalMs = 15'000; ///< An outcome may stay unknown for good, so it is checked less often.
+constexpr int kUnknownIntervalMs = 15'000; ///< An outcome may never become known, so it is checked less often.
 /// The pause after a reading is this many times as long as the reading, so that a large topic is not read constantly.
 constexpr int kPausePerReading = 5;
 } // namespace

@@ -43,7 +43,7 @@ public:
     void setLetters(const Ranges& letters);
     void choose(const ResendChoices& choices);
     void replan();
-    /// A run goes on as one of the window's tasks.
+    /// Each run is one of the window's tasks.
     void close();
 
     /// The caller has asked the user about each of the plan's harms.

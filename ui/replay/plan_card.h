@@ -18,7 +18,7 @@ public:
     void showReason(const QString& reason, theme::Ink ink);
     /// What is shown no longer describes the form. `note` says what happens next.
     void markOutdated(const QString& note);
-    /// Shows `body` for good in place of a plan's text. The card owns it.
+    /// Permanently shows `body` in place of a plan's text. The card owns it.
     void replaceBody(QWidget* body);
     /// Below the plan, for progress and buttons.
     [[nodiscard]] QVBoxLayout* footer() const { return m_footer; }

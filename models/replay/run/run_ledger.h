@@ -40,7 +40,7 @@ public:
     virtual Result<void> noteArrived(const client::Arrivals& arrivals, qint64 firstSentMs) = 0;
     /// A portion has failed without a trace in the topic, and the run sends it again.
     virtual void notePortionRepeated() {}
-    /// A portion has failed for good. `mayHaveArrived` is false if it is certain that none of it has.
+    /// A portion will not be retried. `mayHaveArrived` is false if it is certain that none of it has.
     [[nodiscard]] virtual Error explain(Error error, bool /*mayHaveArrived*/) const { return error; }
     /// The last call. It returns the outcome with what the ledger knows.
     virtual Result<Report> close(Result<Report> outcome) = 0;
