@@ -22385,7 +22385,7 @@
     <translation>sie werden noch gelesen</translation></message>
 </context>
 <context>
-  <name>models::metrics::PastView</name>
+  <name>models::series::PastView</name>
   <message><source>%1 They may be incomplete because %2.</source>
     <translation>%1 Sie sind möglicherweise unvollständig. Grund: %2.</translation></message>
   <message><source>Earlier values are from %1.</source>
@@ -22394,7 +22394,7 @@
     <translation>Quelle: %1.</translation></message>
 </context>
 <context>
-  <name>models::metrics::TraceLoader</name>
+  <name>models::series::TraceLoader</name>
   <message><source>%1 is slow to answer.</source>
     <translation>%1 antwortet langsam.</translation></message>
 </context>

@@ -22385,7 +22385,7 @@
     <translation>仍在读取中</translation></message>
 </context>
 <context>
-  <name>models::metrics::PastView</name>
+  <name>models::series::PastView</name>
   <message><source>%1 They may be incomplete because %2.</source>
     <translation>%1 这些数值可能不完整，原因：%2。</translation></message>
   <message><source>Earlier values are from %1.</source>
@@ -22394,7 +22394,7 @@
     <translation>来自 %1。</translation></message>
 </context>
 <context>
-  <name>models::metrics::TraceLoader</name>
+  <name>models::series::TraceLoader</name>
   <message><source>%1 is slow to answer.</source>
     <translation>%1 响应缓慢。</translation></message>
 </context>

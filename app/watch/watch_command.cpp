@@ -11,7 +11,7 @@
 #include "models/alerts/problem_reading.h"
 #include "models/alerts/state_report.h"
 #include "models/diagnosis/diagnoser.h"
-#include "models/metrics/metrics_store.h"
+#include "models/series/metrics_store.h"
 #include "models/session/cluster_session.h"
 
 #include <QDateTime>
@@ -205,8 +205,8 @@ Result<int> run(const Arguments& given, const ClusterAddress& address) {
                                      .client = settings->client,
                                      .readOnly = true});
     // Nothing draws charts here, and their series would grow to 400 kB for each group.
-    QObject::connect(cluster.metrics(), &metrics::MetricsStore::sampled, cluster.metrics(),
-                     &metrics::MetricsStore::clear);
+    QObject::connect(cluster.metrics(), &series::MetricsStore::sampled, cluster.metrics(),
+                     &series::MetricsStore::clear);
     diagnosis::Diagnoser::of(&cluster); // Its judge gives the verdicts, which the metrics need even without rules.
     cluster.connectToCluster();
     if (cluster.state() == session::SessionState::Failed) // unusable settings: it will not try again

@@ -13,8 +13,8 @@ namespace models::activity {
 using namespace Qt::StringLiterals;
 using diagnosis::plural;
 using diagnosis::someNames;
+using problems::Problem;
 using timeline::Jump;
-using timeline::Problem;
 
 namespace {
 

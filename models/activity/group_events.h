@@ -3,7 +3,7 @@
 // translated, and contain names from the cluster, so they must be shown as plain text.
 
 #include "models/diagnosis/diagnosis.h"
-#include "models/timeline/problem.h"
+#include "models/problems/problem.h"
 #include "models/timeline/timeline.h"
 
 namespace models::activity {
@@ -34,7 +34,7 @@ inline constexpr QStringView kUnknownMemberId = u"?";
 QList<GroupEvent> changesOf(const timeline::GroupState& group);
 /// The changes together with the problems of this group, as far as they reach into [fromMs, toMs), oldest first.
 QList<GroupEvent> eventsOf(const QString& group, const QList<GroupEvent>& changes,
-                           const QList<timeline::Problem>& problems, qint64 fromMs, qint64 toMs);
+                           const QList<problems::Problem>& problems, qint64 fromMs, qint64 toMs);
 
 /// The first lines of a group's page.
 struct Headline {

@@ -7,12 +7,12 @@
 
 namespace models::activity {
 
-using metrics::Doubt;
-using metrics::Piece;
-using metrics::Quantity;
-using metrics::Reconstruction;
-using metrics::Scope;
-using metrics::Source;
+using series::Doubt;
+using series::Piece;
+using series::Quantity;
+using series::Reconstruction;
+using series::Scope;
+using series::Source;
 
 namespace {
 
@@ -92,7 +92,7 @@ Reconstruction levelSeries(const QList<qint64>& timesMs, const QList<Levels>& le
             Piece piece = Piece::ofLevel(timesMs[i] + spanMs * part / parts, timesMs[i] + spanMs * (part + 1) / parts,
                                          std::lerp(static_cast<double>(first), static_cast<double>(last), share));
             piece.source = reason.isEmpty() ? Source::Reconstructed : Source::Approximate;
-            metrics::appendPiece(series.pieces, piece);
+            series::appendPiece(series.pieces, piece);
         }
     }
     return series;
@@ -195,7 +195,7 @@ private:
     }
 
     /// The line ends at the last commit, as a watched one does, so the time after that has no doubt.
-    [[nodiscard]] Reconstruction readSeries(metrics::Pieces pieces) const {
+    [[nodiscard]] Reconstruction readSeries(series::Pieces pieces) const {
         const past::Period& period = m_past.period;
         pieces.removeIf(
             [this](const Piece& piece) { return piece.amount > 0 && isDoubtful(piece.startMs, piece.endMs); });
@@ -205,8 +205,8 @@ private:
             if (timeMs - untilMs >= period.stepMs / 2)
                 appendDoubt(series.doubts, {untilMs, timeMs, true, whyReadIsUnknown(untilMs, timeMs)});
         };
-        for (const Piece& piece : metrics::overlapping(pieces, period.fromMs, period.toMs)) {
-            Piece part = metrics::partOf(piece, period.fromMs, period.toMs);
+        for (const Piece& piece : series::overlapping(pieces, period.fromMs, period.toMs)) {
+            Piece part = series::partOf(piece, period.fromMs, period.toMs);
             part.source = Source::Reconstructed;
             noteHoleBefore(part.startMs);
             series.pieces.append(part);
@@ -215,7 +215,7 @@ private:
         if (series.pieces.isEmpty() || m_past.replayed.last().second < period.toMs)
             noteHoleBefore(period.toMs);
         if (period.fromMs % period.stepMs == 0)
-            metrics::thin(series.pieces, period.stepMs, period.toMs);
+            series::thin(series.pieces, period.stepMs, period.toMs);
         return series;
     }
 
@@ -226,7 +226,7 @@ private:
     QList<Levels> m_levels; ///< One for each time.
     Reconstruction m_written;
     QSet<QString> m_inexactTopics;
-    metrics::PiecesByKey m_read;
+    series::PiecesByKey m_read;
     QList<std::pair<qint64, qint64>> m_doubtfulSteps;
 };
 

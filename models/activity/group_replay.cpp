@@ -10,7 +10,7 @@
 namespace models::activity {
 
 using namespace Qt::StringLiterals;
-using timeline::Problem;
+using problems::Problem;
 
 namespace {
 
@@ -22,14 +22,14 @@ constexpr qint64 kReadingsUsual = 200'000, kReadingsMax = 4'000'000;
 /// Regular readings, which are closer in the last minutes, and one at each moment at which something happened.
 QList<qint64> readingTimes(const past::GroupSpan& span, const QList<PartitionPast>& partitions, qint64 fromMs,
                            qint64 toMs) {
-    constexpr qint64 kYoungMs = 10 * metrics::kMinuteMs, kPauseMinMs = 45'000;
+    constexpr qint64 kYoungMs = 10 * series::kMinuteMs, kPauseMinMs = 45'000;
     const qint64 affordable = std::max<qint64>(1, kReadingsUsual / std::max<qint64>(1, partitions.size()));
     const auto stepFor = [affordable](qint64 spanMs, qint64 leastMs) {
-        return std::clamp(metrics::roundedUp(spanMs / affordable, leastMs), leastMs, kReadingsApartMaxMs);
+        return std::clamp(series::roundedUp(spanMs / affordable, leastMs), leastMs, kReadingsApartMaxMs);
     };
     QList<qint64> timesMs{fromMs, toMs};
     const qint64 oldStepMs = stepFor(toMs - fromMs, 5000), youngStepMs = stepFor(kYoungMs, 1000);
-    for (qint64 timeMs = metrics::roundedDown(fromMs, oldStepMs); timeMs < toMs;)
+    for (qint64 timeMs = series::roundedDown(fromMs, oldStepMs); timeMs < toMs;)
         timesMs.append(timeMs += toMs - timeMs > kYoungMs ? oldStepMs : youngStepMs);
 
     QList<qint64> momentsMs = span.rebalancesMs;
@@ -143,8 +143,8 @@ public:
         const session::Recording recording = m_recorder.take();
         Replayed replayed{.fromMs = fromMs, .record = *recording.timeline->groupOf(m_group.id)};
         for (const auto& [key, piece] : recording.measurements)
-            if (key.quantity == metrics::Quantity::ReadPerSecond)
-                metrics::appendPiece(replayed.read[key], piece);
+            if (key.quantity == series::Quantity::ReadPerSecond)
+                series::appendPiece(replayed.read[key], piece);
         timeline::GroupState whole = replayed.record;
         whole.departed = m_departed;
         whole.jumps = m_jumps;
@@ -205,7 +205,7 @@ private:
     session::Recorder m_recorder;
     diagnosis::Inquirer m_inquirer;
     diagnosis::ProgressJudge m_judge;
-    timeline::ProblemLog m_problems;
+    problems::ProblemLog m_problems;
     QList<timeline::Member> m_departed;
     QList<timeline::Jump> m_jumps;
     qint64 m_usualPauseMs = 0;

@@ -9,9 +9,9 @@ namespace models::activity {
 
 struct Replayed {
     qint64 fromMs = 0; ///< It is later than was asked if the group has too many partitions for that time.
-    metrics::PiecesByKey read = {};
+    series::PiecesByKey read = {};
     QList<GroupEvent> changes = {};
-    QList<timeline::Problem> problems = {}; ///< Oldest first. Only the last one may be open.
+    QList<problems::Problem> problems = {}; ///< Oldest first. Only the last one may be open.
     timeline::GroupRecord record = {};
 };
 

@@ -9,9 +9,9 @@
 namespace models::activity {
 
 using namespace Qt::StringLiterals;
-using metrics::Quantity;
-using metrics::Scope;
-using metrics::SeriesKey;
+using series::Quantity;
+using series::Scope;
+using series::SeriesKey;
 
 namespace {
 
@@ -24,20 +24,20 @@ struct PointValue {
 
 /// What the cluster remembers of one series, and what the window has watched of it.
 struct PointSource {
-    metrics::Reconstruction past;
-    metrics::Pieces watched;
+    series::Reconstruction past;
+    series::Pieces watched;
 
     [[nodiscard]] QString reasonIn(qint64 fromMs, qint64 toMs) const {
-        const auto doubt = std::ranges::upper_bound(past.doubts, fromMs, {}, &metrics::Doubt::toMs);
+        const auto doubt = std::ranges::upper_bound(past.doubts, fromMs, {}, &series::Doubt::toMs);
         return doubt != past.doubts.end() && doubt->fromMs < toMs ? doubt->reason : QString();
     }
 
     [[nodiscard]] PointValue amountIn(qint64 fromMs, qint64 toMs) const {
-        const metrics::Total total = metrics::totalOf(past.pieces, fromMs, toMs);
+        const series::Total total = series::totalOf(past.pieces, fromMs, toMs);
         QString reason = reasonIn(fromMs, toMs);
         if (total.isExact && reason.isEmpty())
             return {std::llround(total.amount), Knowledge::Reconstructed};
-        if (const metrics::Total seen = metrics::totalOf(watched, fromMs, toMs); seen.isExact)
+        if (const series::Total seen = series::totalOf(watched, fromMs, toMs); seen.isExact)
             return {std::llround(seen.amount), Knowledge::Watched};
         if (reason.isEmpty())
             reason = Text::tr("only a part of the step is known");
@@ -47,11 +47,11 @@ struct PointSource {
     }
 
     [[nodiscard]] PointValue levelAt(qint64 timeMs, qint64 reconstructed) const {
-        const auto doubt = std::ranges::upper_bound(past.doubts, timeMs, {}, &metrics::Doubt::toMs);
+        const auto doubt = std::ranges::upper_bound(past.doubts, timeMs, {}, &series::Doubt::toMs);
         const bool hasDoubt = doubt != past.doubts.end() && doubt->fromMs <= timeMs;
         const QString reason = hasDoubt && (reconstructed < 0 || !doubt->isUnknown) ? doubt->reason : QString();
-        const auto seen = metrics::overlapping(watched, timeMs, timeMs + 1);
-        if (!reason.isEmpty() && !seen.empty() && seen.front().source == metrics::Source::Watched)
+        const auto seen = series::overlapping(watched, timeMs, timeMs + 1);
+        if (!reason.isEmpty() && !seen.empty() && seen.front().source == series::Source::Watched)
             return {std::llround(seen.front().value()), Knowledge::Watched};
         return {reconstructed, reconstructed < 0 ? Knowledge::Unknown : Knowledge::Reconstructed, reason};
     }
@@ -59,14 +59,14 @@ struct PointSource {
 
 /// The line of reading ends where a partition's next commit is still expected. This adds what the others have committed
 /// since, so that the last step does not look as if the group had stopped.
-void addLastCommits(metrics::Reconstruction& read, const GroupPast& past) {
+void addLastCommits(series::Reconstruction& read, const GroupPast& past) {
     const qint64 fromMs = past.record.readUntilMs, toMs = past.period.toMs;
     if (read.pieces.isEmpty() || read.pieces.last().endMs != fromMs || past.record.nowMs != toMs || fromMs >= toMs)
         return;
     double amount = 0;
     for (const timeline::Progress& progress : past.record.partitions)
         amount += static_cast<double>(progress.reading.last()) - progress.reading.at(fromMs);
-    read.pieces.append({fromMs, toMs, amount, metrics::Source::Approximate});
+    read.pieces.append({fromMs, toMs, amount, series::Source::Approximate});
     read.doubts.append({fromMs, toMs, false, Text::tr("reading is known only up to the last commit")});
 }
 
@@ -115,13 +115,13 @@ operations::Section pointsSection(const GroupPast& past, const std::array<PointS
 }
 
 /// Problems come from the window's records where the commits are no longer there to tell them.
-operations::Section eventsSection(const GroupPast& past, QList<timeline::Problem> watched) {
-    watched.removeIf([&past](const timeline::Problem& problem) {
+operations::Section eventsSection(const GroupPast& past, QList<problems::Problem> watched) {
+    watched.removeIf([&past](const problems::Problem& problem) {
         return problem.isOfProgress() && std::ranges::any_of(past.replayed, [&problem](const auto& time) {
                    return problem.seenMs > time.first && problem.startMs < time.second;
                });
     });
-    for (timeline::Problem& problem : watched) // The window may have been closed since.
+    for (problems::Problem& problem : watched) // The window may have been closed since.
         if (problem.isOpen()) {
             problem.endMs = problem.seenMs;
             problem.endedEarlier = true;
@@ -146,7 +146,7 @@ operations::Section eventsSection(const GroupPast& past, QList<timeline::Problem
     const bool isReplayed = past.replayed.size() == 1 && past.replayed.first().first <= period.fromMs &&
                             past.replayed.first().second >= period.toMs;
     const auto doubts = past.series.value(timeline::Timeline::writtenKey(past.group)).doubts;
-    const auto unknown = std::ranges::find(doubts, true, &metrics::Doubt::isUnknown);
+    const auto unknown = std::ranges::find(doubts, true, &series::Doubt::isUnknown);
     const bool isWhole = isReplayed && unknown == doubts.end();
     return {.id = u"events"_s,
             .title = Text::tr("Events"),
@@ -157,9 +157,9 @@ operations::Section eventsSection(const GroupPast& past, QList<timeline::Problem
 }
 
 /// One sentence for each reason why a part of the series is unknown or approximate.
-QStringList doubtNotes(const QString& name, const metrics::Reconstruction& series) {
-    QList<metrics::Doubt> spans;
-    for (const metrics::Doubt& doubt : series.doubts) {
+QStringList doubtNotes(const QString& name, const series::Reconstruction& series) {
+    QList<series::Doubt> spans;
+    for (const series::Doubt& doubt : series.doubts) {
         const auto same = std::ranges::find_if(
             spans, [&](const auto& each) { return each.reason == doubt.reason && each.isUnknown == doubt.isUnknown; });
         if (same == spans.end())
@@ -168,7 +168,7 @@ QStringList doubtNotes(const QString& name, const metrics::Reconstruction& serie
             same->toMs = doubt.toMs;
     }
     QStringList notes;
-    for (const metrics::Doubt& doubt : std::as_const(spans))
+    for (const series::Doubt& doubt : std::as_const(spans))
         notes.append((doubt.isUnknown ? Text::tr("%1 is unknown in steps between %2 and %3, because %4.")
                                       : Text::tr("%1 is approximate in steps between %2 and %3, because %4."))
                          .arg(name, format::dayAndClock(doubt.fromMs), format::dayAndClock(doubt.toMs), doubt.reason));
@@ -177,7 +177,7 @@ QStringList doubtNotes(const QString& name, const metrics::Reconstruction& serie
 
 Result<operations::Answer> groupTimeline(const operations::Arguments& arguments, operations::Context& context) {
     const QString group = arguments.text(u"group"_s);
-    const past::Period period = TRY(periodOf(arguments, 6 * metrics::kHourMs, QDateTime::currentMSecsSinceEpoch()));
+    const past::Period period = TRY(periodOf(arguments, 6 * series::kHourMs, QDateTime::currentMSecsSinceEpoch()));
     past::Budget budget = budgetOf(arguments, past::Budget::ofGroup());
     auto* reconstructor = TRY(context.backend<Reconstructor>());
     const GroupPast past =

@@ -59,7 +59,7 @@ const past::Commit* PartitionPast::commitAt(qint64 timeMs) const {
 }
 
 std::optional<qint64> PartitionPast::lagAt(qint64 timeMs) const {
-    constexpr qint64 kClocksApartMs = 2 * metrics::kMinuteMs;
+    constexpr qint64 kClocksApartMs = 2 * series::kMinuteMs;
     const past::Commit* commit = commitAt(timeMs);
     const auto end = past::endAt(*m_log, m_partition, timeMs);
     if (commit == nullptr || commit->offset < 0 || !end)

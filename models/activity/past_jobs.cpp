@@ -1,22 +1,22 @@
 #include "models/activity/past_jobs.h"
 
-#include "models/timeline/problem_log.h"
+#include "models/problems/problem_log.h"
 
 #include <algorithm>
 #include <ranges>
 
 namespace models::activity {
 
-using metrics::kMinuteMs;
-using metrics::Piece;
-using metrics::Pieces;
+using series::kMinuteMs;
+using series::Piece;
+using series::Pieces;
 
 namespace {
 
 constexpr qint64 kLeadUpMs = 15 * kMinuteMs;
 
 /// What the history has of the series, and then what is in memory.
-metrics::PiecesByKey watchedPieces(const PastJob& job, const QList<metrics::SeriesKey>& keys) {
+series::PiecesByKey watchedPieces(const PastJob& job, const QList<series::SeriesKey>& keys) {
     auto all = job.reconstructor->readWatched(job.cluster, keys, job.period.fromMs, job.period.toMs);
     for (const auto& [key, recent] : job.recent.asKeyValueRange()) {
         Pieces& pieces = all[key];
@@ -25,7 +25,7 @@ metrics::PiecesByKey watchedPieces(const PastJob& job, const QList<metrics::Seri
         const qint64 seamMs = recent.first().startMs;
         pieces.removeIf([seamMs](const Piece& piece) { return piece.startMs >= seamMs; });
         if (!pieces.isEmpty())
-            pieces.last() = metrics::partOf(pieces.last(), pieces.last().startMs, seamMs);
+            pieces.last() = series::partOf(pieces.last(), pieces.last().startMs, seamMs);
         pieces += recent;
     }
     return all;
@@ -33,8 +33,8 @@ metrics::PiecesByKey watchedPieces(const PastJob& job, const QList<metrics::Seri
 
 } // namespace
 
-metrics::SeriesKey topicKey(const QString& topic) {
-    return {metrics::Quantity::MessagesPerSecond, metrics::Scope::Topic, topic};
+series::SeriesKey topicKey(const QString& topic) {
+    return {series::Quantity::MessagesPerSecond, series::Scope::Topic, topic};
 }
 
 QList<past::Period> gapsIn(const Pieces& watched, const past::Period& period, qint64 watchedSinceMs) {
@@ -54,8 +54,8 @@ QList<past::Period> gapsIn(const Pieces& watched, const past::Period& period, qi
         else // Not every series begins at the same moment.
             gaps.append({fromMs, toMs - laterMs < kFirstReadingsMs ? toMs : laterMs, period.stepMs});
     };
-    for (const Piece& piece : metrics::overlapping(watched, period.fromMs, toMs) | std::views::reverse) {
-        if (piece.source != metrics::Source::Watched)
+    for (const Piece& piece : series::overlapping(watched, period.fromMs, toMs) | std::views::reverse) {
+        if (piece.source != series::Source::Watched)
             continue;
         noteGapFrom(piece.endMs);
         laterMs = piece.startMs;
@@ -74,7 +74,7 @@ Result<TopicActivity> readActivity(PastJob& job, const QString& topic) {
 }
 
 Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics) {
-    QList<metrics::SeriesKey> keys;
+    QList<series::SeriesKey> keys;
     for (const QString& topic : topics)
         keys.append(topicKey(topic));
     const auto watched = watchedPieces(job, keys);
@@ -104,9 +104,9 @@ Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics) {
 }
 
 Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
-    const metrics::SeriesKey key = timeline::Timeline::writtenKey(gaps.group);
+    const series::SeriesKey key = timeline::Timeline::writtenKey(gaps.group);
     QList<past::Period> periods = gapsIn(watchedPieces(job, {key}).value(key), job.period, job.watchedSinceMs);
-    const qint64 leadUpMs = metrics::roundedDown(job.watchedSinceMs - kLeadUpMs, job.period.stepMs);
+    const qint64 leadUpMs = series::roundedDown(job.watchedSinceMs - kLeadUpMs, job.period.stepMs);
     if (!periods.isEmpty() && periods.first().toMs == job.watchedSinceMs)
         periods.first().fromMs = std::min(periods.first().fromMs, leadUpMs);
     else if (gaps.needsLeadUp)
@@ -124,10 +124,10 @@ Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
     return {};
 }
 
-void recordProblems(QList<timeline::Problem>& found, timeline::ProblemLog& log, qint64 nowMs) {
+void recordProblems(QList<problems::Problem>& found, problems::ProblemLog& log, qint64 nowMs) {
     constexpr qint64 kSeenAgainMs = 5 * kMinuteMs;
-    for (const timeline::Problem& problem : std::exchange(found, {})) {
-        const timeline::Problem* open = log.find(problem.kind, problem.subject);
+    for (const problems::Problem& problem : std::exchange(found, {})) {
+        const problems::Problem* open = log.find(problem.kind, problem.subject);
         const bool isConfirmed = !problem.isOpen() || (open != nullptr && open->seenMs >= problem.seenMs);
         // A short one that is never seen again may only come from a cluster whose clock is behind.
         if (!isConfirmed && nowMs - problem.seenMs < kSeenAgainMs)

@@ -4,7 +4,7 @@
 
 #include "models/activity/reconstructor.h"
 
-namespace models::timeline {
+namespace models::problems {
 class ProblemLog;
 }
 
@@ -14,7 +14,7 @@ struct PastJob {
     std::shared_ptr<Reconstructor> reconstructor;
     QString cluster = {}; ///< The session's key.
     past::Period period = {};
-    metrics::PiecesByKey recent = {}; ///< What the session has in memory of the series in question.
+    series::PiecesByKey recent = {}; ///< What the session has in memory of the series in question.
     /// Since when the session has watched without a break. No gap lies after that.
     qint64 watchedSinceMs = 0;
     qint64 resumedMs = 0; ///< As in the session's timeline when the job began.
@@ -24,16 +24,16 @@ struct PastJob {
 
 /// A reconstructed stretch of one series.
 struct Filling {
-    metrics::SeriesKey key;
+    series::SeriesKey key;
     qint64 fromMs = 0;
     qint64 toMs = 0;
-    metrics::Reconstruction series = {};
+    series::Reconstruction series = {};
 };
 
-metrics::SeriesKey topicKey(const QString& topic);
+series::SeriesKey topicKey(const QString& topic);
 /// The stretches of the period before `watchedSinceMs` that `watched` does not cover, newest first. Each begins on a
 /// boundary, and close ones are merged.
-QList<past::Period> gapsIn(const metrics::Pieces& watched, const past::Period& period, qint64 watchedSinceMs);
+QList<past::Period> gapsIn(const series::Pieces& watched, const past::Period& period, qint64 watchedSinceMs);
 
 Result<TopicActivity> readActivity(PastJob& job, const QString& topic);
 Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics);
@@ -50,6 +50,6 @@ Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps);
 
 /// Moves reconstructed problems of one group into the log. One that lasted until the watching began stays in `found`
 /// until the log has it too, or for some minutes. The group was last seen at `nowMs`. It does not block.
-void recordProblems(QList<timeline::Problem>& found, timeline::ProblemLog& log, qint64 nowMs);
+void recordProblems(QList<problems::Problem>& found, problems::ProblemLog& log, qint64 nowMs);
 
 } // namespace models::activity

@@ -29,7 +29,7 @@ void PastOfWatch::start(const QString& group, qint64 toMs) {
         };
         constexpr int kSteps = 60;
         past::Budget budget = past::Budget::ofGroup();
-        const auto period = past::Period::rounded(toMs - 15 * metrics::kMinuteMs, toMs, kSteps);
+        const auto period = past::Period::rounded(toMs - 15 * series::kMinuteMs, toMs, kSteps);
         const auto result = reconstructor->readGroup({group, period, kWeekMs, takePart}, budget);
         const std::lock_guard lock(shared->mutex);
         if (result)

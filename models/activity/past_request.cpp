@@ -2,9 +2,9 @@
 
 #include "models/activity/past_jobs.h"
 #include "models/base/task.h"
-#include "models/metrics/metrics_store.h"
+#include "models/problems/problem_log.h"
+#include "models/series/metrics_store.h"
 #include "models/session/cluster_session.h"
-#include "models/timeline/problem_log.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -16,8 +16,8 @@
 namespace models::activity {
 
 using namespace std::chrono_literals;
-using metrics::kMinuteMs;
-using timeline::Problem;
+using problems::Problem;
+using series::kMinuteMs;
 
 namespace {
 
@@ -104,14 +104,14 @@ struct PastRequest::Private {
             emit owner->changed();
     }
 
-    [[nodiscard]] bool isDone(const metrics::SeriesKey& key, qint64 watchedSinceMs) const {
+    [[nodiscard]] bool isDone(const series::SeriesKey& key, qint64 watchedSinceMs) const {
         const auto known = done.constFind(key);
         return known != done.cend() && !known->again.hasExpired() &&
                known->resumedMs == session->timeline()->resumedMs && known->period.fromMs <= period.fromMs &&
                known->period.toMs >= std::min(period.toMs, watchedSinceMs);
     }
 
-    void noteDone(const metrics::SeriesKey& key, const PastJob& job, const std::optional<Error>& failure) {
+    void noteDone(const series::SeriesKey& key, const PastJob& job, const std::optional<Error>& failure) {
         constexpr int kDoublingsMax = 4;
         Done& known = done[key];
         const bool isIncomplete = failure || job.mayKnowMoreLater;
@@ -186,7 +186,7 @@ struct PastRequest::Private {
         conclude();
     }
 
-    PastJob jobFor(const QList<metrics::SeriesKey>& keys, qint64 sinceMs) {
+    PastJob jobFor(const QList<series::SeriesKey>& keys, qint64 sinceMs) {
         if (reconstructor == nullptr)
             reconstructor = std::make_shared<Reconstructor>(session->config().client, session->metrics()->history());
         PastJob job{.reconstructor = reconstructor,
@@ -241,7 +241,7 @@ struct PastRequest::Private {
     }
 
     void startTopics(const QStringList& names) {
-        QList<metrics::SeriesKey> keys;
+        QList<series::SeriesKey> keys;
         for (const QString& topic : names)
             keys.append(topicKey(topic));
         setState(State::Reading);
@@ -257,7 +257,7 @@ struct PastRequest::Private {
 
     /// The groups that are due share what is left of the budget.
     void startGroup(const QString& group, qsizetype due) {
-        const metrics::SeriesKey key = timeline::Timeline::writtenKey(group);
+        const series::SeriesKey key = timeline::Timeline::writtenKey(group);
         PastJob started = jobFor({key}, watchedSinceMs(group));
         started.budget.limit.bytes = budget.spent.bytes + budget.left().bytes / due;
         started.budget.hasRunOut = false;
@@ -265,7 +265,7 @@ struct PastRequest::Private {
         const bool isYoung = session->timeline()->nowMs - started.watchedSinceMs < 10 * kMinuteMs;
         const GroupGaps gaps{.group = group,
                              .needsLeadUp = isYoung || (open != nullptr && open->beganEarlier),
-                             .onsetWithinMs = view == View::Group ? 7 * metrics::kDayMs : 6 * metrics::kHourMs,
+                             .onsetWithinMs = view == View::Group ? 7 * series::kDayMs : 6 * series::kHourMs,
                              .take = partTaker()};
         setState(State::Reading);
         run(
@@ -337,7 +337,7 @@ struct PastRequest::Private {
     bool isBusy = false;
     quint64 jobNumber = 0;
 
-    QHash<metrics::SeriesKey, Done> done;
+    QHash<series::SeriesKey, Done> done;
     QHash<QString, Found> found;
     std::shared_ptr<const TopicActivity> activity;
     past::Period activityPeriod; ///< What was wanted when `activity` was read.
@@ -360,7 +360,7 @@ PastRequest::PastRequest(session::ClusterSession* session, QObject* parent)
         m_private->startNextJob();
     });
     // Another page may fill the same series with other steps while this one is hidden.
-    connect(session->metrics(), &metrics::MetricsStore::filled, this, [this](const metrics::SeriesKey& key) {
+    connect(session->metrics(), &series::MetricsStore::filled, this, [this](const series::SeriesKey& key) {
         if (m_private->isPaused)
             m_private->done.remove(key);
     });
@@ -370,7 +370,7 @@ PastRequest::PastRequest(session::ClusterSession* session, QObject* parent)
         m_private->reconstructor.reset();
         m_private->done.clear();
     };
-    connect(session->metrics(), &metrics::MetricsStore::historyChanged, this, forget);
+    connect(session->metrics(), &series::MetricsStore::historyChanged, this, forget);
     connect(session, &session::ClusterSession::stateChanged, this, forget);
 }
 
@@ -438,7 +438,7 @@ QList<GroupEvent> PastRequest::events(const QString& group, qint64 fromMs, qint6
     const timeline::GroupRecord* record = session->timeline()->groupOf(group);
     QList<GroupEvent> changes = record != nullptr ? changesOf(*record) : QList<GroupEvent>();
     changes.removeIf([&found](const GroupEvent& event) { return found.covers(event.timeMs); });
-    const timeline::ProblemLog& problems = *session->problems();
+    const problems::ProblemLog& problems = *session->problems();
     return eventsOf(group, found.changes + changes, problems.ended(fromMs, toMs) + problems.open(), fromMs, toMs);
 }
 

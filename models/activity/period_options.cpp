@@ -40,7 +40,7 @@ Result<past::Period> periodOf(const operations::Arguments& arguments, qint64 def
     if (!stepMs || *stepMs <= 0)
         return fail(ErrorCode::Invalid, u"--step"_s,
                     stepMs ? Text::tr("a step must be longer than zero") : stepMs.error().why);
-    const past::Period period{arguments.has(u"from"_s) ? fromMs : metrics::roundedDown(fromMs, *stepMs), toMs, *stepMs};
+    const past::Period period{arguments.has(u"from"_s) ? fromMs : series::roundedDown(fromMs, *stepMs), toMs, *stepMs};
     if (period.steps() > kStepsMax)
         return fail(ErrorCode::Invalid, u"--step"_s,
                     Text::tr("the period would have %1 steps, and at most %2 are allowed; choose a longer step or a "

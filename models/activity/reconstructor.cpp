@@ -1,8 +1,8 @@
 #include "models/activity/reconstructor.h"
 
-#include "models/metrics/history.h"
 #include "models/past/saved_past.h"
-#include "models/timeline/problem_store.h"
+#include "models/problems/problem_store.h"
+#include "models/series/history.h"
 
 #include <QDateTime>
 #include <algorithm>
@@ -10,11 +10,11 @@
 
 namespace models::activity {
 
-using metrics::kDayMs;
-using metrics::kHourMs;
-using metrics::kMinuteMs;
 using past::SavedPast;
-using timeline::Problem;
+using problems::Problem;
+using series::kDayMs;
+using series::kHourMs;
+using series::kMinuteMs;
 
 namespace {
 
@@ -163,7 +163,7 @@ struct Reconstructor::Private {
 
     std::shared_ptr<past::OffsetReader> offsets;
     std::shared_ptr<past::GroupReader> groups;
-    std::shared_ptr<metrics::History> history;
+    std::shared_ptr<series::History> history;
     std::mutex mutex; ///< Guards the members below.
     std::optional<SavedPast> saved;
     past::TopicLogs topics;
@@ -172,11 +172,11 @@ struct Reconstructor::Private {
     past::GroupLog lastGroup; ///< It saves requests where nothing is kept on disk.
 };
 
-Reconstructor::Reconstructor(const client::ClientConfig& config, std::shared_ptr<metrics::History> history)
+Reconstructor::Reconstructor(const client::ClientConfig& config, std::shared_ptr<series::History> history)
     : Reconstructor(past::OffsetReader::open(config), past::GroupReader::open(config), std::move(history)) {}
 
 Reconstructor::Reconstructor(std::shared_ptr<past::OffsetReader> offsets, std::shared_ptr<past::GroupReader> groups,
-                             std::shared_ptr<metrics::History> history)
+                             std::shared_ptr<series::History> history)
     : m_private(std::make_unique<Private>()) {
     m_private->offsets = std::move(offsets);
     m_private->groups = std::move(groups);
@@ -218,25 +218,25 @@ Result<GroupPast> Reconstructor::readGroup(const GroupQuestion& question, past::
     return result;
 }
 
-metrics::PiecesByKey Reconstructor::readWatched(const QString& cluster, const QList<metrics::SeriesKey>& keys,
-                                                qint64 fromMs, qint64 toMs) {
+series::PiecesByKey Reconstructor::readWatched(const QString& cluster, const QList<series::SeriesKey>& keys,
+                                               qint64 fromMs, qint64 toMs) {
     const std::lock_guard lock(m_private->mutex);
     if (past::Budget uncounted = past::Budget::ofTopic();
         !m_private->prepare(uncounted) || !m_private->saved->isWatchedAs(cluster))
         return {};
     const auto kept = m_private->history->read(cluster, keys, fromMs, toMs, toMs - fromMs).result();
-    return kept ? kept->pieces : metrics::PiecesByKey();
+    return kept ? kept->pieces : series::PiecesByKey();
 }
 
 QList<Problem> Reconstructor::readWatchedProblems(const QString& cluster) {
     const std::lock_guard lock(m_private->mutex);
     if (!m_private->saved || !m_private->saved->isWatchedAs(cluster))
         return {};
-    const auto read = [&](store::Connection& connection) { return timeline::readProblems(connection, cluster); };
+    const auto read = [&](store::Connection& connection) { return problems::readProblems(connection, cluster); };
     return m_private->history->database()->run<QList<Problem>>(read).result().value_or(QList<Problem>());
 }
 
-const std::shared_ptr<metrics::History>& Reconstructor::history() const {
+const std::shared_ptr<series::History>& Reconstructor::history() const {
     return m_private->history;
 }
 

@@ -8,21 +8,21 @@
 
 #include <functional>
 
-namespace models::metrics {
+namespace models::series {
 class History;
 }
 
 namespace models::activity {
 
 /// So much of a group's past tells a job between its runs from a group that has stopped.
-inline constexpr qint64 kRhythmShowsMs = 6 * metrics::kHourMs;
+inline constexpr qint64 kRhythmShowsMs = 6 * series::kHourMs;
 
 class Reconstructor {
 public:
     /// `history` may be null. Nothing is then kept beyond this object.
-    Reconstructor(const client::ClientConfig& config, std::shared_ptr<metrics::History> history);
+    Reconstructor(const client::ClientConfig& config, std::shared_ptr<series::History> history);
     Reconstructor(std::shared_ptr<past::OffsetReader> offsets, std::shared_ptr<past::GroupReader> groups,
-                  std::shared_ptr<metrics::History> history);
+                  std::shared_ptr<series::History> history);
     ~Reconstructor();
 
     /// The logs of these topics, with their ends at these times. A topic that cannot be read has its error.
@@ -39,10 +39,10 @@ public:
     Result<GroupPast> readGroup(const GroupQuestion& question, past::Budget& budget);
 
     /// What the window has watched of this cluster under the key `cluster`, as far as history.db has it.
-    metrics::PiecesByKey readWatched(const QString& cluster, const QList<metrics::SeriesKey>& keys, qint64 fromMs,
-                                     qint64 toMs);
-    QList<timeline::Problem> readWatchedProblems(const QString& cluster);
-    [[nodiscard]] const std::shared_ptr<metrics::History>& history() const;
+    series::PiecesByKey readWatched(const QString& cluster, const QList<series::SeriesKey>& keys, qint64 fromMs,
+                                    qint64 toMs);
+    QList<problems::Problem> readWatchedProblems(const QString& cluster);
+    [[nodiscard]] const std::shared_ptr<series::History>& history() const;
     /// Ends what waits now, and lets every later call fail.
     void cancel();
 

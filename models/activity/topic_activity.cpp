@@ -17,19 +17,19 @@ struct WatchedCount {
 };
 
 /// Returns nothing unless the whole step was watched.
-std::optional<WatchedCount> watchedCountOf(const metrics::Pieces& watched, qint64 fromMs, qint64 toMs, bool isOpen) {
+std::optional<WatchedCount> watchedCountOf(const series::Pieces& watched, qint64 fromMs, qint64 toMs, bool isOpen) {
     WatchedCount count;
     qint64 coveredMs = 0;
-    for (const auto& piece : metrics::overlapping(watched, fromMs - kPollErrorMs, toMs + kPollErrorMs)) {
+    for (const auto& piece : series::overlapping(watched, fromMs - kPollErrorMs, toMs + kPollErrorMs)) {
         const bool isInside = piece.endMs > fromMs && piece.startMs < toMs;
-        if (piece.source != metrics::Source::Watched) {
+        if (piece.source != series::Source::Watched) {
             if (isInside)
                 return std::nullopt;
             count.error += piece.amount;
             continue;
         }
         if (isInside) {
-            const auto part = metrics::partOf(piece, fromMs, toMs);
+            const auto part = series::partOf(piece, fromMs, toMs);
             count.messages += part.amount;
             coveredMs += part.endMs - part.startMs;
         }
@@ -132,7 +132,7 @@ QList<qint64> activityTimes(const past::Period& period) {
     return period.shifted(-kWeekMs).boundaries() + period.boundaries();
 }
 
-TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, const metrics::Pieces& watched) {
+TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, const series::Pieces& watched) {
     TopicActivity activity{
         .topic = log.topic, .period = period, .readMs = log.facts.readMs, .retentionMs = log.facts.retentionMs};
     past::TopicLogs logs{{log.topic, log}};

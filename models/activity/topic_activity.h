@@ -57,13 +57,13 @@ struct TopicActivity {
     [[nodiscard]] ActivitySum sum(qsizetype first, qsizetype last) const;
 };
 
-inline constexpr qint64 kWeekMs = 7 * metrics::kDayMs;
+inline constexpr qint64 kWeekMs = 7 * series::kDayMs;
 
 /// The boundaries of the period, and those of a week before. activityOf() needs the ends at these times.
 QList<qint64> activityTimes(const past::Period& period);
 
 /// `watched` is the topic's series. A step is counted by timestamps where those are exact, so that it has the messages
 /// which a search for its time finds. It is counted as it was watched where they are not, or where the two disagree.
-TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, const metrics::Pieces& watched);
+TopicActivity activityOf(const past::TopicLog& log, const past::Period& period, const series::Pieces& watched);
 
 } // namespace models::activity

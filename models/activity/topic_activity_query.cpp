@@ -88,7 +88,7 @@ QStringList notesOnSteps(const TopicActivity& activity) {
 
 Result<operations::Answer> showTopicActivity(const operations::Arguments& arguments, operations::Context& context) {
     const QString topic = arguments.text(u"topic"_s);
-    const auto period = TRY(periodOf(arguments, metrics::kDayMs, QDateTime::currentMSecsSinceEpoch()));
+    const auto period = TRY(periodOf(arguments, series::kDayMs, QDateTime::currentMSecsSinceEpoch()));
     auto* reconstructor = TRY(context.backend<Reconstructor>());
     past::Budget budget = budgetOf(arguments, past::Budget::ofTopic());
     const auto log = TRY(reconstructor->readTopics({topic}, activityTimes(period), budget)).value(topic);
@@ -96,9 +96,9 @@ Result<operations::Answer> showTopicActivity(const operations::Arguments& argume
         return fail(log.error->code, Text::tr("read the activity of %1").arg(topic), past::reasonOf(*log.error),
                     log.error->kafkaCode);
 
-    const metrics::SeriesKey key{metrics::Quantity::MessagesPerSecond, metrics::Scope::Topic, topic};
-    const auto watched = reconstructor->readWatched(context.cluster().key, {key}, period.fromMs - metrics::kMinuteMs,
-                                                    period.toMs + metrics::kMinuteMs);
+    const series::SeriesKey key{series::Quantity::MessagesPerSecond, series::Scope::Topic, topic};
+    const auto watched = reconstructor->readWatched(context.cluster().key, {key}, period.fromMs - series::kMinuteMs,
+                                                    period.toMs + series::kMinuteMs);
     const TopicActivity activity = activityOf(log, period, watched.value(key));
     // The week before is only a comparison, so what is missing there needs no note.
     const bool isWhole = !activity.sum(0, activity.steps.size()).hasUnknownSteps;

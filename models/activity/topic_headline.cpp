@@ -50,7 +50,7 @@ private:
     }
 
     [[nodiscard]] QString timeText(qint64 timeMs) const {
-        const bool withSeconds = m_activity.period.stepMs < metrics::kMinuteMs;
+        const bool withSeconds = m_activity.period.stepMs < series::kMinuteMs;
         return isToday(timeMs) ? format::clock(timeMs, false).left(withSeconds ? 8 : 5)
                                : format::dayAndClock(timeMs, withSeconds);
     }
@@ -61,7 +61,7 @@ private:
     }
 
     [[nodiscard]] bool reachesPresent() const {
-        return m_activity.period.toMs >= m_activity.readMs - std::min(m_activity.period.stepMs, metrics::kMinuteMs);
+        return m_activity.period.toMs >= m_activity.readMs - std::min(m_activity.period.stepMs, series::kMinuteMs);
     }
 
     /// A sentence about the newest step that is unknown, or else approximate. It is empty if all are exact.
@@ -157,7 +157,7 @@ private:
         if (lastMs >= 0 && lastMs < m_activity.period.fromMs) {
             const QDate day = zone::at(lastMs).date();
             const bool withYear = day.year() != zone::at(m_activity.readMs).date().year() &&
-                                  m_activity.readMs - lastMs > 180 * metrics::kDayMs;
+                                  m_activity.readMs - lastMs > 180 * series::kDayMs;
             headline += u' ';
             headline += isToday(lastMs) ? Text::tr("The last message arrived at %1.").arg(timeText(lastMs))
                                         : Text::tr("The last message arrived on %1.").arg(format::day(day, withYear));

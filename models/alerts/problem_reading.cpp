@@ -4,8 +4,8 @@
 #include "models/base/format.h"
 #include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/diagnoser.h"
+#include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
-#include "models/timeline/problem_log.h"
 #include "models/timeline/timeline.h"
 
 #include <QDateTime>
@@ -14,7 +14,7 @@
 namespace models::alerts {
 
 using namespace Qt::StringLiterals;
-using timeline::Problem;
+using problems::Problem;
 
 namespace {
 
@@ -136,7 +136,7 @@ QString problemText(const Problem& problem, const session::ClusterSession& sessi
 }
 
 /// A rule without a subject may be about several problems, such as brokers that are down. The latest stands for them.
-std::optional<Problem> problemOf(const Event& event, const timeline::ProblemLog& log) {
+std::optional<Problem> problemOf(const Event& event, const problems::ProblemLog& log) {
     constexpr qint64 kEndedLatelyMs = 2 * 3'600'000LL; // An end is dated at the start of the recovery.
     const auto kind = problemKindFor(event.rule.kind);
     const bool isOfProblem =

@@ -4,7 +4,7 @@
 #include "models/alerts/alert.h"
 #include "models/alerts/event.h"
 #include "models/alerts/reading.h"
-#include "models/timeline/problem.h"
+#include "models/problems/problem.h"
 
 namespace models::alerts {
 
@@ -13,7 +13,7 @@ namespace models::alerts {
 Reading problemReading(const Alert& alert, const Reading& plain, const session::ClusterSession& session, qint64 nowMs);
 
 /// README.md describes the fields.
-QJsonObject problemJson(const timeline::Problem& problem, const session::ClusterSession& session);
+QJsonObject problemJson(const problems::Problem& problem, const session::ClusterSession& session);
 
 /// Adds the problem's record to an event, and the diagnosis if it is of a group's alert that fires or is about to.
 Event withFindings(Event event, session::ClusterSession& session);

@@ -2,9 +2,9 @@
 
 #include "models/alerts/problem_reading.h"
 #include "models/diagnosis/diagnoser.h"
+#include "models/problems/problem_log.h"
 #include "models/session/cluster_health.h"
 #include "models/session/cluster_session.h"
-#include "models/timeline/problem_log.h"
 
 #include <QDateTime>
 #include <QJsonArray>

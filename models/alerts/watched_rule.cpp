@@ -4,8 +4,8 @@
 #include "models/alerts/problem_reading.h"
 #include "models/alerts/topic_reading.h"
 #include "models/base/names.h"
+#include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
-#include "models/timeline/problem_log.h"
 
 namespace models::alerts {
 
@@ -32,7 +32,7 @@ void readGroups(WatchedRule& watched, const session::ClusterSession& session, qi
     if (rule.kind == Kind::Expired) {
         for (const auto& problem : session.problems()->open()) {
             const QString& id = problem.subject;
-            if (problem.kind != timeline::Problem::Kind::Expired || listed.contains(id) ||
+            if (problem.kind != problems::Problem::Kind::Expired || listed.contains(id) ||
                 !matchesGlob(rule.pattern, id, true))
                 continue;
             listed.insert(id, nullptr);
@@ -63,7 +63,7 @@ void readTopics(WatchedRule& watched, const session::ClusterSession& session, qi
     matches.removeIf([](const auto& match) { return !isUnresolved(match.value()); });
     for (const auto& problem : session.problems()->open()) {
         const bool isMatch =
-            problem.kind == timeline::Problem::Kind::Silent && matchesGlob(rule.pattern, problem.subject, true);
+            problem.kind == problems::Problem::Kind::Silent && matchesGlob(rule.pattern, problem.subject, true);
         if (isMatch && !matches.contains(problem.subject))
             matches.insert(problem.subject, {Alert(rule.withSubject(problem.subject))});
     }

@@ -251,7 +251,7 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
     }
     if (!found.otherCauses().isEmpty())
         answer.sections.prepend(otherCausesSection(found));
-    const auto problems = topic.isEmpty() ? past.past().problems : QList<timeline::Problem>();
+    const auto problems = topic.isEmpty() ? past.past().problems : QList<problems::Problem>();
     const auto events = activity::eventsOf(group, activity::changesOf(history), problems, 0, history.nowMs + 1);
     const activity::Headline headline = activity::headlineOf(found, events);
     answer.sections.prepend(diagnosisSection(found, headline, resumedMs > 0 ? history.nowMs - resumedMs : 0));

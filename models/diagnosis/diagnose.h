@@ -4,7 +4,7 @@
 #include "models/diagnosis/diagnosis.h"
 #include "models/diagnosis/history.h"
 
-namespace models::timeline {
+namespace models::problems {
 struct Problem;
 }
 
@@ -15,7 +15,7 @@ Diagnosis diagnose(const History& history, const QString& topic = {});
 
 /// Puts an open problem of expired messages first, if the group's history does not show that loss: the offsets that
 /// were passed may be gone, like the group itself.
-void addRecordedLoss(Diagnosis& diagnosis, const timeline::Problem& loss);
+void addRecordedLoss(Diagnosis& diagnosis, const problems::Problem& loss);
 
 /// The words of the command that moves the group past its next message in this partition.
 QStringList skipCommand(const QString& group, const PartitionHistory& partition);

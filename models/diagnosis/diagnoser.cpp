@@ -29,7 +29,7 @@ struct Diagnoser::Private {
     /// When something last happened to the group that should not wait for its next diagnosis.
     [[nodiscard]] qint64 changedMs(const QString& group) const {
         const auto* record = seen().groupOf(group);
-        const auto* loss = session->problems()->find(timeline::Problem::Kind::Expired, group);
+        const auto* loss = session->problems()->find(problems::Problem::Kind::Expired, group);
         const qint64 lostMs = loss != nullptr ? loss->seenMs : 0;
         if (record == nullptr)
             return lostMs;
@@ -105,7 +105,7 @@ struct Diagnoser::Private {
         if (listed == nullptr && session->groups() && !session->groups()->pending && session->hasLimitedAccess())
             history.problem = whyGroupMayBeHidden();
         auto made = std::make_shared<Diagnosis>(diagnosis::diagnose(history, topic));
-        if (const auto* loss = session->problems()->find(timeline::Problem::Kind::Expired, group))
+        if (const auto* loss = session->problems()->find(problems::Problem::Kind::Expired, group))
             addRecordedLoss(*made, *loss);
         summaries.insert({group, topic}, {made, changedMs(group), seen().nowMs, hasLag(group)});
         return made;
@@ -130,12 +130,12 @@ Diagnoser::Diagnoser(session::ClusterSession* session)
         m_private->judge(nowMs);
     });
     connect(session, &session::ClusterSession::stateChanged, this, [this] { m_private->summaries.clear(); });
-    const auto announce = [session](const timeline::Problem& problem) {
+    const auto announce = [session](const problems::Problem& problem) {
         if (const auto event = eventOf(problem))
             session->events()->add(*event);
     };
-    connect(session->problems(), &timeline::ProblemLog::began, this, announce);
-    connect(session->problems(), &timeline::ProblemLog::finished, this, announce);
+    connect(session->problems(), &problems::ProblemLog::began, this, announce);
+    connect(session->problems(), &problems::ProblemLog::finished, this, announce);
 }
 
 Diagnoser::~Diagnoser() = default;

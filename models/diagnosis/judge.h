@@ -4,9 +4,9 @@
 // Interface thread.
 
 #include "models/diagnosis/diagnosis.h"
+#include "models/problems/problem_log.h"
 #include "models/session/event_log.h"
 #include "models/session/snapshots.h"
-#include "models/timeline/problem_log.h"
 #include "models/timeline/timeline.h"
 
 #include <functional>
@@ -20,7 +20,7 @@ namespace models::diagnosis {
 /// What the judges read and write in one round.
 struct Hearing {
     const timeline::Timeline& timeline;
-    timeline::ProblemLog& problems;
+    problems::ProblemLog& problems;
     qint64 nowMs = 0;
 };
 
@@ -36,7 +36,7 @@ private:
     /// The last conclusion about a group that needs watching.
     struct Look {
         qint64 atMs = 0;
-        std::optional<timeline::Problem> problem = {};
+        std::optional<problems::Problem> problem = {};
         bool isFine = false;       ///< With neither, nothing is known.
         qint64 differsSinceMs = 0; ///< Since when the diagnosis has named another cause than the record.
         bool isOfLeftOver = false; ///< The record is of a topic that the members were seen not to read.
@@ -65,7 +65,7 @@ private:
         qint64 vanishedMs = 0;
         qint64 untilMs = 0; ///< Later deletions have nothing to do with it.
     };
-    Counted& countedOf(const QString& group, const timeline::ProblemLog& problems);
+    Counted& countedOf(const QString& group, const problems::ProblemLog& problems);
     void noteVanishedCommits(const Hearing& hearing);
     void undoRestoredLosses(const Hearing& hearing, const session::TopicsSnapshot& topics);
     /// Returns whether the group has lost more.
@@ -103,6 +103,6 @@ void endOrphanedProblems(const Hearing& hearing, const session::ClusterSession& 
 
 /// The event for a problem's beginning, or for its end if it has one. The kinds that judgeCluster() records have events
 /// of their own, and get none. Nor does a muted problem.
-std::optional<session::Event> eventOf(const timeline::Problem& problem);
+std::optional<session::Event> eventOf(const problems::Problem& problem);
 
 } // namespace models::diagnosis

@@ -5,8 +5,8 @@
 
 namespace models::diagnosis {
 
+using problems::Problem;
 using session::SessionState;
-using timeline::Problem;
 
 namespace {
 

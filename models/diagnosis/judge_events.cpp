@@ -1,11 +1,11 @@
-// The events that say that a problem began or ended. models/metrics/event_wording.cpp repeats their texts.
+// The events that say that a problem began or ended. models/series/event_wording.cpp repeats their texts.
 #include "models/diagnosis/judge.h"
 
 #include <QCoreApplication>
 
 namespace models::diagnosis {
 
-using timeline::Problem;
+using problems::Problem;
 
 namespace {
 

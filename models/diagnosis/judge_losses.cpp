@@ -5,8 +5,8 @@
 
 namespace models::diagnosis {
 
+using problems::Problem;
 using timeline::Jump;
-using timeline::Problem;
 
 namespace {
 
@@ -66,7 +66,7 @@ bool wasUndone(const Problem& loss, const timeline::Timeline& timeline, const se
 
 } // namespace
 
-LossJudge::Counted& LossJudge::countedOf(const QString& group, const timeline::ProblemLog& problems) {
+LossJudge::Counted& LossJudge::countedOf(const QString& group, const problems::ProblemLog& problems) {
     if (const auto known = m_counted.find(group); known != m_counted.end())
         return *known;
     const Problem* last = problems.find(Problem::Kind::Expired, group);

@@ -7,8 +7,8 @@
 
 namespace models::diagnosis {
 
+using problems::Problem;
 using timeline::GroupRecord;
-using timeline::Problem;
 using timeline::Progress;
 
 namespace {

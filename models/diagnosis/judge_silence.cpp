@@ -5,7 +5,7 @@
 
 namespace models::diagnosis {
 
-using timeline::Problem;
+using problems::Problem;
 
 namespace {
 

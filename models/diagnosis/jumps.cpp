@@ -5,7 +5,7 @@
 #include "models/client/admin_types.h"
 #include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/text.h"
-#include "models/timeline/problem.h"
+#include "models/problems/problem.h"
 
 #include <ranges>
 
@@ -103,7 +103,7 @@ void findExpired(Examination& examination) {
     std::ranges::rotate(examination.findings, std::prev(examination.findings.end()));
 }
 
-void addRecordedLoss(Diagnosis& diagnosis, const timeline::Problem& loss) {
+void addRecordedLoss(Diagnosis& diagnosis, const problems::Problem& loss) {
     const auto isOfOtherTopic = [&](const auto& each) { return each.topic != diagnosis.topic; };
     if (diagnosis.cause() == Cause::Expired || loss.partitions.isEmpty() ||
         (!diagnosis.topic.isEmpty() && std::ranges::any_of(loss.partitions, isOfOtherTopic)))

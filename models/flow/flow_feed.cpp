@@ -3,8 +3,8 @@
 #include "models/base/task.h"
 #include "models/changes/change_service.h"
 #include "models/deadletters/waiting_counts.h"
+#include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
-#include "models/timeline/problem_log.h"
 
 #include <QDateTime>
 

@@ -5,7 +5,7 @@
 
 namespace models::flow {
 
-using timeline::Problem;
+using problems::Problem;
 
 namespace {
 

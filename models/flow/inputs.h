@@ -6,7 +6,7 @@
 #include "models/flow/graph.h"
 #include "models/ksql/catalog.h"
 #include "models/mirrors/mirror_flow.h"
-#include "models/timeline/problem.h"
+#include "models/problems/problem.h"
 
 namespace models::timeline {
 struct Timeline;
@@ -61,7 +61,7 @@ struct Inputs {
     bool isQuorumLost = false;
     qint64 nowMs = 0;
     std::shared_ptr<const timeline::Timeline> timeline; ///< Null after a single look, which cannot measure reading.
-    QList<timeline::Problem> problems;                  ///< The open ones.
+    QList<problems::Problem> problems;                  ///< The open ones.
     /// The topics' rates in each of the last few seconds, except those that were zero. A snapshot's own rate covers
     /// only one second, so it would disagree with the edges around it.
     QList<QHash<QString, double>> recentTopicRates;

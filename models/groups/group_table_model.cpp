@@ -6,8 +6,8 @@
 #include "models/diagnosis/diagnoser.h"
 #include "models/groups/text.h"
 #include "models/groups/verdict_text.h"
+#include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
-#include "models/timeline/problem_log.h"
 
 #include <QDateTime>
 #include <QMap>
@@ -45,7 +45,7 @@ QString partitionVerdictText(const GroupPartitionRow& row) {
 }
 
 /// The diagnosis's sentence while it agrees with the record, and then the start of the problem.
-QString reasonText(const Diagnosis& diagnosis, const timeline::Problem* problem, qint64 nowMs) {
+QString reasonText(const Diagnosis& diagnosis, const problems::Problem* problem, qint64 nowMs) {
     constexpr qint64 kWithinDayMs = 20 * 3'600'000LL;
     if (problem == nullptr || diagnosis.lag.certainty.kind == Certainty::Kind::Stale)
         return diagnosis.headline();
@@ -97,15 +97,15 @@ QString stateText(const Group& group) {
     return group.lagCertainty.kind == Certainty::Kind::Stale ? qualifiedShort(text, group.lagCertainty) : text;
 }
 
-const timeline::Problem* problemOf(const ClusterSession& session, const QString& group, const QString& topic) {
-    const auto* problem = session.problems()->find(timeline::Problem::Kind::Stalled, group);
+const problems::Problem* problemOf(const ClusterSession& session, const QString& group, const QString& topic) {
+    const auto* problem = session.problems()->find(problems::Problem::Kind::Stalled, group);
     const bool concernsTopic =
         problem != nullptr &&
         (topic.isEmpty() || std::ranges::count(problem->partitions, topic, &client::TopicPartition::topic) > 0);
     return concernsTopic ? problem : nullptr;
 }
 
-Cause shownCause(const Diagnosis& diagnosis, const timeline::Problem* problem) {
+Cause shownCause(const Diagnosis& diagnosis, const problems::Problem* problem) {
     // Without fresh figures, the record says only what was last seen.
     if (problem == nullptr || diagnosis.lag.certainty.kind == Certainty::Kind::Stale)
         return diagnosis.cause();
@@ -116,7 +116,7 @@ Cause shownCause(const Diagnosis& diagnosis, const timeline::Problem* problem) {
     return diagnosis.cause();
 }
 
-QString diagnosedVerdict(const Group& group, const Diagnosis& diagnosis, const timeline::Problem* problem) {
+QString diagnosedVerdict(const Group& group, const Diagnosis& diagnosis, const problems::Problem* problem) {
     const Cause cause = shownCause(diagnosis, problem);
     if (isAlarming(cause))
         return causeText(cause);

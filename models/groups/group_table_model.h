@@ -9,7 +9,7 @@ namespace models::session {
 class ClusterSession;
 }
 
-namespace models::timeline {
+namespace models::problems {
 struct Problem;
 }
 
@@ -17,12 +17,12 @@ namespace models::groups {
 
 /// The cause to show for a group. While it has an open problem, that is the record's, which does not follow each wave
 /// of traffic. `problem` may be null.
-diagnosis::Cause shownCause(const diagnosis::Diagnosis& diagnosis, const timeline::Problem* problem);
+diagnosis::Cause shownCause(const diagnosis::Diagnosis& diagnosis, const problems::Problem* problem);
 /// The one word for a group on every page: "stalled", "slow member", "no offsets".
 QString diagnosedVerdict(const session::Group& group, const diagnosis::Diagnosis& diagnosis,
-                         const timeline::Problem* problem = nullptr);
+                         const problems::Problem* problem = nullptr);
 /// The group's open problem with its progress, or null. With a topic, only one that concerns that topic.
-const timeline::Problem* problemOf(const session::ClusterSession& session, const QString& group,
+const problems::Problem* problemOf(const session::ClusterSession& session, const QString& group,
                                    const QString& topic = {});
 
 struct GroupRow {

@@ -1,12 +1,12 @@
 #include "models/past/period.h"
 
-#include "models/metrics/series.h"
+#include "models/series/series.h"
 
 namespace models::past {
 
 Period Period::rounded(qint64 fromMs, qint64 toMs, int stepsMax) {
-    const qint64 stepMs = metrics::columnStepMs(toMs - fromMs, stepsMax);
-    return {metrics::roundedDown(fromMs, stepMs), toMs, stepMs};
+    const qint64 stepMs = series::columnStepMs(toMs - fromMs, stepsMax);
+    return {series::roundedDown(fromMs, stepMs), toMs, stepMs};
 }
 
 QList<qint64> Period::boundaries() const {

@@ -183,7 +183,7 @@ public:
     [[nodiscard]] const QList<SamplePosition>& positions() const { return m_positions; }
 
 private:
-    static constexpr qint64 kRefusedPauseMs = 10 * metrics::kMinuteMs;
+    static constexpr qint64 kRefusedPauseMs = 10 * series::kMinuteMs;
 
     /// The known offsets of these times that can still be read.
     [[nodiscard]] std::pair<qint64, qint64> offsetsBetween(const TopicLog& log, int partition,

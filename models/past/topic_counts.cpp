@@ -181,10 +181,10 @@ QList<double> lifetimeShares(const TopicLogs& logs, const QList<client::TopicPar
     return shares;
 }
 
-void addStep(metrics::Reconstruction& written, qint64 fromMs, qint64 toMs, const StepCount& count) {
+void addStep(series::Reconstruction& written, qint64 fromMs, qint64 toMs, const StepCount& count) {
     if (count.messages >= 0)
         written.pieces.append({fromMs, toMs, static_cast<double>(count.messages),
-                               count.reason.isEmpty() ? metrics::Source::Reconstructed : metrics::Source::Approximate});
+                               count.reason.isEmpty() ? series::Source::Reconstructed : series::Source::Approximate});
     if (count.reason.isEmpty())
         return;
     auto& doubts = written.doubts;
@@ -244,7 +244,7 @@ QString reasonOf(const Error& error) {
                                     : Text::tr("the topic could not be described (%1)").arg(error.why));
 }
 
-void noteEarlierTopic(TopicLog& log, const metrics::Pieces& watched) {
+void noteEarlierTopic(TopicLog& log, const series::Pieces& watched) {
     qint64 firstMs = log.facts.readMs;
     for (qsizetype number = 0; number < log.partitions.size(); ++number) {
         const PartitionFacts& facts = log.facts.partitions[number];
@@ -253,8 +253,8 @@ void noteEarlierTopic(TopicLog& log, const metrics::Pieces& watched) {
         if (facts.end > 0)
             firstMs = std::min(firstMs, log.partitions[number].firstMessageMs);
     }
-    const auto isOfEarlierTopic = [firstMs](const metrics::Piece& piece) {
-        return piece.amount > 0 && piece.endMs < firstMs - metrics::kMinuteMs;
+    const auto isOfEarlierTopic = [firstMs](const series::Piece& piece) {
+        return piece.amount > 0 && piece.endMs < firstMs - series::kMinuteMs;
     };
     if (!mayBeCompacted(log) && std::ranges::any_of(watched, isOfEarlierTopic))
         log.recreatedBeforeMs = std::max(log.recreatedBeforeMs, firstMs);
@@ -345,11 +345,11 @@ QList<StepCount> countsIn(const TopicLogs& logs, const QList<client::TopicPartit
     return counts;
 }
 
-metrics::Reconstruction writtenIn(const TopicLogs& logs, const QList<client::TopicPartition>& partitions,
-                                  const Period& period) {
+series::Reconstruction writtenIn(const TopicLogs& logs, const QList<client::TopicPartition>& partitions,
+                                 const Period& period) {
     const auto counts = countsIn(logs, partitions, period);
     const auto boundaries = period.boundaries();
-    metrics::Reconstruction written;
+    series::Reconstruction written;
     for (qsizetype step = 0; step < counts.size(); ++step)
         addStep(written, boundaries[step], boundaries[step + 1], counts[step]);
     return written;

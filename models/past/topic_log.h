@@ -2,9 +2,9 @@
 // Where a topic's partitions ended at earlier times, by the timestamps of their messages. Kafka finds the first offset
 // at or after a time, and that was the end then, unless one of the doubts in README.md applies.
 
-#include "models/metrics/pieces.h"
 #include "models/past/offset_reader.h"
 #include "models/past/saved_past.h"
+#include "models/series/pieces.h"
 #include "models/timeline/trail.h"
 
 #include <QMap>
@@ -70,7 +70,7 @@ Result<void> lookUpEnds(OffsetReader& reader, TopicLogs& logs,
 
 /// `watched` is the topic's series. If it has messages from before the topic's first one, the topic was recreated, and
 /// the time before that message is not known to have been empty.
-void noteEarlierTopic(TopicLog& log, const metrics::Pieces& watched);
+void noteEarlierTopic(TopicLog& log, const series::Pieces& watched);
 
 /// Whether a partition's leader did not answer, so that another try may find more.
 bool mayKnowMoreLater(const TopicLog& log);
@@ -94,8 +94,8 @@ QList<StepCount> countsIn(const TopicLogs& logs, const QList<client::TopicPartit
 QString reasonOf(const Error& error);
 /// The messages written to these partitions: one piece for each step of the period that is not unknown. The topics
 /// must be among the logs.
-metrics::Reconstruction writtenIn(const TopicLogs& logs, const QList<client::TopicPartition>& partitions,
-                                  const Period& period);
+series::Reconstruction writtenIn(const TopicLogs& logs, const QList<client::TopicPartition>& partitions,
+                                 const Period& period);
 QList<client::TopicPartition> partitionsOf(const TopicLog& log);
 
 /// The stored form, which history.db holds. It thins old lookups, and keeps fewer if the log is too large.

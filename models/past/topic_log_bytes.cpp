@@ -61,9 +61,9 @@ void keepOnePerTierStep(PartitionLog& log, qint64 nowMs, qint64 ageFactor) {
     std::optional<qint64> lastCellMs;
     for (auto each = log.lookups.begin(); each != log.lookups.end();) {
         qint64 stepMs = 5000;
-        for (const auto& tier : metrics::kTiers)
+        for (const auto& tier : series::kTiers)
             stepMs = nowMs - each.key() >= tier.ageMs / ageFactor ? tier.stepMs : stepMs;
-        const qint64 cellMs = metrics::roundedDown(each.key(), stepMs);
+        const qint64 cellMs = series::roundedDown(each.key(), stepMs);
         const bool isKept = std::exchange(lastCellMs, cellMs) != cellMs || each->timestampMs < 0;
         each = isKept ? std::next(each) : log.lookups.erase(each);
     }

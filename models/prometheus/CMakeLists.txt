@@ -10,6 +10,6 @@ install(FILES ${shipped_files} DESTINATION share/samsa/prometheus)
 samsa_qt_library(models_prometheus
   OPERATIONS show_measure.cpp list_sources.cpp export_file.cpp
   SOURCES measures.cpp prometheus_client.cpp read_measure.cpp selector.cpp session_history.cpp targets.cpp
-  LINKS models_base models_client models_http models_metrics models_operations Qt6::Core
+  LINKS models_base models_client models_http models_series models_operations Qt6::Core
   PRIVATE_LINKS models_prometheus_files models_session)
 samsa_cold(models_prometheus)

@@ -24,7 +24,7 @@ struct FoundSource {
 Result<QList<FoundSource>> findSources(PrometheusClient& client) {
     const Deadline deadline = std::chrono::steady_clock::now() + std::chrono::seconds(10);
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    const metrics::TimeGrid grid{nowMs - 300'000, nowMs, 30'000};
+    const series::TimeGrid grid{nowMs - 300'000, nowMs, 30'000};
     const QStringList names = TRY(knownMetrics(client, grid, deadline));
     QList<FoundSource> all;
     for (const Measure measure : kMeasures) {

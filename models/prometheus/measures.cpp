@@ -7,7 +7,7 @@
 namespace models::prometheus {
 
 using namespace Qt::StringLiterals;
-using metrics::Scope;
+using series::Scope;
 
 namespace {
 

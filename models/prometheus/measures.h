@@ -1,7 +1,7 @@
 #pragma once
 // What Samsa reads from Prometheus, and the names under which exporters publish it. Pure.
 
-#include "models/metrics/metrics_store.h"
+#include "models/series/metrics_store.h"
 
 #include <array>
 #include <optional>
@@ -20,9 +20,9 @@ QString titleOf(Measure measure);
 /// "bytes/s", "messages/s", "messages", "ms" or "percent": stable, for JSON.
 QString unitOf(Measure measure);
 /// "cluster", "broker", "topic" or "group"
-QString nameOf(metrics::Scope scope);
+QString nameOf(series::Scope scope);
 /// By what the measure can be split. The first is the usual one.
-QList<metrics::Scope> scopesOf(Measure measure);
+QList<series::Scope> scopesOf(Measure measure);
 
 /// One metric from which a measure can be had.
 struct Source {
@@ -46,6 +46,6 @@ struct Source {
 /// Matches the names of all metrics that Samsa knows, in any case.
 QString knownNamesMatcher();
 /// The best source among the metrics that a server has, with the name as the server spells it.
-std::optional<Source> sourceOf(Measure measure, metrics::Scope scope, const QStringList& metricNames);
+std::optional<Source> sourceOf(Measure measure, series::Scope scope, const QStringList& metricNames);
 
 } // namespace models::prometheus

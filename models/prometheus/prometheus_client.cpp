@@ -54,7 +54,7 @@ QString secondsText(qint64 ms) {
     return QString::number(static_cast<double>(ms) / 1000, 'f', 3);
 }
 
-QString periodOf(const metrics::TimeGrid& grid) {
+QString periodOf(const series::TimeGrid& grid) {
     return u"&start="_s + secondsText(grid.fromMs) + u"&end="_s + secondsText(grid.toMs);
 }
 
@@ -62,8 +62,8 @@ QString encoded(const QString& text) {
     return QString::fromLatin1(QUrl::toPercentEncoding(text));
 }
 
-LabelledValues seriesOf(const QJsonValue& json, const metrics::TimeGrid& grid) {
-    LabelledValues series{{}, QList<double>(grid.size(), metrics::kGap)};
+LabelledValues seriesOf(const QJsonValue& json, const series::TimeGrid& grid) {
+    LabelledValues series{{}, QList<double>(grid.size(), series::kGap)};
     const QJsonObject labels = json[u"metric"].toObject();
     for (auto each = labels.begin(); each != labels.end(); ++each)
         series.labels.insert(each.key(), each.value().toString());
@@ -116,7 +116,7 @@ Result<QJsonValue> PrometheusClient::get(const QString& pathAndQuery, Deadline d
     }
 }
 
-Result<QStringList> PrometheusClient::metricNames(const QString& match, const metrics::TimeGrid& grid,
+Result<QStringList> PrometheusClient::metricNames(const QString& match, const series::TimeGrid& grid,
                                                   Deadline deadline) {
     const auto body =
         TRY(get(u"/api/v1/label/__name__/values?match%5B%5D="_s + encoded(match) + periodOf(grid), deadline));
@@ -126,7 +126,7 @@ Result<QStringList> PrometheusClient::metricNames(const QString& match, const me
     return names;
 }
 
-Result<Matrix> PrometheusClient::query(const QString& expression, const metrics::TimeGrid& grid, Deadline deadline) {
+Result<Matrix> PrometheusClient::query(const QString& expression, const series::TimeGrid& grid, Deadline deadline) {
     constexpr qsizetype kValuesMax = 4'000'000;
     const auto body = TRY(get(u"/api/v1/query_range?query="_s + encoded(expression) + periodOf(grid) + u"&step="_s +
                                   secondsText(grid.stepMs),

@@ -4,9 +4,9 @@
 
 #include "embedded-broker/platform/descriptor.h"
 #include "models/http/endpoint.h"
-#include "models/metrics/traces.h"
 #include "models/operations/context.h"
 #include "models/prometheus/selector.h"
+#include "models/series/traces.h"
 
 #include <QJsonValue>
 #include <atomic>
@@ -36,8 +36,8 @@ public:
     /// The connection's selector.
     [[nodiscard]] Result<Selector> selector() const;
     /// The names of the metrics that have a series like `match` at some time of the grid.
-    Result<QStringList> metricNames(const QString& match, const metrics::TimeGrid& grid, Deadline deadline);
-    Result<Matrix> query(const QString& expression, const metrics::TimeGrid& grid, Deadline deadline);
+    Result<QStringList> metricNames(const QString& match, const series::TimeGrid& grid, Deadline deadline);
+    Result<Matrix> query(const QString& expression, const series::TimeGrid& grid, Deadline deadline);
 
     /// Ends the running calls, and makes later ones fail.
     void cancel() const;

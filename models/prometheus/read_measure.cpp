@@ -5,7 +5,7 @@
 namespace models::prometheus {
 
 using namespace Qt::StringLiterals;
-using metrics::Scope;
+using series::Scope;
 
 namespace {
 
@@ -86,7 +86,7 @@ QString lineLabel(const Question& question, const Source& source, const Targets&
 
 /// The topics or groups with the highest sum over the period. The server ranks them, because it may have thousands.
 Result<QStringList> highestNames(PrometheusClient& client, const Expression& expression, int count,
-                                 const metrics::TimeGrid& grid, Deadline deadline) {
+                                 const series::TimeGrid& grid, Deadline deadline) {
     const QString ranking = u"topk(%1, sum_over_time((%2)[%3s:%4s]))"_s.arg(
         QString::number(count), expression.text({}), QString::number((grid.toMs - grid.fromMs + grid.stepMs) / 1000),
         QString::number(grid.stepMs / 1000));
@@ -97,12 +97,12 @@ Result<QStringList> highestNames(PrometheusClient& client, const Expression& exp
     return names;
 }
 
-void rankLines(metrics::Traces& traces, const Question& question) {
+void rankLines(series::Traces& traces, const Question& question) {
     const bool lowestFirst = question.measure == Measure::IdleHandlers;
-    traces.lines.removeIf([&question](const metrics::Trace& line) {
+    traces.lines.removeIf([&question](const series::Trace& line) {
         return std::isnan(meanOf(line.values)) || (!question.names.isEmpty() && !question.names.contains(line.name));
     });
-    std::ranges::stable_sort(traces.lines, {}, [lowestFirst](const metrics::Trace& line) {
+    std::ranges::stable_sort(traces.lines, {}, [lowestFirst](const series::Trace& line) {
         return lowestFirst ? meanOf(line.values) : -meanOf(line.values);
     });
     traces.hasMoreLines = question.names.isEmpty() && traces.lines.size() > question.linesMax;
@@ -121,16 +121,16 @@ double meanOf(const QList<double>& values) {
             ++count;
         }
     }
-    return count == 0 ? metrics::kGap : sum / count;
+    return count == 0 ? series::kGap : sum / count;
 }
 
-Result<QStringList> knownMetrics(PrometheusClient& client, const metrics::TimeGrid& grid, Deadline deadline) {
+Result<QStringList> knownMetrics(PrometheusClient& client, const series::TimeGrid& grid, Deadline deadline) {
     const QStringList matchers = TRY(client.selector()).matchers + QStringList{knownNamesMatcher()};
     return client.metricNames(u'{' + matchers.join(u',') + u'}', grid, deadline);
 }
 
 Result<UsedSource> findSource(PrometheusClient& client, const Question& question, QStringList metricNames,
-                              const metrics::TimeGrid& grid, Deadline deadline) {
+                              const series::TimeGrid& grid, Deadline deadline) {
     // A server lists names by blocks of hours, so it may name a metric that has no value in the period.
     while (const auto source = sourceOf(question.measure, question.scope, metricNames)) {
         const auto targets = TRY(findTargets(client, *source, grid, deadline));
@@ -144,14 +144,14 @@ Result<UsedSource> findSource(PrometheusClient& client, const Question& question
                                    : Text::tr("the server has no metric for this with %1 in the period").arg(selector));
 }
 
-Result<metrics::Traces> readMeasure(PrometheusClient& client, const Question& question, const metrics::TimeGrid& grid) {
+Result<series::Traces> readMeasure(PrometheusClient& client, const Question& question, const series::TimeGrid& grid) {
     const Deadline deadline = std::chrono::steady_clock::now() + kMeasureTimeout;
     const auto selector = TRY(client.selector());
     const QStringList metricNames = TRY(knownMetrics(client, grid, deadline));
     const auto [source, targets] = TRY(findSource(client, question, metricNames, grid, deadline));
     const Expression expression{source, selector, question, lineLabel(question, source, targets), grid.stepMs};
     const QString exporter = QLatin1String(source.exporter);
-    metrics::Traces traces{
+    series::Traces traces{
         .grid = grid,
         .source = u"Prometheus (%1)"_s.arg(targets.cluster.isEmpty() ? exporter : exporter + u", "_s + targets.cluster),
         .missing = question.scope == Scope::Broker ? QString() : targets.missing};
@@ -174,10 +174,10 @@ Result<metrics::Traces> readMeasure(PrometheusClient& client, const Question& qu
     return traces;
 }
 
-metrics::TraceReader readerOf(const client::ClientConfig& config, const Question& question) {
+series::TraceReader readerOf(const client::ClientConfig& config, const Question& question) {
     const auto client = std::make_shared<PrometheusClient>(config);
     return {u"Prometheus"_s,
-            [client, question](const metrics::TimeGrid& grid) { return readMeasure(*client, question, grid); },
+            [client, question](const series::TimeGrid& grid) { return readMeasure(*client, question, grid); },
             [client] { client->cancel(); }};
 }
 

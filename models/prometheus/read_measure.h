@@ -7,7 +7,7 @@ namespace models::prometheus {
 
 struct Question {
     Measure measure = Measure::BytesIn;
-    metrics::Scope scope = metrics::Scope::Cluster;
+    series::Scope scope = series::Scope::Cluster;
     QStringList names = {}; ///< Only these brokers, topics or groups. If it is empty, the highest are read.
     int linesMax = 5;
 };
@@ -15,13 +15,13 @@ struct Question {
 /// The lines are sorted by their mean, the most remarkable first. A broker is named by its ID where its labels tell it,
 /// and otherwise by its pod or address. NotFound if the server has no metric for the measure. It blocks, for half a
 /// minute at most.
-Result<metrics::Traces> readMeasure(PrometheusClient& client, const Question& question, const metrics::TimeGrid& grid);
+Result<series::Traces> readMeasure(PrometheusClient& client, const Question& question, const series::TimeGrid& grid);
 
 /// The same for a chart, with a client of its own.
-metrics::TraceReader readerOf(const client::ClientConfig& config, const Question& question);
+series::TraceReader readerOf(const client::ClientConfig& config, const Question& question);
 
 /// The metrics that Samsa knows and that the server has for the connection's selector.
-Result<QStringList> knownMetrics(PrometheusClient& client, const metrics::TimeGrid& grid, Deadline deadline);
+Result<QStringList> knownMetrics(PrometheusClient& client, const series::TimeGrid& grid, Deadline deadline);
 
 struct UsedSource {
     Source source;
@@ -29,7 +29,7 @@ struct UsedSource {
 };
 /// The best of those metrics that has values in the period. NotFound if there is none.
 Result<UsedSource> findSource(PrometheusClient& client, const Question& question, QStringList metricNames,
-                              const metrics::TimeGrid& grid, Deadline deadline);
+                              const series::TimeGrid& grid, Deadline deadline);
 
 /// The mean of the values that are not gaps, or kGap.
 double meanOf(const QList<double>& values);

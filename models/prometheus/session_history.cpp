@@ -1,14 +1,14 @@
 #include "models/prometheus/session_history.h"
 
-#include "models/metrics/trace_loader.h"
 #include "models/prometheus/prometheus_settings.h"
 #include "models/prometheus/read_measure.h"
+#include "models/series/trace_loader.h"
 #include "models/session/cluster_session.h"
 
 namespace models::prometheus {
 namespace {
 
-class SessionHistory : public metrics::OutsideHistory {
+class SessionHistory : public series::OutsideHistory {
 public:
     explicit SessionHistory(session::ClusterSession* session)
         : OutsideHistory(session->metrics())
@@ -27,11 +27,11 @@ public:
 
     /// Samsa's bytes are growth on disk, which is not what brokers count as bytes in, so they get no history.
     /// Neither do a group's rates and its time behind, which no known exporter measures as Samsa does.
-    [[nodiscard]] metrics::TraceReader readerOf(const QList<metrics::SeriesKey>& keys) const override {
+    [[nodiscard]] series::TraceReader readerOf(const QList<series::SeriesKey>& keys) const override {
         const auto quantity = keys.first().quantity;
-        if (quantity != metrics::Quantity::MessagesPerSecond && quantity != metrics::Quantity::Lag)
+        if (quantity != series::Quantity::MessagesPerSecond && quantity != series::Quantity::Lag)
             return {};
-        Question question{quantity == metrics::Quantity::Lag ? Measure::Lag : Measure::MessagesIn, keys.first().scope};
+        Question question{quantity == series::Quantity::Lag ? Measure::Lag : Measure::MessagesIn, keys.first().scope};
         if (!scopesOf(question.measure).contains(question.scope))
             return {};
         for (const auto& key : keys)

@@ -31,14 +31,14 @@ Result<Question> questionOf(const operations::Arguments& arguments) {
         return fail(ErrorCode::Invalid, u"--by"_s,
                     Text::tr("%1 can be shown by: %2").arg(nameOf(question.measure), scopeNames.join(u", "_s)));
     question.scope = scopes[chosen];
-    if (question.scope == metrics::Scope::Cluster && !question.names.isEmpty())
+    if (question.scope == series::Scope::Cluster && !question.names.isEmpty())
         return fail(ErrorCode::Invalid, u"NAME"_s, Text::tr("say what it names with --by topic or --by broker"));
     if (question.linesMax < 1 || question.linesMax > kShownLinesMax)
         return fail(ErrorCode::Invalid, u"--top"_s, Text::tr("expected a number from 1 to %1").arg(kShownLinesMax));
     return question;
 }
 
-Result<metrics::TimeGrid> gridOf(const operations::Arguments& arguments) {
+Result<series::TimeGrid> gridOf(const operations::Arguments& arguments) {
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     const auto moment = [&](const QString& name) -> Result<qint64> {
         const auto parsed = parseMoment(arguments.text(name), nowMs);
@@ -50,8 +50,8 @@ Result<metrics::TimeGrid> gridOf(const operations::Arguments& arguments) {
         return fail(ErrorCode::Invalid, u"--since"_s,
                     Text::tr("the period must begin in the past, and before its end"));
     const qint64 stepMs =
-        metrics::roundStepMs(toMs - fromMs, arguments.flag(u"points"_s) ? kListedPoints : kSummaryPoints);
-    return metrics::TimeGrid{toMs - (toMs - fromMs) / stepMs * stepMs, toMs, stepMs};
+        series::roundStepMs(toMs - fromMs, arguments.flag(u"points"_s) ? kListedPoints : kSummaryPoints);
+    return series::TimeGrid{toMs - (toMs - fromMs) / stepMs * stepMs, toMs, stepMs};
 }
 
 PlainCell valueCell(Measure measure, double value) {
@@ -66,11 +66,11 @@ PlainCell valueCell(Measure measure, double value) {
     return {text, value};
 }
 
-PlainCell lineCell(const metrics::Trace& line, const operations::Context& context) {
+PlainCell lineCell(const series::Trace& line, const operations::Context& context) {
     return {line.name.isEmpty() ? context.cluster().name : line.name};
 }
 
-PlainTable summaryOf(const metrics::Traces& traces, Measure measure, const operations::Context& context) {
+PlainTable summaryOf(const series::Traces& traces, Measure measure, const operations::Context& context) {
     PlainTable table{{{u"name"_s, Text::tr("Name")},
                       {u"last"_s, Text::tr("At the end"), true},
                       {u"mean"_s, Text::tr("Mean"), true},
@@ -89,7 +89,7 @@ PlainTable summaryOf(const metrics::Traces& traces, Measure measure, const opera
     return table;
 }
 
-PlainTable pointsOf(const metrics::Traces& traces, Measure measure, const operations::Context& context) {
+PlainTable pointsOf(const series::Traces& traces, Measure measure, const operations::Context& context) {
     PlainTable table{
         {{u"name"_s, Text::tr("Name")}, {u"time"_s, Text::tr("Time")}, {u"value"_s, Text::tr("Value"), true}}};
     for (const auto& line : traces.lines)
@@ -100,7 +100,7 @@ PlainTable pointsOf(const metrics::Traces& traces, Measure measure, const operat
     return table;
 }
 
-PlainTable originOf(const metrics::Traces& traces, const Question& question) {
+PlainTable originOf(const series::Traces& traces, const Question& question) {
     return {{{u"measure"_s, Text::tr("Measure")},
              {u"by"_s, Text::tr("By")},
              {u"unit"_s, Text::tr("Unit")},

@@ -67,7 +67,7 @@ bool isSeveralForLong(const QList<double>& counts) {
 
 /// Finds clusters that no label tells apart: each has an active controller.
 Result<void> checkControllers(PrometheusClient& client, const Selector& selector, const Targets& targets,
-                              const metrics::TimeGrid& grid, Deadline deadline) {
+                              const series::TimeGrid& grid, Deadline deadline) {
     QStringList matchers = selector.matchers;
     if (!targets.cluster.isEmpty())
         matchers.append(targets.cluster);
@@ -93,7 +93,7 @@ QString seriesText(const Source& source, const Selector& selector, const QString
     return source.metric + u'{' + matchers.join(u',') + u'}';
 }
 
-Result<Targets> findTargets(PrometheusClient& client, const Source& source, const metrics::TimeGrid& grid,
+Result<Targets> findTargets(PrometheusClient& client, const Source& source, const series::TimeGrid& grid,
                             Deadline deadline) {
     const auto selector = TRY(client.selector());
     const auto found = TRY(client.query(

@@ -19,7 +19,7 @@ struct Targets {
 QString seriesText(const Source& source, const Selector& selector, const QString& more = {});
 
 /// Refused if the selector matches several clusters. The error then suggests a selector for each.
-Result<Targets> findTargets(PrometheusClient& client, const Source& source, const metrics::TimeGrid& grid,
+Result<Targets> findTargets(PrometheusClient& client, const Source& source, const series::TimeGrid& grid,
                             Deadline deadline);
 
 } // namespace models::prometheus

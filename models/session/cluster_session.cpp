@@ -3,12 +3,12 @@
 #include "models/base/future_then.h"
 #include "models/base/reason.h"
 #include "models/client/route_settings.h"
-#include "models/metrics/metrics_store.h"
-#include "models/metrics/recorder.h"
+#include "models/problems/problem_log.h"
+#include "models/series/metrics_store.h"
+#include "models/series/recorder.h"
 #include "models/session/group_verdict.h"
 #include "models/session/poll_thread.h"
 #include "models/session/provider_settings.h"
-#include "models/timeline/problem_log.h"
 #include "models/timeline/timeline_store.h"
 
 #include <QCoreApplication>
@@ -34,7 +34,7 @@ constexpr std::chrono::minutes kSaveTimelineEvery(10);
 
 QString keyOf(const client::ConfigResource& resource) { return QString::number(static_cast<int>(resource.kind)) + u':' + resource.name; }
 
-metrics::PastEvent pastOf(const Event& event, bool onChart) {
+series::PastEvent pastOf(const Event& event, bool onChart) {
     return {event.wallMs, nameOf(event.kind), event.severity, event.broker, event.topic, event.group, event.title, event.detail, event.sincePreviousMs, onChart};
 }
 
@@ -68,8 +68,8 @@ ClusterSession::ClusterSession(SessionConfig config, QObject* parent)
     , m_config(std::move(config))
     , m_relock(new QTimer(this))
     , m_events(new EventLog(this))
-    , m_metrics(new metrics::MetricsStore(this))
-    , m_problems(new timeline::ProblemLog(this))
+    , m_metrics(new series::MetricsStore(this))
+    , m_problems(new problems::ProblemLog(this))
     , m_timeline(std::make_shared<const timeline::Timeline>()) {
     m_relock->setSingleShot(true);
     connect(m_relock, &QTimer::timeout, this, [this] { setReadOnly(true); });
@@ -102,7 +102,7 @@ ClusterSession::~ClusterSession() {
         m_handle->close();
 }
 
-void ClusterSession::setHistory(const std::shared_ptr<metrics::History>& history) {
+void ClusterSession::setHistory(const std::shared_ptr<series::History>& history) {
     if (m_recorder != nullptr)
         return;
     if (history == nullptr) {
@@ -113,10 +113,10 @@ void ClusterSession::setHistory(const std::shared_ptr<metrics::History>& history
     auto* saving = new QTimer(this);
     connect(saving, &QTimer::timeout, this, &ClusterSession::saveTimeline);
     saving->start(kSaveTimelineEvery);
-    m_recorder = new metrics::Recorder(m_metrics, history, m_config.key);
+    m_recorder = new series::Recorder(m_metrics, history, m_config.key);
     for (const auto& event : m_events->events()) // what happened before the history was open
         m_recorder->note(pastOf(event, isOnCharts(event)));
-    connect(m_metrics, &metrics::MetricsStore::historyChanged, this, &ClusterSession::restoreEvents);
+    connect(m_metrics, &series::MetricsStore::historyChanged, this, &ClusterSession::restoreEvents);
     claimHistory();
 }
 
@@ -158,9 +158,9 @@ void ClusterSession::restoreEvents() {
         return;
     const qint64 before = m_events->events().isEmpty() ? QDateTime::currentMSecsSinceEpoch() : m_events->events().first().wallMs;
     task::then(m_recorder->history()->readEvents(m_config.key, before, kEventsRestored), this,
-               [this](const Result<QList<metrics::PastEvent>>& past) {
+               [this](const Result<QList<series::PastEvent>>& past) {
                    QList<Event> events;
-                   for (const auto& e : past.value_or(QList<metrics::PastEvent>()))
+                   for (const auto& e : past.value_or(QList<series::PastEvent>()))
                        events.append({0, e.timeMs, kindOf(e.kind), e.severity, e.broker, e.topic, e.group, e.title,
                                       e.detail, e.sinceMs});
                    if (!events.isEmpty())
@@ -406,7 +406,7 @@ void ClusterSession::judge(qint64 nowMs, bool hasNewGroups) {
     if (!hasNewGroups)
         return;
     auto problems = m_problems->open();
-    problems.removeIf([](const timeline::Problem& each) { return !each.isOfProgress(); });
+    problems.removeIf([](const problems::Problem& each) { return !each.isOfProgress(); });
     if (problems.isEmpty())
         return;
     auto groups = std::make_shared<GroupsSnapshot>(*m_groups);

@@ -18,13 +18,15 @@
 
 class QTimer;
 
-namespace models::metrics {
+namespace models::series {
 class History;
 class MetricsStore;
 class Recorder;
-} // namespace models::metrics
-namespace models::timeline {
+} // namespace models::series
+namespace models::problems {
 class ProblemLog;
+}
+namespace models::timeline {
 struct GroupRecord;
 struct Timeline;
 } // namespace models::timeline
@@ -106,15 +108,15 @@ public:
     void wantRetention(const QStringList& topics);
 
     [[nodiscard]] EventLog* events() const { return m_events; }
-    [[nodiscard]] metrics::MetricsStore* metrics() const { return m_metrics; }
+    [[nodiscard]] series::MetricsStore* metrics() const { return m_metrics; }
     /// What has been observed, also by earlier runs. It is never null, and is as new as the snapshots.
     [[nodiscard]] const std::shared_ptr<const timeline::Timeline>& timeline() const { return m_timeline; }
-    [[nodiscard]] timeline::ProblemLog* problems() const { return m_problems; }
+    [[nodiscard]] problems::ProblemLog* problems() const { return m_problems; }
     /// Puts a group's reconstructed past before what was watched of it, if the two meet.
     void takePast(std::shared_ptr<const timeline::GroupRecord> past);
     /// From now on the timeline, its series and the problems are kept there, and continue what was kept before. Call it
     /// once. Null says that there will be no history.
-    void setHistory(const std::shared_ptr<metrics::History>& history);
+    void setHistory(const std::shared_ptr<series::History>& history);
     /// For calls of pages and changes; null while Idle.
     [[nodiscard]] std::shared_ptr<client::ClusterHandle> handle() const { return m_handle; }
     /// The verdict on the current snapshots.
@@ -169,9 +171,9 @@ private:
     QHash<QString, qint64> m_retentionRequestedMs; ///< by topic
     quint64 m_retentionInFlight = 0;               ///< the connection that asks; 0 = none
     EventLog* m_events;
-    metrics::MetricsStore* m_metrics;
-    metrics::Recorder* m_recorder = nullptr;
-    timeline::ProblemLog* m_problems;
+    series::MetricsStore* m_metrics;
+    series::Recorder* m_recorder = nullptr;
+    problems::ProblemLog* m_problems;
     std::shared_ptr<const timeline::Timeline> m_timeline;
     enum class Past { Unread, Reading, Read };
     Past m_past = Past::Unread; ///< Of the timeline in the history.

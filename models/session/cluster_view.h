@@ -108,8 +108,8 @@ private:
         qint64 readSteadyMs = 0;
     };
     struct Rates {
-        double messages = metrics::kGap;
-        double bytes = metrics::kGap;
+        double messages = series::kGap;
+        double bytes = series::kGap;
     };
     /// Snapshots share it until something that it depends on changes.
     struct BuiltTopic {

@@ -102,8 +102,8 @@ void ClusterView::judgeHealth(Topic& topic, const client::TopicState& state, con
 void ClusterView::measure(BuiltTopic& built, qint64 monotonicNs) const {
     Topic& topic = built.topic;
     built.currentUntilNs = std::numeric_limits<qint64>::max();
-    double rate = metrics::kGap;
-    double byteRate = metrics::kGap;
+    double rate = series::kGap;
+    double byteRate = series::kGap;
     bool lacksOffsets = false;
     bool lacksSize = false;
     for (auto& partition : topic.partitions) {
@@ -201,15 +201,15 @@ TopicsSnapshot ClusterView::topics(qint64 monotonicNs) {
     snapshot.topics.reserve(m_built.size());
     snapshot.rowOfName = m_rowOfTopic;
     snapshot.health = m_builtCertainty;
-    double rate = metrics::kGap;
-    double byteRate = metrics::kGap;
+    double rate = series::kGap;
+    double byteRate = series::kGap;
     bool ratesComplete = true;
     for (const auto& built : std::as_const(m_built)) {
         const Topic& topic = built.topic;
         snapshot.notPreferred += built.notPreferred;
         if (!topic.internal) { // What the cluster writes about itself is not the user's traffic.
-            addKnown(rate, topic.messagesPerSecond < 0 ? metrics::kGap : topic.messagesPerSecond);
-            addKnown(byteRate, topic.bytesPerSecond < 0 ? metrics::kGap : topic.bytesPerSecond);
+            addKnown(rate, topic.messagesPerSecond < 0 ? series::kGap : topic.messagesPerSecond);
+            addKnown(byteRate, topic.bytesPerSecond < 0 ? series::kGap : topic.bytesPerSecond);
             ratesComplete = ratesComplete && topic.leaderSilent == 0;
             addCount(snapshot.messages, topic.messages);
             weaken(snapshot.messageCertainty, topic.messageCertainty);

@@ -5,7 +5,7 @@
 
 namespace models::session {
 
-using timeline::Problem;
+using problems::Problem;
 
 namespace {
 

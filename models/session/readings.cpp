@@ -75,12 +75,12 @@ double Readings::rateOf(const TopicPartition& partition, bool offline, qint64 mo
     if (offline)
         return 0; // nobody can write to it: that is known
     const auto it = m_offsets.constFind(partition);
-    return it == m_offsets.cend() || monotonicNs - dueNs(*it) > m_offsetsFreshNs ? metrics::kGap : it->rate;
+    return it == m_offsets.cend() || monotonicNs - dueNs(*it) > m_offsetsFreshNs ? series::kGap : it->rate;
 }
 
 double Readings::byteRateOf(int broker, const TopicPartition& partition, qint64 monotonicNs) const {
     const auto* known = size(broker, partition);
-    return known == nullptr || monotonicNs - known->takenNs > m_bytesFreshNs ? metrics::kGap : known->rate;
+    return known == nullptr || monotonicNs - known->takenNs > m_bytesFreshNs ? series::kGap : known->rate;
 }
 
 void Readings::keepOnly(const QSet<QString>& topics) {

@@ -3,7 +3,7 @@
 // Pure state.
 
 #include "models/client/kafka_types.h"
-#include "models/metrics/series.h"
+#include "models/series/series.h"
 #include "models/timeline/timeline.h"
 #include "models/wire/wire_client.h"
 
@@ -31,15 +31,15 @@ public:
         qint64 end = -1;
         qint64 takenNs = 0;
         std::optional<qint64> wantedNs; ///< Since when a newer end has been asked for in vain.
-        double rate = metrics::kGap;
-        metrics::RateMeter meter;
+        double rate = series::kGap;
+        series::RateMeter meter;
         timeline::Moment metered; ///< Of the last end that the meter took.
     };
     struct Size {
         qint64 bytes = -1;
         qint64 takenNs = 0;
-        double rate = metrics::kGap;
-        metrics::RateMeter meter;
+        double rate = series::kGap;
+        series::RateMeter meter;
     };
     using Sizes = QHash<client::TopicPartition, Size>;
 

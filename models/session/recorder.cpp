@@ -6,8 +6,8 @@
 
 namespace models::session {
 
-using metrics::Quantity;
-using metrics::Scope;
+using series::Quantity;
+using series::Scope;
 using timeline::Trail;
 
 namespace {
@@ -129,7 +129,7 @@ void Recorder::noteTopics(const TopicsSnapshot& topics, qint64 nowMs) {
         m_timeline.topics.removeIf([&topics](const auto& it) { return topics.find(it.key()) == nullptr; });
 }
 
-void Recorder::addPieces(const metrics::SeriesKey& key, const Trails& trails, qint64 fromMs, qint64 toMs) {
+void Recorder::addPieces(const series::SeriesKey& key, const Trails& trails, qint64 fromMs, qint64 toMs) {
     constexpr qint64 kPieceMs = 5000;
     constexpr qint64 kPiecesMax = 24;
     Trails moving = trails;
@@ -143,7 +143,7 @@ void Recorder::addPieces(const metrics::SeriesKey& key, const Trails& trails, qi
     }
 }
 
-bool Recorder::countWritten(const metrics::SeriesKey& key, const Trails& ends, qint64& untilMs) {
+bool Recorder::countWritten(const series::SeriesKey& key, const Trails& ends, qint64& untilMs) {
     constexpr qint64 kPieceMinMs = 500;
     qint64 firstMs = 0, toMs = m_timeline.nowMs;
     for (const auto* trail : ends) {
@@ -167,14 +167,13 @@ bool Recorder::countWritten(const metrics::SeriesKey& key, const Trails& ends, q
     if (isWatched)
         addPieces(key, ends, fromMs, toMs);
     else if (firstMs <= fromMs)
-        m_recording.measurements.append(
-            {key, {fromMs, toMs, growthOf(ends, fromMs, toMs), metrics::Source::Unwatched}});
+        m_recording.measurements.append({key, {fromMs, toMs, growthOf(ends, fromMs, toMs), series::Source::Unwatched}});
     return isWatched;
 }
 
-void Recorder::addLevel(const metrics::SeriesKey& key, qint64 fromMs, qint64 toMs, double level) {
+void Recorder::addLevel(const series::SeriesKey& key, qint64 fromMs, qint64 toMs, double level) {
     if (level >= 0 && toMs > fromMs)
-        m_recording.measurements.append({key, metrics::Piece::ofLevel(fromMs, toMs, level)});
+        m_recording.measurements.append({key, series::Piece::ofLevel(fromMs, toMs, level)});
 }
 
 void Recorder::measure(const BrokersSnapshot& brokers, const TopicsSnapshot& topics, qint64 nowMs) {

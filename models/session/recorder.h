@@ -13,7 +13,7 @@ namespace models::session {
 /// What has been recorded since the last one was taken.
 struct Recording {
     std::shared_ptr<const timeline::Timeline> timeline; ///< Never null.
-    QList<metrics::Measurement> measurements = {};
+    QList<series::Measurement> measurements = {};
     qint64 clockWentBackMs = 0; ///< By how much the wall clock went back before these measurements,
     qint64 rewoundToMs = 0;     ///< and to which time.
 };
@@ -57,11 +57,11 @@ private:
     [[nodiscard]] qsizetype observedMax() const;
 
     /// Adds by how much the trails have grown between the two times.
-    void addPieces(const metrics::SeriesKey& key, const Trails& trails, qint64 fromMs, qint64 toMs);
+    void addPieces(const series::SeriesKey& key, const Trails& trails, qint64 fromMs, qint64 toMs);
     /// Adds what was written from `untilMs` on, and moves that time as far as all ends are known. Returns whether that
     /// was a stretch which Samsa has watched.
-    bool countWritten(const metrics::SeriesKey& key, const Trails& ends, qint64& untilMs);
-    void addLevel(const metrics::SeriesKey& key, qint64 fromMs, qint64 toMs, double level);
+    bool countWritten(const series::SeriesKey& key, const Trails& ends, qint64& untilMs);
+    void addLevel(const series::SeriesKey& key, qint64 fromMs, qint64 toMs, double level);
 
     // recorder_groups.cpp
     struct Visit;

@@ -8,8 +8,8 @@
 
 namespace models::session {
 
-using metrics::Quantity;
-using metrics::Scope;
+using series::Quantity;
+using series::Scope;
 using timeline::GroupRecord;
 using timeline::Jump;
 

@@ -27,7 +27,7 @@ struct Migration {
 };
 /// The whole schema of Samsa, oldest first.
 const QList<Migration>& migrations();
-/// Of history.db, which models/metrics keeps.
+/// Of history.db, which models/series keeps.
 const QList<Migration>& historyMigrations();
 
 using Row = QList<QVariant>;

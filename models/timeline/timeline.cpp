@@ -4,8 +4,8 @@
 
 namespace models::timeline {
 
-using metrics::Quantity;
-using metrics::Scope;
+using series::Quantity;
+using series::Scope;
 
 namespace {
 
@@ -82,7 +82,7 @@ const Log* Timeline::offsetsLogOf(const QString& group) const {
     return &topic->partitions[positive % topic->partitions.size()];
 }
 
-metrics::SeriesKey Timeline::readKey(const QString& group, const QString& topic) const {
+series::SeriesKey Timeline::readKey(const QString& group, const QString& topic) const {
     const auto* record = groupOf(group);
     const auto isOfTopic = [&topic](const Progress& each) { return each.partition.topic == topic; };
     if (topic.isEmpty() || (record != nullptr && std::ranges::all_of(record->partitions, isOfTopic)))
@@ -90,7 +90,7 @@ metrics::SeriesKey Timeline::readKey(const QString& group, const QString& topic)
     return {Quantity::ReadPerSecond, Scope::GroupTopic, topic + u'/' + group};
 }
 
-metrics::SeriesKey Timeline::writtenKey(const QString& group, const QString& topic) {
+series::SeriesKey Timeline::writtenKey(const QString& group, const QString& topic) {
     if (topic.isEmpty())
         return {Quantity::MessagesPerSecond, Scope::Group, group};
     return {Quantity::MessagesPerSecond, Scope::Topic, topic};

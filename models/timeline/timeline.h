@@ -3,7 +3,7 @@
 // a plain value that is cheap to copy. Times are wall clock, and 0 where they do not apply.
 
 #include "models/client/kafka_types.h"
-#include "models/metrics/measurement.h"
+#include "models/series/measurement.h"
 #include "models/timeline/trail.h"
 
 #include <QHash>
@@ -166,8 +166,8 @@ struct Timeline {
     /// The partition of __consumer_offsets that holds the group.
     [[nodiscard]] const Log* offsetsLogOf(const QString& group) const;
     /// The series of what a group reads, and of what is written for it. An empty topic stands for all of its topics.
-    [[nodiscard]] metrics::SeriesKey readKey(const QString& group, const QString& topic = {}) const;
-    [[nodiscard]] static metrics::SeriesKey writtenKey(const QString& group, const QString& topic = {});
+    [[nodiscard]] series::SeriesKey readKey(const QString& group, const QString& topic = {}) const;
+    [[nodiscard]] static series::SeriesKey writtenKey(const QString& group, const QString& topic = {});
 
     /// Moves every time, after the wall clock went back. Ages and durations stay true.
     void shift(qint64 byMs);

@@ -1,6 +1,6 @@
 #include "models/timeline/timeline_store.h"
 
-#include "models/metrics/history.h"
+#include "models/series/history.h"
 #include "models/store/database.h"
 #include "models/timeline/json_fields.h"
 
@@ -56,7 +56,7 @@ Trail decodedTrail(const QJsonArray& steps) {
     return trail;
 }
 
-QFuture<Result<void*>> saveTimeline(metrics::History& history, const QString& cluster,
+QFuture<Result<void*>> saveTimeline(series::History& history, const QString& cluster,
                                     std::shared_ptr<const Timeline> timeline) {
     return history.database()->run<void*>(
         [cluster, timeline = std::move(timeline)](store::Connection& connection) -> Result<void*> {
@@ -68,7 +68,7 @@ QFuture<Result<void*>> saveTimeline(metrics::History& history, const QString& cl
         });
 }
 
-QFuture<Result<Timeline>> readTimeline(metrics::History& history, const QString& cluster) {
+QFuture<Result<Timeline>> readTimeline(series::History& history, const QString& cluster) {
     return history.database()->run<Timeline>([cluster](store::Connection& connection) -> Result<Timeline> {
         const auto rows = TRY(connection.query("SELECT data FROM timeline WHERE cluster=?", {cluster}));
         if (rows.isEmpty())

@@ -61,7 +61,7 @@ void Services::openHistory() {
     // Checking a large file takes a while, and the window does not wait for it.
     task::run(
         this, [path = store::historyPath()] { return sharedHistory(path); },
-        [this](const Result<std::shared_ptr<metrics::History>>& opened) {
+        [this](const Result<std::shared_ptr<series::History>>& opened) {
             if (!opened) {
                 historyProblem = opened.error().why;
                 emit historyFailed(historyProblem);

@@ -12,9 +12,9 @@
 #include "models/localcluster/local_cluster_service.h"
 #include "models/masking/cluster_masks.h"
 #include "models/messages/comparison.h"
-#include "models/metrics/history.h"
 #include "models/replay/selection.h"
 #include "models/secrets/secret_service.h"
+#include "models/series/history.h"
 #include "models/session/cluster_session.h"
 #include "models/workbench/cluster_backends.h"
 #include "models/workbench/local_settings.h"
@@ -73,7 +73,7 @@ public:
     models::messages::CompareClipboard comparing; ///< A message of any cluster that waits to be compared.
     models::replay::SelectionStore selections;    ///< Passes selected messages to the page that sends them.
     QString databaseProblem;
-    std::shared_ptr<models::metrics::History> history; ///< Null until it has been opened in the background.
+    std::shared_ptr<models::series::History> history; ///< Null until it has been opened in the background.
     QString historyProblem;
 
 signals:

@@ -6,13 +6,13 @@
 
 #include <memory>
 
-namespace models::metrics {
+namespace models::series {
 class History;
 }
 
 namespace models::workbench {
 
 /// It blocks while the file is checked, and closes it when the last user lets go. Any thread.
-Result<std::shared_ptr<metrics::History>> sharedHistory(const QString& path = store::historyPath());
+Result<std::shared_ptr<series::History>> sharedHistory(const QString& path = store::historyPath());
 
 } // namespace models::workbench

@@ -13,16 +13,16 @@ constexpr int kTableRowsMax = 2000;
 constexpr int kPartsOfFirstColumn = 60;
 
 /// The columns in which something was reconstructed.
-QList<Stretch> columnsOfPieces(const models::metrics::Pieces& pieces, const Stretch& time, int columns) {
+QList<Stretch> columnsOfPieces(const models::series::Pieces& pieces, const Stretch& time, int columns) {
     QList<Stretch> stretches;
-    for (const auto& bucket : models::metrics::cutOf(pieces, time.fromMs, time.toMs, columns))
+    for (const auto& bucket : models::series::cutOf(pieces, time.fromMs, time.toMs, columns))
         if (!bucket.isGap())
             stretches.append({bucket.startMs, bucket.endMs});
     return united(stretches);
 }
 
 /// The mean of what was watched in that time, or NaN.
-double watchedMean(const models::metrics::PastView& past, const models::metrics::SeriesKey& key, const Stretch& time) {
+double watchedMean(const models::series::PastView& past, const models::series::SeriesKey& key, const Stretch& time) {
     constexpr int kParts = 15;
     double sum = 0, watchedMs = 0;
     for (const auto& bucket : past.ownCut(key, time.fromMs, time.toMs, kParts)) {
@@ -32,7 +32,7 @@ double watchedMean(const models::metrics::PastView& past, const models::metrics:
         sum += bucket.mean * ms;
         watchedMs += ms;
     }
-    return watchedMs > 0 ? sum / watchedMs : models::metrics::kGap;
+    return watchedMs > 0 ? sum / watchedMs : models::series::kGap;
 }
 
 } // namespace
@@ -44,7 +44,7 @@ LineCoverage TimeChart::coverageOf(const ChartLine& line, const QVector<ChartPoi
                           .doubts = m_past->doubts(line.key, time.fromMs, time.toMs),
                           .unknownLabel =
                               line.unknownLabel.isEmpty() ? tr("%1 unknown").arg(shortNameOf(line)) : line.unknownLabel,
-                          .isOthers = models::metrics::isOthersKey(line.key)};
+                          .isOthers = models::series::isOthersKey(line.key)};
     if (m_showsTraces)
         return coverage;
     const auto pieces = m_store->reconstruction(line.key).pieces;
@@ -55,7 +55,7 @@ LineCoverage TimeChart::coverageOf(const ChartLine& line, const QVector<ChartPoi
                      : drawnStretches({pointsOf(m_past->ownCut(line.key, time.fromMs, time.toMs, columns), untilMs)});
     if (!coverage.watched.isEmpty() && !coverage.isOthers) {
         const qint64 startMs = coverage.watched.first().fromMs;
-        const qint64 stepMs = models::metrics::columnStepMs(time.toMs - time.fromMs, columns);
+        const qint64 stepMs = models::series::columnStepMs(time.toMs - time.fromMs, columns);
         const auto fine = m_past->ownCut(line.key, startMs, startMs + stepMs, kPartsOfFirstColumn);
         coverage.watchedSinceMs = fine.isEmpty() ? startMs : fine.first().startMs;
     }
@@ -72,7 +72,7 @@ ChartScene TimeChart::cutScene(const Stretch& time, int columns) const {
     const qint64 nowMs = m_axis->nowMs();
     ChartScene scene;
     scene.time = time;
-    scene.stepMs = models::metrics::columnStepMs(m_axis->spanMs(), columns);
+    scene.stepMs = models::series::columnStepMs(m_axis->spanMs(), columns);
     scene.unit = m_unit;
     scene.hasTimeAxis = m_stacking != Stacking::Upper;
     QList<QVector<ChartPoint>> points;
@@ -114,7 +114,7 @@ QList<UnknownStretch> TimeChart::unknownIn(const ChartScene& scene) const {
         return {};
     // The newest values arrive late: reading, for example, is known only at the next commit.
     const qint64 outsideStepMs = traces().traces().grid.stepMs;
-    const bool isLate = m_axis->nowMs() - lastMs <= models::metrics::MetricsStore::kCurrentMs + outsideStepMs;
+    const bool isLate = m_axis->nowMs() - lastMs <= models::series::MetricsStore::kCurrentMs + outsideStepMs;
     const Stretch due{scene.time.fromMs, isLate ? std::min(lastMs, scene.time.toMs) : scene.time.toMs};
     auto all =
         unknownStretches(scene.coverage, due, scene.stepMs, [this](const Stretch& time) { return explain(time); });
@@ -139,7 +139,7 @@ UnknownStretch TimeChart::explain(const Stretch& time) const {
 }
 
 QString TimeChart::presentValueText(const ChartLine& line) const {
-    constexpr qint64 kMeanMsMin = 15'000, kCurrentMs = models::metrics::MetricsStore::kCurrentMs;
+    constexpr qint64 kMeanMsMin = 15'000, kCurrentMs = models::series::MetricsStore::kCurrentMs;
     const qint64 nowMs = m_axis->nowMs();
     const double newest = m_past->newest(line.key);
     if (m_showsTraces)
@@ -151,7 +151,7 @@ QString TimeChart::presentValueText(const ChartLine& line) const {
         return endsReconstructed ? valueText(past.last().value(), m_unit, Origin::Approximate)
                                  : valueText(newest, m_unit);
     }
-    if (models::metrics::isLevel(line.key.quantity))
+    if (models::series::isLevel(line.key.quantity))
         return valueText(newest, m_unit);
     // The rate of the last second jumps around the line, which joins the means of columns.
     const double mean =
@@ -161,7 +161,7 @@ QString TimeChart::presentValueText(const ChartLine& line) const {
 
 QList<ChartTableRow> TimeChart::rows() const {
     const Stretch time{m_axis->fromMs(), m_axis->toMs()};
-    const qint64 stepMs = models::metrics::columnStepMs(m_axis->spanMs(), kTableRowsMax);
+    const qint64 stepMs = models::series::columnStepMs(m_axis->spanMs(), kTableRowsMax);
     std::map<qint64, ChartTableRow, std::greater<>> byColumn;
     for (qsizetype i = 0; i < m_lines.size(); ++i) {
         const auto buckets = m_past->cut(m_lines[i].key, time.fromMs, time.toMs, kTableRowsMax);
@@ -169,7 +169,7 @@ QList<ChartTableRow> TimeChart::rows() const {
         for (const auto& bucket : buckets) {
             if (bucket.isGap())
                 continue;
-            const ChartTableRow empty{bucket.startMs, QList<double>(m_lines.size(), models::metrics::kGap),
+            const ChartTableRow empty{bucket.startMs, QList<double>(m_lines.size(), models::series::kGap),
                                       QList<Origin>(m_lines.size(), Origin::Unknown)};
             auto& row = byColumn.try_emplace(bucket.startMs, empty).first->second;
             row.values[i] = bucket.mean;

@@ -20,7 +20,7 @@ ValueScale durationScaleFor(double wantedMs) {
                                                           900, 1800, 3600, 7200, 10'800, 21'600, 43'200};
     constexpr double kStepsMin = 2;
     constexpr double kStepsMax = 4;
-    constexpr auto kDay = static_cast<double>(models::metrics::kDayMs);
+    constexpr auto kDay = static_cast<double>(models::series::kDayMs);
     const auto found = std::ranges::lower_bound(kStepsSeconds, wantedMs / kStepsMax / 1000);
     const double step = found != kStepsSeconds.end() ? *found * 1000 : std::ceil(wantedMs / kStepsMax / kDay) * kDay;
     return {std::max(kStepsMin, std::ceil(wantedMs / step)) * step, step};
@@ -28,8 +28,8 @@ ValueScale durationScaleFor(double wantedMs) {
 
 /// Rounds to whole seconds, and from ten minutes on to whole minutes.
 QString durationText(double ms, const QLocale& locale) {
-    constexpr double kCoarseFromMs = 10 * models::metrics::kMinuteMs;
-    const qint64 unitMs = ms < kCoarseFromMs ? 1000 : models::metrics::kMinuteMs;
+    constexpr double kCoarseFromMs = 10 * models::series::kMinuteMs;
+    const qint64 unitMs = ms < kCoarseFromMs ? 1000 : models::series::kMinuteMs;
     const qint64 rounded = std::llround(ms / static_cast<double>(unitMs)) * unitMs;
     return rounded == 0 ? Text::tr("0 s") : models::format::duration(rounded, locale);
 }
@@ -43,12 +43,12 @@ int columnsFor(qint64 spanMs, int widthPx) {
     return static_cast<int>(std::max(kColumnsMin, std::min<qint64>(widthPx / kColumnPxMin, spanMs / kColumnMsMin)));
 }
 
-QVector<ChartPoint> pointsOf(const QList<models::metrics::Bucket>& buckets, qint64 nowMs) {
+QVector<ChartPoint> pointsOf(const QList<models::series::Bucket>& buckets, qint64 nowMs) {
     QVector<ChartPoint> points;
     for (qsizetype i = 0; i < buckets.size() && buckets[i].startMs <= nowMs; ++i) {
         const auto& bucket = buckets[i];
         if (bucket.isGap()) {
-            points.append({bucket.startMs, models::metrics::kGap});
+            points.append({bucket.startMs, models::series::kGap});
             continue;
         }
         if (i == 0 || buckets[i - 1].isGap())
@@ -65,10 +65,10 @@ double drawnValueAt(const QVector<ChartPoint>& points, qint64 timeMs) {
     if (after != points.end() && after->timeMs == timeMs)
         return after->value;
     if (after == points.begin() || after == points.end())
-        return models::metrics::kGap;
+        return models::series::kGap;
     const auto before = after - 1;
     if (std::isnan(before->value) || std::isnan(after->value))
-        return models::metrics::kGap;
+        return models::series::kGap;
     return timeMs - before->timeMs < after->timeMs - timeMs ? before->value : after->value;
 }
 
@@ -252,8 +252,8 @@ TimeTicks timeTicks(qint64 fromMs, qint64 toMs, int widthPx, int minDistancePx, 
 }
 
 QString timeLabel(qint64 timeMs, qint64 stepMs, const QLocale& locale) {
-    constexpr qint64 kClockChangeMs = 2 * models::metrics::kHourMs; // Daylight saving time moves ticks off midnight.
-    if (stepMs >= models::metrics::kDayMs)
+    constexpr qint64 kClockChangeMs = 2 * models::series::kHourMs; // Daylight saving time moves ticks off midnight.
+    if (stepMs >= models::series::kDayMs)
         return models::format::day(models::zone::at(timeMs + kClockChangeMs).date(), false, locale);
     const auto time = models::zone::at(timeMs);
     if (time.time() == QTime(0, 0))

@@ -1,7 +1,7 @@
 #pragma once
 // The pure part of charts: what is drawn where, and how a value reads. No widgets.
 
-#include "models/metrics/series.h"
+#include "models/series/series.h"
 
 #include <QList>
 #include <QLocale>
@@ -30,7 +30,7 @@ struct Stretch {
 int columnsFor(qint64 spanMs, int widthPx);
 /// One point with the mean in the middle of each column. A line also reaches the outer edges of its first and last
 /// columns, but not beyond `nowMs`.
-QVector<ChartPoint> pointsOf(const QList<models::metrics::Bucket>& buckets, qint64 nowMs);
+QVector<ChartPoint> pointsOf(const QList<models::series::Bucket>& buckets, qint64 nowMs);
 /// The value of the nearest point, or NaN where no line is drawn.
 double drawnValueAt(const QVector<ChartPoint>& points, qint64 timeMs);
 /// The highest point of each part of the line that lies above `top`.

@@ -216,8 +216,8 @@ bool ChartScene::looksLike(const ChartScene& other, const QSize& size) const {
            std::ranges::equal(lines, other.lines, isSameLine);
 }
 
-bool areSameMarks(const QList<models::metrics::Mark>& a, const QList<models::metrics::Mark>& b) {
-    const auto shownOf = [](const models::metrics::Mark& mark) {
+bool areSameMarks(const QList<models::series::Mark>& a, const QList<models::series::Mark>& b) {
+    const auto shownOf = [](const models::series::Mark& mark) {
         return std::tie(mark.timeMs, mark.text, mark.severity);
     };
     return std::ranges::equal(a, b, {}, shownOf, shownOf);

@@ -1,7 +1,7 @@
 #pragma once
 // Inside ui/charts: what one chart shows at one moment, and the painting of everything except its axes and lines.
 
-#include "models/metrics/metrics_store.h"
+#include "models/series/metrics_store.h"
 #include "ui/charts/chart_plot.h"
 #include "ui/charts/coverage.h"
 #include "ui/charts/mark_labels.h"
@@ -21,11 +21,11 @@ struct ChartScene {
     QList<Stretch> reconstructed;
     bool hasTimeAxis = true;
     QList<UnknownStretch> unknown;
-    QList<models::metrics::Mark> marks;
-    QList<models::metrics::Mark> ownMarks; ///< They get a line, but no label.
-    QString emptyText;                     ///< It is centered if nothing is known.
-    QString pausedText;                    ///< It is empty while the axis is live.
-    QString note;                          ///< It is drawn in the lower left corner.
+    QList<models::series::Mark> marks;
+    QList<models::series::Mark> ownMarks; ///< They get a line, but no label.
+    QString emptyText;                    ///< It is centered if nothing is known.
+    QString pausedText;                   ///< It is empty while the axis is live.
+    QString note;                         ///< It is drawn in the lower left corner.
     bool isNoteTrouble = false;
 
     /// The pixels above the lines that the labels of the marks and `pausedText` need.
@@ -34,7 +34,7 @@ struct ChartScene {
     [[nodiscard]] bool looksLike(const ChartScene& other, const QSize& size) const;
 };
 
-bool areSameMarks(const QList<models::metrics::Mark>& a, const QList<models::metrics::Mark>& b);
+bool areSameMarks(const QList<models::series::Mark>& a, const QList<models::series::Mark>& b);
 
 QList<MarkLabel> labelsOfMarks(const ChartPlot& plot, const ChartScene& scene);
 

@@ -58,12 +58,12 @@ QVariant ChartTableModel::cell(const ChartTableRow& row, int column, int role) c
         return role == Qt::DisplayRole || role == models::SortRole ? originsText(row.origins) : QVariant();
     if (role == Qt::DisplayRole)
         return column == 0 ? momentLabel(row.timeMs, QDateTime::currentMSecsSinceEpoch())
-                           : valueText(row.values.value(column - 1, models::metrics::kGap), m_unit,
+                           : valueText(row.values.value(column - 1, models::series::kGap), m_unit,
                                        row.origins.value(column - 1));
     if (role == models::SortRole)
-        return column == 0 ? QVariant(row.timeMs) : QVariant(row.values.value(column - 1, models::metrics::kGap));
+        return column == 0 ? QVariant(row.timeMs) : QVariant(row.values.value(column - 1, models::series::kGap));
     if (role == models::NumberRole && column > 0)
-        return row.values.value(column - 1, models::metrics::kGap);
+        return row.values.value(column - 1, models::series::kGap);
     return {};
 }
 

@@ -12,7 +12,7 @@ bool anyContains(const QList<Stretch>& stretches, qint64 timeMs) {
     return std::ranges::any_of(stretches, [timeMs](const Stretch& stretch) { return stretch.contains(timeMs); });
 }
 
-const models::metrics::Doubt* doubtAt(const LineCoverage& line, qint64 timeMs, bool isUnknown) {
+const models::series::Doubt* doubtAt(const LineCoverage& line, qint64 timeMs, bool isUnknown) {
     const auto found = std::ranges::find_if(line.doubts, [&](const auto& doubt) {
         return doubt.isUnknown == isUnknown && doubt.fromMs <= timeMs && timeMs < doubt.toMs;
     });

@@ -18,7 +18,7 @@ struct LineCoverage {
     QList<Stretch> drawn = {};
     QList<Stretch> watched = {};
     QList<Stretch> reconstructed = {};
-    QList<models::metrics::Doubt> doubts = {};
+    QList<models::series::Doubt> doubts = {};
     QString unknownLabel = {}; ///< "Reads unknown"
     bool isOthers = false;
     qint64 watchedSinceMs = 0; ///< Where `watched` begins, more exactly than its first column.

@@ -1,7 +1,7 @@
 #include "ui/charts/past_key.h"
 
 #include "models/base/format.h"
-#include "models/metrics/metrics_store.h"
+#include "models/series/metrics_store.h"
 #include "ui/charts/chart_scene.h"
 #include "ui/charts/text.h"
 #include "ui/charts/time_chart.h"
@@ -68,7 +68,7 @@ QList<KeyEntry> keyOf(const QList<LineCoverage>& lines, const Stretch& time, qin
     QList<KeyEntry> entries;
     if (const auto watched = stretchesOf(lines, &LineCoverage::watched); !watched.isEmpty()) {
         const bool hasOneStart = watched.size() == 1 && watched[0].fromMs > time.fromMs &&
-                                 nowMs - watched[0].toMs < models::metrics::MetricsStore::kCurrentMs;
+                                 nowMs - watched[0].toMs < models::series::MetricsStore::kCurrentMs;
         entries.append({Origin::Watched,
                         hasOneStart
                             ? Text::tr("Watched since %1").arg(minuteLabel(watchedSinceMs(lines, watched[0]), nowMs))

@@ -23,7 +23,7 @@ namespace ui::charts {
 
 namespace {
 
-using models::metrics::isOthersKey;
+using models::series::isOthersKey;
 
 constexpr qint64 kDescribeEveryMs = 10'000;
 constexpr qint64 kCutAtLeastEveryMs = 10'000; ///< A long period moves rarely, but gets new values.
@@ -31,7 +31,7 @@ constexpr int kScrollPx = 3;                  ///< A live chart moves by this mu
 constexpr qint64 kScrollMsMin = 2000;         ///< and not more often than this.
 
 bool isNamedByEntity(const ChartLine& line) {
-    using models::metrics::Scope;
+    using models::series::Scope;
     return (line.key.scope == Scope::Topic || line.key.scope == Scope::Group) && line.name == line.key.entity;
 }
 
@@ -58,7 +58,7 @@ int freeColourFor(const ChartLine& line, const QSet<int>& taken) {
 int columnsOfLines(const QList<ChartLine>& lines, qint64 spanMs, int widthPx) {
     constexpr qint64 kReadingColumnMs = 30'000, kColumnsMin = 4;
     const auto isReading = [](const ChartLine& line) {
-        return line.key.quantity == models::metrics::Quantity::ReadPerSecond;
+        return line.key.quantity == models::series::Quantity::ReadPerSecond;
     };
     const int columns = columnsFor(spanMs, widthPx);
     if (std::ranges::none_of(lines, isReading))
@@ -68,13 +68,13 @@ int columnsOfLines(const QList<ChartLine>& lines, qint64 spanMs, int widthPx) {
 
 } // namespace
 
-TimeChart::TimeChart(const QString& title, Unit unit, const models::metrics::MetricsStore* store, TimeAxis* axis,
+TimeChart::TimeChart(const QString& title, Unit unit, const models::series::MetricsStore* store, TimeAxis* axis,
                      QWidget* parent)
     : QWidget(parent)
     , m_title(title)
     , m_unit(unit)
     , m_store(store)
-    , m_past(new models::metrics::PastView(store, this))
+    , m_past(new models::series::PastView(store, this))
     , m_axis(axis)
     , m_plot(new ChartPlot(this))
     , m_legend(new ChartLegend(this))
@@ -88,12 +88,12 @@ TimeChart::TimeChart(const QString& title, Unit unit, const models::metrics::Met
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_plot->setOverlay([this](QPainter* painter) { paintOver(painter); });
     connect(axis, &TimeAxis::moved, this, &TimeChart::follow);
-    connect(store, &models::metrics::MetricsStore::sampled, this, [this] {
+    connect(store, &models::series::MetricsStore::sampled, this, [this] {
         if (!m_legend->visibleRegion().isEmpty() && !window()->isMinimized())
             showValues();
     });
-    connect(store, &models::metrics::MetricsStore::markAdded, this, [this] { m_cutMs = 0; });
-    connect(m_past, &models::metrics::PastView::loaded, this, [this] {
+    connect(store, &models::series::MetricsStore::markAdded, this, [this] { m_cutMs = 0; });
+    connect(m_past, &models::series::PastView::loaded, this, [this] {
         emit tracesChanged();
         refresh();
     });
@@ -135,7 +135,7 @@ void TimeChart::setTitle(const QString& title, Unit unit) {
     refresh();
 }
 
-void TimeChart::setLines(const QList<ChartLine>& lines, const QList<models::metrics::SeriesKey>& leftOut) {
+void TimeChart::setLines(const QList<ChartLine>& lines, const QList<models::series::SeriesKey>& leftOut) {
     if (lines == m_lines && leftOut == m_leftOut)
         return;
     m_leftOut = leftOut;
@@ -174,7 +174,7 @@ void TimeChart::assignColours(const QList<ChartLine>& before) {
     }
 }
 
-void TimeChart::setMarks(const QList<models::metrics::Mark>& marks) {
+void TimeChart::setMarks(const QList<models::series::Mark>& marks) {
     if (areSameMarks(marks, m_marks))
         return;
     m_marks = marks;
@@ -240,7 +240,7 @@ void TimeChart::setEmptyText(const QString& text) {
         refresh();
 }
 
-void TimeChart::showTraces(models::metrics::TraceReader reader) {
+void TimeChart::showTraces(models::series::TraceReader reader) {
     m_showsTraces = true;
     m_past->readOnlyFrom(std::move(reader));
     emit tracesChanged();
@@ -251,7 +251,7 @@ Stretch TimeChart::shownTime() const {
     qint64 toMs = m_axis->toMs();
     if (m_axis->isLive()) {
         const qint64 scrollMs = std::max(kScrollMsMin, m_axis->spanMs() * kScrollPx / std::max(1, width()));
-        toMs = models::metrics::roundedDown(toMs + scrollMs - 1, scrollMs);
+        toMs = models::series::roundedDown(toMs + scrollMs - 1, scrollMs);
     }
     return {toMs - m_axis->spanMs(), toMs};
 }
@@ -274,7 +274,7 @@ void TimeChart::refresh() {
     m_cutRevision = m_store->revision();
     const Stretch time = shownTime();
     const int columns = columnsOfLines(m_lines, m_axis->spanMs(), width());
-    QList<models::metrics::SeriesKey> keys;
+    QList<models::series::SeriesKey> keys;
     for (const auto& line : std::as_const(m_lines))
         keys.append(line.key);
     m_past->want(keys + m_leftOut, time.fromMs, time.toMs, columns);
@@ -324,7 +324,7 @@ void TimeChart::showValues() {
 QString TimeChart::summary() const {
     QStringList parts;
     for (const auto& line : m_lines) {
-        double highest = models::metrics::kGap;
+        double highest = models::series::kGap;
         for (const auto& bucket : m_past->cut(line.key, m_axis->fromMs(), m_axis->toMs(),
                                               columnsOfLines(m_lines, m_axis->spanMs(), width())))
             highest = std::isnan(highest) ? bucket.max : std::isnan(bucket.max) ? highest : std::max(highest, bucket.max);

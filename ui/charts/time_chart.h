@@ -11,8 +11,8 @@
 // back to the present. T: the same as a table. P, C: a picture, a CSV file. Follows its TimeAxis; asks for nothing
 // while hidden. Interface thread.
 
-#include "models/metrics/metrics_store.h"
-#include "models/metrics/past_view.h"
+#include "models/series/metrics_store.h"
+#include "models/series/past_view.h"
 #include "ui/charts/coverage.h"
 #include "ui/charts/time_axis.h"
 
@@ -32,7 +32,7 @@ struct ChartScene;
 
 struct ChartLine {
     QString name;                   ///< The legend drops the parts that the names of topics or groups share.
-    models::metrics::SeriesKey key; ///< The line of an othersKey() is gray.
+    models::series::SeriesKey key;  ///< The line of an othersKey() is gray.
     QString unknownLabel = {};      ///< "Reads unknown". If it is empty, the name makes one.
     std::optional<int> colour = {}; ///< An index into Theme::series, for a line that always means the same.
     bool isFilled = false;
@@ -43,16 +43,17 @@ class TimeChart : public QWidget {
     Q_OBJECT
 public:
     /// `store` and `axis` must outlive the chart.
-    TimeChart(const QString& title, Unit unit, const models::metrics::MetricsStore* store, TimeAxis* axis, QWidget* parent = nullptr);
+    TimeChart(const QString& title, Unit unit, const models::series::MetricsStore* store, TimeAxis* axis,
+              QWidget* parent = nullptr);
     ~TimeChart() override;
 
     void setTitle(const QString& title, Unit unit);
     /// A name keeps its color as long as the chart lives, unless more than six compete. The entities of `leftOut` have
     /// no line, and do not count in the line of an othersKey().
-    void setLines(const QList<ChartLine>& lines, const QList<models::metrics::SeriesKey>& leftOut = {});
+    void setLines(const QList<ChartLine>& lines, const QList<models::series::SeriesKey>& leftOut = {});
     [[nodiscard]] const QList<ChartLine>& lines() const { return m_lines; }
     /// Marks that only this chart has, oldest first. They get a dashed line, and only the cursor names them.
-    void setMarks(const QList<models::metrics::Mark>& marks);
+    void setMarks(const QList<models::series::Mark>& marks);
     /// Of two charts above one another, the upper shows the store's marks, and the lower the time axis.
     enum class Stacking { Alone, Upper, Lower };
     void setStacking(Stacking stacking);
@@ -79,8 +80,8 @@ public:
 
     /// From now on the lines are the reader's traces, named by the entities of their keys. tracesChanged() says when
     /// to set them. The page then shows sourceNote() itself.
-    void showTraces(models::metrics::TraceReader reader);
-    [[nodiscard]] const models::metrics::TraceLoader& traces() const { return m_past->outside(); }
+    void showTraces(models::series::TraceReader reader);
+    [[nodiscard]] const models::series::TraceLoader& traces() const { return m_past->outside(); }
     /// Which values come from outside Samsa, or why they do not arrive. It is empty if there is nothing to say.
     [[nodiscard]] const QString& sourceNote() const { return m_sourceNote; }
 
@@ -144,14 +145,14 @@ private:
 
     QString m_title;
     Unit m_unit;
-    const models::metrics::MetricsStore* m_store;
-    models::metrics::PastView* m_past;
+    const models::series::MetricsStore* m_store;
+    models::series::PastView* m_past;
     QPointer<TimeAxis> m_axis;
     ChartPlot* m_plot;
     ChartLegend* m_legend;
     QList<ChartLine> m_lines;
-    QList<models::metrics::SeriesKey> m_leftOut;
-    QList<models::metrics::Mark> m_marks;
+    QList<models::series::SeriesKey> m_leftOut;
+    QList<models::series::Mark> m_marks;
     QHash<QString, int> m_colours;
     const std::unique_ptr<ChartScene> m_scene; ///< What is drawn.
     QString m_emptyText;

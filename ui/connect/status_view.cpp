@@ -251,7 +251,7 @@ void StatusView::showDetails(const ConnectorDetails& details, bool isDescribed) 
     m_details = details;
     m_isDescribed = isDescribed;
     const QList<charts::ChartLine> lines{
-        {tr("Lag"), {models::metrics::Quantity::Lag, models::metrics::Scope::Group, connector.group()}}};
+        {tr("Lag"), {models::series::Quantity::Lag, models::series::Scope::Group, connector.group()}}};
     if (m_lag->lines() != lines)
         m_lag->setLines(lines);
     fit();

@@ -17,7 +17,7 @@ constexpr int kReadColor = 1, kWrittenColor = 2, kLagColor = 3;
 
 } // namespace
 
-TimelineCard::TimelineCard(const models::metrics::MetricsStore* measured, charts::TimeAxis* axis, PastRequest* past,
+TimelineCard::TimelineCard(const models::series::MetricsStore* measured, charts::TimeAxis* axis, PastRequest* past,
                            QWidget* parent)
     : Card(parent)
     , m_axis(axis)
@@ -61,7 +61,7 @@ void TimelineCard::addChart(TimeChart* chart, const QString& title, const QStrin
 
 void TimelineCard::showGroup(const models::diagnosis::Diagnosis& diagnosis, const models::timeline::Timeline& timeline,
                              bool hasOffsets) {
-    using namespace models::metrics;
+    using namespace models::series;
     const QString& group = diagnosis.group;
     const QString lag = diagnosis.topic.isEmpty() ? tr("lag") : tr("lag in all topics");
     const QString noOffsets = tr("This group has never committed, or its offsets are gone.");
@@ -76,8 +76,8 @@ void TimelineCard::showGroup(const models::diagnosis::Diagnosis& diagnosis, cons
 
 void TimelineCard::showEvents(const GroupEvents& events) {
     m_lanes->setEvents(events);
-    QList<models::metrics::Mark> named;
-    QList<models::metrics::Mark> unnamed;
+    QList<models::series::Mark> named;
+    QList<models::series::Mark> unnamed;
     for (const auto& event : events) {
         if (!event.isChange())
             continue;
@@ -91,7 +91,7 @@ void TimelineCard::showEvents(const GroupEvents& events) {
 bool TimelineCard::knowsWholePeriod() const {
     const auto lag = m_lag->coverage().value(0);
     const auto [fromMs, toMs] = m_lag->drawnTime();
-    const qint64 dueMs = std::min(toMs, m_axis->nowMs() - models::metrics::kMinuteMs);
+    const qint64 dueMs = std::min(toMs, m_axis->nowMs() - models::series::kMinuteMs);
     const auto own = charts::united(lag.watched + lag.reconstructed);
     return !own.isEmpty() && charts::stretchesOutside(own, {fromMs, dueMs}).isEmpty();
 }

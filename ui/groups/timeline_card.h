@@ -7,7 +7,7 @@
 namespace models::activity {
 class PastRequest;
 }
-namespace models::metrics {
+namespace models::series {
 class MetricsStore;
 }
 
@@ -17,7 +17,7 @@ class TimelineCard : public widgets::Card {
     Q_OBJECT
 public:
     /// The card shows the state of `past`, but does not ask it for anything. `measured` and `axis` must outlive it.
-    TimelineCard(const models::metrics::MetricsStore* measured, charts::TimeAxis* axis,
+    TimelineCard(const models::series::MetricsStore* measured, charts::TimeAxis* axis,
                  models::activity::PastRequest* past, QWidget* parent = nullptr);
     /// Charts the diagnosis's group. If the diagnosis is about one topic, so are the messages written and read.
     void showGroup(const models::diagnosis::Diagnosis& diagnosis, const models::timeline::Timeline& timeline,

@@ -1,6 +1,6 @@
 #include "ui/lab/page_specs.h"
 
-#include "models/timeline/problem_log.h"
+#include "models/problems/problem_log.h"
 #include "ui/lab/checkup_page.h"
 #include "ui/lab/experiments_page.h"
 #include "ui/lab/list_pages.h"
@@ -84,11 +84,11 @@ LabState* labOf(Services& services, models::session::ClusterSession* session) {
     const auto followStalls = [lab, session] {
         QStringList stalled;
         for (const auto& problem : session->problems()->open())
-            if (problem.kind == models::timeline::Problem::Kind::Stalled)
+            if (problem.kind == models::problems::Problem::Kind::Stalled)
                 stalled.append(problem.subject);
         lab->setStalledGroups(stalled);
     };
-    QObject::connect(session->problems(), &models::timeline::ProblemLog::changed, lab, followStalls);
+    QObject::connect(session->problems(), &models::problems::ProblemLog::changed, lab, followStalls);
     followStalls();
     follow();
     return lab;

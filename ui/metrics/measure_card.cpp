@@ -7,8 +7,8 @@
 
 namespace ui::metrics {
 
-using models::metrics::Scope;
 using models::prometheus::Measure;
+using models::series::Scope;
 
 namespace {
 
@@ -44,7 +44,7 @@ QString lineName(const models::prometheus::Question& question, const QString& na
 
 } // namespace
 
-MeasureCard::MeasureCard(Measure measure, const models::metrics::MetricsStore* store, charts::TimeAxis* axis,
+MeasureCard::MeasureCard(Measure measure, const models::series::MetricsStore* store, charts::TimeAxis* axis,
                          QWidget* parent)
     : Card(titleOf(measure), {}, parent)
     , m_question{measure}

@@ -15,11 +15,11 @@ class MeasureCard : public widgets::Card {
     Q_OBJECT
 public:
     /// The store only gives the chart its marks.
-    MeasureCard(models::prometheus::Measure measure, const models::metrics::MetricsStore* store, charts::TimeAxis* axis,
+    MeasureCard(models::prometheus::Measure measure, const models::series::MetricsStore* store, charts::TimeAxis* axis,
                 QWidget* parent);
 
     /// A measure that cannot be split by `scope` is split as usual. `topic` may be empty, for the busiest topics.
-    void read(const models::client::ClientConfig& config, models::metrics::Scope scope, const QString& topic);
+    void read(const models::client::ClientConfig& config, models::series::Scope scope, const QString& topic);
 
 private:
     void showLines();

@@ -22,8 +22,8 @@ namespace prometheus = models::prometheus;
 
 namespace {
 
-constexpr std::array kSplits{models::metrics::Scope::Cluster, models::metrics::Scope::Broker,
-                             models::metrics::Scope::Topic};
+constexpr std::array kSplits{models::series::Scope::Cluster, models::series::Scope::Broker,
+                             models::series::Scope::Topic};
 constexpr int kByBroker = 1;
 constexpr int kByTopic = 2;
 
@@ -38,7 +38,7 @@ const Span& spanAt(int index) {
     return kSpans.at(static_cast<std::size_t>(index));
 }
 
-models::metrics::Scope splitAt(int index) {
+models::series::Scope splitAt(int index) {
     return kSplits.at(static_cast<std::size_t>(index));
 }
 

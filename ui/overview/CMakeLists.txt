@@ -5,4 +5,4 @@ samsa_ui_library(ui_overview
           problem_watch.cpp problem_watch.h problems.cpp problems.h sentences.cpp sentences.h events_card.cpp events_card.h
           happened_card.cpp happened_card.h problem_lane.cpp problem_lane.h record_rows.cpp sentence_label.cpp watched_time.cpp
   LINKS ui_changes ui_charts ui_shell ui_widgets models_activity models_alerts models_changes models_connect models_deadletters models_diagnosis models_localcluster models_maintenance models_masking
-        models_metrics models_session models_store models_timeline)
+        models_series models_session models_store models_problems models_timeline)

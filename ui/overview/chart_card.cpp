@@ -1,7 +1,7 @@
 #include "ui/overview/chart_card.h"
 
 #include "models/base/names.h"
-#include "models/metrics/ranking.h"
+#include "models/series/ranking.h"
 #include "ui/overview/chart_lines.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/label.h"
@@ -10,11 +10,11 @@
 
 namespace ui::overview {
 
-ChartCard::ChartCard(const models::metrics::MetricsStore* store, charts::TimeAxis* axis, QWidget* parent)
+ChartCard::ChartCard(const models::series::MetricsStore* store, charts::TimeAxis* axis, QWidget* parent)
     : Card(QString(), {}, parent)
     , m_store(store)
     , m_axis(axis)
-    , m_ranking(new models::metrics::Ranking(store, this))
+    , m_ranking(new models::series::Ranking(store, this))
     , m_chart(new charts::TimeChart({}, charts::Unit::Messages, store, axis, this))
     , m_choices(new QMenu(this))
     , m_openChoices(widgets::localAction(this, {}, [] {}))
@@ -34,7 +34,7 @@ ChartCard::ChartCard(const models::metrics::MetricsStore* store, charts::TimeAxi
     body()->addWidget(m_chart, 1);
     body()->addWidget(m_chart->legend(kChartLinesMax + 1));
     m_notes->hide();
-    connect(m_ranking, &models::metrics::Ranking::changed, this, &ChartCard::rankingChanged);
+    connect(m_ranking, &models::series::Ranking::changed, this, &ChartCard::rankingChanged);
 }
 
 void ChartCard::setTitles(const QString& title, charts::Unit unit, const QString& choice) {
@@ -49,7 +49,7 @@ void ChartCard::setReadingPast(bool isReading) {
     m_chart->setReadingPast(isReading);
 }
 
-QStringList ChartCard::drawn(models::metrics::Quantity quantity, models::metrics::Scope scope) const {
+QStringList ChartCard::drawn(models::series::Quantity quantity, models::series::Scope scope) const {
     QStringList names;
     for (const auto& line : m_chart->lines())
         if (line.key.quantity == quantity && line.key.scope == scope && !isOthersKey(line.key))
@@ -58,7 +58,7 @@ QStringList ChartCard::drawn(models::metrics::Quantity quantity, models::metrics
 }
 
 QStringList ChartCard::chooseEntities(const Entities& entities, QStringList ranked) {
-    using namespace models::metrics;
+    using namespace models::series;
     QStringList shown = drawn(entities.quantity, entities.scope);
     if (m_ranking->isLoading() && !shown.isEmpty())
         return shown;
@@ -81,7 +81,7 @@ QStringList ChartCard::chooseEntities(const Entities& entities, QStringList rank
 }
 
 void ChartCard::showEntities(const Entities& entities) {
-    using namespace models::metrics;
+    using namespace models::series;
     const auto keyOf = [&entities](const QString& name) { return SeriesKey{entities.quantity, entities.scope, name}; };
     QStringList ranked;
     if (entities.scope != Scope::Cluster) {

@@ -6,7 +6,7 @@
 
 class QMenu;
 
-namespace models::metrics {
+namespace models::series {
 class Ranking;
 }
 
@@ -17,8 +17,8 @@ class ChartCard : public widgets::Card {
 public:
     /// What the lines are chosen from.
     struct Entities {
-        models::metrics::Quantity quantity;
-        models::metrics::Scope scope;
+        models::series::Quantity quantity;
+        models::series::Scope scope;
         QStringList current = {};  ///< Those that exist now. Deleted ones count too, if they have values in the period.
         QStringList troubled = {}; ///< They get the first lines.
         QStringList leftOut = {};  ///< They are drawn only if there are no others.
@@ -26,7 +26,7 @@ public:
         QStringList likely = {};
     };
 
-    ChartCard(const models::metrics::MetricsStore* store, charts::TimeAxis* axis, QWidget* parent);
+    ChartCard(const models::series::MetricsStore* store, charts::TimeAxis* axis, QWidget* parent);
 
     /// `choice` is the text of the button that opens choices().
     void setTitles(const QString& title, charts::Unit unit, const QString& choice);
@@ -34,7 +34,7 @@ public:
     /// While the past is being read, lines give way only to problems.
     void setReadingPast(bool isReading);
     /// The entities that have a line of this quantity and scope.
-    [[nodiscard]] QStringList drawn(models::metrics::Quantity quantity, models::metrics::Scope scope) const;
+    [[nodiscard]] QStringList drawn(models::series::Quantity quantity, models::series::Scope scope) const;
     [[nodiscard]] QMenu* choices() const { return m_choices; }
     [[nodiscard]] charts::TimeChart* chart() const { return m_chart; }
 
@@ -44,9 +44,9 @@ signals:
 private:
     [[nodiscard]] QStringList chooseEntities(const Entities& entities, QStringList ranked);
 
-    const models::metrics::MetricsStore* m_store;
+    const models::series::MetricsStore* m_store;
     charts::TimeAxis* m_axis;
-    models::metrics::Ranking* m_ranking;
+    models::series::Ranking* m_ranking;
     charts::TimeChart* m_chart;
     QMenu* m_choices;
     QAction* m_openChoices;

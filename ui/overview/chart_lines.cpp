@@ -1,7 +1,7 @@
 #include "ui/overview/chart_lines.h"
 
 #include "models/base/names.h"
-#include "models/metrics/pieces.h"
+#include "models/series/pieces.h"
 #include "models/session/snapshots.h"
 #include "models/timeline/timeline.h"
 
@@ -35,8 +35,8 @@ QStringList chooseLines(const LineCandidates& candidates) {
     return chosen;
 }
 
-QStringList troubledSubjects(QList<models::timeline::Problem> open, qint64 nowMs,
-                             const std::function<bool(const models::timeline::Problem&)>& concerns) {
+QStringList troubledSubjects(QList<models::problems::Problem> open, qint64 nowMs,
+                             const std::function<bool(const models::problems::Problem&)>& concerns) {
     std::ranges::stable_sort(open, std::greater(),
                              [](const auto& problem) { return std::pair(problem.isSevere, problem.startMs); });
     QStringList subjects;
@@ -73,7 +73,7 @@ QStringList likelyGroups(const models::session::GroupsSnapshot& groups) {
 }
 
 QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const models::timeline::Timeline& timeline,
-                          const QList<models::timeline::Problem>& open, qint64 fromMs, qint64 nowMs) {
+                          const QList<models::problems::Problem>& open, qint64 fromMs, qint64 nowMs) {
     QSet<QString> muted;
     QSet<QString> troubled;
     for (const auto& problem : open)
@@ -84,7 +84,7 @@ QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const m
             return false;
         const auto* record = timeline.groupOf(group.id);
         const bool hasRead = record != nullptr && !record->runs.isEmpty() && record->runs.last().toMs >= fromMs;
-        const bool isFarBehind = nowMs - group.unreadSinceMs > models::metrics::kDayMs;
+        const bool isFarBehind = nowMs - group.unreadSinceMs > models::series::kDayMs;
         const bool isUntroubled =
             group.judgement.verdict != models::session::Verdict::Unknown && !troubled.contains(group.id);
         return !hasRead && (isFarBehind || (isUntroubled && group.unreadSinceMs < fromMs));

@@ -1,8 +1,8 @@
 #pragma once
 // Which topics, brokers or groups get a line in the overview's charts. These are pure functions.
 
+#include "models/problems/problem.h"
 #include "models/session/group_snapshot.h"
-#include "models/timeline/problem.h"
 
 #include <QStringList>
 #include <functional>
@@ -35,8 +35,8 @@ QStringList chooseLines(const LineCandidates& candidates);
 
 /// The subjects of the open problems that `concerns` accepts and nobody has muted: the severe ones first, and then the
 /// newest.
-QStringList troubledSubjects(QList<models::timeline::Problem> open, qint64 nowMs,
-                             const std::function<bool(const models::timeline::Problem&)>& concerns);
+QStringList troubledSubjects(QList<models::problems::Problem> open, qint64 nowMs,
+                             const std::function<bool(const models::problems::Problem&)>& concerns);
 
 /// The topics that hold the most messages, which are the likeliest to have had traffic. It is empty until the present
 /// rates are known, because those come first.
@@ -48,6 +48,6 @@ QStringList likelyGroups(const models::session::GroupsSnapshot& groups);
 /// ones. A group is abandoned if it is idle, has lag, and has not read since `fromMs`. It must also be more than a day
 /// behind, or have been judged to have no problem and have unread messages from before `fromMs`.
 QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const models::timeline::Timeline& timeline,
-                          const QList<models::timeline::Problem>& open, qint64 fromMs, qint64 nowMs);
+                          const QList<models::problems::Problem>& open, qint64 fromMs, qint64 nowMs);
 
 } // namespace ui::overview

@@ -2,8 +2,8 @@
 
 #include "models/activity/past_request.h"
 #include "models/base/names.h"
+#include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
-#include "models/timeline/problem_log.h"
 #include "ui/charts/past_key.h"
 #include "ui/charts/past_status.h"
 #include "ui/overview/chart_card.h"
@@ -17,8 +17,8 @@ namespace ui::overview {
 using namespace Qt::StringLiterals;
 using charts::Unit;
 using models::activity::PastRequest;
-using models::metrics::Quantity;
-using models::metrics::Scope;
+using models::series::Quantity;
+using models::series::Scope;
 
 ChartRow::ChartRow(shell::PageContext& context, models::session::ClusterSession* session, charts::TimeAxis* axis,
                    shell::Page* page)
@@ -155,7 +155,7 @@ void ChartRow::refreshTraffic() {
     if (m_by == By::Topic) {
         entities.scope = Scope::Topic;
         entities.troubled = troubledSubjects(m_session->problems()->open(), m_axis->nowMs(), [](const auto& problem) {
-            return problem.kind == models::timeline::Problem::Kind::Silent;
+            return problem.kind == models::problems::Problem::Kind::Silent;
         });
         if (topics)
             for (const auto& topic : topics->topics)
@@ -166,7 +166,7 @@ void ChartRow::refreshTraffic() {
     } else if (m_by == By::Broker) {
         entities.scope = Scope::Broker;
         entities.troubled = troubledSubjects(m_session->problems()->open(), m_axis->nowMs(), [](const auto& problem) {
-            return problem.kind == models::timeline::Problem::Kind::BrokerDown;
+            return problem.kind == models::problems::Problem::Kind::BrokerDown;
         });
         if (brokers)
             for (const auto& broker : brokers->brokers)
@@ -181,7 +181,7 @@ void ChartRow::refreshGroups() {
     const auto groups = m_session->groups();
     const auto open = m_session->problems()->open();
     ChartCard::Entities entities{m_showsLagInMessages ? Quantity::Lag : Quantity::TimeBehind, Scope::Group};
-    entities.troubled = troubledSubjects(open, m_axis->nowMs(), &models::timeline::Problem::isOfGroup);
+    entities.troubled = troubledSubjects(open, m_axis->nowMs(), &models::problems::Problem::isOfGroup);
     if (groups) {
         for (const auto& group : groups->groups)
             if (!group.readsNothing())

@@ -1,8 +1,8 @@
 #include "ui/overview/happened_card.h"
 
 #include "models/base/time_zone.h"
-#include "models/metrics/past_view.h"
-#include "models/timeline/problem_log.h"
+#include "models/problems/problem_log.h"
+#include "models/series/past_view.h"
 #include "ui/charts/time_axis.h"
 #include "ui/overview/problem_lane.h"
 #include "ui/overview/sentences.h"
@@ -26,7 +26,7 @@ constexpr int kWatchedColumns = 500;
 enum HappenedColumn { KindColumn = 1, WhatColumn = 3, WhenColumn = 5, HappenedColumnCount = 7 };
 
 /// "13:12–13:18". A time that Samsa did not see is marked as a bound.
-QString timesText(const models::timeline::Problem& problem, qint64 nowMs) {
+QString timesText(const models::problems::Problem& problem, qint64 nowMs) {
     const QString start = timeText(problem.startMs, nowMs);
     const QString end = timeText(problem.endMs, problem.startMs);
     if (problem.beganEarlier && problem.endedEarlier)
@@ -40,12 +40,12 @@ QString timesText(const models::timeline::Problem& problem, qint64 nowMs) {
 
 } // namespace
 
-HappenedCard::HappenedCard(const models::timeline::ProblemLog* log, const models::metrics::MetricsStore* store,
+HappenedCard::HappenedCard(const models::problems::ProblemLog* log, const models::series::MetricsStore* store,
                            const charts::TimeAxis* axis, QAction* allEvents, QWidget* parent)
     : Card(tr("What happened"), {}, parent)
     , m_log(log)
     , m_axis(axis)
-    , m_past(new models::metrics::PastView(store, this))
+    , m_past(new models::series::PastView(store, this))
     , m_table(new QWidget(this))
     , m_grid(new QGridLayout)
     , m_lane(new ProblemLane(m_table)) {
@@ -72,14 +72,14 @@ HappenedCard::HappenedCard(const models::timeline::ProblemLog* log, const models
     body()->setContentsMargins(1, 6, 1, 6);
     body()->setSpacing(5);
     body()->addWidget(m_table);
-    connect(m_past, &models::metrics::PastView::loaded, this, &HappenedCard::refresh);
+    connect(m_past, &models::series::PastView::loaded, this, &HappenedCard::refresh);
     refreshRows();
 }
 
 void HappenedCard::refresh() {
-    using models::metrics::Quantity;
+    using models::series::Quantity;
     const Period period{m_axis->fromMs(), m_axis->toMs(), m_axis->nowMs(), m_axis->isLive()};
-    const models::metrics::SeriesKey traffic{Quantity::MessagesPerSecond, models::metrics::Scope::Cluster, {}};
+    const models::series::SeriesKey traffic{Quantity::MessagesPerSecond, models::series::Scope::Cluster, {}};
     m_past->want({traffic}, period.fromMs, period.toMs, kWatchedColumns);
     if (!m_past->isLoading()) // Otherwise the time that is still on disk would look unwatched.
         m_watched = watchedStretches(m_past->ownCut(traffic, period.fromMs, period.toMs, kWatchedColumns));
@@ -93,7 +93,7 @@ void HappenedCard::refresh() {
     if (!m_past->isLoading() && !m_log->isReading()) {
         const auto wasOpen = [&period](const auto& problem) { return problem.startMs < period.toMs; };
         const bool hasPast =
-            !m_reconstructed.isEmpty() || std::ranges::any_of(ended, &models::timeline::Problem::isReconstructed);
+            !m_reconstructed.isEmpty() || std::ranges::any_of(ended, &models::problems::Problem::isReconstructed);
         setNote(happenedSentence(period, m_watched, widgets::many(ended.size()),
                                  std::ranges::any_of(m_log->open(), wasOpen), hasPast));
     }

@@ -1,18 +1,18 @@
 #pragma once
 // "What happened": the problems that ended in the period of the page, each with a bar below the chart of lag.
 
-#include "models/timeline/problem.h"
+#include "models/problems/problem.h"
 #include "ui/overview/sentence_label.h"
 #include "ui/overview/watched_time.h"
 #include "ui/widgets/card.h"
 
 class QGridLayout;
 
-namespace models::metrics {
+namespace models::series {
 class MetricsStore;
 class PastView;
-} // namespace models::metrics
-namespace models::timeline {
+} // namespace models::series
+namespace models::problems {
 class ProblemLog;
 }
 namespace ui::charts {
@@ -30,7 +30,7 @@ class HappenedCard : public widgets::Card {
     Q_OBJECT
 public:
     /// The head has a button for `allEvents`. All arguments must outlive the card.
-    HappenedCard(const models::timeline::ProblemLog* log, const models::metrics::MetricsStore* store,
+    HappenedCard(const models::problems::ProblemLog* log, const models::series::MetricsStore* store,
                  const charts::TimeAxis* axis, QAction* allEvents, QWidget* parent = nullptr);
 
     /// Reads the log and the watched time again. It changes only the widgets that say something else now.
@@ -59,10 +59,10 @@ private:
     void refreshRows();
     void refreshLane();
 
-    const models::timeline::ProblemLog* m_log;
+    const models::problems::ProblemLog* m_log;
     const charts::TimeAxis* m_axis;
-    models::metrics::PastView* m_past;
-    QList<models::timeline::Problem> m_ended;
+    models::series::PastView* m_past;
+    QList<models::problems::Problem> m_ended;
     QList<Stretch> m_watched;
     QList<Stretch> m_reconstructed;
     qint64 m_todayMs = 0; ///< The rows are worded again when the day or the time zone changes.

@@ -7,9 +7,9 @@
 #include "models/localcluster/local_cluster_service.h"
 #include "models/localcluster/taken_port.h"
 #include "models/maintenance/throttle_cleaner.h"
-#include "models/metrics/metrics_store.h"
+#include "models/problems/problem_log.h"
+#include "models/series/metrics_store.h"
 #include "models/session/cluster_session.h"
-#include "models/timeline/problem_log.h"
 #include "ui/changes/change_flow.h"
 #include "ui/charts/chart_commands.h"
 #include "ui/charts/period_choice.h"
@@ -138,7 +138,7 @@ void OverviewPage::followCards() {
         emit locationChanged();
     });
     connect(m_attention, &AttentionCard::chosen, this, &OverviewPage::follow);
-    connect(m_attention, &AttentionCard::muteWanted, m_session->problems(), &models::timeline::ProblemLog::mute);
+    connect(m_attention, &AttentionCard::muteWanted, m_session->problems(), &models::problems::ProblemLog::mute);
     connect(m_brokers, &BrokersCard::requested, this, &OverviewPage::carryOut);
     connect(m_brokers, &BrokersCard::selectionChanged, this, &OverviewPage::refreshActions);
     connect(m_events, &EventsCard::filterChanged, this, [this] {

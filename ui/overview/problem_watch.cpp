@@ -6,8 +6,8 @@
 #include "models/deadletters/waiting_counts.h"
 #include "models/diagnosis/diagnoser.h"
 #include "models/masking/cluster_masks.h"
+#include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
-#include "models/timeline/problem_log.h"
 
 #include <QDateTime>
 
@@ -46,7 +46,7 @@ ProblemWatch::ProblemWatch(models::session::ClusterSession* session, models::cha
         if (m_connectPoller->error())
             finish(m_connectors, ConnectorList{{}, {{{}, m_connectPoller->error()}}, {}});
     });
-    connect(session->problems(), &models::timeline::ProblemLog::changed, this, &ProblemWatch::changed);
+    connect(session->problems(), &models::problems::ProblemLog::changed, this, &ProblemWatch::changed);
     const auto checkSoon = [this] { m_due = {}; };
     connect(changes, &models::changes::ChangeService::applied, this, checkSoon);
     connect(session, &models::session::ClusterSession::stateChanged, this, checkSoon);

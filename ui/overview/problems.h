@@ -5,8 +5,8 @@
 #include "models/connect/connect_queries.h"
 #include "models/deadletters/waiting_letters.h"
 #include "models/diagnosis/diagnosis.h"
+#include "models/problems/problem.h"
 #include "models/store/backup_notes.h"
-#include "models/timeline/problem.h"
 #include "ui/overview/broker_facts.h"
 #include "ui/shell/problem.h"
 
@@ -16,7 +16,7 @@ struct SidebarCluster;
 
 namespace ui::overview {
 
-using Record = models::timeline::Problem;
+using Record = models::problems::Problem;
 
 /// What is known about a cluster. A part that is null or has no value has not been checked.
 struct Evidence {

@@ -46,7 +46,7 @@ QString lastedText(qint64 fromMs, qint64 toMs) {
     return format::duration(age - age % (age < 60'000 ? 1000 : 60'000));
 }
 
-QStringList namesOf(const models::timeline::Problem& problem) {
+QStringList namesOf(const models::problems::Problem& problem) {
     QStringList names{problem.subject};
     if (!problem.partitions.isEmpty())
         names.append(problem.partitions.first().topic);

@@ -1,8 +1,8 @@
 #pragma once
 // States and verdicts in words. Pure.
 
+#include "models/problems/problem.h"
 #include "models/session/cluster_health.h"
-#include "models/timeline/problem.h"
 #include "ui/overview/broker_facts.h"
 #include "ui/theme/theme.h"
 
@@ -24,7 +24,7 @@ QString minutesText(qint64 ms);
 /// A duration in whole seconds during the first minute, and then in whole minutes.
 QString lastedText(qint64 fromMs, qint64 toMs);
 /// The names that a sentence about this problem may contain.
-QStringList namesOf(const models::timeline::Problem& problem);
+QStringList namesOf(const models::problems::Problem& problem);
 
 /// The state of a broker: "up for 2 min", "down for 22 s", "killed 14 s ago" or "not responding".
 Sentence stateSentence(const BrokerFacts& facts, qint64 nowMs);

@@ -7,9 +7,9 @@ namespace ui::overview {
 
 namespace {
 
-using models::metrics::kDayMs;
-using models::metrics::kHourMs;
-using models::metrics::kMinuteMs;
+using models::series::kDayMs;
+using models::series::kHourMs;
+using models::series::kMinuteMs;
 
 /// Measurements arrive a little late, so a shorter hole does not count as unwatched.
 constexpr qint64 kUnwatchedMinMs = 45'000;
@@ -67,7 +67,7 @@ QString watchedSentence(const Period& period, const QList<Stretch>& watched, int
 
 } // namespace
 
-QList<Stretch> watchedStretches(const QList<models::metrics::Bucket>& columns) {
+QList<Stretch> watchedStretches(const QList<models::series::Bucket>& columns) {
     QList<Stretch> stretches;
     for (const auto& column : columns) {
         if (column.isGap())

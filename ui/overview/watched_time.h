@@ -1,7 +1,7 @@
 #pragma once
 // When Samsa watched a cluster, and what "What happened" may therefore say about a period. Pure.
 
-#include "models/metrics/series.h"
+#include "models/series/series.h"
 #include "ui/charts/chart_points.h"
 
 #include <QString>
@@ -18,7 +18,7 @@ struct Period {
 };
 
 /// Joins the columns that have a value. Oldest first.
-QList<Stretch> watchedStretches(const QList<models::metrics::Bucket>& columns);
+QList<Stretch> watchedStretches(const QList<models::series::Bucket>& columns);
 /// "No problems in the last 6 hours." It says so if Samsa did not watch all of the period.
 QString happenedSentence(const Period& period, const QList<Stretch>& watched, int endedCount, bool hasOpenProblems,
                          bool hasReconstructedGroups = false);

@@ -13,7 +13,7 @@ namespace ui::topics {
 namespace format = models::format;
 using models::activity::ActivityStep;
 using models::activity::Knowledge;
-using models::metrics::kMinuteMs;
+using models::series::kMinuteMs;
 using theme::Face;
 
 namespace {
@@ -71,7 +71,7 @@ QString silenceText(const TopicActivity& activity) {
     const bool lasts = activity.lastMessageMs >= 0 && activity.lastMessageMs < activity.silentFromMs;
     const qint64 lengthMs = activity.silentToMs - (lasts ? activity.lastMessageMs : activity.silentFromMs);
     const QString length =
-        format::duration(lengthMs < kMinuteMs ? lengthMs : models::metrics::roundedDown(lengthMs, kMinuteMs));
+        format::duration(lengthMs < kMinuteMs ? lengthMs : models::series::roundedDown(lengthMs, kMinuteMs));
     return (lasts ? ActivityChart::tr("No messages for %1") : ActivityChart::tr("No messages for at least %1"))
         .arg(length);
 }

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 namespace format = models::format;
 using models::activity::ActivityStep;
 using models::activity::PartitionActivity;
-using models::metrics::kMinuteMs;
+using models::series::kMinuteMs;
 
 namespace {
 

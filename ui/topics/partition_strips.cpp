@@ -151,7 +151,7 @@ int StripFigures::widthOf(QString Row::* column) const {
     const theme::Theme& t = theme::of(this);
     int width = theme::textWidth(t.font(Face::Small), m_titles.*column);
     if (column == &Row::last) // The other columns stay in place while the ages change.
-        width = std::max(width, theme::textWidth(t.font(Face::Small), format::age(59 * models::metrics::kMinuteMs)));
+        width = std::max(width, theme::textWidth(t.font(Face::Small), format::age(59 * models::series::kMinuteMs)));
     for (const Row& row : m_rows)
         width = std::max(width, theme::textWidth(t.font(row.isSkewed ? Face::SmallStrong : Face::Small), row.*column));
     return width + 1;

@@ -2,7 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/changes/poller.h"
-#include "models/metrics/metrics_store.h"
+#include "models/series/metrics_store.h"
 #include "models/topics/tiered_storage.h"
 #include "models/topics/topic_plans.h"
 #include "models/topics/topic_status.h"
@@ -143,7 +143,7 @@ bool PartitionsPage::isTiered() const {
 }
 
 void PartitionsPage::switchTopic() {
-    using namespace models::metrics;
+    using namespace models::series;
     const QString& name = place().name;
     m_table->selectionModel()->clear();
     m_partitions->setTopic(name);

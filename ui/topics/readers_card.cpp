@@ -5,9 +5,9 @@
 #include "models/diagnosis/diagnoser.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/verdict_text.h"
-#include "models/metrics/past_view.h"
+#include "models/problems/problem.h"
+#include "models/series/past_view.h"
 #include "models/session/cluster_session.h"
-#include "models/timeline/problem.h"
 #include "ui/charts/chart_scene.h"
 #include "ui/topics/activity_figures.h"
 #include "ui/widgets/name_column.h"
@@ -50,10 +50,10 @@ constexpr qsizetype kLinesMax = 50;
 constexpr int kRowsShownMax = 12;
 constexpr int kLineColumns = 100;
 /// A line reaches the top of its cell only with this much time behind, so that a few seconds look flat.
-constexpr double kLineScaleMinMs = 5 * models::metrics::kMinuteMs;
+constexpr double kLineScaleMinMs = 5 * models::series::kMinuteMs;
 
-models::metrics::SeriesKey timeBehindKey(const QString& group) {
-    return {models::metrics::Quantity::TimeBehind, models::metrics::Scope::Group, group};
+models::series::SeriesKey timeBehindKey(const QString& group) {
+    return {models::series::Quantity::TimeBehind, models::series::Scope::Group, group};
 }
 
 models::PlainCell figureCell(const models::Figure& figure, const QString& text) {
@@ -61,7 +61,7 @@ models::PlainCell figureCell(const models::Figure& figure, const QString& text) 
 }
 
 models::PlainCell verdictCell(const models::session::Group& group, const models::diagnosis::Diagnosis& diagnosis,
-                              const models::timeline::Problem* problem) {
+                              const models::problems::Problem* problem) {
     const auto cause = models::groups::shownCause(diagnosis, problem);
     QString text = models::groups::diagnosedVerdict(group, diagnosis, problem);
     if (!isAlarming(cause))
@@ -77,7 +77,7 @@ models::PlainCell verdictCell(const models::session::Group& group, const models:
 }
 
 ReaderRow readerRow(const models::session::Group& group, const models::diagnosis::Diagnosis& diagnosis,
-                    const models::timeline::Problem* problem, const QString& topic, qint64 nowMs) {
+                    const models::problems::Problem* problem, const QString& topic, qint64 nowMs) {
     models::FigureSum sum;
     models::Figure oldest;
     std::optional<models::Certainty> unknownAge;
@@ -165,7 +165,7 @@ public:
         const auto xOf = [&](qsizetype i) { return box.left() + static_cast<int>(box.width() * i / row.line.size()); };
         QList<double> values;
         for (qsizetype i = 0; i < row.line.size(); ++i) {
-            values.append(row.line[i] < 0 ? models::metrics::kGap : row.line[i] / 100.0);
+            values.append(row.line[i] < 0 ? models::series::kGap : row.line[i] / 100.0);
             if (row.line[i] < 0)
                 charts::paintHatching(painter, t, {xOf(i), box.top(), xOf(i + 1) - xOf(i), box.height()}, true);
         }
@@ -192,7 +192,7 @@ protected:
 ReadersCard::ReadersCard(models::session::ClusterSession* session, QWidget* parent)
     : Card(tr("Who reads it"), {}, parent)
     , m_session(session)
-    , m_past(new models::metrics::PastView(session->metrics(), this))
+    , m_past(new models::series::PastView(session->metrics(), this))
     , m_model(new ReadersModel(this))
     , m_table(new widgets::TableView(this)) {
     m_table->setAccessibleName(tr("Groups that read this topic"));
@@ -216,7 +216,7 @@ ReadersCard::ReadersCard(models::session::ClusterSession* session, QWidget* pare
     fill(m_table);
     widgets::openRowsByClick(m_table);
     connect(m_table, &widgets::TableView::rowActivated, this, &ReadersCard::groupChosen);
-    connect(m_past, &models::metrics::PastView::loaded, this, [this] {
+    connect(m_past, &models::series::PastView::loaded, this, [this] {
         if (isVisible())
             refresh();
     });
@@ -241,7 +241,7 @@ void ReadersCard::refresh() {
     }
     std::ranges::stable_sort(rows, std::greater(), &ReaderRow::state);
     const qsizetype lineCount = parentWidget()->isVisible() ? std::min(rows.size(), kLinesMax) : 0;
-    QList<models::metrics::SeriesKey> keys;
+    QList<models::series::SeriesKey> keys;
     for (qsizetype i = 0; i < lineCount; ++i)
         keys.append(timeBehindKey(rows[i].id()));
     if (!keys.isEmpty())
@@ -255,8 +255,8 @@ void ReadersCard::refresh() {
 }
 
 QList<int> ReadersCard::timeBehindOf(const QString& group) const {
-    const qint64 stepMs = models::metrics::columnStepMs(m_time.toMs - m_time.fromMs, kLineColumns);
-    const qint64 fromMs = models::metrics::roundedDown(m_time.fromMs, stepMs);
+    const qint64 stepMs = models::series::columnStepMs(m_time.toMs - m_time.fromMs, kLineColumns);
+    const qint64 fromMs = models::series::roundedDown(m_time.fromMs, stepMs);
     auto buckets = m_past->cut(timeBehindKey(group), m_time.fromMs, m_time.toMs, kLineColumns);
     buckets.removeIf([](const auto& bucket) { return bucket.isGap(); });
     double highest = kLineScaleMinMs;

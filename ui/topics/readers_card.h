@@ -4,7 +4,7 @@
 #include "ui/charts/chart_points.h"
 #include "ui/widgets/card.h"
 
-namespace models::metrics {
+namespace models::series {
 class PastView;
 }
 namespace models::session {
@@ -38,7 +38,7 @@ private:
     [[nodiscard]] QList<int> timeBehindOf(const QString& group) const;
 
     models::session::ClusterSession* m_session;
-    models::metrics::PastView* m_past;
+    models::series::PastView* m_past;
     ReadersModel* m_model;
     widgets::TableView* m_table;
     QString m_topic;

@@ -1,7 +1,7 @@
 // The columns of the topic list, and the data that only they need.
 #include "models/backup/keep_copy.h"
 #include "models/changes/batch_change.h"
-#include "models/metrics/metrics_store.h"
+#include "models/series/metrics_store.h"
 #include "models/session/cluster_session.h"
 #include "models/topics/alter_config.h"
 #include "models/topics/topic_status.h"
@@ -138,17 +138,17 @@ void TopicsPage::reserveWidths(const models::session::TopicsSnapshot& topics) {
 
 QList<double> TopicsPage::recent(const QString& topic) const {
     const auto* series = m_session->metrics()->series(
-        {models::metrics::Quantity::MessagesPerSecond, models::metrics::Scope::Topic, topic});
-    const auto isIdle = [](const models::metrics::Piece& piece) { return piece.amount == 0; };
+        {models::series::Quantity::MessagesPerSecond, models::series::Scope::Topic, topic});
+    const auto isIdle = [](const models::series::Piece& piece) { return piece.amount == 0; };
     if (series == nullptr || std::ranges::all_of(series->pieces(), isIdle))
         return {};
     // All rows cover the same period, and each scale starts at zero, so that a steady topic is a level line.
     const auto* store = m_session->metrics();
     const qint64 span = std::clamp(store->newestMs() - store->liveSinceMs(), kRecentLeastMs, kRecentMs);
-    const qint64 step = models::metrics::columnStepMs(span, kRecentColumns);
-    const qint64 to = models::metrics::roundedUp(store->newestMs(), step);
+    const qint64 step = models::series::columnStepMs(span, kRecentColumns);
+    const qint64 to = models::series::roundedUp(store->newestMs(), step);
     const qint64 from = to - kRecentColumns * step;
-    QList<double> values(kRecentColumns, models::metrics::kGap);
+    QList<double> values(kRecentColumns, models::series::kGap);
     double most = 0;
     for (const auto& bucket : series->cut(from, to, kRecentColumns)) {
         if (bucket.isGap())

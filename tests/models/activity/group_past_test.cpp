@@ -11,7 +11,7 @@
 using namespace models;
 using namespace tests::week;
 using activity::GroupPast;
-using timeline::Problem;
+using problems::Problem;
 
 class GroupPastTest : public QObject {
     Q_OBJECT
@@ -85,8 +85,7 @@ private slots:
         setMode(u"shipping"_s, Group::Mode::Stuck, 9 * kHourMs);
         const GroupPast past = pastOf(u"shipping"_s, kDayMs, kDayMs);
         QCOMPARE(past.lags.first(), -1);
-        const auto doubt =
-            past.series.value({metrics::Quantity::Lag, metrics::Scope::Group, past.group}).doubts.first();
+        const auto doubt = past.series.value({series::Quantity::Lag, series::Scope::Group, past.group}).doubts.first();
         QCOMPARE(doubt.reason, u"Kafka no longer has those commits"_s);
         QVERIFY(doubt.isUnknown && doubt.toMs >= m_model->nowMs - WeekGroups::kKeptMs);
 
@@ -108,7 +107,7 @@ private slots:
         pass(kHourMs);
         setMode(u"shipping"_s, Group::Mode::Stuck, 90 * kMinuteMs);
         const GroupPast past = pastOf(u"shipping"_s, 15 * kMinuteMs);
-        const auto behind = past.series.value({metrics::Quantity::TimeBehind, metrics::Scope::Group, past.group});
+        const auto behind = past.series.value({series::Quantity::TimeBehind, series::Scope::Group, past.group});
         QVERIFY(!behind.pieces.isEmpty() && behind.doubts.isEmpty());
         QVERIFY(std::abs(behind.pieces.last().value() - 90 * kMinuteMs) < 5 * kMinuteMs);
     }
@@ -119,8 +118,8 @@ private slots:
         const GroupPast past = pastOf(u"shipping"_s, 6 * kHourMs);
         QCOMPARE(past.lags, QList<qint64>(past.period.steps() + 1, -1));
         QVERIFY(past.series.value(timeline::Timeline::writtenKey(past.group)).pieces.isEmpty());
-        const auto read = past.series.value({metrics::Quantity::ReadPerSecond, metrics::Scope::Group, past.group});
-        QVERIFY(metrics::totalOf(read.pieces, past.period.fromMs, past.period.toMs).amount > 0);
+        const auto read = past.series.value({series::Quantity::ReadPerSecond, series::Scope::Group, past.group});
+        QVERIFY(series::totalOf(read.pieces, past.period.fromMs, past.period.toMs).amount > 0);
     }
 
     void aJobInItsPauseIsNoProblem() {
@@ -150,17 +149,17 @@ private slots:
         setMode(u"analytics"_s, Group::Mode::Stopped, kHourMs);
         setMode(u"analytics"_s, Group::Mode::Running, 10 * kMinuteMs);
         const GroupPast past = pastOf(u"analytics"_s, 6 * kHourMs);
-        const auto read = past.series.value({metrics::Quantity::ReadPerSecond, metrics::Scope::Group, past.group});
+        const auto read = past.series.value({series::Quantity::ReadPerSecond, series::Scope::Group, past.group});
         const qint64 fromMs = m_model->nowMs - 2 * kHourMs;
-        const metrics::Total total = metrics::totalOf(read.pieces, fromMs, m_model->nowMs);
+        const series::Total total = series::totalOf(read.pieces, fromMs, m_model->nowMs);
         QVERIFY(total.amount > 0);
         QVERIFY(total.amount <= m_model->groups[past.group].read.between(fromMs, m_model->nowMs));
     }
 
     void onlyTheGapsInWhatWasWatchedAreRead() {
         const auto at = [](int hours) { return kStartMs + hours * kHourMs; };
-        const metrics::Pieces watched{
-            {at(1), at(2), 5}, {at(2), at(4), 5, metrics::Source::Unwatched}, {at(4), at(9), 5}};
+        const series::Pieces watched{
+            {at(1), at(2), 5}, {at(2), at(4), 5, series::Source::Unwatched}, {at(4), at(9), 5}};
         const QList<past::Period> gaps{{at(2), at(4), kMinuteMs}, {at(0), at(1), kMinuteMs}};
         QCOMPARE(activity::gapsIn(watched, {at(0), at(9), kMinuteMs}, at(4)), gaps);
         QVERIFY(activity::gapsIn(watched, {at(5), at(9), kMinuteMs}, at(4)).isEmpty());

@@ -21,7 +21,7 @@ class TopicActivityTest : public QObject {
 
     static constexpr qint64 kWeekSteps = activity::kWeekMs / TopicReading::kStepMs;
 
-    static activity::TopicActivity activityOf(TopicReading& reading, const metrics::Pieces& watched = {}) {
+    static activity::TopicActivity activityOf(TopicReading& reading, const series::Pieces& watched = {}) {
         reading.lookUp(activity::activityTimes(reading.period));
         return activity::activityOf(reading.log(), reading.period, watched);
     }
@@ -49,8 +49,8 @@ private slots:
     void aSilenceEndsWithItsNextMessage() {
         TopicReading reading(20);
         reading.write(0, 10, 50);
-        reading.cluster.write(reading.name, 0, {TopicReading::at(19) + 7 * metrics::kMinuteMs});
-        reading.cluster.write(reading.name, 1, {TopicReading::at(19) + 2 * metrics::kMinuteMs});
+        reading.cluster.write(reading.name, 0, {TopicReading::at(19) + 7 * series::kMinuteMs});
+        reading.cluster.write(reading.name, 1, {TopicReading::at(19) + 2 * series::kMinuteMs});
         QCOMPARE(activityOf(reading).headline, u"Silent from about 01:40 to 03:12."_s);
     }
 
@@ -69,7 +69,7 @@ private slots:
             reading.write(0, 5, 600);
             for (qint64 offset = 1000; offset < firstSurvivor; ++offset)
                 reading.partition().compacted.insert(offset);
-            metrics::Pieces watched;
+            series::Pieces watched;
             for (qint64 timeMs = TopicReading::at(2); timeMs < TopicReading::at(5); timeMs += 1000)
                 watched.append({timeMs, timeMs + 1000, 1});
             const auto made = activityOf(reading, watched);
@@ -123,7 +123,7 @@ private slots:
         TopicReading reading(5);
         reading.write(0, 5, 600);
         reading.partition().begin = 1;
-        metrics::Pieces watched;
+        series::Pieces watched;
         for (qint64 timeMs = TopicReading::at(0); timeMs < TopicReading::at(3) + 5000; timeMs += 1000)
             watched.append({timeMs, timeMs + 1000, 1});
         watched[1199].amount = 2;  // A poll came late.
@@ -141,8 +141,8 @@ private slots:
         arguments.add(u"topic"_s, u"orders"_s);
         for (const bool isTransactional : {false, true}) {
             const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-            const auto cluster = std::make_shared<tests::ModelOffsets>(nowMs + metrics::kHourMs);
-            cluster->write(u"orders"_s, 0, {nowMs - metrics::kHourMs});
+            const auto cluster = std::make_shared<tests::ModelOffsets>(nowMs + series::kHourMs);
+            cluster->write(u"orders"_s, 0, {nowMs - series::kHourMs});
             cluster->topics[u"orders"_s].isTransactional = isTransactional;
             const auto backends = std::make_shared<operations::Backends>();
             backends->provide<activity::Reconstructor>([&]() -> Result<std::shared_ptr<activity::Reconstructor>> {
@@ -161,11 +161,11 @@ private slots:
             operations::Arguments arguments;
             for (const auto& word : words)
                 arguments.add(word.section(u'=', 0, 0), word.section(u'=', 1));
-            return activity::periodOf(arguments, metrics::kDayMs, nowMs);
+            return activity::periodOf(arguments, series::kDayMs, nowMs);
         };
         QVERIFY(periodOf({}) == (past::Period{TopicReading::at(1 - 144), nowMs, TopicReading::kStepMs}));
         QVERIFY(periodOf({u"from=1 h ago"_s, u"step=7m"_s, u"until=2100-01-01"_s}) ==
-                (past::Period{nowMs - metrics::kHourMs, nowMs, 420'000}));
+                (past::Period{nowMs - series::kHourMs, nowMs, 420'000}));
         for (const auto& wrong : {u"step=1s"_s, u"step=0"_s, u"from=now"_s, u"until=soon"_s})
             QCOMPARE(periodOf({wrong}).error().what, u"--"_s + wrong.section(u'=', 0, 0));
     }

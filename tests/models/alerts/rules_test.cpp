@@ -1,7 +1,7 @@
 // Rules on the quorum, on min.insync.replicas, on verdicts and on patterns, and what they do without evidence.
 #include "models/alerts/state_report.h"
 #include "models/base/names.h"
-#include "models/timeline/problem_log.h"
+#include "models/problems/problem_log.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
 
@@ -220,7 +220,7 @@ private slots:
         QCOMPARE(statusOf(stalled), Status::Unknown);
         QCOMPARE(statusOf(stopped), Status::Ok);
         m_session->problems()->report(
-            {.kind = timeline::Problem::Kind::Stalled, .subject = u"a"_s, .startMs = m_nowMs - 60'000}, m_nowMs);
+            {.kind = problems::Problem::Kind::Stalled, .subject = u"a"_s, .startMs = m_nowMs - 60'000}, m_nowMs);
         m_monitor->evaluate();
         QCOMPARE(after(1), u"firing a");
         QCOMPARE(statusOf(stopped), Status::Ok);

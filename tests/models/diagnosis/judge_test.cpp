@@ -6,7 +6,7 @@
 #include <QTest>
 
 using namespace Qt::StringLiterals;
-using models::timeline::Problem;
+using models::problems::Problem;
 using tests::JudgedCluster;
 
 class JudgeTest : public QObject {

@@ -3,7 +3,7 @@
 // has its name.
 
 #include "models/diagnosis/diagnoser.h"
-#include "models/timeline/problem_log.h"
+#include "models/problems/problem_log.h"
 #include "tests/support/session_filler.h"
 
 #include <functional>
@@ -54,7 +54,7 @@ struct JudgedCluster {
                        (problem.isOpen() ? QString() : QStringLiteral(" ended")));
         return all.join(u", ");
     }
-    [[nodiscard]] models::timeline::Problem openProblem() const { return session.problems()->open().value(0); }
+    [[nodiscard]] models::problems::Problem openProblem() const { return session.problems()->open().value(0); }
 
     models::session::ClusterSession session{{QStringLiteral("c-1"), QStringLiteral("payments"), {}}};
     models::session::BrokersSnapshot brokers;

@@ -254,7 +254,7 @@ private slots:
     }
 
     void showsRecordedProblemsUnlessTheyAreMuted() {
-        using models::timeline::Problem;
+        using models::problems::Problem;
         MadeUpCluster cluster;
         cluster.addTopic(u"t"_s, 0);
         cluster.addFallingGroup(u"slow"_s, u"t"_s);

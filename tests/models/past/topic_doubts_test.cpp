@@ -40,8 +40,8 @@ private slots:
         QCOMPARE(late.read(), u"? ? ? 10 10 10"_s);
 
         const auto written = writtenIn(late.logs, partitionsOf(late.log()), late.period);
-        QCOMPARE(written.doubts, (QList<metrics::Doubt>{{at(0), at(3), true, u"older messages have been deleted"_s}}));
-        QCOMPARE(written.pieces.first(), (metrics::Piece{at(3), at(4), 10, metrics::Source::Reconstructed}));
+        QCOMPARE(written.doubts, (QList<series::Doubt>{{at(0), at(3), true, u"older messages have been deleted"_s}}));
+        QCOMPARE(written.pieces.first(), (series::Piece{at(3), at(4), 10, series::Source::Reconstructed}));
     }
 
     void aPurgedTopicIsKnownFromTheFirstLookOn() {
@@ -246,7 +246,7 @@ private slots:
                 if (isStored)
                     reading.reopen();
                 else
-                    reading.cluster.nowMs += metrics::kMinuteMs;
+                    reading.cluster.nowMs += series::kMinuteMs;
                 QCOMPARE(reading.read(), u"0 0 0 %1"_s.arg(messages));
             }
         }

@@ -7,8 +7,8 @@
 namespace tests {
 
 struct TopicReading {
-    static constexpr qint64 kStepMs = 10 * models::metrics::kMinuteMs;
-    static constexpr qint64 kStartMs = 20'000 * models::metrics::kDayMs;
+    static constexpr qint64 kStepMs = 10 * models::series::kMinuteMs;
+    static constexpr qint64 kStartMs = 20'000 * models::series::kDayMs;
     /// The start of a step.
     static constexpr qint64 at(qint64 step) { return kStartMs + step * kStepMs; }
 

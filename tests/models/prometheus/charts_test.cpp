@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 class PrometheusChartsTest : public QObject {
     Q_OBJECT
-    using Bucket = models::metrics::Bucket;
+    using Bucket = models::series::Bucket;
     using TimeChart = ui::charts::TimeChart;
     static constexpr int kPatienceMs = 60'000;
 
@@ -64,7 +64,7 @@ class PrometheusChartsTest : public QObject {
     static QList<Bucket> bucketsOf(const QString& picture) {
         QList<Bucket> buckets;
         for (qsizetype i = 0; i < picture.size(); ++i) {
-            const double value = picture[i] == u'_' ? models::metrics::kGap : picture[i].digitValue();
+            const double value = picture[i] == u'_' ? models::series::kGap : picture[i].digitValue();
             if (picture[i] != u' ')
                 buckets.append({i * 10, i * 10 + 10, value, value, value});
         }
@@ -94,10 +94,9 @@ private slots:
                     .lines = {{{{u"consumergroup"_s, u"billing"_s}}, [](qint64) { return u"700"_s; }}}});
         models::session::ClusterSession session(sessionWith({}));
         models::prometheus::attachHistory(&session);
-        const models::metrics::SeriesKey key{models::metrics::Quantity::Lag, models::metrics::Scope::Group,
-                                             u"billing"_s};
+        const models::series::SeriesKey key{models::series::Quantity::Lag, models::series::Scope::Group, u"billing"_s};
         const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-        session.metrics()->add({{key, models::metrics::Piece::ofLevel(nowMs - 3000, nowMs - 2000, 3)}});
+        session.metrics()->add({{key, models::series::Piece::ofLevel(nowMs - 3000, nowMs - 2000, 3)}});
         ui::charts::TimeAxis axis;
         TimeChart chart(u"Lag"_s, ui::charts::Unit::Messages, session.metrics(), &axis);
         chart.setLines({{u"billing"_s, key}});
@@ -117,18 +116,18 @@ private slots:
     }
 
     void whatPrometheusDoesNotMeasureIsNotAskedFor() {
-        using models::metrics::Quantity, models::metrics::Scope;
+        using models::series::Quantity, models::series::Scope;
         tests::FakePrometheus server;
         models::session::ClusterSession session(sessionWith(server.url()));
         models::prometheus::attachHistory(&session);
         const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-        const QList<models::metrics::SeriesKey> keys{{Quantity::ReadPerSecond, Scope::Group, u"billing"_s},
-                                                     {Quantity::ReadPerSecond, Scope::GroupTopic, u"orders/billing"_s},
-                                                     {Quantity::TimeBehind, Scope::Group, u"billing"_s},
-                                                     {Quantity::MessagesPerSecond, Scope::Group, u"billing"_s},
-                                                     models::metrics::othersKey(Quantity::Lag, Scope::Group)};
+        const QList<models::series::SeriesKey> keys{{Quantity::ReadPerSecond, Scope::Group, u"billing"_s},
+                                                    {Quantity::ReadPerSecond, Scope::GroupTopic, u"orders/billing"_s},
+                                                    {Quantity::TimeBehind, Scope::Group, u"billing"_s},
+                                                    {Quantity::MessagesPerSecond, Scope::Group, u"billing"_s},
+                                                    models::series::othersKey(Quantity::Lag, Scope::Group)};
         for (const auto& key : keys) {
-            models::metrics::PastView view(session.metrics());
+            models::series::PastView view(session.metrics());
             view.want({key}, nowMs - 60'000, nowMs, 60);
             QVERIFY(!view.outside().isLoading());
             QCOMPARE(view.outsideNote({key}, nowMs - 60'000, nowMs), QString());

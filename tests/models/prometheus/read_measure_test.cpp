@@ -19,7 +19,7 @@ class ReadMeasureTest : public QObject {
     using Content = tests::FakePrometheus::Content;
     using Series = tests::FakePrometheus::Series;
     using Measure = models::prometheus::Measure;
-    using Scope = models::metrics::Scope;
+    using Scope = models::series::Scope;
     using Code = models::ErrorCode;
 
     tests::FakePrometheus m_server;
@@ -36,7 +36,7 @@ class ReadMeasureTest : public QObject {
                 {{models::prometheus::kUrlSetting, m_server.url()}, {models::prometheus::kSelectorSetting, selector}},
                 {}};
     }
-    models::Result<models::metrics::Traces>
+    models::Result<models::series::Traces>
     read(const Content& content, const models::prometheus::Question& question = {}, const QString& selector = {}) {
         m_server.set(content);
         return readerOf(config(selector), question).read({60'000, 300'000, 60'000});

@@ -259,7 +259,7 @@ private slots:
             view.setOffsets(offsets(answered, 1000), OffsetAt::Latest, second * kSecond, {second * 1000});
             view.setCommitted(QStringLiteral("billing"), committed, {second * 1000});
             (void)view.groups(second * 1000);
-            return std::ranges::count(view.recorder().take().measurements, metrics::Quantity::Lag,
+            return std::ranges::count(view.recorder().take().measurements, series::Quantity::Lag,
                                       [](const auto& each) { return each.key.quantity; });
         };
         QCOMPARE(lagPieces(1, 1) + lagPieces(1, 2), 0); // The other leader has not answered yet.
@@ -388,8 +388,8 @@ private slots:
             partition.partition = {QStringLiteral("orders"), p};
             partition.lag = 4 + p;
         }
-        timeline::Problem problem{.subject = group.id, .startMs = 5000, .partitions = {group.partitions[0].partition}};
-        using Kind = timeline::Problem::Kind;
+        problems::Problem problem{.subject = group.id, .startMs = 5000, .partitions = {group.partitions[0].partition}};
+        using Kind = problems::Problem::Kind;
         for (const auto& [kind, health] : {std::pair(Kind::Stalled, GroupHealth::Stalled),
                                            {Kind::Stopped, GroupHealth::Stopped},
                                            {Kind::Behind, GroupHealth::LagGrowing}}) {

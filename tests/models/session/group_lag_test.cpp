@@ -71,7 +71,7 @@ struct LagScene {
     }
 
     /// The highest value of a series since the last call, or -1 if nothing was drawn.
-    double peak(metrics::Quantity quantity) {
+    double peak(series::Quantity quantity) {
         double highest = -1;
         for (const auto& [key, piece] : view.recorder().take().measurements)
             if (key.quantity == quantity)
@@ -180,7 +180,7 @@ private slots:
             return scene.snapshot.groups.first();
         };
         run(60, 0);
-        QCOMPARE_LT(scene.peak(metrics::Quantity::TimeBehind), 2000);
+        QCOMPARE_LT(scene.peak(series::Quantity::TimeBehind), 2000);
         QCOMPARE(run(100, 10).timeLagFigure(scene.nowMs), (Figure{100'100, {}}));
         QVERIFY(scene.cause() == diagnosis::Cause::Stuck);
 
@@ -190,7 +190,7 @@ private slots:
         QCOMPARE(group.partitions.first().judgement.deletedUnread, 701);
         scene.lags[0] = 0;
         run(5, 0);
-        QCOMPARE_LE(scene.peak(metrics::Quantity::ReadPerSecond), 320);
+        QCOMPARE_LE(scene.peak(series::Quantity::ReadPerSecond), 320);
 
         scene.assignment = {}; // It is reset to where its start offset has been all along.
         scene.lags[0] = scene.ends[0] - scene.begins[0];
@@ -215,10 +215,10 @@ private slots:
         scene.assignment = {};
         scene.ends = scene.commits = {7, 7};
         scene.poll(5);
-        QCOMPARE(scene.peak(metrics::Quantity::TimeBehind), -1);
+        QCOMPARE(scene.peak(series::Quantity::TimeBehind), -1);
         scene.ends[0] = 1207;
         QVERIFY(scene.poll(30).lagCertainty.kind == Certainty::Kind::AtLeast);
-        QCOMPARE_GT(scene.peak(metrics::Quantity::TimeBehind), 29'000);
+        QCOMPARE_GT(scene.peak(series::Quantity::TimeBehind), 29'000);
     }
 
     void aBacklogIsNotDatedFromWhereTheGroupWasLastSeen() {
@@ -245,7 +245,7 @@ private slots:
         scene.poll(5);
         double read = 0;
         for (const auto& [key, piece] : scene.view.recorder().take().measurements)
-            read += key.quantity == metrics::Quantity::ReadPerSecond ? piece.amount : 0;
+            read += key.quantity == series::Quantity::ReadPerSecond ? piece.amount : 0;
         QCOMPARE(qRound(read), 30);
     }
 
@@ -284,17 +284,17 @@ private slots:
         scene.ends[1] += 10; // The consumer started at the end, and commits these soon.
         scene.poll(5);
         const auto peaks = [&scene] {
-            std::map<metrics::Quantity, double> highest;
+            std::map<series::Quantity, double> highest;
             for (const auto& [key, piece] : scene.view.recorder().take().measurements)
                 highest[key.quantity] = std::max(highest[key.quantity], piece.value());
             return highest;
         };
         const auto idle = peaks();
-        QVERIFY(idle.contains(metrics::Quantity::Lag) && idle.contains(metrics::Quantity::TimeBehind));
-        QCOMPARE(idle.at(metrics::Quantity::Lag), 0);
-        QCOMPARE(idle.at(metrics::Quantity::TimeBehind), 0);
+        QVERIFY(idle.contains(series::Quantity::Lag) && idle.contains(series::Quantity::TimeBehind));
+        QCOMPARE(idle.at(series::Quantity::Lag), 0);
+        QCOMPARE(idle.at(series::Quantity::TimeBehind), 0);
         scene.poll(200);
-        QCOMPARE(peaks()[metrics::Quantity::Lag], 5010);
+        QCOMPARE(peaks()[series::Quantity::Lag], 5010);
     }
 
     void groupsThatWaitForTheirTurnWithLibrdkafkaAreNotStale() {
@@ -335,7 +335,7 @@ private slots:
         QVERIFY(groupHealth(group) == GroupHealth::Unknown);
         QCOMPARE(group.lagPerSecond, 0.0);
         for (const auto& [key, piece] : scene.view.recorder().take().measurements)
-            QVERIFY(key.quantity != metrics::Quantity::Lag);
+            QVERIFY(key.quantity != series::Quantity::Lag);
         QVERIFY(scene.snapshot.totalLag().certainty.kind == Certainty::Kind::AtLeast);
     }
 

@@ -1,7 +1,7 @@
 // Two runs of a session on one history: the second shows what the first one measured, and what happened.
-#include "models/metrics/history.h"
-#include "models/metrics/metrics_store.h"
-#include "models/metrics/past_view.h"
+#include "models/series/history.h"
+#include "models/series/metrics_store.h"
+#include "models/series/past_view.h"
 #include "models/session/cluster_session.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/test_registry.h"
@@ -12,9 +12,9 @@
 
 using namespace models;
 using namespace models::session;
-using metrics::PastView;
-using metrics::Quantity;
-using metrics::Scope;
+using series::PastView;
+using series::Quantity;
+using series::Scope;
 
 class RestartTest : public QObject {
     Q_OBJECT
@@ -29,7 +29,7 @@ private slots:
         config.key = QStringLiteral("local:dev");
         config.client.bootstrapServers = QString::fromStdString(cluster.bootstrap());
         config.cadence = Cadence::local();
-        const metrics::SeriesKey rate{Quantity::MessagesPerSecond, Scope::Cluster, {}};
+        const series::SeriesKey rate{Quantity::MessagesPerSecond, Scope::Cluster, {}};
         const auto measured = [&rate](const ClusterSession& session) {
             const auto* series = session.metrics()->series(rate);
             return series == nullptr || series->isEmpty() ? 0 : (series->lastMs() - series->firstMs()) / 1000 + 1;
@@ -37,7 +37,7 @@ private slots:
         qint64 firstMs = 0, lastMs = 0;
         {
             ClusterSession session(config);
-            session.setHistory(metrics::History::open(path).value());
+            session.setHistory(series::History::open(path).value());
             session.connectToCluster();
             QTRY_VERIFY_WITH_TIMEOUT(measured(session) >= 4, 30'000);
             Event event;
@@ -52,7 +52,7 @@ private slots:
         }
         ClusterSession session(config);
         PastView view(session.metrics());
-        session.setHistory(metrics::History::open(path).value());
+        session.setHistory(series::History::open(path).value());
         session.connectToCluster();
         QTRY_VERIFY_WITH_TIMEOUT(measured(session) >= 1, 30'000);
         const qint64 now = QDateTime::currentMSecsSinceEpoch();

@@ -1,2 +1,1 @@
-samsa_test(models_timeline_test LABEL unit SOURCES problem_log_test.cpp trail_test.cpp
-  LIBS models_timeline)
+samsa_test(models_timeline_test LABEL unit SOURCES trail_test.cpp LIBS models_timeline)

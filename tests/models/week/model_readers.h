@@ -122,7 +122,7 @@ private:
 };
 
 inline std::shared_ptr<models::activity::Reconstructor>
-reconstructorOf(const ModelCluster& model, std::shared_ptr<models::metrics::History> history = {}) {
+reconstructorOf(const ModelCluster& model, std::shared_ptr<models::series::History> history = {}) {
     return std::make_shared<models::activity::Reconstructor>(std::make_shared<WeekOffsets>(model),
                                                              std::make_shared<WeekGroups>(model), std::move(history));
 }

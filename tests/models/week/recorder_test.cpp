@@ -1,5 +1,5 @@
 // What the recorder makes of awkward answers. The simulated week covers the ordinary ones.
-#include "models/metrics/history.h"
+#include "models/series/history.h"
 #include "models/session/clock_watch.h"
 #include "models/session/recorder.h"
 #include "models/timeline/timeline_store.h"
@@ -12,7 +12,7 @@ namespace tests::recorder {
 
 using namespace models;
 using namespace Qt::StringLiterals;
-using metrics::Quantity;
+using series::Quantity;
 using timeline::Jump;
 
 /// One partition that gets 100 messages a second, and a group that reads it.
@@ -58,20 +58,20 @@ struct Rig {
             poll();
         }
     }
-    [[nodiscard]] metrics::Pieces pieces(Quantity quantity) const {
+    [[nodiscard]] series::Pieces pieces(Quantity quantity) const {
         const auto* series = quantity == Quantity::ReadPerSecond
                                  ? store.series(recorder.timeline().readKey(u"billing"_s))
-                                 : store.series({quantity, metrics::Scope::Topic, partition.topic});
-        return series == nullptr ? metrics::Pieces() : series->pieces();
+                                 : store.series({quantity, series::Scope::Topic, partition.topic});
+        return series == nullptr ? series::Pieces() : series->pieces();
     }
     [[nodiscard]] double peak(Quantity quantity) const {
         double highest = 0;
         for (const auto& piece : pieces(quantity))
-            highest = std::max(highest, piece.source == metrics::Source::Watched ? piece.value() : 0);
+            highest = std::max(highest, piece.source == series::Source::Watched ? piece.value() : 0);
         return highest;
     }
     [[nodiscard]] qint64 total(Quantity quantity) const {
-        return std::llround(metrics::totalOf(pieces(quantity), 0, 2 * nowMs).amount);
+        return std::llround(series::totalOf(pieces(quantity), 0, 2 * nowMs).amount);
     }
     [[nodiscard]] QList<std::pair<Jump::Kind, qint64>> jumps() const {
         QList<std::pair<Jump::Kind, qint64>> all;
@@ -81,7 +81,7 @@ struct Rig {
     }
 
     session::Recorder recorder;
-    metrics::MetricsStore store;
+    series::MetricsStore store;
     client::TopicPartition partition{u"orders"_s, 0};
     QString topicId = u"first"_s;
     qint64 nowMs = 1'800'000'000'000, begin = 0, end = 0, committed = 0;
@@ -323,7 +323,7 @@ private slots:
 
     void theTimelineOutlivesTheProgram() {
         const QTemporaryDir folder;
-        const auto history = metrics::History::open(folder.filePath(u"history.db"_s)).value();
+        const auto history = series::History::open(folder.filePath(u"history.db"_s)).value();
         // An earlier release has left the time at which a backlog began.
         const auto left = history->database()->run<qint64>([](store::Connection& connection) {
             return connection.insert("INSERT INTO log_end VALUES('dev', 'orders', 1, 40, 5000, 6000)");

@@ -5,10 +5,10 @@
 #include "models/activity/past_jobs.h"
 #include "models/alerts/monitor.h"
 #include "models/diagnosis/diagnoser.h"
-#include "models/metrics/history.h"
+#include "models/problems/problem_log.h"
+#include "models/series/history.h"
 #include "models/session/clock_watch.h"
 #include "models/session/cluster_view.h"
-#include "models/timeline/problem_log.h"
 #include "tests/models/week/model_readers.h"
 #include "tests/support/session_filler.h"
 
@@ -24,7 +24,7 @@ class Watcher {
 public:
     Watcher(const ModelCluster& model, const QString& folder)
         : m_model(model)
-        , m_history(metrics::History::open(folder + u"/history.db"_s).value())
+        , m_history(series::History::open(folder + u"/history.db"_s).value())
         , m_session(configOf())
         , m_monitor(&m_session, store::Database::open(folder + u"/samsa.db"_s).value()) {
         m_monitor.setClock([&model] { return model.nowMs; });
@@ -100,7 +100,7 @@ public:
 
     /// Fills the gaps since `fromMs` as the pages do. Returns the last part of each gap of each group.
     Result<QList<activity::GroupPast>> reconstruct(qint64 fromMs) {
-        metrics::MetricsStore& store = *m_session.metrics();
+        series::MetricsStore& store = *m_session.metrics();
         activity::PastJob job{.reconstructor = reconstructorOf(m_model, m_history),
                               .cluster = m_session.key(),
                               .period = past::Period::rounded(fromMs, m_model.nowMs),
@@ -151,7 +151,7 @@ private:
     [[nodiscard]] ClockWatch::Stamp stampAt(qint64 wallMs) const { return {wallMs, wallMs - kStartMs - m_sleptMs}; }
 
     const ModelCluster& m_model;
-    std::shared_ptr<metrics::History> m_history;
+    std::shared_ptr<series::History> m_history;
     session::ClusterSession m_session;
     alerts::Monitor m_monitor;
     session::ClusterView m_view;

@@ -1,6 +1,6 @@
 // Samsa watches a model of a cluster for a week of virtual time, and must never contradict it. SAMSA_SEEDS=20 tries
 // more weeks, beginning with SAMSA_FIRST_SEED.
-#include "models/metrics/past_view.h"
+#include "models/series/past_view.h"
 #include "tests/models/week/watcher.h"
 #include "tests/support/test_registry.h"
 
@@ -12,10 +12,10 @@
 namespace tests::week {
 namespace {
 
-using metrics::Quantity;
-using metrics::Scope;
-using metrics::SeriesKey;
-using timeline::Problem;
+using problems::Problem;
+using series::Quantity;
+using series::Scope;
+using series::SeriesKey;
 
 /// Each slot has one incident in its first half, and one break in Samsa's watching in its second. In every fourth,
 /// Samsa is closed for hours instead, and has to reconstruct the incident.
@@ -283,7 +283,7 @@ private:
             spans, [&](const Span& each) { return each.fromMs < span.toMs && each.toMs > span.fromMs; });
     }
 
-    void load(metrics::PastView& view, const Span& span, int columns) {
+    void load(series::PastView& view, const Span& span, int columns) {
         QList<SeriesKey> keys;
         for (const auto& line : std::as_const(m_lines))
             keys.append(line.key);
@@ -294,15 +294,15 @@ private:
     }
 
     void checkTotals(const Span& span) {
-        metrics::PastView view(m_watcher->clusterSession().metrics());
+        series::PastView view(m_watcher->clusterSession().metrics());
         load(view, span, 60);
         checkTotals(view, span);
     }
 
-    void checkTotals(const metrics::PastView& view, const Span& span) {
+    void checkTotals(const series::PastView& view, const Span& span) {
         for (const auto& line : std::as_const(m_lines)) {
             const bool isRead = line.key.quantity == Quantity::ReadPerSecond;
-            const metrics::Total total = view.total(line.key, span.fromMs, span.toMs);
+            const series::Total total = view.total(line.key, span.fromMs, span.toMs);
             const double truth = line.truth->between(span.fromMs, span.toMs);
             // Nobody knows when between two polls, or two commits, a message came.
             const double fastest = isRead ? std::min(line.fastest, 200.0) : line.fastest;
@@ -329,7 +329,7 @@ private:
     /// Whatever retention has left must be known again, in steps of ten minutes.
     void checkReconstructed(const Span& away) {
         constexpr qint64 kStepMs = 10 * kMinuteMs;
-        metrics::PastView view(m_watcher->clusterSession().metrics());
+        series::PastView view(m_watcher->clusterSession().metrics());
         load(view, away, 60);
         for (qint64 timeMs = away.fromMs + kStepMs; timeMs + 2 * kStepMs < away.toMs; timeMs += kStepMs) {
             const Span step{timeMs, timeMs + kStepMs};
@@ -376,7 +376,7 @@ private:
     void checkDrawn(qint64 fromMs, qint64 stepMs) {
         constexpr qint64 kQuarterMs = 15 * kMinuteMs;
         const Span span{fromMs, m_model.nowMs / kQuarterMs * kQuarterMs - kQuarterMs};
-        metrics::PastView view(m_watcher->clusterSession().metrics());
+        series::PastView view(m_watcher->clusterSession().metrics());
         load(view, span, static_cast<int>((span.toMs - span.fromMs) / stepMs));
         for (const auto& line : std::as_const(m_lines))
             for (const qint64 widthMs : std::set{stepMs, kQuarterMs}) {
@@ -386,7 +386,7 @@ private:
             }
     }
 
-    void checkColumn(const Line& line, const metrics::Bucket& bucket) {
+    void checkColumn(const Line& line, const series::Bucket& bucket) {
         if (bucket.isGap())
             return;
         const auto [drawn, isNew] = m_drawn.try_emplace({line.key.entity, bucket.startMs, bucket.endMs}, bucket.mean);

@@ -9,7 +9,7 @@
 #include <cmath>
 
 using namespace ui::charts;
-using models::metrics::Series;
+using models::series::Series;
 
 class ChartPointsTest : public QObject {
     Q_OBJECT
@@ -21,7 +21,7 @@ class ChartPointsTest : public QObject {
         Series series;
         for (qsizetype i = 0; i < values.size(); ++i)
             if (values[i] >= 0)
-                series.append(models::metrics::Piece::ofLevel(i * kStep, (i + 1) * kStep, values[i]));
+                series.append(models::series::Piece::ofLevel(i * kStep, (i + 1) * kStep, values[i]));
         const qint64 endMs = values.size() * kStep;
         return pointsOf(series.cut(0, endMs, static_cast<int>(values.size())), endMs);
     }
@@ -113,7 +113,7 @@ private slots:
         QCOMPARE(axisLabel(1.2e6, {1.6e6, 4e5}, Unit::Messages, chinese), QStringLiteral("120万"));
         QCOMPARE(axisLabel(1.2e6, {1.6e6, 4e5}, Unit::Bytes, chinese), QStringLiteral("1.2 MB"));
         QCOMPARE(valueText(2431.4, Unit::MessagesPerSecond, c), QStringLiteral("2,431/s"));
-        QCOMPARE(valueText(models::metrics::kGap, Unit::Messages, c), QStringLiteral("\u2013"));
+        QCOMPARE(valueText(models::series::kGap, Unit::Messages, c), QStringLiteral("\u2013"));
     }
 
     void timeTicksAreRoundInLocalTime() {

@@ -9,7 +9,7 @@
 
 #include <QTest>
 
-using namespace models::metrics;
+using namespace models::series;
 using namespace ui::charts;
 using namespace Qt::StringLiterals;
 

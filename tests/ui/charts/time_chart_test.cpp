@@ -15,7 +15,7 @@
 #include <cmath>
 
 using namespace ui::charts;
-using namespace models::metrics;
+using namespace models::series;
 
 class TimeChartTest : public QObject {
     Q_OBJECT

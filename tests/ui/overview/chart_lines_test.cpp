@@ -1,4 +1,4 @@
-#include "models/metrics/pieces.h"
+#include "models/series/pieces.h"
 #include "models/timeline/timeline.h"
 #include "tests/support/test_registry.h"
 #include "ui/overview/chart_card.h"
@@ -8,7 +8,7 @@
 
 using namespace Qt::StringLiterals;
 using namespace ui::overview;
-using models::timeline::Problem;
+using models::problems::Problem;
 
 class ChartLinesTest : public QObject {
     Q_OBJECT
@@ -70,7 +70,7 @@ private slots:
             group.id = id;
             group.lag = 233;
             group.members.resize(id == u"muted" || id == u"running" ? 1 : 0);
-            group.unreadSinceMs = kNow - (id == u"ancient" ? 9 * models::metrics::kDayMs : 3'600'000);
+            group.unreadSinceMs = kNow - (id == u"ancient" ? 9 * models::series::kDayMs : 3'600'000);
             if (id == u"recent" || id == u"undated")
                 group.unreadSinceMs = id == u"recent" ? kNow - 150'000 : -1;
             if (id != u"unjudged")
@@ -84,7 +84,7 @@ private slots:
     }
 
     void theWorstOfTheOthersIgnoresWhatIsLeftOut() {
-        using namespace models::metrics;
+        using namespace models::series;
         MetricsStore store;
         ChartCard::Entities entities{Quantity::Lag, Scope::Group};
         for (const int lag : {1, 2, 3, 4, 5, 6, 7, 9000}) {

@@ -1,6 +1,6 @@
 // "What happened": what it says about a period, and its rows.
-#include "models/metrics/metrics_store.h"
-#include "models/timeline/problem_log.h"
+#include "models/problems/problem_log.h"
+#include "models/series/metrics_store.h"
 #include "tests/support/test_registry.h"
 #include "ui/charts/time_axis.h"
 #include "ui/overview/happened_card.h"
@@ -63,16 +63,16 @@ private slots:
     }
 
     void listsTheProblemsThatEndedInThePeriod() {
-        using models::timeline::Problem;
+        using models::problems::Problem;
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        models::timeline::ProblemLog log;
+        models::problems::ProblemLog log;
         for (int hours = 30; hours > 0; --hours) {
             const QString group = u"group-%1"_s.arg(hours);
             log.report({.kind = Problem::Kind::Stalled, .subject = group}, now - hours * kHour);
             log.reportGone(Problem::Kind::Stalled, group, now - hours * kHour + 60'000);
         }
         log.report({.kind = Problem::Kind::Stalled, .subject = u"still-open"_s}, now);
-        const models::metrics::MetricsStore store;
+        const models::series::MetricsStore store;
         ui::charts::TimeAxis axis;
         axis.setDefaultSpan(6 * kHour + kHour / 2);
         QAction allEvents(u"All events"_s);

@@ -1,7 +1,7 @@
 // The page and its cards as widgets, without a cluster.
 #include "models/changes/change_service.h"
+#include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
-#include "models/timeline/problem_log.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/played_group.h"

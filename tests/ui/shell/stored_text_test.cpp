@@ -3,8 +3,8 @@
 #include "models/base/certainty.h"
 #include "models/base/format.h"
 #include "models/base/language.h"
-#include "models/metrics/event_wording.h"
-#include "models/metrics/history.h"
+#include "models/series/event_wording.h"
+#include "models/series/history.h"
 #include "tests/support/test_registry.h"
 
 #include <QRegularExpression>
@@ -90,7 +90,7 @@ private slots:
                            .arg(u"orders"_s, eventText("%n partition(s)", 6), eventText("%n replica(s)", 1)),
                        eventText("%1, %n member(s)", 2).arg(u"a, %2 no quorum"_s)};
         };
-        checkRewording(make, models::metrics::rewordedEvent);
+        checkRewording(make, models::series::rewordedEvent);
     }
 
     void everyAlertIsReworded() {
@@ -126,7 +126,7 @@ private slots:
 
     void theHistoryRewordsSentencesButNoNames() {
         const QTemporaryDir folder;
-        const auto history = models::metrics::History::open(folder.filePath(u"history.db"_s), {}).value();
+        const auto history = models::series::History::open(folder.filePath(u"history.db"_s), {}).value();
         const QString name = u"no quorum"_s, reason = u"Connection refused"_s;
         QVERIFY(history
                     ->addEvents(u"dev"_s, {{1, u"GroupAppeared"_s, 0, -1, {}, name, u"group appeared"_s, name},

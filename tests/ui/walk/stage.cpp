@@ -4,7 +4,7 @@
 #include "models/audit/audit_table_model.h"
 #include "models/base/task.h"
 #include "models/messages/message_window.h"
-#include "models/metrics/metrics_store.h"
+#include "models/series/metrics_store.h"
 #include "tests/support/local_filler.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/subject_filler.h"

@@ -1,0 +1,72 @@
+#pragma once
+// One problem of a cluster, from its start to its end. It is a plain value, and holds no translated text.
+
+#include "models/client/kafka_types.h"
+
+#include <QList>
+#include <QMap>
+#include <limits>
+#include <optional>
+
+namespace models::problems {
+
+struct Problem {
+    /// A group has at most one open problem of the first four kinds. Its kind follows the diagnosis, and its start
+    /// stays.
+    enum class Kind {
+        Stalled, ///< Its consumers run or keep restarting, but get no further.
+        Stopped, ///< Nobody reads.
+        Behind,  ///< It reads more slowly than messages arrive.
+        Rebalancing,
+        Expired, ///< Messages were deleted before the group read them.
+        Silent,  ///< A busy topic gets no messages.
+        Unreachable,
+        BrokerDown,
+        NoQuorum,
+        Offline,
+        UnderMinIsr,
+        UnderReplicated,
+        ConnectorFailed,
+        DeadLetters,
+        Backup,
+    };
+    /// The value of `mutedUntilMs` that lasts until the problem ends or changes its kind.
+    static constexpr qint64 kUntilItChanges = std::numeric_limits<qint64>::max();
+
+    qint64 id = 0; ///< It is unique in its cluster, and survives a restart.
+    Kind kind = Kind::Stalled;
+    QString subject = {}; ///< A group, a topic, a broker's ID, a connector or a backup's place. Empty for the cluster.
+    QString cause = {};   ///< For a group, the diagnosis's word for programs, such as "slow-member".
+    bool isSevere = false;
+    qint64 startMs = 0;
+    bool beganEarlier = false;    ///< It began before `startMs`, when Samsa was not watching.
+    qint64 seenMs = 0;            ///< The last time at which Samsa saw it.
+    qint64 recoveringSinceMs = 0; ///< It looks fine since then, but not yet for long enough.
+    qint64 endMs = 0;             ///< When the lasting recovery began. It is 0 while the problem is open.
+    bool endedEarlier = false;    ///< It ended between `seenMs` and `endMs`, when Samsa was not watching.
+    bool isReconstructed = false; ///< Its start was read from the cluster afterwards.
+    qint64 mutedUntilMs = 0;
+    /// Expired: the messages that were lost. Silent: the usual messages a second. Rebalancing: the rebalances. For
+    /// partitions and dead letters: their largest number. For the other problems of a group: its largest lag.
+    double amount = 0;
+    QList<client::TopicPartition> partitions = {}; ///< Those of a group that it concerns.
+    /// Expired: the offsets up to which this record and earlier ones have counted the group's losses.
+    QMap<client::TopicPartition, qint64> lostUpTo = {};
+    bool operator==(const Problem&) const = default;
+
+    [[nodiscard]] bool isOpen() const { return endMs == 0; }
+    [[nodiscard]] bool isMuted(qint64 nowMs) const { return mutedUntilMs > nowMs; }
+    [[nodiscard]] bool isOfProgress() const { return kind <= Kind::Rebalancing; }
+    [[nodiscard]] bool isOfGroup() const { return kind <= Kind::Expired; }
+};
+
+/// The word for programs and for the database, such as "broker-down".
+QString nameOf(Problem::Kind kind);
+/// Returns nothing for a word that this version does not know.
+std::optional<Problem::Kind> problemKindOf(const QString& name);
+/// A word or two for a row, such as "Stalled". It is translated.
+QString labelOf(const Problem& problem);
+/// One translated sentence that names the subject. It is in the past tense if the problem has ended.
+QString sentenceOf(const Problem& problem);
+
+} // namespace models::problems

@@ -1,0 +1,476 @@
+#include "models/problems/problem_log.h"
+
+#include "models/base/future_then.h"
+#include "models/problems/problem_store.h"
+#include "models/series/history.h"
+
+#include <QSet>
+#include <algorithm>
+#include <map>
+
+namespace models::problems {
+namespace {
+
+/// A longer time between two reports on a problem was not watched.
+constexpr qint64 kReportGapMs = 90'000;
+/// A problem that begins this soon after the last one of its subject has come back.
+constexpr qint64 kComesBackWithinMs = 3'600'000;
+/// Figures that change all the time are saved this rarely.
+constexpr qint64 kSaveFiguresEveryMs = 10 * 60'000LL;
+
+/// For how long a subject must look fine before its problem ends.
+struct RecoveryTime {
+    qint64 leastMs = 0;
+    qint64 mostMs = 0;
+};
+
+RecoveryTime recoveryTimeOf(Problem::Kind kind) {
+    constexpr qint64 kMinute = 60'000;
+    switch (kind) {
+    case Problem::Kind::Stalled:
+    case Problem::Kind::Stopped:
+    case Problem::Kind::Silent:
+        return {2 * kMinute, 15 * kMinute};
+    case Problem::Kind::Behind:
+    case Problem::Kind::Rebalancing:
+        return {5 * kMinute, 20 * kMinute};
+    case Problem::Kind::Expired: // By default, a broker applies retention every five minutes.
+        return {15 * kMinute, 60 * kMinute};
+    default:
+        return {10'000, kMinute};
+    }
+}
+
+using ProblemKey = std::pair<Problem::Kind, QString>;
+
+ProblemKey problemKeyOf(Problem::Kind kind, const QString& subject) {
+    return {kind <= Problem::Kind::Rebalancing ? Problem::Kind::Stalled : kind, subject};
+}
+
+ProblemKey problemKeyOf(const Problem& problem) {
+    return problemKeyOf(problem.kind, problem.subject);
+}
+
+struct OpenProblem {
+    Problem problem = {};
+    qint64 fineAtMs = 0;  ///< The last report that it looks fine.
+    qint64 fineForMs = 0; ///< The watched part of its recovery.
+    int returns = 0;      ///< How often it has come back.
+    bool isSaved = false;
+
+    /// A problem that has lasted, or has come back, must prove its recovery for longer.
+    [[nodiscard]] bool hasRecovered() const {
+        constexpr qint64 kPartOfDuration = 10;
+        const RecoveryTime time = recoveryTimeOf(problem.kind);
+        const qint64 forDurationMs = (problem.recoveringSinceMs - problem.startMs) / kPartOfDuration;
+        return fineForMs >= std::min(std::max(time.leastMs * (1 + returns), forDurationMs), time.mostMs);
+    }
+};
+
+void shiftProblem(Problem& problem, qint64 byMs) {
+    for (qint64* time :
+         {&problem.startMs, &problem.seenMs, &problem.recoveringSinceMs, &problem.endMs, &problem.mutedUntilMs}) {
+        if (*time != 0 && *time != Problem::kUntilItChanges)
+            *time += byMs;
+    }
+}
+
+/// When a problem became what is `seen` now. The diagnosis dates a standstill by its offsets, which stand still both
+/// in a stop and in the stall that follows it. Other findings may reach back across the last kind.
+qint64 kindChangeMs(const Problem& before, const Problem& seen) {
+    const bool isStandstill = seen.kind == Problem::Kind::Stalled || seen.kind == Problem::Kind::Stopped;
+    return isStandstill && before.kind != Problem::Kind::Stopped && seen.startMs > 0 ? seen.startMs : before.seenMs;
+}
+
+/// Whether both were there at the same time. One that lasted until Samsa began to watch took a while to be seen again.
+bool isSameProblem(const Problem& record, const Problem& past) {
+    constexpr qint64 kSeenAgainWithinMs = 5 * 60'000LL;
+    const qint64 recordUntilMs = record.isOpen() || record.endedEarlier ? record.seenMs : record.endMs;
+    const qint64 pastUntilMs = past.isOpen() ? past.seenMs + kSeenAgainWithinMs : past.endMs;
+    return problemKeyOf(record) == problemKeyOf(past) && past.startMs <= recordUntilMs && record.startMs <= pastUntilMs;
+}
+
+/// Returns whether the record has changed.
+bool backdate(Problem& record, const Problem& past) {
+    const bool hasWatchedStart = !record.beganEarlier && !past.isOpen();
+    if (past.startMs >= record.startMs || hasWatchedStart)
+        return false;
+    record.startMs = past.startMs;
+    record.beganEarlier = past.beganEarlier;
+    record.isReconstructed = true;
+    return true;
+}
+
+} // namespace
+
+struct ProblemLog::Private {
+    /// A failed write loses a memory, and must not stop the watching.
+    void write(const QList<Problem>& problems) const {
+        if (!history || isReading || problems.isEmpty())
+            return;
+        const auto job = [cluster = cluster, problems,
+                          changes = kindChanges](store::Connection& connection) -> Result<void*> {
+            TRY(writeProblems(connection, cluster, problems, changes));
+            return nullptr;
+        };
+        history->database()->run<void*>(job);
+    }
+
+    void saveOpen() {
+        QList<Problem> unsaved;
+        for (auto& [key, entry] : open) {
+            if (!std::exchange(entry.isSaved, true))
+                unsaved.append(entry.problem);
+        }
+        write(unsaved);
+    }
+
+    void save(OpenProblem& entry) const {
+        entry.isSaved = true;
+        write({entry.problem});
+    }
+
+    /// An ID is a time, so it is also unique among the problems of runs whose records are not at hand.
+    qint64 takeId(qint64 nowMs) {
+        lastId = std::max(lastId + 1, nowMs);
+        return lastId;
+    }
+
+    void begin(const Problem& seen, qint64 nowMs) {
+        const ProblemKey key = problemKeyOf(seen);
+        const Problem* last = owner->findEnded(seen.kind, seen.subject);
+        const qint64 lastEndMs = last != nullptr ? last->endMs : 0;
+        const qint64 startMs = std::min(nowMs, std::max(seen.startMs > 0 ? seen.startMs : nowMs, lastEndMs));
+        const Problem problem{.id = takeId(nowMs),
+                              .kind = seen.kind,
+                              .subject = seen.subject,
+                              .cause = seen.cause,
+                              .isSevere = seen.isSevere,
+                              .startMs = startMs,
+                              .beganEarlier = seen.beganEarlier && startMs > lastEndMs,
+                              .seenMs = nowMs,
+                              .mutedUntilMs = seen.mutedUntilMs,
+                              .amount = seen.amount,
+                              .partitions = seen.partitions,
+                              .lostUpTo = seen.lostUpTo};
+        const bool hasComeBack = lastEndMs > 0 && startMs - lastEndMs < kComesBackWithinMs;
+        save(open[key] = {.problem = problem, .returns = hasComeBack ? 1 : 0});
+        if (!isReading)
+            emit owner->began(problem);
+        emit owner->changed();
+    }
+
+    void update(OpenProblem& entry, const Problem& seen, qint64 nowMs) {
+        Problem& problem = entry.problem;
+        const bool hasChanged =
+            seen.kind != problem.kind || seen.cause != problem.cause || seen.isSevere != problem.isSevere;
+        const bool hasLostMore = seen.kind == Problem::Kind::Expired && seen.amount > problem.amount;
+        if (seen.kind != problem.kind) {
+            kindChanges.insert(problem.id, kindChangeMs(problem, seen));
+            if (problem.mutedUntilMs == Problem::kUntilItChanges)
+                problem.mutedUntilMs = 0;
+        }
+        // Rebalances and lag are not comparable.
+        const bool hasOtherUnit =
+            (seen.kind == Problem::Kind::Rebalancing) != (problem.kind == Problem::Kind::Rebalancing);
+        problem.amount = hasOtherUnit ? seen.amount : std::max(problem.amount, seen.amount);
+        problem.kind = seen.kind;
+        problem.cause = seen.cause;
+        problem.isSevere = seen.isSevere;
+        problem.partitions = seen.partitions;
+        problem.lostUpTo = seen.lostUpTo;
+        problem.seenMs = nowMs;
+        entry.isSaved = false;
+        if (std::exchange(problem.recoveringSinceMs, 0) != 0) {
+            ++entry.returns;
+            save(entry);
+        }
+        if (std::abs(nowMs - figuresSavedMs) >= kSaveFiguresEveryMs) {
+            figuresSavedMs = nowMs;
+            saveOpen();
+        }
+        if (hasChanged || hasLostMore) {
+            save(entry);
+            emit owner->changed();
+        }
+    }
+
+    void finish(const ProblemKey& key, qint64 endMs) {
+        Problem problem = open.extract(key).mapped().problem;
+        kindChanges.remove(problem.id);
+        problem.endMs = std::max(endMs, problem.startMs);
+        problem.endedEarlier = endMs - problem.seenMs > kReportGapMs;
+        problem.recoveringSinceMs = 0;
+        ended.append(problem);
+        if (ended.size() > kEndedProblemsMax)
+            ended.removeFirst();
+        write({problem});
+        emit owner->finished(problem);
+        emit owner->changed();
+    }
+
+    /// A record that ends only because its period did gives way to one that was read further.
+    void absorbFragment(Problem& past) {
+        const auto fragment = std::ranges::find_if(ended, [&past](const Problem& record) {
+            return record.isReconstructed && record.endedEarlier && record.endMs == record.seenMs &&
+                   record.seenMs < past.seenMs && isSameProblem(record, past);
+        });
+        if (fragment == ended.end())
+            return;
+        backdate(past, *fragment);
+        if (history)
+            history->database()->run<void*>(
+                [cluster = cluster, id = fragment->id](store::Connection& connection) -> Result<void*> {
+                    TRY(deleteProblem(connection, cluster, id));
+                    return nullptr;
+                });
+        ended.erase(fragment);
+    }
+
+    void takePast(Problem past) {
+        absorbFragment(past);
+        const auto isSame = [&past](const Problem& record) { return isSameProblem(record, past); };
+        const bool hasKnownEnd = !past.isOpen() && !past.endedEarlier;
+        const auto running = open.find(problemKeyOf(past));
+        if (const auto record = std::ranges::find_if(ended, isSame); record != ended.end()) {
+            backdate(*record, past);
+            if (record->endedEarlier && hasKnownEnd && past.endMs < record->endMs) {
+                record->endMs = std::max(past.endMs, record->seenMs);
+                record->endedEarlier = false;
+            }
+            write({*record});
+        } else if (running != open.end() && isSame(running->second.problem)) {
+            Problem& problem = running->second.problem;
+            if (backdate(problem, past))
+                save(running->second);
+            if (hasKnownEnd && problem.seenMs < past.endMs) {
+                problem.seenMs = past.endMs;
+                finish(problemKeyOf(past), past.endMs);
+            }
+        } else {
+            Problem problem = past;
+            problem.id = takeId(past.startMs);
+            problem.endMs = past.isOpen() ? past.seenMs : past.endMs;
+            problem.endedEarlier = past.isOpen() || past.endedEarlier;
+            problem.isReconstructed = true;
+            ended.append(problem);
+            write({problem});
+        }
+        std::ranges::stable_sort(ended, {}, &Problem::endMs);
+        emit owner->changed();
+    }
+
+    /// Joins the saved problems with those that were reported while they were being read.
+    void merge(const QList<Problem>& saved, const KindChanges& savedChanges) {
+        isReading = false;
+        kindChanges.insert(savedChanges);
+        const QList<Problem> endedMeanwhile = std::exchange(ended, {});
+        QSet<qint64> savedIds;
+        for (const Problem& old : saved) {
+            lastId = std::max(lastId, old.id);
+            savedIds.insert(old.id);
+            if (!old.isOpen()) {
+                ended.append(old);
+                continue;
+            }
+            const auto [place, isOnlySaved] = open.try_emplace(problemKeyOf(old), OpenProblem{.problem = old});
+            place->second.isSaved = isOnlySaved;
+            Problem& problem = place->second.problem;
+            if (problem.kind != old.kind)
+                kindChanges.insert(old.id, kindChangeMs(old, problem));
+            problem.id = old.id;
+            problem.startMs = old.startMs;
+            problem.beganEarlier = old.beganEarlier;
+            problem.isReconstructed = old.isReconstructed;
+            problem.amount = std::max(problem.amount, old.amount);
+            if (problem.kind == old.kind || old.mutedUntilMs != Problem::kUntilItChanges)
+                problem.mutedUntilMs = std::max(problem.mutedUntilMs, old.mutedUntilMs);
+        }
+        ended += endedMeanwhile;
+        write(endedMeanwhile);
+        QList<Problem> fresh;
+        for (auto& [key, entry] : open) {
+            if (savedIds.contains(entry.problem.id))
+                continue;
+            entry.isSaved = false;
+            if (entry.problem.id > announcedId)
+                fresh.append(entry.problem);
+        }
+        saveOpen();
+        for (const Problem& problem : fresh)
+            emit owner->began(problem);
+        emit owner->changed();
+    }
+
+    ProblemLog* owner = nullptr;
+    std::map<ProblemKey, OpenProblem> open = {};
+    QList<Problem> ended = {}; ///< In the order in which they ended.
+    KindChanges kindChanges = {};
+    std::shared_ptr<series::History> history = {};
+    QString cluster = {};
+    qint64 lastId = 0;
+    qint64 announcedId = 0; ///< The last problem that began before the reading did.
+    qint64 figuresSavedMs = 0;
+    int attachment = 0; ///< It counts the calls of attach() and clear(), so that a late answer is recognized.
+    bool isReading = false;
+};
+
+ProblemLog::ProblemLog(QObject* parent)
+    : QObject(parent)
+    , m_private(std::make_unique<Private>(Private{this})) {}
+
+ProblemLog::~ProblemLog() {
+    m_private->saveOpen();
+}
+
+void ProblemLog::attach(const std::shared_ptr<series::History>& history, const QString& cluster) {
+    if (!history || (history == m_private->history && cluster == m_private->cluster))
+        return;
+    m_private->history = history;
+    m_private->cluster = cluster;
+    m_private->announcedId = m_private->lastId;
+    m_private->isReading = true;
+    using Saved = std::pair<QList<Problem>, KindChanges>;
+    const auto read = [cluster](store::Connection& connection) -> Result<Saved> {
+        const auto problems = TRY(readProblems(connection, cluster));
+        const auto changes = TRY(readKindChanges(connection, cluster));
+        return Saved(problems, changes);
+    };
+    const auto take = [this, attachment = ++m_private->attachment](const Result<Saved>& saved) {
+        const auto [problems, changes] = saved.value_or(Saved());
+        if (attachment == m_private->attachment)
+            m_private->merge(problems, changes);
+    };
+    task::then(history->database()->run<Saved>(read), this, take);
+}
+
+bool ProblemLog::isReading() const {
+    return m_private->isReading;
+}
+
+void ProblemLog::clear() {
+    *m_private = {.owner = this, .lastId = m_private->lastId, .attachment = m_private->attachment + 1};
+    emit changed();
+}
+
+void ProblemLog::report(const Problem& seen, qint64 nowMs) {
+    if (const auto known = m_private->open.find(problemKeyOf(seen)); known != m_private->open.end())
+        m_private->update(known->second, seen, nowMs);
+    else
+        m_private->begin(seen, nowMs);
+}
+
+void ProblemLog::reportFine(Problem::Kind kind, const QString& subject, qint64 nowMs) {
+    const ProblemKey key = problemKeyOf(kind, subject);
+    const auto known = m_private->open.find(key);
+    if (known == m_private->open.end())
+        return;
+    OpenProblem& entry = known->second;
+    const qint64 stepMs = nowMs - std::exchange(entry.fineAtMs, nowMs);
+    if (entry.problem.recoveringSinceMs == 0) {
+        entry.problem.recoveringSinceMs = nowMs;
+        entry.fineForMs = 0;
+        m_private->save(entry);
+    } else if (stepMs > 0 && stepMs <= kReportGapMs) {
+        entry.fineForMs += stepMs;
+    }
+    if (entry.hasRecovered())
+        m_private->finish(key, entry.problem.recoveringSinceMs);
+}
+
+void ProblemLog::reportAll(Problem::Kind kind, const QList<Problem>& seen, qint64 nowMs) {
+    QSet<QString> troubled;
+    for (const Problem& problem : seen) {
+        troubled.insert(problem.subject);
+        report(problem, nowMs);
+    }
+    const ProblemKey first = problemKeyOf(kind, {});
+    const auto& open = m_private->open;
+    QStringList fine;
+    for (auto it = open.lower_bound(first); it != open.end() && it->first.first == first.first; ++it) {
+        if (!troubled.contains(it->first.second))
+            fine.append(it->first.second);
+    }
+    for (const QString& subject : fine)
+        reportFine(kind, subject, nowMs);
+}
+
+void ProblemLog::reportGone(Problem::Kind kind, const QString& subject, qint64 nowMs) {
+    if (const Problem* problem = find(kind, subject))
+        m_private->finish(problemKeyOf(kind, subject),
+                          problem->recoveringSinceMs > 0 ? problem->recoveringSinceMs : nowMs);
+}
+
+void ProblemLog::takePast(const Problem& past) {
+    m_private->takePast(past);
+}
+
+void ProblemLog::shift(qint64 byMs, qint64 nowMs) {
+    for (auto& [key, entry] : m_private->open) {
+        shiftProblem(entry.problem, byMs);
+        entry.fineAtMs += byMs;
+        entry.isSaved = false;
+    }
+    for (qint64& changedMs : m_private->kindChanges)
+        changedMs += byMs;
+    QList<Problem> cut;
+    for (Problem& problem : m_private->ended) {
+        if (std::max(problem.seenMs, problem.endMs) <= nowMs)
+            continue;
+        for (qint64* time : {&problem.startMs, &problem.seenMs, &problem.endMs})
+            *time = std::min(*time, nowMs);
+        cut.append(problem);
+    }
+    m_private->saveOpen();
+    m_private->write(cut);
+    emit changed();
+}
+
+void ProblemLog::mute(const QList<qint64>& ids, qint64 untilMs) {
+    for (auto& [key, entry] : m_private->open) {
+        if (!ids.contains(entry.problem.id))
+            continue;
+        entry.problem.mutedUntilMs = untilMs;
+        entry.isSaved = false;
+    }
+    m_private->saveOpen();
+    emit changed();
+}
+
+QList<Problem> ProblemLog::open() const {
+    QList<Problem> problems;
+    for (const auto& [key, entry] : m_private->open)
+        problems.append(entry.problem);
+    std::ranges::stable_sort(problems, {}, &Problem::startMs);
+    return problems;
+}
+
+QList<Problem> ProblemLog::ended(qint64 fromMs, qint64 toMs) const {
+    QList<Problem> problems;
+    for (const Problem& problem : std::as_const(m_private->ended)) {
+        if (problem.endMs >= fromMs && problem.startMs < toMs)
+            problems.append(problem);
+    }
+    std::ranges::stable_sort(problems, std::greater(), &Problem::startMs);
+    return problems;
+}
+
+const Problem* ProblemLog::find(Problem::Kind kind, const QString& subject) const {
+    const auto known = m_private->open.find(problemKeyOf(kind, subject));
+    return known == m_private->open.end() ? nullptr : &known->second.problem;
+}
+
+qint64 ProblemLog::kindSinceMs(const Problem& problem) const {
+    return std::max(problem.startMs, m_private->kindChanges.value(problem.id));
+}
+
+const Problem* ProblemLog::findEnded(Problem::Kind kind, const QString& subject) const {
+    const auto& ended = m_private->ended;
+    const ProblemKey key = problemKeyOf(kind, subject);
+    const auto last = std::find_if(ended.crbegin(), ended.crend(), [&key](const Problem& problem) {
+        return problem.subject == key.second && problemKeyOf(problem) == key;
+    });
+    return last == ended.crend() ? nullptr : &*last;
+}
+
+} // namespace models::problems

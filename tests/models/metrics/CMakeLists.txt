@@ -1,3 +1,0 @@
-samsa_test(models_metrics_test LABEL unit
-  SOURCES series_test.cpp history_test.cpp old_history_test.cpp past_view_test.cpp reconstruction_test.cpp history_cost_test.cpp
-  LIBS models_metrics)
