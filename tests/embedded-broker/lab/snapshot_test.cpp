@@ -81,8 +81,33 @@ class SnapshotTest : public QObject, tests::SnapshotRig {
         request.subscribedTopicNames = {m_tp.topic};
         return askCoordinator<broker::protocol::ShareGroupHeartbeatResponse>(request);
     }
-    /// The group "jobs" acquires the next records and accepts them. Returns their offsets as "FIRST-LAST".
+    /// Lets the group "jobs" start at offset 0, and returns the topic's ID. The group's coordinator may learn of a new
+    /// topic later than its leader, and refuses the partition until then.
+    broker::Result<broker::Uuid> startSharingAtZero() {
+        broker::protocol::AlterShareGroupOffsetsRequest alter;
+        alter.groupId = "jobs";
+        alter.topics.push_back({m_tp.topic, {{0, 0, {}}}, {}});
+        broker::Result<broker::protocol::AlterShareGroupOffsetsResponse> response;
+        const bool isSet = tests::labWaitFor([&] {
+            response = askCoordinator<broker::protocol::AlterShareGroupOffsetsResponse>(alter);
+            return response && response->errorCode == 0 && response->responses.at(0).partitions.at(0).errorCode == 0;
+        });
+        if (!isSet)
+            return broker::fail(ErrorCode::Unavailable, response ? response->print(0) : response.error().message);
+        return response->responses.at(0).topicId;
+    }
+    /// The group "jobs" acquires the next records and accepts them. Returns their offsets as "FIRST-LAST". It asks
+    /// again while it gets none, because a broker that has just started may name a leader that does not lead yet.
     broker::Result<std::string> acceptNext(const broker::Uuid& topicId) {
+        broker::Result<std::string> accepted;
+        tests::labWaitFor([&] {
+            accepted = acceptInOneSession(topicId);
+            return !accepted || !accepted->empty();
+        });
+        return accepted;
+    }
+    /// Returns an empty text if the leader handed out no records.
+    broker::Result<std::string> acceptInOneSession(const broker::Uuid& topicId) {
         auto connection = TRY(m_rig->client().connectToLeader(m_tp));
         broker::protocol::ShareFetchRequest request;
         request.groupId = "jobs";
@@ -90,16 +115,15 @@ class SnapshotTest : public QObject, tests::SnapshotRig {
         request.maxRecords = request.batchSize = request.maxWaitMs = 100;
         request.topics.emplace_back().topicId = topicId;
         auto& batches = request.topics[0].partitions.emplace_back().acknowledgementBatches;
-        for (; batches.empty() && request.shareSessionEpoch < 300; ++request.shareSessionEpoch) {
-            const auto response = TRY(connection.ask<broker::protocol::ShareFetchResponse>(request, 1));
-            for (const auto& topic : response.responses)
-                for (const auto& range : topic.partitions.at(0).acquiredRecords)
-                    batches.push_back({range.firstOffset, range.lastOffset, {1}, {}});
-        }
+        const auto response = TRY(connection.ask<broker::protocol::ShareFetchResponse>(request, 1));
+        for (const auto& topic : response.responses)
+            for (const auto& range : topic.partitions.at(0).acquiredRecords)
+                batches.push_back({range.firstOffset, range.lastOffset, {1}, {}});
         request.shareSessionEpoch = -1;
         const auto closed = TRY(connection.ask<broker::protocol::ShareFetchResponse>(request, 1));
-        if (batches.empty() || closed.errorCode != 0 ||
-            closed.responses.at(0).partitions.at(0).acknowledgeErrorCode != 0)
+        if (batches.empty())
+            return std::string();
+        if (closed.errorCode != 0 || closed.responses.at(0).partitions.at(0).acknowledgeErrorCode != 0)
             return broker::fail(ErrorCode::Unavailable, closed.print(1));
         return std::to_string(batches.front().firstOffset) + '-' + std::to_string(batches.back().lastOffset);
     }
@@ -167,11 +191,7 @@ private slots:
     }
 
     void aShareGroupGoesBackWithItsTopic() {
-        broker::protocol::AlterShareGroupOffsetsRequest alter;
-        alter.groupId = "jobs";
-        alter.topics.push_back({m_tp.topic, {{0, 0, {}}}, {}});
-        const auto topicId =
-            LAB_VALUE(askCoordinator<broker::protocol::AlterShareGroupOffsetsResponse>(alter)).responses.at(0).topicId;
+        const auto topicId = LAB_VALUE(startSharingAtZero());
         LAB_OK(shareHeartbeat("jobs", 0));
         LAB_OK(write("done"));
         QCOMPARE(LAB_VALUE(acceptNext(topicId)), "0-0");
