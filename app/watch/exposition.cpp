@@ -1,6 +1,5 @@
 #include "app/watch/exposition.h"
 
-#include "models/alerts/state_report.h"
 #include "models/session/cluster_health.h"
 
 #include <array>
@@ -14,7 +13,6 @@ using session::Broker;
 using session::BrokerState;
 using session::ClusterHealth;
 using session::Group;
-using session::GroupHealth;
 using session::GroupPartition;
 using session::HealthLevel;
 using session::Partition;
@@ -326,10 +324,10 @@ void writeTimeLag(Lines& out, const Group& group) {
 }
 
 void writeVerdict(Lines& out, const Group& group) {
-    const auto health = groupHealth(group);
+    const auto status = out.seen.groupStatuses.value(group.id);
     // Good news needs every partition.
-    if (health != GroupHealth::Unknown && (isBehind(health) || wholeLag(out.seen, group) >= 0))
-        out.add(label("consumergroup", group.id) + label("verdict", alerts::verdictName(health)), 1);
+    if (status.isAlarming() || (status.level == diagnosis::GroupStatus::Level::Fine && wholeLag(out.seen, group) >= 0))
+        out.add(label("consumergroup", group.id) + label("verdict", status.name), 1);
 }
 
 void writeLagKnown(Lines& out) {

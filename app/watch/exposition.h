@@ -2,8 +2,10 @@
 // What `samsa watch --metrics` tells Prometheus, in its text format. README.md lists the metrics. A figure
 // that is unknown, partial or stale has no line. Pure; any thread.
 
+#include "models/diagnosis/group_status.h"
 #include "models/session/snapshots.h"
 
+#include <QHash>
 #include <QMap>
 #include <memory>
 
@@ -24,6 +26,7 @@ struct Observation {
     std::shared_ptr<const models::session::GroupsSnapshot> groups = {};
     QList<AlertState> alerts = {};
     qint64 lastAnswerMs = 0;
+    QHash<QString, models::diagnosis::GroupStatus> groupStatuses = {}; ///< By the group's ID.
 };
 
 /// Whether the metrics have a label of this name themselves.

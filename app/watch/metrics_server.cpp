@@ -77,13 +77,16 @@ MHD_Result answerScraper(void* server, MHD_Connection* connection, const char* u
 } // namespace
 
 Observation observationOf(const alerts::Monitor& monitor) {
-    const auto& cluster = monitor.clusterSession();
+    auto& cluster = monitor.clusterSession();
     Observation seen{.lastAnswerMs = cluster.lastAnswerMs()};
     if (cluster.state() == session::SessionState::Connected) {
         seen.brokers = cluster.brokers().data;
         seen.topics = cluster.topics().data;
         seen.groups = cluster.groups().data;
     }
+    if (seen.groups)
+        for (const auto& group : seen.groups->groups)
+            seen.groupStatuses.insert(group.id, diagnosis::statusOf(cluster, group));
     const auto add = [&seen](const alerts::WatchedRule& watched) {
         const auto& rule = watched.alert.rule();
         seen.alerts.append({nameOf(rule.kind), nameOf(watched.status()), rule.group, rule.pattern, rule.topic});

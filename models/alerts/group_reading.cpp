@@ -28,8 +28,7 @@ Reading problemFreeReading(const Rule& rule, const session::Group& group) {
         return {0, Text::tr("No message has expired unread")};
     // Only a group with members can be stalled, and only a partition without a member can be stopped.
     const bool isUndecided = std::ranges::any_of(group.partitions, [stalled](const auto& partition) {
-        return partition.lag != 0 && partition.judgement.verdict == session::Verdict::Unknown &&
-               partition.memberId.isEmpty() != stalled;
+        return partition.lag != 0 && partition.memberId.isEmpty() != stalled;
     });
     if (isUndecided || !certainty.isUpperBound())
         return {std::nullopt, Text::tr("Samsa has not watched the group for long enough"), true};

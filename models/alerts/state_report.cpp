@@ -2,6 +2,7 @@
 
 #include "models/alerts/problem_reading.h"
 #include "models/diagnosis/diagnoser.h"
+#include "models/diagnosis/group_status.h"
 #include "models/problems/problem_log.h"
 #include "models/session/cluster_health.h"
 #include "models/session/cluster_session.h"
@@ -51,7 +52,7 @@ QJsonArray groupsJson(session::ClusterSession& session, qint64 nowMs) {
                                   {u"lag"_s, models::toJson(group.lagFigure())},
                                   {u"lagSeconds"_s, models::toJson(timeLag)},
                                   {u"cause"_s, nameOf(diagnoser->summary(group.id)->cause())},
-                                  {u"verdict"_s, verdictName(session::groupHealth(group))}});
+                                  {u"verdict"_s, diagnosis::statusOf(session, group).name}});
     }
     return groups;
 }
@@ -82,28 +83,6 @@ QJsonArray problemsJson(const session::ClusterSession& session) {
 }
 
 } // namespace
-
-QString verdictName(session::GroupHealth health) {
-    switch (health) {
-    case session::GroupHealth::Unknown:
-        return u"unknown"_s;
-    case session::GroupHealth::Fine:
-        return u"fine"_s;
-    case session::GroupHealth::Recovering:
-        return u"recovering"_s;
-    case session::GroupHealth::Lagging:
-        return u"lagging"_s;
-    case session::GroupHealth::LagGrowing:
-        return u"lag-growing"_s;
-    case session::GroupHealth::Stalled:
-        return u"stalled"_s;
-    case session::GroupHealth::Stopped:
-        return u"stopped"_s;
-    case session::GroupHealth::Rewound:
-        return u"rewound"_s;
-    }
-    std::unreachable();
-}
 
 QJsonObject stateReport(const Monitor& monitor, qint64 nowMs) {
     auto& session = monitor.clusterSession();

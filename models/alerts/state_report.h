@@ -9,9 +9,6 @@
 
 namespace models::alerts {
 
-/// The word that programs read, such as "lag-growing".
-QString verdictName(session::GroupHealth health);
-
 /// README.md describes the fields.
 QJsonObject stateReport(const Monitor& monitor, qint64 nowMs);
 

@@ -33,7 +33,7 @@ constexpr std::array<CauseWords, 14> kCauseWords{{
     {"open-transaction", QT_TRANSLATE_NOOP("Diagnosis", "open transaction")},
     {"unavailable", QT_TRANSLATE_NOOP("Diagnosis", "unavailable")},
     {"throttled", QT_TRANSLATE_NOOP("Diagnosis", "may be throttled")},
-    {"expired", QT_TRANSLATE_NOOP("Diagnosis", "messages expired")},
+    {"expired", QT_TRANSLATE_NOOP("Diagnosis", "expired unread")},
 }};
 
 QJsonValue textOrNull(const QString& text) {

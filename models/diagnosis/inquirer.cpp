@@ -64,11 +64,10 @@ bool isPlacedAsInKafka(const timeline::Timeline& timeline, const QString& id) {
 } // namespace
 
 QString whyLagIsUnknown(const session::Group& group) {
-    if (const auto& judgement = group.judgement; judgement.isPastEnd())
+    if (const auto* past = group.partitionPastEnd())
         return Text::tr("Offset %1 of %2 is committed, but the partition ends at %3: the topic was recreated, or has "
                         "lost messages.")
-            .arg(format::count(judgement.before), client::partitionName(judgement.partition),
-                 format::count(judgement.after));
+            .arg(format::count(past->committed), client::partitionName(past->partition), format::count(past->end));
     if (group.error)
         return Text::tr("The group could not be read completely: %1").arg(group.error->why);
     if (group.lagCertainty.isUpperBound())

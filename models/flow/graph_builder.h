@@ -63,7 +63,6 @@ private:
     QHash<QString, int> m_nodeOfTransactionalId;
     QHash<QString, int> m_ownerOfInternalTopic;
     QHash<QString, int> m_mirrorOfCopy;
-    QSet<int> m_nodesWithVerdict; ///< Their warning is their group's, and not that of a connector or a query.
     QSet<QString> m_mirrorTopics; ///< MirrorMaker's own.
     QHash<std::pair<int, int>, int> m_edgeOfEnds;
     QHash<int, QString> m_partitionTexts; ///< Translating "3 partitions" for each of many topics would be slow.

@@ -66,10 +66,7 @@ void GraphBuilder::addGroups() {
                             .group = group.id});
             m_nodeOfGroup.insert(group.id, node);
         }
-        const bool hadProblem = !m_graph.nodes[node].problem.isEmpty();
         describeLag(m_graph.nodes[node], group);
-        if (!hadProblem && !m_graph.nodes[node].problem.isEmpty())
-            m_nodesWithVerdict.insert(node);
         addGroupEdges(node, group);
     }
 }
@@ -105,37 +102,14 @@ void GraphBuilder::addGroupEdges(int node, const session::Group& group) {
 }
 
 void GraphBuilder::describeLag(Node& node, const session::Group& group) const {
-    using session::GroupHealth;
     node.lag = group.lagFigure();
     node.details = (node.details + u'\n' + explanation(node.lag.certainty)).trimmed();
-    if (!node.status.isEmpty()) // A connector or a query has its own explanation, such as being paused.
+    // A connector or a query may have its own explanation, such as being paused.
+    if (!node.status.isEmpty() || node.kind == NodeKind::Connector)
         return;
-
     const QString lag = qualifiedShort(format::count(node.lag.value), node.lag.certainty);
-    const GroupHealth health = session::groupHealth(group);
-    if (health == GroupHealth::LagGrowing) {
-        node.status = group.lagPerSecond >= 1
-                          ? Text::tr("Lag %1, growing %2").arg(lag, format::rate(group.lagPerSecond))
-                          : Text::tr("Lag %1, growing").arg(lag);
-        node.problem = Text::tr("%1 is falling behind").arg(node.name);
-    } else if (health == GroupHealth::Stalled) {
-        node.status = Text::tr("Stalled, lag %1").arg(lag);
-        node.problem = Text::tr("%1 has stalled").arg(node.name);
-    } else if (health == GroupHealth::Stopped) {
-        node.status = Text::tr("Stopped, lag %1").arg(lag);
-        node.problem = Text::tr("%1 has stopped").arg(node.name);
-    } else if (health == GroupHealth::Rewound) {
-        node.status = Text::tr("Rewound, lag %1").arg(lag);
-    }
-    if (!node.problem.isEmpty())
-        node.severity = health == GroupHealth::Stalled ? Severity::Error : Severity::Warning;
-    if (node.kind == NodeKind::Connector)
-        return;
-    if (!node.status.isEmpty())
-        node.summary = Text::tr("%1, %n member(s)", nullptr, static_cast<int>(group.members.size())).arg(node.summary);
-    else
-        node.summary = node.lag.value < 0 ? Text::tr("%1, lag unknown").arg(node.summary)
-                                          : Text::tr("%1, lag %2").arg(node.summary, lag);
+    node.summary = node.lag.value < 0 ? Text::tr("%1, lag unknown").arg(node.summary)
+                                      : Text::tr("%1, lag %2").arg(node.summary, lag);
 }
 
 } // namespace models::flow

@@ -1,4 +1,4 @@
-// What the records of problems add to the nodes: a start, a muting, and the problems that no snapshot shows.
+// What the records of problems add to the nodes: the label, the start and the muting of a group's or a topic's problem.
 #include "models/base/format.h"
 #include "models/flow/graph_builder.h"
 #include "models/flow/text.h"
@@ -9,7 +9,7 @@ using problems::Problem;
 
 namespace {
 
-void addProblem(Node& node, const Problem& problem, bool showsVerdict, qint64 nowMs) {
+void addProblem(Node& node, const Problem& problem, qint64 nowMs) {
     const QString start = format::dayAndClock(problem.startMs, false);
     const QString since = problem.beganEarlier ? Text::tr("It began before %1.") : Text::tr("It began on %1.");
     QStringList sentences{sentenceOf(problem), since.arg(start)};
@@ -18,28 +18,20 @@ void addProblem(Node& node, const Problem& problem, bool showsVerdict, qint64 no
         sentences.append(Text::tr("This problem is muted."));
     node.details = (node.details + u'\n' + sentences.join(u' ')).trimmed();
 
-    if (problem.isOfProgress() && showsVerdict) {
-        node.severity = problem.isSevere ? Severity::Error : Severity::Warning;
-        if (problem.kind == Problem::Kind::Rebalancing) {
-            node.status = labelOf(problem);
-            node.problem = Text::tr("%1 keeps rebalancing").arg(node.name);
-        }
-        if (isMuted) {
-            node.severity = Severity::None;
-            node.problem.clear();
-        }
-    } else if (!problem.isOfProgress() && !isMuted && node.severity == Severity::None) {
-        node.severity = problem.isSevere ? Severity::Error : Severity::Warning;
-        node.status = labelOf(problem);
-        node.problem = problem.kind == Problem::Kind::Silent ? Text::tr("%1 has gone silent").arg(node.name)
-                                                             : Text::tr("%1 has missed messages").arg(node.name);
-    }
+    // A connector or a query may have its own explanation, and a stale lag no longer confirms a record.
+    const bool isExplained = problem.isOfProgress() && !node.status.isEmpty();
+    const bool isStale = problem.isOfProgress() && node.lag.certainty.kind == Certainty::Kind::Stale;
+    if (isMuted || isExplained || isStale || node.severity != Severity::None)
+        return;
+    node.severity = problem.isSevere ? Severity::Error : Severity::Warning;
+    node.status = labelOf(problem);
+    node.problem = Text::tr("%1: %2").arg(node.name, node.status.left(1).toLower() + node.status.mid(1));
 }
 
 } // namespace
 
 void GraphBuilder::addProblems() {
-    // A muted standstill must have given way before a loss of the same group can show.
+    // A node shows one problem, and a group's standstill comes before its losses.
     QList<Problem> problems = m_inputs.problems;
     std::ranges::stable_sort(problems, {}, &Problem::kind);
     for (const Problem& problem : std::as_const(problems)) {
@@ -47,7 +39,7 @@ void GraphBuilder::addProblems() {
             continue;
         if (const int node = (problem.isOfGroup() ? m_nodeOfGroup : m_nodeOfTopic).value(problem.subject, -1);
             node >= 0)
-            addProblem(m_graph.nodes[node], problem, m_nodesWithVerdict.contains(node), m_inputs.nowMs);
+            addProblem(m_graph.nodes[node], problem, m_inputs.nowMs);
     }
 }
 

@@ -1,11 +1,11 @@
 // `group list` and `group describe`: one look at the groups, through the same code that feeds the window.
 #include "models/base/names.h"
 #include "models/client/admin_types.h"
+#include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/inquirer.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/protocol_tables.h"
 #include "models/groups/text.h"
-#include "models/groups/verdict_text.h"
 #include "models/operations/operation.h"
 #include "models/providers/provider_admin.h"
 #include "models/session/observer.h"
@@ -28,29 +28,14 @@ PlainCell optionalCell(const QString& text) {
     return text.isEmpty() ? operations::nullCell() : PlainCell{text};
 }
 
-/// Whether a message was found that the group has not read. An upper bound alone does not prove that there is one.
-bool isCertainlyBehind(const session::Group& group, qint64 nowMs) {
-    if (group.lag <= 0 || group.lagCertainty.kind == Certainty::Kind::Stale)
-        return false;
-    return std::ranges::any_of(group.partitions, [nowMs](const session::GroupPartition& each) {
-        return each.committed >= 0 && each.lag > 0 &&
-               (each.lagCertainty.isExact() || each.timeLagFigure(nowMs).certainty.isExact());
-    });
-}
-
-/// States only what one look can prove.
-PlainCell statusCell(const session::Group& group, qint64 nowMs) {
-    if (group.isReplay)
-        return wordCell(specialStatusText(group), u"replay"_s, CellState::Quiet);
-    if (group.readsNothing())
-        return wordCell(specialStatusText(group), u"no-offsets"_s, CellState::Quiet);
-    if (group.judgement.isPastEnd())
-        return wordCell(specialStatusText(group), u"past-end"_s, CellState::Warning);
-    if (group.lag == 0 && group.lagCertainty.isUpperBound())
-        return wordCell(Text::tr("caught up"), u"caught-up"_s);
-    if (isCertainlyBehind(group, nowMs))
-        return wordCell(Text::tr("behind"), u"behind"_s);
-    return wordCell(Text::tr("unknown"), u"unknown"_s, CellState::Quiet);
+/// One look cannot show a trend, so the status of most groups with a lag is unknown.
+PlainCell statusCell(const session::Group& group, const timeline::Timeline& timeline) {
+    const auto history = diagnosis::Inquirer().historyOf(timeline, group.id, &group);
+    const auto status = diagnosis::statusOf(group, diagnosis::diagnose(history), nullptr);
+    using Level = diagnosis::GroupStatus::Level;
+    if (status.level == Level::Unknown)
+        return wordCell(status.label, status.name, CellState::Quiet);
+    return wordCell(status.label, status.name, status.isAlarming() ? CellState::Warning : CellState::Normal);
 }
 
 /// Kafka's group type, and the protocol type of its members. A classic group with another protocol, such as Kafka
@@ -74,7 +59,7 @@ QList<Column> groupColumns() {
             {u"status"_s, Text::tr("Status")}};
 }
 
-PlainRow groupRow(const session::Group& group, qint64 nowMs) {
+PlainRow groupRow(const session::Group& group, const session::Observation& seen) {
     // After an error, an empty list may only mean that it could not be read.
     const auto known = [&group](qsizetype count) { return countCell(group.error && count == 0 ? -1 : count); };
     const auto [type, protocol] = typeAndProtocol(group);
@@ -86,13 +71,13 @@ PlainRow groupRow(const session::Group& group, qint64 nowMs) {
              known(group.members.size()),
              known(group.partitions.size()),
              operations::figureCell(group.lagFigure()),
-             operations::figureCell(group.timeLagFigure(nowMs), operations::Unit::Milliseconds),
-             statusCell(group, nowMs)}};
+             operations::figureCell(group.timeLagFigure(seen.takenMs), operations::Unit::Milliseconds),
+             statusCell(group, *seen.timeline)}};
 }
 
 /// Says why a group's lag is not exact. Empty if there is nothing to explain.
 QString lagNote(const session::Group& group) {
-    if (group.judgement.isPastEnd() || group.error)
+    if (group.partitionPastEnd() != nullptr || group.error)
         return diagnosis::whyLagIsUnknown(group);
     return group.readsNothing() ? QString() : explanation(group.lagFigure().certainty);
 }
@@ -133,7 +118,7 @@ Result<operations::Answer> listGroups(const operations::Arguments& arguments, op
     for (const auto& group : seen.groups->groups) {
         if (!wildcard.isEmpty() && !matchesGlob(wildcard, group.id))
             continue;
-        section.table.rows.append(groupRow(group, seen.takenMs));
+        section.table.rows.append(groupRow(group, seen));
         anyLag = anyLag || group.lag > 0;
         if (const QString note = lagNote(group); !note.isEmpty())
             notes.append(Text::tr("%1: %2").arg(group.id, note));
@@ -168,7 +153,7 @@ operations::Section partitionSection(const session::Group& group, qint64 nowMs) 
                             optionalCell(each.clientId),
                             optionalCell(each.memberId),
                             optionalCell(hostText(each.host))}});
-    const bool complete = group.lagCertainty.isUpperBound() || group.judgement.isPastEnd();
+    const bool complete = group.lagCertainty.isUpperBound() || group.partitionPastEnd() != nullptr;
     return {u"partitions"_s, Text::tr("Partitions"),
             table,           complete ? Certainty() : Certainty::atLeast(group.lagCertainty.reason),
             false,           Text::tr("No offsets were found.")};
@@ -236,7 +221,7 @@ Result<operations::Answer> describeGroup(const operations::Arguments& arguments,
     const auto* group = seen.groups->find(id);
     if (group == nullptr)
         return whyMissing(id, seen.groups->completeness, context);
-    PlainTable summary{groupColumns(), {groupRow(*group, seen.takenMs)}};
+    PlainTable summary{groupColumns(), {groupRow(*group, seen)}};
     summary.columns << Column{u"assignor"_s, Text::tr("Assignor")} << Column{u"coordinator"_s, Text::tr("Coordinator")};
     summary.rows.first().cells << optionalCell(group->assignor)
                                << (group->coordinator < 0 ? operations::nullCell() : idCell(group->coordinator));
@@ -254,7 +239,7 @@ Result<operations::Answer> describeGroup(const operations::Arguments& arguments,
     if (const QString note = lagNote(*group); !note.isEmpty())
         answer.notes.append(note);
     for (const auto& each : group->partitions)
-        if (each.judgement.deletedUnread > 0) {
+        if (each.deletedUnread > 0) {
             answer.notes.append(Text::tr("Messages of %1 were deleted before the group read them.")
                                     .arg(client::partitionName(each.partition)));
             break;

@@ -5,7 +5,6 @@
 #include "models/client/admin_types.h"
 #include "models/diagnosis/diagnoser.h"
 #include "models/groups/text.h"
-#include "models/groups/verdict_text.h"
 #include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
 
@@ -36,7 +35,7 @@ QVariant lagToolTip(const Row& row, bool inTime) {
 QString partitionVerdictText(const GroupPartitionRow& row) {
     constexpr qint64 kSameDayMs = 20 * 3'600'000LL;
     const auto& verdict = row.verdict;
-    if (row.state.judgement.isPastEnd() && !isAlarming(verdict.cause))
+    if (row.state.isPastEnd && !isAlarming(verdict.cause))
         return Text::tr("past the end");
     if (verdict.cause != Cause::Stuck || verdict.sinceMs <= 0 ||
         QDateTime::currentMSecsSinceEpoch() - verdict.sinceMs > kSameDayMs)
@@ -97,34 +96,13 @@ QString stateText(const Group& group) {
     return group.lagCertainty.kind == Certainty::Kind::Stale ? qualifiedShort(text, group.lagCertainty) : text;
 }
 
-const problems::Problem* problemOf(const ClusterSession& session, const QString& group, const QString& topic) {
-    const auto* problem = session.problems()->find(problems::Problem::Kind::Stalled, group);
-    const bool concernsTopic =
-        problem != nullptr &&
-        (topic.isEmpty() || std::ranges::count(problem->partitions, topic, &client::TopicPartition::topic) > 0);
-    return concernsTopic ? problem : nullptr;
-}
-
-Cause shownCause(const Diagnosis& diagnosis, const problems::Problem* problem) {
-    // Without fresh figures, the record says only what was last seen.
-    if (problem == nullptr || diagnosis.lag.certainty.kind == Certainty::Kind::Stale)
-        return diagnosis.cause();
-    for (int number = 0; number < static_cast<int>(Cause::Expired); ++number) {
-        if (const auto cause = static_cast<Cause>(number); nameOf(cause) == problem->cause)
-            return cause;
-    }
-    return diagnosis.cause();
-}
-
-QString diagnosedVerdict(const Group& group, const Diagnosis& diagnosis, const problems::Problem* problem) {
-    const Cause cause = shownCause(diagnosis, problem);
-    if (isAlarming(cause))
-        return causeText(cause);
-    if (group.isReplay || group.readsNothing() || (diagnosis.topic.isEmpty() && group.judgement.isPastEnd()))
-        return specialStatusText(group);
-    // Waiting does not help if the lag cannot be read.
-    const bool isUnreadable = !group.pending && (group.error || !diagnosis.lag.certainty.isUpperBound());
-    return cause == Cause::Unknown && isUnreadable ? Text::tr("unknown") : causeText(cause);
+QString lagTimeText(const Figure& timeLag) {
+    if (timeLag.value < 0)
+        return {};
+    // A lower bound that is only the time since Samsa began to watch does not deserve seconds.
+    const bool coarse = timeLag.certainty.kind == Certainty::Kind::AtLeast && timeLag.value >= 60'000;
+    const qint64 ms = timeLag.value - timeLag.value % (coarse ? 60'000 : 1000);
+    return ms < 1000 ? Text::tr("0 s") : format::duration(ms);
 }
 
 GroupTableModel::GroupTableModel(QObject* parent)
@@ -154,11 +132,10 @@ void GroupTableModel::show(ClusterSession* session) {
     all.reserve(session->groups()->groups.size());
     for (const auto& group : session->groups()->groups) {
         const auto summary = diagnoser->summary(group.id);
-        const auto* problem = problemOf(*session, group.id);
-        const bool isMuted = problem != nullptr && problem->isMuted(nowMs);
+        const auto* problem = diagnosis::problemOf(*session, group.id);
         const bool showsError = group.error && !isAlarming(summary->cause());
-        all.append({group, shownCause(*summary, problem), diagnosedVerdict(group, *summary, problem),
-                    showsError ? group.error->why : reasonText(*summary, problem, nowMs), isMuted});
+        all.append({group, diagnosis::statusOf(*session, group),
+                    showsError ? group.error->why : reasonText(*summary, problem, nowMs)});
     }
     setRows(all);
 }
@@ -171,10 +148,7 @@ QVariant GroupTableModel::cellOf(const GroupRow& diagnosed, int column, int role
     const Group& row = diagnosed.group;
     switch (role) {
     case StateRole:
-        if (diagnosed.isMuted)
-            return QStringLiteral("off");
-        return row.judgement.isPastEnd() && !isAlarming(diagnosed.cause) ? QStringLiteral("warning")
-                                                                         : stateOf(diagnosed.cause);
+        return diagnosed.status.state();
     case Qt::ToolTipRole:
         if (column == VerdictColumn || column == ReasonColumn)
             return diagnosed.headline;
@@ -212,7 +186,7 @@ QVariant GroupTableModel::cellOf(const GroupRow& diagnosed, int column, int role
         return number(age.value, qualifiedShort(lagTimeText(age), age.certainty));
     }
     case VerdictColumn:
-        return role == SortRole ? QVariant(static_cast<int>(diagnosed.cause)) : words(diagnosed.verdict);
+        return role == SortRole ? QVariant(static_cast<int>(diagnosed.status.level)) : words(diagnosed.status.label);
     case ReasonColumn:
         return words(diagnosed.headline);
     case AssignorColumn: return words(row.assignor);
@@ -244,10 +218,10 @@ void GroupPartitionTableModel::show(const Group& group, const Diagnosis& diagnos
     for (const auto& each : group.partitions) {
         const auto* verdict = diagnosis.verdictOf(each.partition);
         all.append({each, verdict != nullptr ? *verdict : diagnosis::PartitionVerdict{.cause = Cause::Unknown},
-                    isShared                   ? tr("shared")
-                    : !each.memberId.isEmpty() ? names.value(each.memberId, each.clientId)
-                    : each.judgement.hasReader ? tr("not a member")
-                                               : tr("nobody")});
+                    isShared                      ? tr("shared")
+                    : !each.memberId.isEmpty()    ? names.value(each.memberId, each.clientId)
+                    : group.commitsWithoutMembers ? tr("not a member")
+                                                  : tr("nobody")});
     }
     setRows(all);
 }
@@ -260,8 +234,8 @@ QVariant GroupPartitionTableModel::cellOf(const GroupPartitionRow& diagnosed, in
     const GroupPartition& row = diagnosed.state;
     switch (role) {
     case StateRole:
-        return row.judgement.isPastEnd() && !isAlarming(diagnosed.verdict.cause) ? QStringLiteral("warning")
-                                                                                 : stateOf(diagnosed.verdict.cause);
+        return row.isPastEnd && !isAlarming(diagnosed.verdict.cause) ? QStringLiteral("warning")
+                                                                     : stateOf(diagnosed.verdict.cause);
     case Qt::ToolTipRole:
         if (column == LagColumn || column == BehindColumn)
             return lagToolTip(row, column == BehindColumn);

@@ -3,39 +3,24 @@
 
 #include "models/base/snapshot_table_model.h"
 #include "models/diagnosis/diagnosis.h"
+#include "models/diagnosis/group_status.h"
 #include "models/session/snapshots.h"
 
 namespace models::session {
 class ClusterSession;
 }
 
-namespace models::problems {
-struct Problem;
-}
-
 namespace models::groups {
-
-/// The cause to show for a group. While it has an open problem, that is the record's, which does not follow each wave
-/// of traffic. `problem` may be null.
-diagnosis::Cause shownCause(const diagnosis::Diagnosis& diagnosis, const problems::Problem* problem);
-/// The one word for a group on every page: "stalled", "slow member", "no offsets".
-QString diagnosedVerdict(const session::Group& group, const diagnosis::Diagnosis& diagnosis,
-                         const problems::Problem* problem = nullptr);
-/// The group's open problem with its progress, or null. With a topic, only one that concerns that topic.
-const problems::Problem* problemOf(const session::ClusterSession& session, const QString& group,
-                                   const QString& topic = {});
 
 struct GroupRow {
     session::Group group;
-    diagnosis::Cause cause = diagnosis::Cause::Unknown;
-    QString verdict;
+    diagnosis::GroupStatus status;
     QString headline;
-    bool isMuted = false;
     bool operator==(const GroupRow&) const = default;
 };
 
 /// Columns: id, protocol, state, members, partitions (with offsets), lag, behind (the same in time), trend (per
-/// second), verdict, reason (the diagnosis), assignor, coordinator. StateRole is that of shownCause().
+/// second), verdict, reason (the diagnosis), assignor, coordinator. StateRole is that of the group's status.
 class GroupTableModel : public SnapshotTableModel<GroupRow> {
     Q_OBJECT
 public:
@@ -68,6 +53,8 @@ QString stateText(const QString& kafkaState);
 QString stateText(const session::Group& group);
 /// A member's host without the slash that Java puts before it.
 QString hostText(const QString& host);
+/// Formats a lag in time without its qualifier: "12 s", "3 min" or "0 s". Empty when it is unknown.
+QString lagTimeText(const Figure& timeLag);
 
 struct GroupPartitionRow {
     session::GroupPartition state;

@@ -6,7 +6,6 @@
 #include "models/problems/problem_log.h"
 #include "models/series/metrics_store.h"
 #include "models/series/recorder.h"
-#include "models/session/group_verdict.h"
 #include "models/session/poll_thread.h"
 #include "models/session/provider_settings.h"
 #include "models/timeline/timeline_store.h"
@@ -373,7 +372,7 @@ void ClusterSession::take(std::shared_ptr<Round> round) {
     if (round->recording)
         takeRecording(*round->recording);
     if (groups)
-        judge(now, true);
+        emit observed(now);
     if (round->state)
         setState(*round->state, round->stateError);
     if (brokers)
@@ -381,7 +380,7 @@ void ClusterSession::take(std::shared_ptr<Round> round) {
     for (const auto& event : round->events)
         m_events->add(event);
     if (!groups && (topics || round->state))
-        judge(now, false);
+        emit observed(now);
     if (brokers)
         emit brokersChanged();
     if (topics)
@@ -399,19 +398,6 @@ void ClusterSession::takeRecording(const Recording& recording) {
     }
     if (!recording.measurements.isEmpty())
         m_metrics->add(recording.measurements);
-}
-
-void ClusterSession::judge(qint64 nowMs, bool hasNewGroups) {
-    emit observed(nowMs);
-    if (!hasNewGroups)
-        return;
-    auto problems = m_problems->open();
-    problems.removeIf([](const problems::Problem& each) { return !each.isOfProgress(); });
-    if (problems.isEmpty())
-        return;
-    auto groups = std::make_shared<GroupsSnapshot>(*m_groups);
-    showProblems(*groups, problems);
-    m_groups.data = std::move(groups);
 }
 
 Snapshot<ConfigSnapshot> ClusterSession::configs(const client::ConfigResource& resource) {

@@ -149,8 +149,6 @@ private:
     void readTimeline();
     void saveTimeline();
     void takeRecording(const Recording& recording);
-    /// Emits observed(). If the groups are new, their verdicts then name the open problems.
-    void judge(qint64 nowMs, bool hasNewGroups);
 
     SessionConfig m_config;
     std::shared_ptr<std::atomic<bool>> m_readOnly = std::make_shared<std::atomic<bool>>(m_config.readOnly);

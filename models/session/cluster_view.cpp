@@ -1,6 +1,6 @@
 #include "models/session/cluster_view.h"
 
-#include "models/session/group_verdict.h"
+#include "models/session/group_trend.h"
 
 #include <QSet>
 #include <algorithm>
@@ -18,7 +18,7 @@ void noteOpenTransactions(Group& group, const QHash<client::TopicPartition, qint
         const bool isReached = stable <= each.position() + 1 || each.lag <= each.end - stable;
         if (stable < 0 || stable >= each.end || stable < each.position() || !isReached)
             continue;
-        each.judgement.openTransactionAt = stable;
+        each.openTransactionAt = stable;
     }
 }
 
@@ -186,7 +186,7 @@ GroupsSnapshot ClusterView::groups(qint64 nowMs, qint64 monotonicNs) {
             m_recorder.noteGroup(group, *news);
         else
             m_recorder.noteUnreadGroup(group, nowMs);
-        deriveVerdict(group, m_recorder.timeline(), nowMs);
+        deriveTrend(group, m_recorder.timeline(), nowMs);
         if (news)
             scheduleAfterGroup(group, before, nowMs, monotonicNs);
     };

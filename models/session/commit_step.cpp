@@ -155,7 +155,7 @@ Step explainStep(const timeline::Progress& before, const GroupPartition& seen, C
 }
 
 qint64 finishedUpTo(const GroupPartition& seen) {
-    return std::max(seen.committed, seen.end - seen.lag - seen.judgement.deletedUnread);
+    return std::max(seen.committed, seen.end - seen.lag - seen.deletedUnread);
 }
 
 qint64 shareDoubt(const timeline::Log* log, qint64 nowMs) {

@@ -245,27 +245,17 @@ Certainty GroupTracker::hiddenLag(const Note& note, const Readings& readings) co
     return {};
 }
 
-Assessment GroupTracker::assess(const GroupPartition& partition, const Progress& progress, qint64 nowMs) {
-    Assessment assessment{.verdict = partition.lag == 0 ? Verdict::Ok : Verdict::Unknown,
-                          .hasReader = !partition.memberId.isEmpty(),
-                          .after = std::max<qint64>(0, partition.lag)};
-    if (partition.lagCertainty.kind == Certainty::Kind::Stale) {
-        assessment = {.hasReader = assessment.hasReader};
-    } else if (partition.lag < 0 && partition.committed > partition.end && partition.end >= 0) {
-        if (!isRecentCommit(progress.committedSinceMs, nowMs)) {
-            assessment.before = partition.committed;
-            assessment.after = partition.end;
-        }
-    } else if (partition.committed < 0 && partition.lag > 0) {
-        assessment.uncommitted = true;
+void GroupTracker::noteCommitOutsideLog(GroupPartition& partition, const Progress& progress, qint64 nowMs) {
+    if (partition.lagCertainty.kind == Certainty::Kind::Stale)
+        return;
+    if (partition.lag < 0 && partition.committed > partition.end && partition.end >= 0) {
+        partition.isPastEnd = !isRecentCommit(progress.committedSinceMs, nowMs);
     } else if (partition.committed >= 0 && partition.committed < partition.begin) {
         const qint64 deleted =
             partition.begin - std::max({partition.committed, progress.emptyUpTo, progress.share.finishedUpTo});
         if (deleted > (progress.backlog.isGapless() ? 0 : kMarkersMax))
-            assessment.deletedUnread = deleted;
+            partition.deletedUnread = deleted;
     }
-    assessment.partition = partition.partition;
-    return assessment;
 }
 
 Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, const timeline::Timeline& timeline,
@@ -301,9 +291,9 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
             if (partition.lag >= 0)
                 dateBacklog(partition, progress.backlog, timeline, nowMs);
             takeOldestBacklog(group, partition);
-            partition.judgement = assess(partition, progress, endsCurrentMs);
+            noteCommitOutsideLog(partition, progress, endsCurrentMs);
             if (note.isShare() && progress.share.lag < 0) // Its start offset alone does not show a loss.
-                partition.judgement.deletedUnread = 0;
+                partition.deletedUnread = 0;
             readsSomething = true;
             const bool awaitsOffsets = partition.lag < 0 && leaderOf(partition.partition) >= 0 &&
                                        (partition.committed <= partition.end || partition.end < 0 ||
@@ -328,10 +318,8 @@ Group GroupTracker::groupOf(Note& note, qint64 nowMs, const Readings& readings, 
         group.lagCertainty =
             Certainty::stale(heardMs, denied ? LagText::tr("this login is no longer allowed to see the group")
                                              : LagText::tr("the group's coordinator has not answered"));
-        for (auto& partition : group.partitions) {
-            partition.lagCertainty = weakest(partition.lagCertainty, group.lagCertainty);
-            partition.judgement = {.partition = partition.partition};
-        }
+        for (auto& partition : group.partitions)
+            partition.markStale(group.lagCertainty);
     }
     return group;
 }

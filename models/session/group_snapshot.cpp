@@ -32,6 +32,18 @@ Figure GroupPartition::timeLagFigure(qint64 nowMs) const {
     return timeLagOf(withoutGaps(lagFigure(), committed < 0), unreadSinceMs, unreadAtLeast, nowMs);
 }
 
+void GroupPartition::markStale(const Certainty& stale) {
+    lagCertainty = weakest(lagCertainty, stale);
+    isPastEnd = false;
+    openTransactionAt = -1;
+    deletedUnread = 0;
+}
+
+const GroupPartition* Group::partitionPastEnd() const {
+    const auto found = std::ranges::find_if(partitions, &GroupPartition::isPastEnd);
+    return found == partitions.end() ? nullptr : &*found;
+}
+
 Figure Group::lagFigure() const {
     if (readsNothing())
         return {-1, Certainty::unknown(LagText::tr("the group has no committed offsets"))};
@@ -59,52 +71,10 @@ void markStale(GroupsSnapshot& groups, const Certainty& stale) {
     for (auto& group : groups.groups) {
         group.pending = false;
         group.lagCertainty = weakest(group.lagCertainty, stale);
-        for (auto& partition : group.partitions) {
-            partition.lagCertainty = weakest(partition.lagCertainty, stale);
-            partition.judgement = {.partition = partition.partition};
-        }
-        group.judgement = {};
-        group.pace = GroupPace::Unknown;
+        for (auto& partition : group.partitions)
+            partition.markStale(stale);
         group.lagPerSecond = 0;
     }
-}
-
-GroupHealth groupHealth(const Group& group) {
-    constexpr qint64 kLagWorthAWord = 1000; // a steady lag of less is what is under way
-    if (group.lagCertainty.kind == Certainty::Kind::Stale)
-        return GroupHealth::Unknown;
-    switch (group.judgement.verdict) {
-    case Verdict::Rewind:
-        return GroupHealth::Rewound;
-    case Verdict::Stop:
-        return GroupHealth::Stopped;
-    case Verdict::Stall:
-        return GroupHealth::Stalled;
-    case Verdict::Warn:
-        return GroupHealth::LagGrowing;
-    case Verdict::Ok:
-    case Verdict::Unknown:
-        break;
-    }
-    // The remaining words are good news, which needs evidence from every partition.
-    if (!group.lagCertainty.isUpperBound() || group.judgement.uncommitted)
-        return GroupHealth::Unknown;
-    switch (group.pace) {
-    case GroupPace::CatchingUp: // Without members, the lag may have fallen only because somebody reset the offsets.
-        return group.state == u"Empty" && !group.commitsWithoutMembers ? GroupHealth::Unknown : GroupHealth::Recovering;
-    case GroupPace::FallingBehind: // It may be a wave of traffic. If it lasts, it becomes a problem.
-        if (group.lag < kLagWorthAWord)
-            break;
-        return GroupHealth::Lagging;
-    case GroupPace::Steady:
-        return group.lag >= kLagWorthAWord ? GroupHealth::Lagging : GroupHealth::Fine;
-    case GroupPace::UpToDate:
-        return GroupHealth::Fine;
-    case GroupPace::Stopped: // The diagnosis decides when a standstill is a problem.
-    case GroupPace::Unknown:
-        break;
-    }
-    return group.judgement.verdict == Verdict::Ok ? GroupHealth::Fine : GroupHealth::Unknown;
 }
 
 const Group* GroupsSnapshot::find(const QString& id) const {

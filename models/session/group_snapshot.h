@@ -4,7 +4,6 @@
 
 #include "models/base/certainty.h"
 #include "models/client/kafka_types.h"
-#include "models/session/verdict.h"
 
 #include <QList>
 #include <QString>
@@ -23,19 +22,21 @@ struct GroupPartition {
     qint64 unreadSinceMs =
         -1; ///< when the oldest message that it has not read was written; 0 = nothing unread, -1 = not known
     bool unreadAtLeast = false; ///< it was before that: Samsa has not watched for longer
-    Assessment judgement;
-    qint64 begin = -1; ///< The first offset that the partition still has.
+    qint64 begin = -1;          ///< The first offset that the partition still has.
     Certainty lagCertainty = {};
-    int leaderEpoch = -1; ///< Of the commit. Consumers name it, and most tools that reset offsets do not.
+    int leaderEpoch = -1;          ///< Of the commit. Consumers name it, and most tools that reset offsets do not.
+    bool isPastEnd = false;        ///< The committed offset lies beyond an end that was read after the commit.
+    qint64 openTransactionAt = -1; ///< Where a transaction begins that `read_committed` cannot get past.
+    qint64 deletedUnread = 0;      ///< The offsets that were deleted before the group read them.
     bool operator==(const GroupPartition&) const = default;
 
     /// The offset that the group reads next: its commit, or the first offset if it has none or that one was deleted.
     [[nodiscard]] qint64 position() const { return std::max(committed, begin); }
     [[nodiscard]] Figure lagFigure() const { return {lag, lagCertainty}; }
     [[nodiscard]] Figure timeLagFigure(qint64 nowMs) const;
+    /// Weakens the lag, and forgets the facts that need a fresh reading.
+    void markStale(const Certainty& stale);
 };
-/// How a group keeps up, over the last minute.
-enum class GroupPace { Unknown, UpToDate, CatchingUp, Steady, FallingBehind, Stopped };
 struct Group {
     QString id;
     QString state; ///< Kafka's word
@@ -45,14 +46,12 @@ struct Group {
     QList<client::GroupMember> members;
     QList<GroupPartition> partitions; ///< by topic and partition
     qint64 lag = -1;
-    double lagPerSecond = 0; ///< growth, negative = catching up
-    GroupPace pace = GroupPace::Unknown;
+    double lagPerSecond = 0;   ///< growth, negative = catching up
     qint64 unreadSinceMs = -1; ///< of the partition that is farthest behind in time, as in GroupPartition
     bool unreadAtLeast = false;
-    Assessment judgement; ///< Of the gravest partition.
     std::optional<Error> error;
     QList<client::Subtopology> topology = {}; ///< of a streams group
-    /// Covers `lag` and the verdict. It is "at least" when a partition has no readable end, or when the group may read
+    /// Covers `lag`. It is "at least" when a partition has no readable end, or when the group may read
     /// topics that this login cannot see.
     Certainty lagCertainty = {};
     bool pending = false;    ///< The first answers, which may change the lag or make it more certain, are on their way.
@@ -71,25 +70,14 @@ struct Group {
     [[nodiscard]] bool readsNothing() const { return lag < 0 && !error && lagCertainty.isExact(); }
     /// Whether the group has no members and has not been seen to commit. Consumers that pick their own partitions
     /// commit without being members.
-    [[nodiscard]] bool isIdle() const {
-        return members.isEmpty() && !commitsWithoutMembers && !error &&
-               (pace == GroupPace::Unknown || pace == GroupPace::Stopped);
-    }
+    [[nodiscard]] bool isIdle() const { return members.isEmpty() && !commitsWithoutMembers && !error; }
+    /// The first partition whose committed offset lies beyond its end, or null.
+    [[nodiscard]] const GroupPartition* partitionPastEnd() const;
     /// The number of messages that the group can still read.
     [[nodiscard]] Figure lagFigure() const;
     /// The age of the oldest unread message in milliseconds, or 0 when nothing is unread.
     [[nodiscard]] Figure timeLagFigure(qint64 nowMs) const;
 };
-/// How a group keeps up, in order of severity. Every page shows this one word. It names the group's open problem;
-/// without one, it is the direction of the total lag. Stopped ranks below the problems of running groups, because
-/// clusters collect groups that were stopped on purpose.
-enum class GroupHealth { Unknown, Fine, Recovering, Lagging, Stopped, LagGrowing, Stalled, Rewound };
-GroupHealth groupHealth(const Group& group);
-/// Whether the group reads more slowly than messages arrive. A rewound group does not count, because somebody asked it
-/// to read its messages again.
-inline bool isBehind(GroupHealth health) {
-    return health == GroupHealth::LagGrowing || health == GroupHealth::Stalled || health == GroupHealth::Stopped;
-}
 struct GroupsSnapshot {
     QList<Group> groups; ///< by id
     /// Whether `groups` is the whole list. It is not exact while a coordinator does not answer or the login cannot list

@@ -118,7 +118,8 @@ private:
     void advance(Note& note, qint64 nowMs, const Readings& readings) const;
     /// Returns "at least" if the group may read partitions that Samsa does not know about.
     [[nodiscard]] Certainty hiddenLag(const Note& note, const Readings& readings) const;
-    [[nodiscard]] static Assessment assess(const GroupPartition& partition, const Progress& progress, qint64 nowMs);
+    /// Sets `isPastEnd` and `deletedUnread`.
+    static void noteCommitOutsideLog(GroupPartition& partition, const Progress& progress, qint64 nowMs);
     [[nodiscard]] Certainty completeness(qint64 nowMs) const;
     [[nodiscard]] Group groupOf(Note& note, qint64 nowMs, const Readings& readings, const timeline::Timeline& timeline,
                                 qint64 monotonicNs);

@@ -1,6 +1,6 @@
 #pragma once
 // One look at a cluster, for commands. It runs the same polling as a session and returns the same snapshots, as soon as
-// the answers have settled them. It cannot know a trend, so verdicts that need a history stay unknown.
+// the answers have settled them. It cannot know a trend.
 
 #include "models/client/client_config.h"
 #include "models/session/snapshots.h"

@@ -341,14 +341,14 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         progress.reading.note(nowMs, progress.reading.last() + read);
 
     const qint64 waiting = std::min(seen.lag, seen.end - (hasCommit ? seen.committed : commits.last()));
-    if (waiting <= (seen.lagCertainty.isExact() ? 0 : kMarkersMax) && seen.judgement.openTransactionAt < 0)
+    if (waiting <= (seen.lagCertainty.isExact() ? 0 : kMarkersMax) && seen.openTransactionAt < 0)
         progress.clearMs = nowMs;
     progress.hasCommit = hasCommit;
     progress.position = seen.position();
     progress.lag = seen.lag;
     progress.unreadSinceMs = seen.unreadAtLeast ? 0 : std::max<qint64>(0, seen.unreadSinceMs);
-    progress.deletedUnread = seen.judgement.deletedUnread;
-    progress.transactionAt = seen.judgement.openTransactionAt;
+    progress.deletedUnread = seen.deletedUnread;
+    progress.transactionAt = seen.openTransactionAt;
 }
 
 void Recorder::noteRun(GroupRecord& record, const Visit& visit) const {

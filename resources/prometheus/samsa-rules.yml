@@ -107,7 +107,7 @@ groups:
         annotations:
           summary: "{{ $labels.consumergroup }} had members within the last day, and now nothing reads its messages."
       - alert: KafkaGroupLagGrowing
-        expr: samsa_consumergroup_verdict{verdict="lag-growing"} == 1
+        expr: samsa_consumergroup_verdict{verdict="behind"} == 1
         for: 15m
         labels:
           severity: warning

@@ -2,6 +2,7 @@
 #include "app/demo/group_records.h"
 #include "app/demo/stories.h"
 #include "embedded-broker/storage/log_manager.h"
+#include "models/diagnosis/group_status.h"
 #include "models/localcluster/logins.h"
 #include "models/timeline/timeline.h"
 #include "tests/support/cluster_home.h"
@@ -250,7 +251,9 @@ private slots:
         QVERIFY(load.progress().order > *std::ranges::max_element(shipped));
         QCOMPARE(keysOf(desk, u"orders.DLT"_s).size(), 12);
         QCOMPARE(keysOf(desk, u"customers"_s).size(), 300);
-        QTRY_VERIFY_WITH_TIMEOUT(groupOf(u"accounting"_s).judgement.verdict == session::Verdict::Stall, kWaitMs);
+        auto* const session = desk.services->session(u"local:demo"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(models::diagnosis::statusOf(*session, groupOf(u"accounting"_s)).name, u"stalled"_s,
+                                  kWaitMs);
         QCOMPARE(committed(), stuckAt);
     }
 

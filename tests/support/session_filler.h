@@ -36,7 +36,7 @@ struct SessionFiller {
         put(session.m_topics, std::move(topics));
         put(session.m_groups, std::move(groups));
         session.takeRecording(recording);
-        session.judge(nowMs, true);
+        emit session.observed(nowMs);
         session.claimHistory();
         emit session.brokersChanged();
         emit session.topicsChanged();

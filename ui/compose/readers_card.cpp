@@ -1,7 +1,7 @@
 #include "ui/compose/readers_card.h"
 
-#include "models/diagnosis/diagnoser.h"
-#include "models/groups/group_table_model.h"
+#include "models/base/format.h"
+#include "models/diagnosis/group_status.h"
 #include "models/session/cluster_session.h"
 #include "ui/compose/composer.h"
 #include "ui/compose/fitted_table.h"
@@ -28,16 +28,14 @@ std::optional<models::PlainRow> readerRowOf(models::session::ClusterSession* ses
     }
     if (!reads)
         return std::nullopt;
-    const auto diagnosis = models::diagnosis::Diagnoser::of(session)->summary(group.id, topic);
-    const auto* problem = models::groups::problemOf(*session, group.id, topic);
-    const auto cause = models::groups::shownCause(*diagnosis, problem);
+    const auto status = models::diagnosis::statusOf(*session, group, topic);
     auto state = CellState::Quiet;
-    if (isAlarming(cause))
-        state = stateOf(cause) == u"error" ? CellState::Error : CellState::Warning;
+    if (status.isAlarming())
+        state = status.level == models::diagnosis::GroupStatus::Level::Error ? CellState::Error : CellState::Warning;
     const auto lag = sum.total();
     return models::PlainRow{group.id,
                             {{group.id},
-                             models::stateCell(models::groups::diagnosedVerdict(group, *diagnosis, problem), state),
+                             models::stateCell(status.label, state),
                              {models::qualifiedShort(models::format::count(lag.value), lag.certainty)}}};
 }
 

@@ -175,7 +175,7 @@ void GroupsPage::open(const shell::Location& place) {
     if (place.name.isEmpty()) {
         m_listState.restore(place);
         if (onlyBehind())
-            m_table->setRowFilter([this](int row) { return isAlarming(m_model->rowAt(row).cause); });
+            m_table->setRowFilter([this](int row) { return m_model->rowAt(row).status.isAlarming(); });
         else
             m_table->setRowFilter(nullptr);
     }
@@ -224,24 +224,21 @@ void GroupsPage::refresh() {
 
 namespace {
 
-/// Counts the groups that need attention. It has the sidebar's word where that is true of all of them.
-shell::Pill troublePill(const auto& groups, const QString& cluster) {
-    using models::diagnosis::Cause;
-    const auto& rows = groups.rows();
-    const auto count =
-        static_cast<int>(std::ranges::count_if(rows, [](const auto& row) { return isAlarming(row.cause); }));
-    const auto allAre = [&](Cause cause) {
-        return std::ranges::count_if(rows, [cause](const auto& row) { return row.cause == cause; }) == count;
-    };
-    if (count == 0)
+/// Counts the groups that need attention. It has their status where they all have the same.
+shell::Pill troublePill(const QList<models::groups::GroupRow>& rows, const QString& cluster) {
+    QList<models::diagnosis::GroupStatus> troubled;
+    for (const auto& row : rows)
+        if (row.status.isAlarming() && !row.status.isMuted)
+            troubled.append(row.status);
+    if (troubled.isEmpty())
         return {};
+    const auto count = static_cast<int>(troubled.size());
     const shell::Location place{
         cluster, QStringLiteral("groups"), {}, {{QStringLiteral("only"), QStringLiteral("behind")}}};
-    if (allAre(Cause::Stuck))
-        return {GroupsPage::tr("%L1 stalled").arg(count), theme::Tone::Bad, {}, place};
-    if (allAre(Cause::NoMembers))
-        return {GroupsPage::tr("%L1 stopped").arg(count), theme::Tone::Warn, {}, place};
-    return {GroupsPage::tr("%Ln behind", nullptr, count), theme::Tone::Warn, {}, place};
+    const auto worst = std::ranges::max(troubled, {}, &models::diagnosis::GroupStatus::level);
+    const QString text = troubled.count(worst) == count ? GroupsPage::tr("%L1 %2").arg(count).arg(worst.label)
+                                                        : GroupsPage::tr("%Ln problem(s)", nullptr, count);
+    return {text, toneOfState(worst.state()), {}, place};
 }
 
 } // namespace
@@ -258,13 +255,9 @@ shell::PageHeader GroupsPage::header() const {
             header.quiet.insert(1, m_details);
         header.actions = header.quiet + QList{m_alert, m_reset};
         if (const auto* group = m_group->group()) {
-            const auto& diagnosis = m_group->diagnosis();
-            const auto* problem = models::groups::problemOf(*m_session, group->id, diagnosis.topic);
-            const auto cause = models::groups::shownCause(diagnosis, problem);
-            const bool keepsUp = cause == models::diagnosis::Cause::None && !group->readsNothing();
-            header.pills.append({models::groups::diagnosedVerdict(*group, diagnosis, problem),
-                                 keepsUp ? theme::Tone::Good : toneOfState(stateOf(cause))});
-            header.pills.append({models::groups::stateText(*group)});
+            const auto status = models::diagnosis::statusOf(*m_session, *group, m_group->diagnosis().topic);
+            header.pills.append(
+                {status.label, status.state() == u"ok" ? theme::Tone::Good : toneOfState(status.state())});
             if (const QString protocol = group->type.toLower(); !protocol.isEmpty() && protocol != u"classic")
                 header.pills.append({tr("%1 group").arg(protocol)});
         }
@@ -281,7 +274,7 @@ shell::PageHeader GroupsPage::header() const {
             header.pills.append({models::qualified(tr("%Ln group(s)", nullptr, static_cast<int>(groups->groups.size())),
                                                    groups->completeness),
                                  theme::Tone::Neutral, models::explanation(groups->completeness)});
-        if (const auto pill = troublePill(*m_model, m_place.cluster); !pill.text.isEmpty())
+        if (const auto pill = troublePill(m_model->rows(), m_place.cluster); !pill.text.isEmpty())
             header.pills.append(pill);
         if (onlyBehind())
             header.pills.append(

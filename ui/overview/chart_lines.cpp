@@ -85,8 +85,7 @@ QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const m
         const auto* record = timeline.groupOf(group.id);
         const bool hasRead = record != nullptr && !record->runs.isEmpty() && record->runs.last().toMs >= fromMs;
         const bool isFarBehind = nowMs - group.unreadSinceMs > models::series::kDayMs;
-        const bool isUntroubled =
-            group.judgement.verdict != models::session::Verdict::Unknown && !troubled.contains(group.id);
+        const bool isUntroubled = !troubled.contains(group.id);
         return !hasRead && (isFarBehind || (isUntroubled && group.unreadSinceMs < fromMs));
     };
     QStringList leftOut;

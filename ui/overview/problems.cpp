@@ -48,12 +48,15 @@ QString backupSentence(const BackupNote& note) {
     return Text::tr("The last backup to %1 has gaps.").arg(note.place);
 }
 
+bool awaitsDiagnosis(const Group& group, const Evidence& evidence) {
+    return group.lag > 0 && evidence.diagnosisOf(group.id)->cause() == models::diagnosis::Cause::Unknown;
+}
+
 /// Whether the lag of a group says too little to rule out a problem.
-bool isUnjudged(const Group& group) {
+bool isUnjudged(const Group& group, const Evidence& evidence) {
     if (group.isReplay || (group.readsNothing() && !group.pending))
         return false;
-    const bool awaitsVerdict = group.judgement.verdict == models::session::Verdict::Unknown && group.lag != 0;
-    return group.pending || !group.lagCertainty.isUpperBound() || group.judgement.isPastEnd() || awaitsVerdict;
+    return group.pending || !group.lagCertainty.isUpperBound() || awaitsDiagnosis(group, evidence);
 }
 
 /// Problems with live evidence are worded from it, and take their start and muting from their records. All other
@@ -331,8 +334,8 @@ private:
         if (m_isStale || m_evidence.silentSinceMs > 0)
             return false;
         const auto isBeingChecked = [this](const Group& group) {
-            const bool awaitsVerdict = group.lag > 0 && group.judgement.verdict == models::session::Verdict::Unknown;
-            return (group.pending || awaitsVerdict) && !group.isReplay && !m_reportedGroups.contains(group.id);
+            return (group.pending || awaitsDiagnosis(group, m_evidence)) && !group.isReplay &&
+                   !m_reportedGroups.contains(group.id);
         };
         return m_evidence.groups == nullptr || m_evidence.groups->pending ||
                std::ranges::any_of(m_evidence.groups->groups, isBeingChecked);
@@ -349,7 +352,7 @@ private:
         int unknown = 0;
         QString reason;
         for (const auto& group : m_evidence.groups->groups) {
-            if (!isUnjudged(group) || m_reportedGroups.contains(group.id))
+            if (!isUnjudged(group, m_evidence) || m_reportedGroups.contains(group.id))
                 continue;
             ++unknown;
             if (reason.isEmpty())

@@ -4,7 +4,6 @@
 #include "models/base/time_zone.h"
 #include "models/diagnosis/diagnoser.h"
 #include "models/groups/group_table_model.h"
-#include "models/groups/verdict_text.h"
 #include "models/problems/problem.h"
 #include "models/series/past_view.h"
 #include "models/session/cluster_session.h"
@@ -62,18 +61,18 @@ models::PlainCell figureCell(const models::Figure& figure, const QString& text) 
 
 models::PlainCell verdictCell(const models::session::Group& group, const models::diagnosis::Diagnosis& diagnosis,
                               const models::problems::Problem* problem) {
-    const auto cause = models::groups::shownCause(diagnosis, problem);
-    QString text = models::groups::diagnosedVerdict(group, diagnosis, problem);
-    if (!isAlarming(cause))
+    const auto status = models::diagnosis::statusOf(group, diagnosis, problem);
+    QString text = status.label;
+    if (!status.isAlarming())
         return models::stateCell(text, CellState::Quiet);
-    if (problem != nullptr) {
+    if (problem != nullptr && problem->recoveringSinceMs == 0) {
         const QDateTime start = models::zone::at(problem->startMs);
         const QString since =
             start.date() == models::zone::today() ? start.toString(u"HH:mm") : models::format::day(start.date());
         text = (problem->beganEarlier ? ReadersCard::tr("%1 since at least %2") : ReadersCard::tr("%1 since %2"))
                    .arg(text, since);
     }
-    return models::stateCell(text, stateOf(cause) == u"error" ? CellState::Error : CellState::Warning);
+    return models::stateCell(text, status.state() == u"error" ? CellState::Error : CellState::Warning);
 }
 
 ReaderRow readerRow(const models::session::Group& group, const models::diagnosis::Diagnosis& diagnosis,
@@ -236,7 +235,7 @@ void ReadersCard::refresh() {
         for (const auto& group : groups->groups) {
             if (readsTopic(group, m_topic))
                 rows.append(readerRow(group, *diagnoser->summary(group.id, m_topic),
-                                      models::groups::problemOf(*m_session, group.id, m_topic), m_topic, nowMs));
+                                      models::diagnosis::problemOf(*m_session, group.id, m_topic), m_topic, nowMs));
         }
     }
     std::ranges::stable_sort(rows, std::greater(), &ReaderRow::state);

@@ -46,18 +46,16 @@ class RulesTest : public QObject {
         return std::exchange(m_reported, {}).join(u", "_s);
     }
     static session::Group group(const QString& id, qint64 lag, const Certainty& certainty = {},
-                                session::Verdict verdict = session::Verdict::Ok, const QString& member = u"m"_s) {
+                                const QString& member = u"m"_s) {
         session::GroupPartition partition;
         partition.partition = {u"orders"_s, 0};
-        partition.lag = partition.judgement.after = lag;
-        partition.judgement.verdict = verdict;
+        partition.lag = lag;
         partition.memberId = member;
         session::Group result;
         result.id = id;
         result.lag = lag;
         result.lagCertainty = certainty;
         result.partitions = {partition};
-        result.judgement = partition.judgement;
         return result;
     }
     static Rule patternRule(Kind kind, const QString& pattern) {
@@ -210,12 +208,11 @@ private slots:
     }
 
     void problemsFireAndAnUndecidedGroupIsUnknown() {
-        using session::Verdict;
         const auto stalled = patternRule(Kind::Stalled, u"*"_s);
         const auto stopped = patternRule(Kind::Stopped, u"*"_s);
         m_monitor->set(stalled);
         m_monitor->set(stopped);
-        m_groups.groups = {group(u"a"_s, 5, {}, Verdict::Unknown)};
+        m_groups.groups = {group(u"a"_s, 5)};
         QCOMPARE(after(60), u"");
         QCOMPARE(statusOf(stalled), Status::Unknown);
         QCOMPARE(statusOf(stopped), Status::Ok);
@@ -255,7 +252,7 @@ private slots:
 
     void aGroupsAlertSaysWhy() {
         m_monitor->set(patternRule(Kind::Lag, u"*"_s));
-        m_groups.groups = {group(u"billing"_s, 50'000, {}, session::Verdict::Stop, {})};
+        m_groups.groups = {group(u"billing"_s, 50'000, {}, {})};
         m_groups.groups[0].partitions[0].committed = 0;
         m_groups.groups[0].partitions[0].end = 50'000;
         QString reported;

@@ -1,4 +1,5 @@
 // Each planted problem gives one record, and healthy groups and topics give none.
+#include "models/diagnosis/group_status.h"
 #include "models/diagnosis/judge.h"
 #include "tests/models/diagnosis/judged_cluster.h"
 #include "tests/support/test_registry.h"
@@ -26,7 +27,8 @@ private slots:
         QCOMPARE(cluster.openProblem().startMs, stalledMs);
         QCOMPARE(cluster.openProblem().cause, u"stuck");
         QVERIFY(!cluster.openProblem().beganEarlier);
-        QCOMPARE(groupHealth(cluster.session.groups()->groups.first()), models::session::GroupHealth::Stalled);
+        QCOMPARE(models::diagnosis::statusOf(cluster.session, cluster.session.groups()->groups.first()).name,
+                 u"stalled");
 
         const qint64 resumedMs = cluster.nowMs;
         reader.speed = 1000;

@@ -82,9 +82,8 @@ private:
         partition.end = reader.end;
         partition.committed = reader.committed;
         partition.lag = group.lag = reader.end - partition.position();
-        partition.judgement.verdict = models::session::Verdict::Ok;
-        partition.judgement.deletedUnread = reader.committed < 0 ? 0 : partition.position() - reader.committed;
-        partition.judgement.openTransactionAt = reader.isHeldByTransaction ? reader.committed : -1;
+        partition.deletedUnread = reader.committed < 0 ? 0 : partition.position() - reader.committed;
+        partition.openTransactionAt = reader.isHeldByTransaction ? reader.committed : -1;
         if (reader.mayHaveHiddenTopics) {
             group.lagCertainty = models::Certainty::atLeast({});
             group.pending = true;

@@ -191,8 +191,8 @@ private:
             seen.end = log.end;
             seen.lag = log.end - log.markers - seen.position();
             seen.unreadSinceMs = seen.lag > 0 ? log.writtenMs[seen.position()] : 0;
-            seen.judgement.deletedUnread = seen.position() - log.committed;
-            seen.judgement.openTransactionAt = log.committed == log.transaction ? log.transaction : -1;
+            seen.deletedUnread = seen.position() - log.committed;
+            seen.openTransactionAt = log.committed == log.transaction ? log.transaction : -1;
             group.lag += seen.lag;
         }
         for (const auto& consumer : std::as_const(consumers)) {

@@ -8,6 +8,7 @@ namespace tests {
 struct MadeUpCluster {
     models::session::TopicsSnapshot topics;
     models::session::GroupsSnapshot groups;
+    QList<models::problems::Problem> problems;
 
     /// The topic has one partition, with `end` messages.
     models::session::Topic& addTopic(const QString& name, qint64 end = 100, double rate = -1) {
@@ -43,16 +44,15 @@ struct MadeUpCluster {
     }
 
     void addFallingGroup(const QString& id, const QString& topic) {
-        auto& group = addGroup(id, {topic}, 48'210);
-        group.pace = models::session::GroupPace::FallingBehind;
-        group.lagPerSecond = 140;
-        group.judgement.verdict = models::session::Verdict::Warn;
+        addGroup(id, {topic}, 48'210);
+        problems.append({.kind = models::problems::Problem::Kind::Behind, .subject = id, .startMs = 1000});
     }
 
     [[nodiscard]] models::flow::Inputs inputs() const {
         models::flow::Inputs result;
         result.topics = std::make_shared<models::session::TopicsSnapshot>(topics);
         result.groups = std::make_shared<models::session::GroupsSnapshot>(groups);
+        result.problems = problems;
         result.nowMs = 1'000'000;
         return result;
     }

@@ -236,10 +236,10 @@ private slots:
         QCOMPARE(rows[0][u"lag"].toObject(), toJson(Figure{3 * (kMessages - 7), {}}));
         QCOMPARE(rows[0][u"timeLag"][u"certainty"].toString(), u"exact"_s);
         QCOMPARE(rows[0][u"type"].toString(), u"classic"_s);
-        QCOMPARE(rows[0][u"status"].toString(), u"behind"_s);
+        QCOMPARE(rows[0][u"status"].toString(), u"unknown"_s);
         QCOMPARE(rows[1][u"status"].toString(), u"past-end"_s);
         QVERIFY(rows[1][u"lag"][u"value"].isNull());
-        QCOMPARE(rows[2][u"status"].toString(), u"caught-up"_s);
+        QCOMPARE(rows[2][u"status"].toString(), u"keeping-up"_s);
         QVERIFY(listed[u"notes"].toArray().last().toString().startsWith(u"To find out whether the lag"));
 
         const auto described = answer("group describe", {{"group", "slow"}});

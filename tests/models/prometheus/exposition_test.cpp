@@ -29,7 +29,6 @@ struct WatchedCluster {
         group.members.resize(2);
         group.lag = 30;
         group.unreadSinceMs = kNowMs - 2500;
-        group.judgement.verdict = session::Verdict::Ok;
         for (const int id : {1, 2}) {
             auto& broker = brokers.brokers.emplace_back();
             broker.id = id;
@@ -47,8 +46,12 @@ struct WatchedCluster {
     }
 
     [[nodiscard]] app::watch::Observation observation() const {
-        return {std::make_shared<session::BrokersSnapshot>(brokers), std::make_shared<session::TopicsSnapshot>(topics),
-                std::make_shared<session::GroupsSnapshot>(groups), alerts, kNowMs};
+        return {std::make_shared<session::BrokersSnapshot>(brokers),
+                std::make_shared<session::TopicsSnapshot>(topics),
+                std::make_shared<session::GroupsSnapshot>(groups),
+                alerts,
+                kNowMs,
+                {{u"billing"_s, {.name = u"keeping-up"_s, .level = models::diagnosis::GroupStatus::Level::Fine}}}};
     }
     [[nodiscard]] QString text(const QMap<QString, QString>& labels = {}) const {
         return textOf({observation(), labels, kNowMs});
@@ -107,7 +110,7 @@ private slots:
         WatchedCluster cluster;
         cluster.alerts = {{u"lag"_s, u"firing"_s, u"billing"_s, u"b*"_s}};
         QCOMPARE(cluster.of("samsa_consumergroup_lag_seconds"), u"{consumergroup='billing'} 2.500"_s);
-        QCOMPARE(cluster.of("samsa_consumergroup_verdict"), u"{consumergroup='billing',verdict='fine'} 1"_s);
+        QCOMPARE(cluster.of("samsa_consumergroup_verdict"), u"{consumergroup='billing',verdict='keeping-up'} 1"_s);
         QCOMPARE(cluster.of("samsa_cluster_health"), u"{level='good'} 1"_s);
         QCOMPARE(cluster.of("samsa_alert_state"),
                  u"{alert='lag',consumergroup='billing',pattern='b*',state='firing'} 1"_s);

@@ -3,7 +3,6 @@
 #include "models/session/cluster_session.h"
 #include "models/session/cluster_view.h"
 #include "models/session/event_diff.h"
-#include "models/session/group_verdict.h"
 #include "models/topics/topic_table_model.h"
 #include "tests/support/test_registry.h"
 
@@ -90,9 +89,9 @@ private slots:
                               {second * 1000});
         }
         const auto group = view.groups(30'000).groups.first();
-        QVERIFY(groupHealth(group) != GroupHealth::Fine);
-        QCOMPARE(group.judgement.before, 25);
-        QCOMPARE(group.judgement.after, 10);
+        QVERIFY(group.partitionPastEnd() != nullptr);
+        QCOMPARE(group.partitionPastEnd()->committed, 25);
+        QCOMPARE(group.partitionPastEnd()->end, 10);
     }
 
     void countsAndRates() {
@@ -242,7 +241,6 @@ private slots:
         const auto* billing = groups.find(QStringLiteral("billing"));
         QCOMPARE(billing->lag, 2 * (4000 - 1600));
         QVERIFY(std::abs(billing->lagPerSecond - 100) < 1);
-        QVERIFY(billing->pace == GroupPace::FallingBehind);
         QCOMPARE(billing->partitions.size(), 2);
         QVERIFY(billing->partitions[0].memberId.isEmpty());
     }
@@ -301,8 +299,6 @@ private slots:
         QVERIFY(!group.partitions[0].unreadAtLeast);
         QCOMPARE(group.partitions[1].unreadSinceMs, 0);
         QCOMPARE(group.unreadSinceMs, base - 600'000);
-        QVERIFY(group.judgement.verdict == Verdict::Rewind);
-        QCOMPARE(group.judgement.partition.partition, 0);
     }
 
     void aGroupThatIsHandedOnIsNotGone() {
@@ -333,7 +329,7 @@ private slots:
         QCOMPARE(view.groupIds(), QStringList{QStringLiteral("billing")});
         const auto group = view.groups(47'000).groups.first();
         QCOMPARE(group.lagCertainty.sinceMs, 1000);
-        QVERIFY(groupHealth(group) == GroupHealth::Unknown);
+        QVERIFY(group.lagCertainty.kind == Certainty::Kind::Stale);
         view.setCoordinatedGroups(2, mine, {48'000});
         QCOMPARE(view.groups(48'000).groups.first().lagCertainty.sinceMs, 0);
         // Its coordinator leaves the cluster, and the one that is left does not have the group: deleted meanwhile.
@@ -354,54 +350,6 @@ private slots:
                           {1000});
         QCOMPARE(view.groups(2000, 2 * kSecond).groups.first().lagCertainty.sinceMs, 0);
         QCOMPARE(view.groups(61'000, 61 * kSecond).groups.first().lagCertainty.sinceMs, 1000);
-    }
-
-    void verdicts() {
-        const auto run = [](qint64 lag, qint64 lagStep, qint64 commitStep, int members) {
-            std::vector<std::array<qint64, 3>> samples;
-            for (int i = 0; i <= 30; ++i)
-                samples.push_back({i * 1000, lag + i * lagStep, 500 + i * commitStep});
-            return paceOf(samples, members);
-        };
-        QVERIFY(run(0, 0, 100, 1) == GroupPace::UpToDate);
-        QVERIFY(run(200, 0, 100, 1) == GroupPace::UpToDate); // two seconds behind
-        QVERIFY(run(10'000, 50, 100, 1) == GroupPace::FallingBehind);
-        QVERIFY(run(10'000, -50, 100, 1) == GroupPace::CatchingUp);
-        QVERIFY(run(10'000, 0, 100, 1) == GroupPace::Steady);
-        QVERIFY(run(10'000, 100, 0, 1) == GroupPace::Stopped);
-        QVERIFY(paceOf({}, 1) == GroupPace::Unknown);
-
-        // It grew for 40 s by more than it has fallen since: what counts is where it goes now.
-        std::vector<std::array<qint64, 3>> turned;
-        for (int i = 0; i <= 60; ++i)
-            turned.push_back({i * 1000, i <= 40 ? 10'000 + i * 50 : 12'000 - (i - 40) * 30, 500 + i * 100});
-        QVERIFY(paceOf(turned, 1) == GroupPace::CatchingUp);
-        QCOMPARE(lagGrowth(turned), -30.0);
-    }
-
-    void anOpenProblemGivesTheVerdict() {
-        Group group;
-        group.id = QStringLiteral("billing");
-        group.lag = 9;
-        for (int p = 0; p < 2; ++p) {
-            auto& partition = group.partitions.emplaceBack();
-            partition.partition = {QStringLiteral("orders"), p};
-            partition.lag = 4 + p;
-        }
-        problems::Problem problem{.subject = group.id, .startMs = 5000, .partitions = {group.partitions[0].partition}};
-        using Kind = problems::Problem::Kind;
-        for (const auto& [kind, health] : {std::pair(Kind::Stalled, GroupHealth::Stalled),
-                                           {Kind::Stopped, GroupHealth::Stopped},
-                                           {Kind::Behind, GroupHealth::LagGrowing}}) {
-            problem.kind = kind;
-            GroupsSnapshot groups{.groups = {group}};
-            showProblems(groups, {problem});
-            const Group& shown = groups.groups.first();
-            QVERIFY(groupHealth(shown) == health);
-            QCOMPARE(shown.judgement.sinceMs, 5000);
-            QCOMPARE(shown.judgement.partition.partition, 0);
-            QVERIFY(shown.partitions[1].judgement.verdict == Verdict::Unknown);
-        }
     }
 
     /// Models without a session are empty and sound; with one they follow it.

@@ -3,7 +3,6 @@
 #include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/inquirer.h"
 #include "models/groups/group_table_model.h"
-#include "models/groups/verdict_text.h"
 #include "models/session/cluster_view.h"
 #include "tests/support/recorded_snapshots.h"
 #include "tests/support/test_registry.h"
@@ -79,10 +78,11 @@ struct LagScene {
         return highest;
     }
 
-    diagnosis::Cause cause() {
-        const Group& group = snapshot.groups.first();
-        return diagnose(diagnosis::Inquirer().historyOf(view.recorder().timeline(), group.id, &group)).cause();
+    diagnosis::Diagnosis diagnosisOf(const Group& group) {
+        return diagnose(diagnosis::Inquirer().historyOf(view.recorder().timeline(), group.id, &group));
     }
+    diagnosis::Cause cause() { return diagnosisOf(snapshot.groups.first()).cause(); }
+    QString status(const Group& group) { return diagnosis::statusOf(group, diagnosisOf(group), nullptr).name; }
 
     ClusterView view;
     QList<client::Node> brokers{{1, u"localhost"_s, 9092, {}}};
@@ -116,7 +116,7 @@ private slots:
         QCOMPARE(group.lag, 5000);
         QVERIFY(group.lagCertainty.kind == Certainty::Kind::AtMost);
         // A consumer that started at the end looks the same, so this is not red either.
-        QVERIFY(groupHealth(group) == GroupHealth::Unknown);
+        QVERIFY(scene.status(group) == u"unknown");
         QVERIFY(diagnosisText(group, scene.nowMs).contains(u"orders-1"));
 
         scene.ends[1] = 5210;
@@ -124,7 +124,7 @@ private slots:
         QVERIFY(scene.cause() == diagnosis::Cause::Stuck);
         scene.commits[1] = 5210;
         group = scene.poll();
-        QVERIFY(groupHealth(group) == GroupHealth::Fine);
+        QVERIFY(scene.status(group) == u"keeping-up");
         QCOMPARE(group.lagFigure(), (Figure{0, {}}));
     }
 
@@ -187,7 +187,7 @@ private slots:
         scene.begins[0] = scene.ends[0] - 300;
         const Group group = run(1, 10);
         QCOMPARE(group.lagFigure(), (Figure{310, {}}));
-        QCOMPARE(group.partitions.first().judgement.deletedUnread, 701);
+        QCOMPARE(group.partitions.first().deletedUnread, 701);
         scene.lags[0] = 0;
         run(5, 0);
         QCOMPARE_LE(scene.peak(series::Quantity::ReadPerSecond), 320);
@@ -250,7 +250,7 @@ private slots:
     }
 
     void deletedMarkersAreNoLoss() {
-        const auto lost = [](LagScene& scene) { return scene.poll(10).partitions.first().judgement.deletedUnread; };
+        const auto lost = [](LagScene& scene) { return scene.poll(10).partitions.first().deletedUnread; };
         LagScene unseen; // The partition was empty before Samsa looked.
         unseen.commits = {1000, -1};
         unseen.begins = unseen.ends = {1001, 0};
@@ -332,7 +332,7 @@ private slots:
         }
         QCOMPARE(group.lag, 97'000);
         QVERIFY(group.lagCertainty.kind == Certainty::Kind::AtLeast);
-        QVERIFY(groupHealth(group) == GroupHealth::Unknown);
+        QVERIFY(scene.status(group) == u"unknown");
         QCOMPARE(group.lagPerSecond, 0.0);
         for (const auto& [key, piece] : scene.view.recorder().take().measurements)
             QVERIFY(key.quantity != series::Quantity::Lag);
@@ -344,17 +344,17 @@ private slots:
         scene.ends = {7, 7};
         scene.commits = {7, 7};
         scene.view.setClusterDenied(true);
-        QVERIFY2(groupHealth(scene.poll()) == GroupHealth::Fine, "its assignment shows everything that it reads");
+        QVERIFY2(scene.status(scene.poll()) == u"keeping-up", "its assignment shows everything that it reads");
         scene.assignment.append({u"secret"_s, 0});
         auto group = scene.poll();
         QVERIFY(group.lagCertainty.kind == Certainty::Kind::AtLeast);
         QVERIFY(diagnosisText(group, scene.nowMs).contains(u"secret"));
         scene.assignment = {};
-        QVERIFY(groupHealth(scene.poll()) == GroupHealth::Unknown);
+        QVERIFY(scene.status(scene.poll()) == u"unknown");
         scene.commits = {-1, -1};
         group = scene.poll();
         QVERIFY(!group.readsNothing());
-        QVERIFY(groupHealth(group) == GroupHealth::Unknown);
+        QVERIFY(scene.status(group) == u"unknown");
     }
 
     void aPartitionWithoutALeaderIsStaleAtOnce() {
@@ -366,7 +366,7 @@ private slots:
         scene.ends[1] = -1;
         const auto group = scene.poll();
         QVERIFY(group.lagCertainty.kind == Certainty::Kind::Stale);
-        QVERIFY(groupHealth(group) == GroupHealth::Unknown);
+        QVERIFY(scene.status(group) == u"unknown");
     }
 
     void aCommitBeyondTheEndIsNeverZero() {
@@ -506,7 +506,7 @@ private slots:
         scene.commits = {40, -1};
         const auto group = scene.poll(30);
         QVERIFY(group.readsNothing());
-        QCOMPARE(groups::specialStatusText(group), u"replay"_s);
+        QCOMPARE(scene.status(group), u"replay"_s);
     }
 
     void aGroupThatCommitsWithoutMembersIsNeitherEmptyNorStopped() {

@@ -209,7 +209,7 @@ private slots:
             QCOMPARE(read, (committed ? QList<qint64>{0, 1, 2, 3, 4} : QList<qint64>{0, 1, 2, 3, 4, 6, 7, 8, 10, 11}));
         }
         const auto heldAt = [&session](const QByteArray& group) {
-            return session.groups()->find(QString::fromUtf8(group))->judgement.openTransactionAt;
+            return session.groups()->find(QString::fromUtf8(group))->partitions.value(0).openTransactionAt;
         };
         QTRY_COMPARE_WITH_TIMEOUT(heldAt(committedOnly), 10, kWaitMs);
         QCOMPARE(heldAt(behind), -1);

@@ -88,7 +88,7 @@ struct RestingCluster {
 
     [[nodiscard]] bool isAllKnown() const {
         const auto hasRate = [](const Topic& topic) { return topic.messagesPerSecond >= 0; };
-        const auto isFine = [](const Group& group) { return groupHealth(group) == GroupHealth::Fine; };
+        const auto isFine = [](const Group& group) { return group.lagFigure() == Figure{0, {}}; };
         return std::ranges::all_of(topics.topics, hasRate) && std::ranges::all_of(groups.groups, isFine) &&
                groups.totalLag() == Figure{0, {}};
     }

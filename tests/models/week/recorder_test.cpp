@@ -37,7 +37,7 @@ struct Rig {
         seen.committed = committed;
         seen.leaderEpoch = epoch;
         seen.lag = group.lag = end - seen.position();
-        seen.judgement.deletedUnread = std::max<qint64>(0, begin - committed - markers);
+        seen.deletedUnread = std::max<qint64>(0, begin - committed - markers);
         if (hasMember) {
             seen.memberId = u"one"_s;
             group.members = {{seen.memberId, {}, {}, {}, {partition}}};

@@ -1,6 +1,7 @@
 // The page on made-up snapshots, with a stand-in for Connect.
 #include "models/connect/connect_client.h"
 #include "models/flow/flow_feed.h"
+#include "models/problems/problem_log.h"
 #include "tests/models/flow/made_up_cluster.h"
 #include "tests/support/fake_connect.h"
 #include "tests/support/fake_page_context.h"
@@ -48,6 +49,9 @@ class FlowPageTest : public QObject {
     void fill(const tests::MadeUpCluster& cluster) {
         models::session::SessionFiller::setState(m_stage->session, models::session::SessionState::Connected);
         models::session::SessionFiller::show(m_stage->session, {}, cluster.topics, cluster.groups, 1);
+        m_stage->session.problems()->clear();
+        for (const auto& problem : cluster.problems)
+            m_stage->session.problems()->report(problem, QDateTime::currentMSecsSinceEpoch());
         emit models::flow::FlowFeed::of(&m_stage->session, &m_stage->changes)->changed();
     }
     void open(FlowPage::Mode mode = FlowPage::Mode::Map, const QString& name = {},
@@ -120,7 +124,7 @@ private slots:
     void followsEdgesByKeyboardAndOpensTheSelection() {
         fill(shop());
         open();
-        QCOMPARE(pills(), u"warehouse is falling behind"_s);
+        QCOMPARE(pills(), u"warehouse: falling behind"_s);
         QTest::mouseClick(map()->viewport(), Qt::LeftButton, {}, centerOf(u"group:warehouse"_s));
         QCOMPARE(selected(), u"group:warehouse"_s);
         QTest::keyClick(map(), Qt::Key_Left);

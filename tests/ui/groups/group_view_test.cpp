@@ -85,7 +85,7 @@ private slots:
 
     void theRowsOfASlowMemberAgreeWithTheHeadline() {
         OpenGroup open(4, 4);
-        QCOMPARE(open.page.header().pills.first().text, u"slow member"_s);
+        QCOMPARE(open.page.header().pills.first().text, u"falling behind"_s);
         const auto* card = open.page.findChild<ui::groups::DiagnosisCard*>();
         QVERIFY2(textOf(*card).contains(u"warehouse-1") && textOf(*card).contains(u"2,160"), qPrintable(textOf(*card)));
         QCOMPARE(open.states(), (QStringList{u"warning"_s, u"warning"_s, u"ok"_s, u"ok"_s}));
@@ -95,7 +95,7 @@ private slots:
 
         open.page.open({u"here"_s, u"groups"_s, {}, {{u"only"_s, u"behind"_s}}});
         QCOMPARE(open.table(u"Consumer groups"_s)->shownCount(), 1);
-        QCOMPARE(open.column(u"Consumer groups"_s, groups::GroupTableModel::VerdictColumn), {u"slow member"_s});
+        QCOMPARE(open.column(u"Consumer groups"_s, groups::GroupTableModel::VerdictColumn), {u"falling behind"_s});
     }
 
     void aStalledPartitionLeadsToItsMessage() {

@@ -3,7 +3,6 @@
 #include "models/groups/delete_group.h"
 #include "models/groups/remove_member.h"
 #include "models/groups/reset_offsets.h"
-#include "models/groups/verdict_text.h"
 #include "models/maintenance/abort_hanging_transaction.h"
 #include "models/maintenance/elect_leaders.h"
 #include "models/maintenance/move_partitions.h"
@@ -371,7 +370,7 @@ private slots:
         const QString id = unique("workers");
         EVENTUALLY(m_raw->joinClassicGroup(id, "connect"));
         EVENTUALLY(group(id).type == u"connect" && group(id).members.size() == 1);
-        QCOMPARE(groups::specialStatusText(group(id)), u"no offsets"_s);
+        QVERIFY(group(id).readsNothing());
     }
 
     void aShareGroupIsResetDeletedAndRestored() {

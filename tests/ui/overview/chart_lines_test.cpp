@@ -65,7 +65,7 @@ private slots:
 
     void onlyMutedAndAbandonedGroupsAreLeftOut() {
         models::session::GroupsSnapshot groups;
-        for (const auto& id : u"abandoned ancient died muted recent running stopped undated unjudged"_s.split(u' ')) {
+        for (const auto& id : u"abandoned ancient died muted recent running stopped undated"_s.split(u' ')) {
             auto& group = groups.groups.emplaceBack();
             group.id = id;
             group.lag = 233;
@@ -73,8 +73,6 @@ private slots:
             group.unreadSinceMs = kNow - (id == u"ancient" ? 9 * models::series::kDayMs : 3'600'000);
             if (id == u"recent" || id == u"undated")
                 group.unreadSinceMs = id == u"recent" ? kNow - 150'000 : -1;
-            if (id != u"unjudged")
-                group.judgement.verdict = models::session::Verdict::Ok;
         }
         models::timeline::Timeline timeline;
         timeline.groups[u"died"_s].runs = {{kNow - 600'000, kNow - 30'000}};

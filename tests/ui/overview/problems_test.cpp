@@ -14,7 +14,6 @@ class ProblemsTest : public QObject {
     using Certainty = models::Certainty;
     using Cause = models::diagnosis::Cause;
     using BrokerState = models::session::BrokerState;
-    using Verdict = models::session::Verdict;
     using NodeState = models::localcluster::NodeState;
     using AlertKind = models::alerts::Kind;
     using Record = ui::overview::Record;
@@ -39,7 +38,6 @@ class ProblemsTest : public QObject {
         auto& group = m_groups.groups.emplaceBack();
         group.id = id;
         group.lag = lag;
-        group.judgement.verdict = cause == Cause::Unknown ? Verdict::Unknown : Verdict::Ok;
         m_causes.insert(id, cause);
         return group;
     }
@@ -108,7 +106,7 @@ private slots:
         addGroup(u"new"_s, Cause::Unknown, 40); // It may turn out to be stalled.
         QCOMPARE(assess().unchecked, {u"1 consumer group(s)"_s});
         QVERIFY(assess().isChecking);
-        m_groups.groups.last().judgement.verdict = Verdict::Ok;
+        m_causes.insert(m_groups.groups.last().id, Cause::None);
         m_groups.groups.last().lagCertainty = Certainty::atLeast(u"broker 2 does not answer"_s);
         QVERIFY(assess().reasons.value(0).contains(u"broker 2 does not answer"));
         QVERIFY(!assess().isChecking);

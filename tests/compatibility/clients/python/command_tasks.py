@@ -74,7 +74,7 @@ def share_group_member(c, group):
 
 @task
 def which_group_is_behind(c):
-    group = row(c.ask("group", "list")["groups"], group="billing", status="behind", members=0)
+    group = row(c.ask("group", "list")["groups"], group="billing", members=0)
     assert exact(group["timeLag"]) >= TWO_HOURS_MS, group
     same(exact(group["lag"]), 3)
     at = row(c.ask("group", "describe", "billing")["partitions"], topic="orders", partition=0)

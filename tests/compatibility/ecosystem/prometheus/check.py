@@ -40,7 +40,7 @@ CAUSES = {
     "SamsaAlertFiring": {'samsa_alert_state{alert="disk",state="firing"}': "1x30"},
     "KafkaGroupStalled": {'samsa_consumergroup_verdict{verdict="stalled"}': "1x30"},
     "KafkaGroupStopped": {'samsa_consumergroup_verdict{verdict="stopped"}': "1x30", "kafka_consumergroup_members": "1 0x30"},
-    "KafkaGroupLagGrowing": {'samsa_consumergroup_verdict{verdict="lag-growing"}': "1x30"},
+    "KafkaGroupLagGrowing": {'samsa_consumergroup_verdict{verdict="behind"}': "1x30"},
     "KafkaGroupFarBehind": {"samsa_consumergroup_lag_seconds": "1000x30", "kafka_consumergroup_members": "1x30"},
 }
 

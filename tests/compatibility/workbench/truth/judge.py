@@ -125,7 +125,7 @@ def group_faults(state, world, backlogs, overdue):
 def figure_faults(shown, backlog, age, in_full_view, is_overdue, is_recovering):
     group, lag, seconds, verdict = shown["group"], shown["lag"], shown["lagSeconds"], shown["verdict"]
     if backlog is None:
-        if is_upper_bound(lag) or verdict == "fine":
+        if is_upper_bound(lag) or verdict in ("keeping-up", "harmless"):
             yield f"nobody can count what {group} has left, but it is shown as {shown}"
         return
     too_high = lag["certainty"] == "exact" and lag["value"] > backlog.most
@@ -134,11 +134,11 @@ def figure_faults(shown, backlog, age, in_full_view, is_overdue, is_recovering):
     too_old = seconds["certainty"] == "exact" and backlog.least == backlog.most and seconds["value"] > age + 2
     if too_old or is_upper_bound(seconds) and seconds["value"] < age - 2:
         yield f"the first unread message of {group} is {age:.0f} s old, but its lag in time is {seconds}"
-    if is_overdue and verdict in ("fine", "recovering"):
+    if is_overdue and verdict in ("keeping-up", "harmless"):
         yield f"{group} has not moved for a long time, but it is {verdict}"
     if in_full_view and not (is_upper_bound(lag) and is_upper_bound(seconds)):
         yield f"nothing is broken or hidden, but {group} is shown as {shown}"
-    if in_full_view and backlog.most == 0 and (lag["value"] != 0 or verdict != "fine" and not is_recovering):
+    if in_full_view and backlog.most == 0 and (lag["value"] != 0 or verdict != "keeping-up" and not is_recovering):
         yield f"{group} has read everything, but it is shown as {shown}"
 
 

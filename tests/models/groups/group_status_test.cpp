@@ -1,0 +1,74 @@
+#include "models/diagnosis/group_status.h"
+#include "models/groups/group_table_model.h"
+#include "models/problems/problem.h"
+#include "tests/support/test_registry.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using models::Certainty;
+using models::diagnosis::Cause;
+using models::groups::lagTimeText;
+using models::problems::Problem;
+
+class GroupStatusTest : public QObject {
+    Q_OBJECT
+    models::session::Group m_group;
+
+    [[nodiscard]] QString statusFor(Cause cause, const Problem* problem = nullptr) const {
+        const models::diagnosis::Diagnosis diagnosis{.findings = {{.cause = cause}}, .takenMs = 5000};
+        const auto status = models::diagnosis::statusOf(m_group, diagnosis, problem);
+        return QStringList{status.name, status.label, status.state()}.join(u'|');
+    }
+
+private slots:
+    void init() {
+        m_group = {};
+        m_group.lag = 5600;
+        m_group.partitions.resize(2);
+    }
+
+    void anOpenProblemGivesTheWord() {
+        Problem problem{.kind = Problem::Kind::Behind};
+        QCOMPARE(statusFor(Cause::SlowMember, &problem), u"behind|falling behind|warning");
+        QCOMPARE(statusFor(Cause::None, &problem), u"behind|falling behind|warning");
+        problem = {.kind = Problem::Kind::Stalled, .isSevere = true};
+        QCOMPARE(statusFor(Cause::Stuck, &problem), u"stalled|stalled|error");
+        problem.recoveringSinceMs = 4000;
+        QCOMPARE(statusFor(Cause::None, &problem), u"stalled|recovering|warning");
+        problem.mutedUntilMs = 6000;
+        QCOMPARE(statusFor(Cause::None, &problem), u"stalled|recovering|off");
+    }
+
+    void withoutAProblemTheDiagnosisGivesIt() {
+        QCOMPARE(statusFor(Cause::None), u"keeping-up|keeping up|ok");
+        QCOMPARE(statusFor(Cause::Harmless), u"harmless|not urgent|ok");
+        QCOMPARE(statusFor(Cause::OpenTransaction), u"open-transaction|open transaction|error");
+    }
+
+    void unknownNeverLooksFine() {
+        QCOMPARE(statusFor(Cause::Unknown), u"unknown|not known yet|off");
+        m_group.lagCertainty = Certainty::atLeast(u"a topic is hidden"_s);
+        QCOMPARE(statusFor(Cause::None), u"unknown|unknown|off");
+        m_group.lagCertainty = Certainty::stale(1000, u"its coordinator has not answered"_s);
+        const Problem problem{.kind = Problem::Kind::Stalled, .isSevere = true};
+        QCOMPARE(statusFor(Cause::None, &problem), u"unknown|unknown|off");
+        QCOMPARE(statusFor(Cause::Unavailable, &problem), u"stalled|stalled|error");
+    }
+
+    void anOffsetPastTheEndIsNamed() {
+        m_group.lagCertainty = Certainty::atLeast(u"it lies beyond the end"_s);
+        m_group.partitions[1].isPastEnd = true;
+        QCOMPARE(statusFor(Cause::Unknown), u"past-end|past the end|warning");
+    }
+
+    void agesOfMessages() {
+        QCOMPARE(lagTimeText({12'900, {}}), u"12 s");
+        QCOMPARE(lagTimeText({195'000, Certainty::atLeast({})}), u"3 min");
+        QCOMPARE(lagTimeText({0, {}}), u"0 s");
+        QCOMPARE(lagTimeText({}), QString());
+    }
+};
+
+SAMSA_TEST(GroupStatusTest)
+#include "group_status_test.moc"
