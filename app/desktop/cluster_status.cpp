@@ -98,7 +98,7 @@ SidebarCluster remoteRow(const models::session::ClusterSession& session) {
     if (state == SessionState::Connected || state == SessionState::Stale)
         ui::shell::showHealth(row, session);
     row.summary = (row.production ? StatusText::tr("Production, %1") : StatusText::tr("Remote, %1")).arg(row.note);
-    if (row.production && (row.off || row.tone == Tone::Good))
+    if (row.needsProductionNote() && (row.off || row.tone == Tone::Good))
         row.note = StatusText::tr("production");
     return row;
 }
@@ -126,7 +126,9 @@ QList<ui::shell::SidebarSection> sidebarSections(Services& services, const ui::s
     const auto entries = pages.sidebarEntries();
     for (auto& section : sections) {
         for (SidebarCluster& row : section.clusters) {
-            if (const auto* session = services.session(row.key); session != nullptr && session->isProtected())
+            const auto* session = services.session(row.key);
+            row.isConnected = session != nullptr && session->state() == SessionState::Connected;
+            if (session != nullptr && session->isProtected())
                 row.lockIcon = session->isReadOnly() ? u"lock"_s : u"unlock"_s;
             if (const auto* watch = row.off ? nullptr : ui::overview::problemWatch(services, row.key))
                 ui::overview::showProblems(row, watch->attention());

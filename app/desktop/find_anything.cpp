@@ -35,7 +35,7 @@ QList<PaletteItem> topicsAndGroups(const ui::shell::MainWindow& window, models::
         const auto* session = services.session(cluster.key);
         if (session == nullptr)
             continue;
-        const QString where = cluster.production ? FindText::tr("%1 · production").arg(cluster.name) : cluster.name;
+        const QString where = cluster.nameWithRole();
         // A thing is found by its name, or by what it is and its name: "topic orders".
         const auto offer = [&](const QString& what, const QString& kind, const QString& name) {
             if ((items.size() < max || name == words) && ui::shell::paletteScore(what + u' ' + name, words) > 0)
@@ -94,6 +94,7 @@ void addPaletteSources(ui::shell::MainWindow& window, const ui::shell::PageRegis
         return items;
     });
     palette.setKeywords(u"help.show"_s, u"manual documentation docs guide"_s);
+    palette.setKeywords(u"go.place."_s + ui::shell::kAllClusters, u"problems health dashboard status"_s);
     palette.addCommands([&](const QString& words, int) { return traceOf(window.place().cluster, words); });
     palette.addCommands([&](const QString& words, int) {
         return words.isEmpty() ? QList<PaletteItem>() : ui::shell::commandsOfOtherPages(window, pages);

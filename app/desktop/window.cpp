@@ -63,7 +63,7 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     if (services.connections)
         commands.addConnection = [this] { m_connections->edit({}); };
     commands.startDemo = [this] { m_sample->start(); };
-    commands.allClustersPage = QStringLiteral("audit");
+    commands.pageWithoutCluster = QStringLiteral("audit");
     commands.homePage = QStringLiteral("welcome");
     commands.setAppearance = [this](const ui::shell::Preferences& preferences) {
         m_appearance.setChoice(ui::theme::choiceFromText(preferences.theme).value_or(ui::theme::Choice::System));

@@ -31,7 +31,7 @@ struct WindowCommands {
     /// It applies the theme and the text size. The window saves the preferences and sets the time zone.
     std::function<void(const Preferences& preferences)> setAppearance;
     std::function<void()> startDemo = {}; ///< If it is null, the command is not offered.
-    QString allClustersPage = {};         ///< The kind of the page that has something to show without a cluster, too.
+    QString pageWithoutCluster = {};      ///< The kind of the page that has something to show without a cluster, too.
     QString homePage = {};                ///< The kind of the page that is shown when there is no tab.
 };
 

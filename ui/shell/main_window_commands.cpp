@@ -67,7 +67,7 @@ void MainWindow::makeGoActions() {
             const QString cluster = place().cluster;
             const PageSpec* wanted = m_pages.find(kind);
             const PageSpec* listed = wanted->title.isEmpty() ? nullptr : m_pages.listedPageOf(*wanted, cluster);
-            if (!cluster.isEmpty() || kind == m_commands.allClustersPage)
+            if (!cluster.isEmpty() || kind == m_commands.pageWithoutCluster)
                 go({cluster, listed != nullptr ? listed->kind : kind, {}, {}});
             else
                 notify({tr("Choose a cluster first."), theme::Tone::Info});
@@ -80,6 +80,10 @@ void MainWindow::makeGoActions() {
                        .group = 2},
                       this);
     };
+    if (m_pages.find(kAllClusters) != nullptr)
+        add(
+            u"go.place."_s + kAllClusters, tr("All clusters"), Qt::CTRL | Qt::SHIFT | Qt::Key_A, 2,
+            [this] { go({{}, kAllClusters, {}, {}}); }, u"overview"_s);
     for (const PageSpec* spec : m_pages.sidebarEntries())
         addPlace(*spec, u"go"_s);
     assignPageKeys(m_actions, m_pages, {});
@@ -315,7 +319,7 @@ QList<PaletteItem> MainWindow::placesForPalette() {
     for (const auto& section : sections()) {
         for (const auto& cluster : section.clusters) {
             auto& items = cluster.key == here.cluster ? own : others;
-            const QString where = cluster.production ? tr("%1 · production").arg(cluster.name) : cluster.name;
+            const QString where = cluster.nameWithRole();
             for (const PageSpec* spec : m_pages.sidebarEntries())
                 items.append({.kind = tr("Go"),
                               .text = spec->title,

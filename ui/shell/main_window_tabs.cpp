@@ -295,7 +295,8 @@ void MainWindow::refreshStrip() {
         const SidebarCluster* cluster = m_sidebar->cluster(tab->cluster());
         const QString unknown = tab->cluster().isEmpty() ? u"Samsa"_s : tr("Unknown cluster");
         shown.append({tab->label(), tab->cluster(), cluster != nullptr ? cluster->name : unknown,
-                      cluster != nullptr ? cluster->lockIcon : QString()});
+                      cluster != nullptr ? cluster->lockIcon : QString(),
+                      cluster != nullptr ? ProblemBadge::of(cluster->problems) : ProblemBadge()});
     }
     m_strip->setTabs(shown, static_cast<int>(tabs().indexOf(currentTab())));
     m_actions.find(u"tab.reopen"_s)->setRefusal(m_tabs.canReopen() ? QString() : tr("No tab has been closed"));

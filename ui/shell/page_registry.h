@@ -69,6 +69,8 @@ inline const QString kAboutTopic = QStringLiteral("topic");
 inline const QString kTopicFamily = QStringLiteral("topic");
 inline const QString kTopicList = QStringLiteral("topics");   ///< The sidebar's entry for all pages about a topic.
 inline const QString kTopicHome = QStringLiteral("messages"); ///< The page on which a topic opens.
+/// The page that compares all clusters. Its Location has no cluster, and its tab stays open when it leads to one.
+inline const QString kAllClusters = QStringLiteral("clusters");
 
 /// All pages, in the order of the sidebar.
 class PageRegistry {

@@ -14,6 +14,9 @@ namespace ui::shell {
 namespace {
 
 constexpr int kShortestText = 44;
+constexpr int kBadgePadding = 5;
+constexpr int kBadgeIcon = 12;
+constexpr int kBadgeTextStart = kBadgePadding + kBadgeIcon + 3;
 
 /// It is -1 for a piece that is left out.
 int widthOfPiece(const Piece& piece, const theme::Theme& theme) {
@@ -26,6 +29,11 @@ int widthOfPiece(const Piece& piece, const theme::Theme& theme) {
         return theme::textWidth(theme.font(theme::Face::MonoSmall), piece.value) + 10;
     case Piece::Kind::Icon:
         return piece.value.isEmpty() ? -1 : piece.size;
+    case Piece::Kind::WarnBadge:
+    case Piece::Kind::BadBadge:
+        return piece.value.isEmpty()
+                   ? -1
+                   : kBadgeTextStart + theme::textWidth(theme.font(piece.face), piece.value) + kBadgePadding + 1;
     case Piece::Kind::Stretch:
         return -1;
     default:
@@ -41,6 +49,21 @@ void paintProgress(QPainter* painter, const QRect& box, double share, Qt::Layout
         return;
     const QRect done(track.topLeft(), QSize(std::max(5, qRound(track.width() * std::min(1.0, share))), track.height()));
     theme::drawBox(painter, QStyle::visualRect(direction, track, done), theme.accent, {}, 2.5);
+}
+
+void paintBadge(QPainter* painter, const Piece& piece, const QRect& box, Qt::LayoutDirection direction,
+                const theme::Theme& theme) {
+    const int height = theme.rowHeight() - 9;
+    const QRect pill(box.left(), box.top() + (box.height() - height) / 2, box.width(), height);
+    theme::drawBox(painter, pill, theme.panel, theme::mix(piece.color, theme.panel, 0.25), height / 2.0);
+    const QRect icon(pill.left() + kBadgePadding, pill.top(), kBadgeIcon, height);
+    theme::drawIcon(painter, QStyle::visualRect(direction, pill, icon),
+                    piece.kind == Piece::Kind::BadBadge ? QStringLiteral("failed") : QStringLiteral("warning"),
+                    piece.color);
+    painter->setPen(piece.color);
+    theme::drawLine(painter, theme.font(piece.face),
+                    QStyle::visualRect(direction, pill, pill.adjusted(kBadgeTextStart, 0, 0, 0)),
+                    Qt::AlignVCenter | Qt::AlignLeading, piece.value);
 }
 
 void paintPiece(QPainter* painter, const Piece& piece, const QRect& box, Qt::LayoutDirection direction,
@@ -64,6 +87,10 @@ void paintPiece(QPainter* painter, const Piece& piece, const QRect& box, Qt::Lay
         break;
     case Piece::Kind::Progress:
         paintProgress(painter, box, piece.share, direction, theme);
+        break;
+    case Piece::Kind::WarnBadge:
+    case Piece::Kind::BadBadge:
+        paintBadge(painter, piece, box, direction, theme);
         break;
     case Piece::Kind::Stretch:
         break;

@@ -9,7 +9,7 @@
 namespace ui::shell {
 
 struct Piece {
-    enum class Kind { Text, Icon, ClusterMark, KeyCap, Progress, Stretch };
+    enum class Kind { Text, Icon, ClusterMark, KeyCap, Progress, WarnBadge, BadBadge, Stretch };
     Kind kind = Kind::Text;
     QString value = {}; ///< The text, the icon's name or the cluster's key.
     QColor color = {};
@@ -30,7 +30,7 @@ struct Piece {
     static Piece stretch() { return {.kind = Kind::Stretch}; }
 };
 
-/// Texts and icons with an empty value take no room.
+/// Texts, icons and badges with an empty value take no room.
 struct PieceLine {
     QList<Piece> pieces;
     int gap = 6;

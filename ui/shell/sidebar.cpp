@@ -2,9 +2,12 @@
 
 #include "ui/shell/pieces.h"
 #include "ui/shell/sidebar_rows.h"
+#include "ui/shell/switcher_menu.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/style.h"
+#include "ui/theme/text_line.h"
 #include "ui/widgets/card.h"
+#include "ui/widgets/short_names.h"
 
 #include <QListView>
 #include <QMenu>
@@ -36,9 +39,9 @@ PieceLine lineOfRow(const SidebarRow& row, int width, const theme::Theme& t) {
     const Piece name = Piece::text(row.text, row.current ? Face::Medium : Face::Text, row.current ? t.ink : t.ink2, 1);
     const bool isTrouble = row.tone != theme::Tone::Neutral;
     const Piece note = Piece::text(row.note, Face::Small, isTrouble ? t.toneInk(row.tone) : t.ink3);
-    PieceLine line{
-        {Piece::icon(row.icon, row.current ? t.accent : t.ink2, row.isTopic ? 12 : 15), name, Piece::stretch(), note},
-        row.isTopic ? 7 : 8};
+    const Piece icon = row.isCluster ? Piece::mark(row.location.cluster, 15)
+                                     : Piece::icon(row.icon, row.current ? t.accent : t.ink2, row.isTopic ? 12 : 15);
+    PieceLine line{{icon, name, Piece::stretch(), note}, row.isTopic ? 7 : 8};
     // A note that does not fit shrinks to an icon, and trouble keeps its number. The tooltip has the words.
     if (line.width(t) > width - (row.isTopic ? kTopicIndent : 0) && !row.note.isEmpty()) {
         static const QRegularExpression number(u"\\d([\\d.,]*\\d)?"_s);
@@ -47,6 +50,19 @@ PieceLine lineOfRow(const SidebarRow& row, int width, const theme::Theme& t) {
             line.pieces.append(Piece::text(number.match(row.note).captured(), Face::Small, note.color));
     }
     return line;
+}
+
+/// Shortens the name in a row's `line` so that it can be told from those of the other rows.
+void shortenName(PieceLine& line, int width, const QList<SidebarRow>& rows, const theme::Theme& t) {
+    const int excess = line.width(t) - width;
+    if (excess <= 0)
+        return;
+    QStringList names;
+    for (const SidebarRow& row : rows)
+        names.append(row.text);
+    Piece& name = line.pieces[1];
+    const QFont font = t.font(name.face);
+    name.value = widgets::elidedApart(name.value, names, font, theme::textWidth(font, name.value) - excess);
 }
 
 /// The part of a row's `rect` in which a click opens what its note counts. It is empty if there is none.
@@ -120,6 +136,14 @@ theme::Tone troubleOf(const SidebarCluster& cluster) {
 
 } // namespace
 
+bool SidebarCluster::needsProductionNote() const {
+    return production && !name.contains(u"production", Qt::CaseInsensitive);
+}
+
+QString SidebarCluster::nameWithRole() const {
+    return needsProductionNote() ? Sidebar::tr("%1 · production").arg(name) : name;
+}
+
 class Sidebar::Model : public QAbstractListModel {
 public:
     using QAbstractListModel::QAbstractListModel;
@@ -179,7 +203,10 @@ public:
             option.state.testFlag(QStyle::State_MouseOver) &&
             badge.contains(m_view->viewport()->mapFromGlobal(QCursor::pos())))
             theme::drawBox(painter, badge, theme::mix(t.toneInk(row.tone), t.sunken, 0.14), {});
-        lineOfRow(row, box.width(), t).paint(painter, inner, option.direction, t);
+        PieceLine line = lineOfRow(row, box.width(), t);
+        if (row.isTopic || row.isCluster)
+            shortenName(line, inner.width(), m_model->rows(), t);
+        line.paint(painter, inner, option.direction, t);
         if (m_view->hasFocus() && m_view->currentIndex() == index)
             theme::drawFocusRing(painter, box, t);
         painter->restore();
@@ -190,7 +217,7 @@ private:
     QListView* m_view;
 };
 
-/// The card with the current cluster's name and state.
+/// The card with the current cluster's name and state. Its badge counts the problems of the other clusters.
 class Sidebar::Switcher : public widgets::Button {
 public:
     Switcher(QAction* action, QWidget* parent)
@@ -200,10 +227,14 @@ public:
         setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
         setContextMenuPolicy(Qt::CustomContextMenu);
     }
-    void set(const SidebarCluster& cluster) {
-        if (std::exchange(m_cluster, cluster) == cluster)
+    void set(const SidebarCluster& cluster, const ProblemBadge& elsewhere) {
+        if (cluster == m_cluster && elsewhere == m_elsewhere)
             return;
-        const QString state = cluster.stateText.isEmpty() ? cluster.summary : cluster.stateText;
+        m_cluster = cluster;
+        m_elsewhere = elsewhere;
+        QString state = cluster.stateText.isEmpty() ? cluster.summary : cluster.stateText;
+        if (elsewhere.count > 0)
+            state = Sidebar::tr("%1; %Ln problem(s) in other clusters", nullptr, elsewhere.count).arg(state);
         setAccessibleDescription(Sidebar::tr("%1: %2").arg(cluster.name, state));
         setToolTip(plainToolTip(accessibleDescription()));
         update();
@@ -219,7 +250,7 @@ protected:
         const int half = (height() - 12) / 2;
         const PieceLine name{{Piece::mark(m_cluster.key), Piece::text(m_cluster.name, theme::Face::Strong, t.ink, 1),
                               Piece::icon(m_cluster.lockIcon, t.ink2, 12), Piece::stretch(),
-                              Piece::icon(u"switch"_s, t.ink2, 12)},
+                              m_elsewhere.piece(t, u"+"_s), Piece::icon(u"switch"_s, t.ink2, 12)},
                              7,
                              9};
         name.paint(&painter, QRect(0, 7, width(), half), layoutDirection(), t);
@@ -233,6 +264,7 @@ protected:
 
 private:
     SidebarCluster m_cluster;
+    ProblemBadge m_elsewhere;
 };
 
 Sidebar::Sidebar(const PageRegistry& pages, WindowState& state, const QList<QAction*>& additions, QAction* find,
@@ -330,19 +362,38 @@ int Sidebar::topicRowsMax(const SidebarCluster& cluster) const {
     return std::max(kTopicRowsMin, room / heightOfRow({.isTopic = true}, t));
 }
 
+QList<SidebarCluster> Sidebar::allClusters() const {
+    QList<SidebarCluster> all;
+    for (const auto& section : m_sections)
+        all += section.clusters;
+    return all;
+}
+
+void Sidebar::refreshSwitcher() {
+    const QList<SidebarCluster> all = allClusters();
+    const bool showsAll = m_here.kind == kAllClusters;
+    SidebarCluster shown;
+    if (const SidebarCluster* current = cluster(m_here.cluster)) {
+        shown = *current;
+    } else {
+        const auto connected = std::ranges::count(all, true, &SidebarCluster::isConnected);
+        shown.name = showsAll ? tr("All clusters") : tr("No cluster");
+        shown.summary = showsAll ? tr("%1 of %2 connected").arg(connected).arg(all.size()) : tr("Choose one");
+    }
+    if (all.isEmpty())
+        shown.summary = tr("Add one to begin");
+    m_switcher->set(shown, showsAll ? ProblemBadge() : ProblemBadge::of(problemsOf(all, m_here.cluster)));
+}
+
 void Sidebar::refresh() {
+    refreshSwitcher();
     QList<SidebarRow> rows;
     if (const SidebarCluster* shown = cluster(m_here.cluster)) {
-        m_switcher->set(*shown);
         rows = sidebarRows(
             *shown, m_pages,
             {m_topics.pinned(shown->key), m_topics.recent(shown->key), m_topicSource, topicRowsMax(*shown)}, m_here);
-    } else {
-        const bool isEmpty = std::ranges::all_of(m_sections, [](const auto& each) { return each.clusters.isEmpty(); });
-        SidebarCluster none;
-        none.name = tr("No cluster");
-        none.summary = isEmpty ? tr("Add one to begin") : tr("Choose one");
-        m_switcher->set(none);
+    } else if (m_here.kind == kAllClusters) {
+        rows = allClustersRows(allClusters());
     }
     const Location before = m_model->rows().value(m_list->currentIndex().row()).location;
     m_model->set(rows);
@@ -387,7 +438,9 @@ void Sidebar::fillFoot() {
 
 void Sidebar::choose(const QModelIndex& index) {
     const SidebarRow row = m_model->rows().value(index.row()); // Going there replaces the rows.
-    if (!row.location.isEmpty())
+    if (row.isCluster)
+        emit clusterChosen(row.location.cluster);
+    else if (!row.location.isEmpty())
         emit chosen(row.location);
 }
 
@@ -432,7 +485,7 @@ void Sidebar::showRowMenu(const QPoint& position) {
     const SidebarRow row = m_model->rows().value(m_list->indexAt(position).row());
     const QPoint globalPosition = m_list->viewport()->mapToGlobal(position);
     if (!row.isTopic)
-        return showClusterMenu(m_here.cluster, globalPosition);
+        return showClusterMenu(row.isCluster ? row.location.cluster : m_here.cluster, globalPosition);
     QMenu* menu = newMenu(row.text);
     menu->addAction(isPinned(row.text) ? tr("Unpin") : tr("Pin"), this, [this, row] { togglePin(row.text); });
     for (const bool isButton : {false, true}) {
@@ -453,13 +506,21 @@ void Sidebar::showClusterMenu(const QString& key, const QPoint& globalPosition) 
 }
 
 void Sidebar::showSwitcher() {
-    QMenu* menu = newMenu(tr("Switch cluster"));
+    auto* menu = new SwitcherMenu(this);
+    menu->setAccessibleName(tr("Switch cluster"));
+    if (const auto all = allClusters(); !all.isEmpty() && m_pages.find(kAllClusters) != nullptr) {
+        QAction* action =
+            menu->addRow(theme::icon(u"overview"_s), tr("All clusters"), {}, ProblemBadge::of(problemsOf(all)));
+        connect(action, &QAction::triggered, this, [this] { emit chosen({{}, kAllClusters, {}, {}}); });
+        if (m_here.kind == kAllClusters)
+            menu->setActiveAction(action);
+    }
     for (const auto& section : std::as_const(m_sections)) {
         menu->addSeparator();
         for (const auto& one : section.clusters) {
-            const QString text = plainMenuText(one.name) + u'\t' + one.note;
-            QAction* action = menu->addAction(theme::clusterIcon(one.key), text, this,
-                                              [this, key = one.key] { emit clusterChosen(key); });
+            QAction* action =
+                menu->addRow(theme::clusterIcon(one.key), one.name, one.note, ProblemBadge::of(one.problems));
+            connect(action, &QAction::triggered, this, [this, key = one.key] { emit clusterChosen(key); });
             if (one.key == m_here.cluster)
                 menu->setActiveAction(action);
         }

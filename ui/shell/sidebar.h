@@ -33,7 +33,13 @@ struct SidebarCluster {
     QString summary = {};         ///< Below its name in the switcher: "Production, 6 brokers".
     QString lockIcon = {};        ///< "lock" or "unlock" for a protected cluster.
     QList<Problem> problems = {}; ///< The first of `places` counts them all.
+    bool isConnected = false;
     bool operator==(const SidebarCluster&) const = default;
+
+    /// Whether it is production, and its name does not say so.
+    [[nodiscard]] bool needsProductionNote() const;
+    /// "shop · production", or only the name.
+    [[nodiscard]] QString nameWithRole() const;
 };
 struct SidebarSection {
     QString title; ///< "On this machine"
@@ -84,6 +90,8 @@ private:
     class Model;
     class Delegate;
     class Switcher;
+    [[nodiscard]] QList<SidebarCluster> allClusters() const;
+    void refreshSwitcher();
     void fillFoot();
     [[nodiscard]] int topicRowsMax(const SidebarCluster& cluster) const;
     void showRowMenu(const QPoint& position);

@@ -1,5 +1,7 @@
 #include "ui/shell/sidebar_rows.h"
 
+#include "ui/shell/problem_badge.h"
+
 namespace ui::shell {
 
 using namespace Qt::StringLiterals;
@@ -104,6 +106,32 @@ QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry&
         overview.tone = problems.first().tone;
     }
     return rows;
+}
+
+QList<SidebarRow> allClustersRows(const QList<SidebarCluster>& clusters) {
+    const auto badge = ProblemBadge::of(problemsOf(clusters));
+    QList<SidebarRow> rows{{.text = Sidebar::tr("Overview"),
+                            .note = badge.words(),
+                            .icon = u"overview"_s,
+                            .location = {{}, kAllClusters, {}, {}},
+                            .tip = badge.words(),
+                            .tone = badge.tone,
+                            .current = true}};
+    for (const SidebarCluster& cluster : clusters)
+        rows.append({.text = cluster.name,
+                     .location = {cluster.key, cluster.places.value(0).location.kind, {}, {}},
+                     .tip = Sidebar::tr("%1: %2").arg(cluster.name, cluster.stateText),
+                     .startsSection = rows.size() == 1,
+                     .isCluster = true});
+    return rows;
+}
+
+QList<Problem> problemsOf(const QList<SidebarCluster>& clusters, const QString& except) {
+    QList<Problem> problems;
+    for (const SidebarCluster& cluster : clusters)
+        if (cluster.key != except)
+            problems += cluster.problems;
+    return problems;
 }
 
 } // namespace ui::shell

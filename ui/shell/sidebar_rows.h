@@ -15,7 +15,8 @@ struct SidebarRow {
     bool isTopic = false;
     bool startsSection = false;
     bool current = false;
-    Location counted = {}; ///< Where a click on the note leads. It is empty if the row itself shows what is counted.
+    Location counted = {};  ///< Where a click on the note leads. It is empty if the row itself shows what is counted.
+    bool isCluster = false; ///< It leads to the cluster of `location`, and shows its mark instead of an icon.
     bool operator==(const SidebarRow&) const = default;
 };
 
@@ -29,5 +30,9 @@ struct SidebarTopics {
 /// `here` is the place that the window shows. Its row is the current one.
 QList<SidebarRow> sidebarRows(const SidebarCluster& cluster, const PageRegistry& pages, const SidebarTopics& topics,
                               const Location& here);
+/// The rows beside the page of all clusters.
+QList<SidebarRow> allClustersRows(const QList<SidebarCluster>& clusters);
+/// The problems of all clusters but the one with the key `except`.
+QList<Problem> problemsOf(const QList<SidebarCluster>& clusters, const QString& except = {});
 
 } // namespace ui::shell

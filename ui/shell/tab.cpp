@@ -105,7 +105,7 @@ bool Tab::accepts(const Location& target, bool askedByPage) const {
     auto work = workByKind();
     if (target.cluster != m_cluster) {
         if (m_cluster.isEmpty())
-            return work.isEmpty();
+            return work.isEmpty() && historyAt(0).kind != kAllClusters;
         work.remove(target.kind); // The page takes its own work along.
         return askedByPage && work.isEmpty() && target.kind == historyAt(0).kind && !target.cluster.isEmpty();
     }

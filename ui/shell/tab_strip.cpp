@@ -45,7 +45,7 @@ public:
             const QString count =
                 folded ? TabStrip::tr("%n tab(s)", nullptr, item.hidden) : TabStrip::tr("%1 more").arg(item.hidden);
             return {{Piece::icon(tab.clusterIcon, t.ink, 12), Piece::text(tab.clusterName, Face::SmallStrong, t.ink, 1),
-                     Piece::text(item.hidden > 0 ? count : QString(), Face::Small, t.ink2),
+                     tab.clusterBadge.piece(t), Piece::text(item.hidden > 0 ? count : QString(), Face::Small, t.ink2),
                      Piece::icon(item.hidden > 0 ? u"chevron-down"_s : QString(), t.ink, 12)},
                     5,
                     10};
@@ -132,7 +132,8 @@ int TabStrip::groupSize(int first) const {
 
 TabStrip::Item TabStrip::measured(Item item) const {
     const auto& t = theme::of(this);
-    const int most = qRound((item.isLabel ? kLabelWidthMax : kTabWidthMax) * t.textScale);
+    const int ofBadge = PieceLine{{m_tabs[item.index].clusterBadge.piece(t)}, 0, 0}.width(t);
+    const int most = qRound(item.isLabel ? kLabelWidthMax * t.textScale + ofBadge : kTabWidthMax * t.textScale);
     item.width = std::min(most, Cell::line(*this, item, false).width(t));
     return item;
 }
@@ -150,9 +151,10 @@ QList<TabStrip::Item> TabStrip::itemsFor(int room) const {
     for (int first = 0; first < m_tabs.size(); first += groupSize(first)) {
         const int size = groupSize(first);
         const bool isOwn = shown >= first && shown < first + size;
-        if (!m_tabs[first].cluster.isEmpty() || size > 1)
+        const bool hasLabel = !m_tabs[first].cluster.isEmpty() || size > 1;
+        if (hasLabel)
             whole.append(measured({first, true}));
-        labels.append(measured({first, true, isOwn ? 0 : size}));
+        labels.append(hasLabel || isOwn ? measured({first, true, isOwn ? 0 : size}) : measured({first}));
         for (int i = first; i < first + size; ++i) {
             whole.append(measured({i}));
             if (isOwn)
@@ -201,6 +203,8 @@ void TabStrip::arrange() {
         QStringList words{items[i].isLabel ? tr("Tabs of %1").arg(tab.clusterName) : tab.label.title};
         if (!items[i].isLabel && !tab.label.note.isEmpty())
             words.append(tab.label.note);
+        if (items[i].isLabel && tab.clusterBadge.count > 0)
+            words.append(tab.clusterBadge.words());
         cell->setAccessibleName(words.join(u", "_s));
         cell->setAccessibleDescription(!items[i].isLabel && items[i].index == m_current
                                            ? tr("Current tab of %1").arg(tab.clusterName)

@@ -2,6 +2,7 @@
 // The tabs at the top of the window, grouped under the names and colors of their clusters. It only shows values and
 // reports clicks. Where room is short, other clusters fold into their labels, and then the remaining tabs get narrower.
 
+#include "ui/shell/problem_badge.h"
 #include "ui/shell/tab.h"
 
 namespace ui::shell {
@@ -11,6 +12,7 @@ struct StripTab {
     QString cluster;
     QString clusterName;
     QString clusterIcon; ///< "lock", "unlock" or empty.
+    ProblemBadge clusterBadge = {};
     bool operator==(const StripTab&) const = default;
 };
 

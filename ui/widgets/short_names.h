@@ -7,6 +7,8 @@
 
 #include <QStringList>
 
+class QFont;
+
 namespace ui::widgets {
 
 class ShortNames {
@@ -34,5 +36,9 @@ private:
     QString m_prefix; ///< It ends with a dot.
     QString m_suffix; ///< It begins with a dot.
 };
+
+/// Cuts `name` to `width` pixels so that what is left matches none of the other names of `all`, if that is possible. It
+/// prefers to drop the first words that it shares with another name.
+QString elidedApart(const QString& name, const QStringList& all, const QFont& font, int width);
 
 } // namespace ui::widgets

@@ -2,7 +2,10 @@
 #include "tests/support/test_registry.h"
 #include "tests/ui/shell/shell_rig.h"
 #include "ui/shell/header_bar.h"
+#include "ui/shell/problem_badge.h"
 #include "ui/theme/style.h"
+#include "ui/theme/text_line.h"
+#include "ui/widgets/short_names.h"
 
 #include <QApplication>
 #include <QListView>
@@ -91,6 +94,7 @@ private slots:
              .make = {},
              .about = kAboutTopic,
              .subTab = {u"send"_s, u"Import"_s, 1}});
+        add({.kind = kAllClusters, .title = {}, .make = {}});
         m_existing = u"a b c d e f g h i j k l"_s.split(u' ');
         m_problems.clear();
         m_rig->start();
@@ -172,6 +176,59 @@ private slots:
         QCOMPARE(click(u"e"_s, true), Rig::at("dev", "settings", "e"));
         QCOMPARE(click(u"e"_s, false), Rig::at("dev", "messages", "e"));
         QCOMPARE(click(u"Groups"_s, true), Rig::at("dev", "overview"));
+    }
+
+    void tabsAndTheSwitcherCountProblems() {
+        const auto problem = [](Tone tone) { return ui::shell::Problem{tone, {}, {}, {}, 0, {}, {}}; };
+        m_problems = {problem(Tone::Warn), problem(Tone::Bad)};
+        QCOMPARE(ui::shell::ProblemBadge::of(m_problems), (ui::shell::ProblemBadge{2, Tone::Bad}));
+        showClusters();
+        QVERIFY(std::ranges::any_of(m_rig->window->findChildren<QWidget*>(), [](const QWidget* each) {
+            return each->isVisible() && each->accessibleName() == u"Tabs of dev, 2 problem(s)";
+        }));
+        auto* switcher = m_rig->button(u"Switch cluster"_s);
+        QVERIFY(switcher->accessibleDescription().endsWith(u"2 problem(s) in other clusters"));
+        switcher->click();
+        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+        QVERIFY(menu != nullptr);
+        QCOMPARE(menu->actions().at(0)->text(), u"All clusters\t4 problem(s)"_s);
+        QCOMPARE(menu->actions().at(2)->text(), u"dev\t2 problem(s)"_s);
+        menu->actions().first()->trigger();
+        menu->close();
+        QCOMPARE(m_rig->window->place().toText(), u"samsa:/clusters"_s);
+        QCOMPARE(spoken(u"Overview"_s), u"Overview, 4 problem(s)"_s);
+    }
+
+    void theTabOfAllClustersStaysWhenItLeadsToOne() {
+        m_rig->run("go.place.clusters");
+        QTest::mouseClick(list()->viewport(), Qt::LeftButton, {}, list()->visualRect(row(u"prod"_s)).center());
+        QCOMPARE(m_rig->window->place(), Rig::at("prod", "overview"));
+        m_rig->run("go.place.clusters");
+        m_rig->page()->context().go(Rig::at("dev", "groups", "billing"));
+        QCOMPARE(m_rig->titles(), (QStringList{u"overview"_s, u"billing"_s, u"clusters"_s, u"overview"_s}));
+    }
+
+    void namesAreNotCutWhereTheyDiffer_data() {
+        QTest::addColumn<QString>("names");
+        QTest::newRow("the last word") << u"acme.orders.checkout-completed.v1 acme.orders.checkout-abandoned.v1"_s;
+        QTest::newRow("the last letter") << u"acme.orders.checkout-completed.v1 acme.orders.checkout-completed.v2"_s;
+        QTest::newRow("one is the start of another") << u"acme.orders.checkout-done acme.orders.checkout-done.DLT"_s;
+        QTest::newRow("no words")
+            << u"AcmeOrdersCheckoutCompletedEventsOfEurope AcmeOrdersCheckoutAbandonedEventsOfEurope"_s;
+        QTest::newRow("at both ends")
+            << u"eu.acme.orders.checkout.v1 eu.acme.orders.checkout.v2 us.acme.orders.checkout.v1"_s;
+    }
+    void namesAreNotCutWhereTheyDiffer() {
+        QFETCH(QString, names);
+        constexpr int kWidth = 130;
+        const QFont font = ui::theme::of(list()).font(ui::theme::Face::Text);
+        const QStringList all = names.split(u' ');
+        QStringList shown;
+        for (const QString& name : all) {
+            shown.append(ui::widgets::elidedApart(name, all, font, kWidth));
+            QVERIFY2(ui::theme::textWidth(font, shown.last()) <= kWidth, qPrintable(shown.last()));
+        }
+        QVERIFY2(shown.removeDuplicates() == 0, qPrintable(shown.join(u' ')));
     }
 
     void everyPageOfATopicLightsItsRow() {
