@@ -108,10 +108,37 @@ History::History(std::shared_ptr<store::Database> database, const Limits& limits
     });
 }
 
+void History::setReadOnly(const QString& cluster, bool readOnly) {
+    const std::scoped_lock lock(m_mutex);
+    if (readOnly) {
+        m_readOnly.insert(cluster);
+    } else if (m_readOnly.remove(cluster)) { // Another process has extended the series meanwhile.
+        m_database->run<void*>([archive = m_archive](Connection&) -> Result<void*> {
+            archive->dropCache();
+            return nullptr;
+        });
+    }
+}
+
+bool History::isReadOnly(const QString& cluster) const {
+    const std::scoped_lock lock(m_mutex);
+    return m_readOnly.contains(cluster);
+}
+
+QFuture<Result<void*>> History::write(const QString& cluster, std::function<Result<void>(Connection&)> work) {
+    return m_database->run<void*>(
+        [isWritable = !isReadOnly(cluster), work = std::move(work)](Connection& connection) -> Result<void*> {
+            if (isWritable)
+                TRY(work(connection));
+            return nullptr;
+        });
+}
+
 QFuture<Result<Extent>> History::claim(const QString& key, const QString& clusterId) {
+    const bool recordsId = !clusterId.isEmpty() && !isReadOnly(key);
     return transact<Extent>(
         *m_database, m_archive, [=](Archive& archive, Connection& c, Extent& extent) -> Result<void> {
-            if (!clusterId.isEmpty()) {
+            if (recordsId) {
                 const auto before = TRY(c.query("SELECT cluster_id FROM cluster WHERE key=?", {key}));
                 if (!before.isEmpty() && before.first().first().toString() != clusterId)
                     TRY(forgetAll(archive, c, key));
@@ -128,13 +155,17 @@ QFuture<Result<void*>> History::forget(const QString& cluster) {
 }
 
 QFuture<Result<void*>> History::append(const QString& cluster, const PiecesByKey& pieces) {
-    return transact<void*>(*m_database, m_archive,
-                           [=](Archive& archive, Connection& c, void*&) { return archive.append(c, cluster, pieces); });
+    const bool isWritable = !isReadOnly(cluster);
+    return transact<void*>(*m_database, m_archive, [=](Archive& archive, Connection& c, void*&) {
+        return isWritable ? archive.append(c, cluster, pieces) : Result<void>();
+    });
 }
 
 QFuture<Result<void*>> History::rewind(const QString& cluster, qint64 toMs) {
-    return transact<void*>(*m_database, m_archive,
-                           [=](Archive& archive, Connection& c, void*&) { return archive.rewind(c, cluster, toMs); });
+    const bool isWritable = !isReadOnly(cluster);
+    return transact<void*>(*m_database, m_archive, [=](Archive& archive, Connection& c, void*&) {
+        return isWritable ? archive.rewind(c, cluster, toMs) : Result<void>();
+    });
 }
 
 QFuture<Result<qint64>> History::prune(qint64 nowMs) {
@@ -166,17 +197,16 @@ QFuture<Result<QHash<QString, double>>> History::readWeights(const QString& clus
 }
 
 QFuture<Result<void*>> History::addEvents(const QString& cluster, const QList<PastEvent>& events) {
-    return m_database->run<void*>([cluster, events](Connection& connection) -> Result<void*> {
+    return write(cluster, [cluster, events](Connection& connection) {
         QList<QList<QVariant>> rows;
         for (const auto& e : events)
             rows.append({cluster, e.timeMs, known(e.kind), e.severity, e.broker, known(e.topic), known(e.group),
                          known(e.title), known(e.detail), e.sinceMs, e.onChart});
-        TRY(connection.transaction([&](Connection& c) {
+        return connection.transaction([&](Connection& c) {
             return c.executeEach("INSERT INTO event(cluster, time_ms, kind, severity, broker, topic, group_id, title, "
                                  "detail, since_ms, on_chart) VALUES(?,?,?,?,?,?,?,?,?,?,?)",
                                  rows);
-        }));
-        return nullptr;
+        });
     });
 }
 

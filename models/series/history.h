@@ -7,7 +7,9 @@
 #include "models/store/database.h"
 
 #include <QFuture>
+#include <QSet>
 #include <memory>
+#include <mutex>
 
 namespace models::series {
 
@@ -60,8 +62,14 @@ public:
     static Result<std::shared_ptr<History>> open(const QString& path) { return open(path, Limits()); }
     History(std::shared_ptr<store::Database> database, const Limits& limits);
 
-    /// For models/timeline, which keeps the tables `timeline` and `problem` in the same file.
+    /// Other folders read their tables of the same file through it. They change a cluster's rows through write().
     [[nodiscard]] const std::shared_ptr<store::Database>& database() const { return m_database; }
+    /// Queues `work`, unless the cluster is read-only.
+    QFuture<Result<void*>> write(const QString& cluster, std::function<Result<void>(store::Connection&)> work);
+    /// Only one process writes a cluster's past. In the others the cluster is read-only: what is queued from now on to
+    /// add to its past succeeds without any effect.
+    void setReadOnly(const QString& cluster, bool readOnly);
+    [[nodiscard]] bool isReadOnly(const QString& cluster) const;
 
     /// Records that the cluster behind `key` is `clusterId`, and forgets what another cluster left there. An empty ID
     /// keeps what is there. The answer says what is left.
@@ -89,6 +97,8 @@ public:
 private:
     std::shared_ptr<store::Database> m_database;
     std::shared_ptr<Archive> m_archive; ///< It is used on the database's thread only.
+    mutable std::mutex m_mutex;         ///< Guards m_readOnly.
+    QSet<QString> m_readOnly;
 };
 
 } // namespace models::series

@@ -58,13 +58,12 @@ Trail decodedTrail(const QJsonArray& steps) {
 
 QFuture<Result<void*>> saveTimeline(series::History& history, const QString& cluster,
                                     std::shared_ptr<const Timeline> timeline) {
-    return history.database()->run<void*>(
-        [cluster, timeline = std::move(timeline)](store::Connection& connection) -> Result<void*> {
+    return history.write(
+        cluster, [cluster, timeline = std::move(timeline)](store::Connection& connection) -> Result<void> {
             const QByteArray json = QJsonDocument(encoded(*timeline).toObject()).toJson(QJsonDocument::Compact);
             TRY(connection.execute("INSERT OR REPLACE INTO timeline(cluster, saved_ms, data) VALUES(?,?,?)",
                                    {cluster, timeline->nowMs, qCompress(json, kFastCompression)}));
-            TRY(connection.execute("DELETE FROM log_end WHERE cluster=?", {cluster}));
-            return nullptr;
+            return connection.execute("DELETE FROM log_end WHERE cluster=?", {cluster});
         });
 }
 

@@ -19,9 +19,9 @@
 
 namespace models::workbench {
 
-Services::Services(std::unique_ptr<secrets::Keychain> keychain, QObject* parent)
-    : QObject(parent)
-    , jobs(nullptr, 2) {
+Services::Services(std::unique_ptr<secrets::Keychain> keychain, Purpose purpose)
+    : jobs(nullptr, 2)
+    , m_purpose(std::move(purpose)) {
     secrets = std::make_unique<secrets::SecretService>(std::move(keychain),
                                                        store::stateDirectory() + QStringLiteral("/vault"));
     connect(secrets.get(), &secrets::SecretService::vaultChanged, this, [this] {
@@ -153,6 +153,8 @@ changes::ChangeService* Services::profileChanges() {
 session::ClusterSession* Services::session(const QString& key) {
     if (auto* known = m_sessions.value(key))
         return known;
+    if (!m_purpose.onlyKey.isEmpty() && key != m_purpose.onlyKey)
+        return nullptr;
     session::SessionConfig config;
     config.key = key;
     if (const QString name = localName(key); !name.isEmpty()) {
@@ -205,7 +207,8 @@ void Services::connectTo(const QString& key) {
     const auto* idle = session(key);
     if (idle == nullptr || idle->state() != session::SessionState::Idle)
         return;
-    changes(key); // It may have a throttle to remove.
+    if (m_purpose.isWindow)
+        changes(key); // It may have a throttle to remove.
     if (m_fetching.contains(key))
         return;
     if (const auto cluster = local.cluster(localName(key)))

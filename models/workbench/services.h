@@ -1,6 +1,6 @@
 #pragma once
-// Everything that the window is made of apart from its widgets, put together once. Use it on the interface thread. It
-// outlives the window.
+// Everything that the window is made of apart from its widgets, put together once. `samsa watch` uses it too. Use it on
+// the interface thread. It outlives the window.
 
 #include "models/alerts/saved_webhook.h"
 #include "models/audit/audit_log.h"
@@ -26,12 +26,18 @@
 
 namespace models::workbench {
 
+/// Who uses the services.
+struct Purpose {
+    bool isWindow = true; ///< Otherwise it is `samsa watch`, which gives way to the window and changes no cluster.
+    QString onlyKey = {}; ///< If it is set, no other cluster gets a session.
+};
+
 class Services : public QObject {
     Q_OBJECT
 public:
     /// If the database cannot be opened, the window works without connections and changes; databaseProblem says why.
     /// `keychain` is null if the desktop has none.
-    explicit Services(std::unique_ptr<models::secrets::Keychain> keychain = nullptr, QObject* parent = nullptr);
+    explicit Services(std::unique_ptr<models::secrets::Keychain> keychain = nullptr, Purpose purpose = {});
     ~Services() override;
 
     // A key is "local:NAME" or a connection's ID. These return null if there is no such cluster.
@@ -110,6 +116,7 @@ private:
     void followRegistry(const models::localcluster::LocalCluster& cluster);
     void addLocalEvent(const models::localcluster::LocalClusterEvent& event);
 
+    const Purpose m_purpose;
     Profile m_profile;
     QHash<QString, models::session::ClusterSession*> m_sessions;
     QHash<QString, models::changes::ChangeService*> m_changes;
