@@ -64,6 +64,11 @@ void Recorder::claim(const QString& clusterId) {
     flush();
 }
 
+void Recorder::claimAgain() {
+    m_claimed = false;
+    claim(QString(m_clusterId));
+}
+
 void Recorder::note(const PastEvent& event) {
     if (m_eventsWaiting.size() < 1000)
         m_eventsWaiting.append(event);

@@ -30,6 +30,8 @@ const QStringList& keepsNames() {
 constexpr int kEventsRestored = 500;
 /// The series are saved more often. After a crash, only the detail of partitions is this old.
 constexpr std::chrono::minutes kSaveTimelineEvery(10);
+/// A timeline that another process has saved on giving up its charge is at most this old.
+constexpr qint64 kHandOverMs = 30'000;
 
 QString keyOf(const client::ConfigResource& resource) { return QString::number(static_cast<int>(resource.kind)) + u':' + resource.name; }
 
@@ -109,6 +111,7 @@ void ClusterSession::setHistory(const std::shared_ptr<series::History>& history)
             m_poll->resumeFrom(m_timeline);
         return;
     }
+    history->setReadOnly(m_config.key, !m_writesHistory);
     auto* saving = new QTimer(this);
     connect(saving, &QTimer::timeout, this, &ClusterSession::saveTimeline);
     saving->start(kSaveTimelineEvery);
@@ -117,6 +120,23 @@ void ClusterSession::setHistory(const std::shared_ptr<series::History>& history)
         m_recorder->note(pastOf(event, isOnCharts(event)));
     connect(m_metrics, &series::MetricsStore::historyChanged, this, &ClusterSession::restoreEvents);
     claimHistory();
+}
+
+void ClusterSession::setWritesHistory(bool writes) {
+    if (std::exchange(m_writesHistory, writes) == writes || m_recorder == nullptr)
+        return;
+    const auto history = m_recorder->history();
+    if (!writes) {
+        m_recorder->flush();
+        saveTimeline();
+    }
+    history->setReadOnly(m_config.key, !writes);
+    if (!writes || !m_recorder->isClaimed())
+        return;
+    m_recorder->claimAgain();
+    m_problems->clear(); // The saved records replace those that this process has made of the same problems.
+    m_problems->attach(history, m_config.key);
+    readTimeline();
 }
 
 void ClusterSession::claimHistory() {
@@ -139,7 +159,8 @@ void ClusterSession::readTimeline() {
     task::then(timeline::readTimeline(*m_recorder->history(), m_config.key), this,
                [this](const Result<timeline::Timeline>& saved) {
                    m_past = Past::Read;
-                   if (saved && !saved->topics.isEmpty())
+                   // A process that was killed has left less than this one has seen beside it.
+                   if (saved && !saved->topics.isEmpty() && saved->nowMs > m_timeline->nowMs - kHandOverMs)
                        m_timeline = std::make_shared<const timeline::Timeline>(*saved);
                    if (m_poll)
                        m_poll->resumeFrom(m_timeline);

@@ -117,6 +117,9 @@ public:
     /// From now on the timeline, its series and the problems are kept there, and continue what was kept before. Call it
     /// once. Null says that there will be no history.
     void setHistory(const std::shared_ptr<series::History>& history);
+    /// While another process is in charge of the cluster, the history is only read. With false, everything is saved
+    /// first. With true, the session continues what the other process has saved.
+    void setWritesHistory(bool writes);
     /// For calls of pages and changes; null while Idle.
     [[nodiscard]] std::shared_ptr<client::ClusterHandle> handle() const { return m_handle; }
     /// The verdict on the current snapshots.
@@ -176,6 +179,7 @@ private:
     enum class Past { Unread, Reading, Read };
     Past m_past = Past::Unread; ///< Of the timeline in the history.
     bool m_eventsRestored = false;
+    bool m_writesHistory = true;
 };
 
 } // namespace models::session
