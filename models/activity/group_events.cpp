@@ -132,6 +132,8 @@ QString nameOf(GroupEvent::Kind kind) {
     switch (kind) {
     case GroupEvent::Kind::MembersChanged:
         return u"members-changed"_s;
+    case GroupEvent::Kind::ClusterChanged:
+        return u"cluster-changed"_s;
     case GroupEvent::Kind::OffsetsReset:
         return u"offsets-reset"_s;
     case GroupEvent::Kind::Skipped:

@@ -4,13 +4,28 @@
 
 #include "models/diagnosis/diagnosis.h"
 #include "models/problems/problem.h"
+#include "models/timeline/cluster_change.h"
 #include "models/timeline/timeline.h"
+
+namespace models::inventory {
+struct GroupScope;
+}
 
 namespace models::activity {
 
 struct GroupEvent {
-    /// The first three are changes, and the others are problems.
-    enum class Kind { MembersChanged, OffsetsReset, Skipped, Expired, Stalled, Stopped, Behind, Rebalancing };
+    /// The first four are changes, and the others are problems.
+    enum class Kind {
+        MembersChanged,
+        ClusterChanged,
+        OffsetsReset,
+        Skipped,
+        Expired,
+        Stalled,
+        Stopped,
+        Behind,
+        Rebalancing
+    };
     Kind kind = Kind::MembersChanged;
     qint64 timeMs = 0;
     qint64 untilMs = 0;         ///< When it ended. It is 0 for a problem that is open.
@@ -20,6 +35,7 @@ struct GroupEvent {
     QString detail = {};        ///< A sentence below that, which may be empty.
     QString clause = {};        ///< Of a change, it can follow "after": "its members were replaced".
     bool isReplacement = false; ///< Other members took the place of those that left, as in a deployment.
+    qint64 changeId = 0;        ///< ClusterChanged: the ID of its record.
     bool operator==(const GroupEvent&) const = default;
 
     [[nodiscard]] bool isChange() const { return kind <= Kind::Skipped; }
@@ -32,6 +48,8 @@ inline constexpr QStringView kUnknownMemberId = u"?";
 
 /// The group's changes of members and jumps of offsets, oldest first. Those that lie close together are one event.
 QList<GroupEvent> changesOf(const timeline::GroupState& group);
+/// Those of the cluster's changes that concern the group, whoever made them.
+QList<GroupEvent> changesOf(const inventory::GroupScope& group, const QList<timeline::ClusterChange>& changes);
 /// The changes together with the problems of this group, as far as they reach into [fromMs, toMs), oldest first.
 QList<GroupEvent> eventsOf(const QString& group, const QList<GroupEvent>& changes,
                            const QList<problems::Problem>& problems, qint64 fromMs, qint64 toMs);

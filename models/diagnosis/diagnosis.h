@@ -60,6 +60,7 @@ struct Finding {
     int broker = -1;
     /// Stuck: the consumer has crashed at that offset again and again, so the message is the likely cause.
     bool crashesAtMessage = false;
+    qint64 changeId = 0; ///< The change to the cluster that came just before and may be the cause, or 0.
     bool operator==(const Finding&) const = default;
 };
 

@@ -3,6 +3,7 @@
 // are plain values, so a history that was recorded on a real cluster can be replayed in a test.
 
 #include "models/base/certainty.h"
+#include "models/timeline/cluster_change.h"
 #include "models/timeline/timeline.h"
 
 #include <QJsonObject>
@@ -61,6 +62,8 @@ struct History : timeline::GroupState {
     qint64 offsetsRetentionMs = 0; ///< For how long Kafka keeps the offsets of a group without members, or 0.
     bool quotasAreKnown = false;
     bool seesTransactions = true; ///< False for the logins that only librdkafka supports.
+    /// The whole cluster's, with the newest first. They are not part of the JSON.
+    QList<timeline::ClusterChange> changes = {};
     bool operator==(const History&) const = default;
 };
 

@@ -70,6 +70,7 @@ Result<void> forgetAll(Archive& archive, Connection& connection, const QString& 
                            {cluster}));
     for (const char* sql : {"DELETE FROM event WHERE cluster=?", "DELETE FROM log_end WHERE cluster=?",
                             "DELETE FROM timeline WHERE cluster=?", "DELETE FROM problem WHERE cluster=?",
+                            "DELETE FROM inventory WHERE cluster=?", "DELETE FROM cluster_change WHERE cluster=?",
                             "DELETE FROM cluster WHERE key=?"})
         TRY(connection.execute(sql, {cluster}));
     return {};

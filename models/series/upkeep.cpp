@@ -50,6 +50,8 @@ Result<void> deleteOldRecords(Connection& connection, const History::Limits& lim
     const qint64 keptFromMs = nowMs - limits.keepMs;
     TRY(connection.execute("DELETE FROM log_end WHERE kept_ms<?", {nowMs - limits.logEndsKeepMs}));
     TRY(connection.execute("DELETE FROM timeline WHERE saved_ms<?", {keptFromMs}));
+    TRY(connection.execute("DELETE FROM inventory WHERE seen_ms<?", {keptFromMs}));
+    TRY(connection.execute("DELETE FROM cluster_change WHERE to_ms<?", {keptFromMs}));
     TRY(connection.execute("DELETE FROM event WHERE time_ms<?", {keptFromMs}));
     TRY(connection.execute("DELETE FROM event WHERE id IN (SELECT id FROM (SELECT id, row_number() OVER "
                            "(PARTITION BY cluster ORDER BY time_ms DESC) AS place FROM event) WHERE place>?)",

@@ -5,6 +5,7 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <algorithm>
 #include <utility>
 
 namespace models::session {
@@ -38,6 +39,7 @@ EventArea areaOf(EventKind kind) {
     case EventKind::QuorumLeaderMoved: return EventArea::Quorum;
     case EventKind::TopicCreated:
     case EventKind::TopicDeleted:
+    case EventKind::ClusterChanged:
     case EventKind::TopicHidden:
     case EventKind::TopicVisible:
     case EventKind::PartitionsAdded: return EventArea::Topics;
@@ -98,6 +100,8 @@ QString nameOf(EventKind kind) {
         return QStringLiteral("ProblemBegan");
     case EventKind::ProblemEnded:
         return QStringLiteral("ProblemEnded");
+    case EventKind::ClusterChanged:
+        return QStringLiteral("ClusterChanged");
     case EventKind::Note: return QStringLiteral("Note");
     }
     return QStringLiteral("Note");
@@ -148,30 +152,37 @@ void EventLog::add(Event event) {
 }
 
 EventTableModel::EventTableModel(EventLog* log, QObject* parent)
-    : SnapshotTableModel({{QStringLiteral("time"), tr("Time")}, {QStringLiteral("event"), tr("What happened")}, {QStringLiteral("detail"), tr("Details")},
-                             {QStringLiteral("since"), tr("After"), true}},
-          parent) {
+    : SnapshotTableModel({{QStringLiteral("time"), tr("Time")},
+                          {QStringLiteral("event"), tr("What happened")},
+                          {QStringLiteral("detail"), tr("Details")},
+                          {QStringLiteral("since"), tr("After"), true}},
+                         parent)
+    , m_log(log) {
     setCellFunction(cellOf);
     if (log == nullptr)
         return;
-    const auto take = [this, log] {
-        QList<Event> rows;
-        const auto& events = log->events();
-        for (auto i = events.size(); i-- > 0 && rows.size() < kRowsMax;)
-            rows.append(events[i]);
-        setRows(std::move(rows));
-    };
     // Events come in bursts (a broker dies and leads a hundred partitions): one look at them is enough.
-    connect(log, &EventLog::added, this, [this, take] {
-        if (std::exchange(m_taking, true))
-            return;
-        QMetaObject::invokeMethod(this, [this, take] {
-            m_taking = false;
-            take();
-        }, Qt::QueuedConnection);
+    connect(log, &EventLog::added, this, [this] {
+        if (!std::exchange(m_taking, true))
+            QMetaObject::invokeMethod(this, &EventTableModel::takeEvents, Qt::QueuedConnection);
     });
-    connect(log, &EventLog::restored, this, take);
-    take();
+    connect(log, &EventLog::restored, this, &EventTableModel::takeEvents);
+    takeEvents();
+}
+
+void EventTableModel::setChanges(const QList<Event>& changes) {
+    m_changes = changes;
+    takeEvents();
+}
+
+void EventTableModel::takeEvents() {
+    m_taking = false;
+    QList<Event> rows = m_changes;
+    if (m_log != nullptr)
+        std::ranges::reverse_copy(m_log->events(), std::back_inserter(rows));
+    // A problem is logged when it has lasted long enough, but it carries the time at which it began.
+    std::ranges::stable_sort(rows, std::greater(), &Event::wallMs);
+    setRows(rows.mid(0, kRowsMax));
 }
 
 QHash<int, QByteArray> EventTableModel::roleNames() const {
@@ -185,7 +196,9 @@ QHash<int, QByteArray> EventTableModel::roleNames() const {
     return names;
 }
 
-QString EventTableModel::keyOf(const Event& row) const { return QString::number(row.id); }
+QString EventTableModel::keyOf(const Event& row) const {
+    return nameOf(row.kind) + QString::number(row.id); // Changes have IDs of their own.
+}
 
 QVariant EventTableModel::cellOf(const Event& row, int column, int role) {
     switch (role) {
@@ -200,7 +213,7 @@ QVariant EventTableModel::cellOf(const Event& row, int column, int role) {
     case StateRole: return row.severity >= 2 ? QStringLiteral("error") : row.severity == 1 ? QStringLiteral("warning") : QStringLiteral("ok");
     case SortRole:
         if (column == TimeColumn)
-            return row.id;
+            return row.wallMs;
         if (column == SinceColumn)
             return row.sincePreviousMs;
         [[fallthrough]];

@@ -41,6 +41,7 @@ enum class EventKind {
     ConnectionBack,
     ProblemBegan,
     ProblemEnded,
+    ClusterChanged,
     Note,
 };
 /// The chips of the timeline filter.
@@ -93,12 +94,18 @@ public:
     enum ColumnIndex { TimeColumn, EventColumn, DetailColumn, SinceColumn };
     explicit EventTableModel(EventLog* log, QObject* parent = nullptr);
     QHash<int, QByteArray> roleNames() const override;
+    /// Shows these among the log's events. The changes to a cluster have records of their own, which the caller words.
+    void setChanges(const QList<Event>& changes);
 
 protected:
     QString keyOf(const Event& row) const override;
     static QVariant cellOf(const Event& row, int column, int role); ///< any thread
 
 private:
+    void takeEvents();
+
+    const EventLog* m_log;
+    QList<Event> m_changes;
     bool m_taking = false; ///< a look at the log is on its way
 };
 

@@ -64,6 +64,15 @@ const QList<Migration>& historyMigrations() {
                 PRIMARY KEY (cluster_id, kind, name)
             ) STRICT;
         )sql"},
+        {3, R"sql(
+            -- These two belong to models/inventory. A part is what was last seen of the topics, the ACLs, the quotas, or the settings of one topic or broker.
+            CREATE TABLE inventory (cluster TEXT NOT NULL, part TEXT NOT NULL, seen_ms INTEGER NOT NULL, data BLOB NOT NULL, PRIMARY KEY (cluster, part)) STRICT;
+            -- An ID is never given out again, because users name it to undo a change. Changes of one act are merged.
+            CREATE TABLE cluster_change (
+                id INTEGER PRIMARY KEY AUTOINCREMENT, cluster TEXT NOT NULL, act TEXT NOT NULL, to_ms INTEGER NOT NULL, data BLOB NOT NULL
+            ) STRICT;
+            CREATE INDEX cluster_change_by_time ON cluster_change(cluster, to_ms);
+        )sql"},
     };
     return all;
 }
