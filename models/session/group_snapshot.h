@@ -28,6 +28,8 @@ struct GroupPartition {
     bool isPastEnd = false;        ///< The committed offset lies beyond an end that was read after the commit.
     qint64 openTransactionAt = -1; ///< Where a transaction begins that `read_committed` cannot get past.
     qint64 deletedUnread = 0;      ///< The offsets that were deleted before the group read them.
+    qint64 unreadTimestampMs = 0;  ///< The timestamp of the oldest unread message, or 0.
+    bool unreadAtMost = false;     ///< Only that timestamp dates it, and it may have arrived much later.
     bool operator==(const GroupPartition&) const = default;
 
     /// The offset that the group reads next: its commit, or the first offset if it has none or that one was deleted.

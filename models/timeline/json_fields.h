@@ -28,13 +28,15 @@ struct Fields;
 
 SAMSA_FIELDS(client::TopicPartition, SAMSA_FIELD(topic), SAMSA_FIELD(partition));
 SAMSA_FIELDS(Availability, SAMSA_FIELD(broker), SAMSA_FIELD(downSinceMs));
+SAMSA_FIELDS(Sizing, SAMSA_FIELD(timeMs), SAMSA_FIELD(begin), SAMSA_FIELD(end), SAMSA_FIELD(bytes));
 SAMSA_FIELDS(Log, SAMSA_FIELD(ends), SAMSA_FIELD(slackMs), SAMSA_FIELD(leader), SAMSA_FIELD(underMinIsrSinceMs),
-             SAMSA_FIELD(bytes), SAMSA_FIELD(bytesPerOffset));
+             SAMSA_FIELD(bytes), SAMSA_FIELD(bytesPerOffset), SAMSA_FIELD(bytesPerNewOffset), SAMSA_FIELD(sizedFrom));
 SAMSA_FIELDS(TopicRecord, SAMSA_FIELD(id), SAMSA_FIELD(partitions), SAMSA_FIELD(countedUntilMs));
 SAMSA_FIELDS(Progress, SAMSA_FIELD(partition), SAMSA_FIELD(commits), SAMSA_FIELD(hasCommit), SAMSA_FIELD(position),
              SAMSA_FIELD(lag), SAMSA_FIELD(clearMs), SAMSA_FIELD(unreadSinceMs), SAMSA_FIELD(deletedUnread),
              SAMSA_FIELD(transactionAt), SAMSA_FIELD(memberId), SAMSA_FIELD(ownerSinceMs), SAMSA_FIELD(resetMs),
-             SAMSA_FIELD(resetBy), SAMSA_FIELD(resets), SAMSA_FIELD(reading), SAMSA_FIELD(pastEnds));
+             SAMSA_FIELD(resetBy), SAMSA_FIELD(resets), SAMSA_FIELD(reading), SAMSA_FIELD(unreadTimestampMs),
+             SAMSA_FIELD(hasEpoch), SAMSA_FIELD(pastEnds));
 SAMSA_FIELDS(Jump, SAMSA_FIELD(kind), SAMSA_FIELD(timeMs), SAMSA_FIELD(partition), SAMSA_FIELD(from), SAMSA_FIELD(to));
 SAMSA_FIELDS(Run, SAMSA_FIELD(fromMs), SAMSA_FIELD(toMs), SAMSA_FIELD(pauseMs), SAMSA_FIELD(caughtUp));
 SAMSA_FIELDS(Member, SAMSA_FIELD(id), SAMSA_FIELD(clientId), SAMSA_FIELD(instanceId), SAMSA_FIELD(host),

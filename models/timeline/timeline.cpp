@@ -104,7 +104,7 @@ void Timeline::shift(qint64 byMs) {
     for (auto& topic : topics) {
         move.times(topic.countedUntilMs);
         for (auto& log : topic.partitions) {
-            move.times(log.leader.downSinceMs, log.underMinIsrSinceMs);
+            move.times(log.leader.downSinceMs, log.underMinIsrSinceMs, log.sizedFrom.timeMs);
             log.ends.shift(byMs);
         }
     }

@@ -33,6 +33,15 @@ struct Availability {
     bool operator==(const Availability&) const = default;
 };
 
+/// A partition's size, with the offsets that it had then.
+struct Sizing {
+    qint64 timeMs = 0;
+    qint64 begin = 0;
+    qint64 end = 0;
+    qint64 bytes = 0;
+    bool operator==(const Sizing&) const = default;
+};
+
 /// What is true of a partition for every group that reads it.
 struct Log {
     Trail ends = {};
@@ -40,7 +49,9 @@ struct Log {
     Availability leader = {};
     qint64 underMinIsrSinceMs = 0;
     qint64 bytes = -1;
-    double bytesPerOffset = -1;
+    double bytesPerOffset = -1;    ///< The mean of the whole log.
+    double bytesPerNewOffset = -1; ///< The mean of what was written lately.
+    Sizing sizedFrom = {};         ///< Where the next such mean begins.
     bool operator==(const Log&) const = default;
 };
 
@@ -74,6 +85,10 @@ struct Progress {
     Trail reading = {};
     /// Where the partition ended before Samsa watched, by message timestamps.
     Trail pastEnds = {};
+    /// The timestamp of the oldest unread message, if it was read. Retention goes by it, but it may be far older than
+    /// `unreadSinceMs`.
+    qint64 unreadTimestampMs = 0;
+    bool hasEpoch = false; ///< The last commit named the leader's epoch.
     bool operator==(const Progress&) const = default;
 };
 
