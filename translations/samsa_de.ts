@@ -29697,7 +29697,7 @@
     <translation>Ganzes Topic verwenden</translation></message>
 </context>
 <context>
-  <name>ui::replay::EditsPanel</name>
+  <name>ui::sending::EditsPanel</name>
   <message><source>%1 is new: these messages do not have it yet.</source>
     <translation>%1 ist neu: Diese Nachrichten enthalten es noch nicht.</translation></message>
   <message><source>%1: %2.</source>
@@ -29934,7 +29934,7 @@
     <translation>Partition %1, Offset %2</translation></message>
 </context>
 <context>
-  <name>ui::replay::PartitionerField</name>
+  <name>ui::sending::PartitionerField</name>
   <message><source>/s</source>
     <translation>/s</translation></message>
   <message><source>Detect from keys</source>
@@ -29955,7 +29955,7 @@
     <translation>Die Höchstzahl der Nachrichten pro Sekunde. Sie können sie während des Sendens ändern.</translation></message>
 </context>
 <context>
-  <name>ui::replay::PlanCard</name>
+  <name>ui::sending::PlanCard</name>
   <message><source>Plan</source>
     <translation>Plan</translation></message>
   <message><source>Result</source>
@@ -30112,7 +30112,7 @@
     <translation>unbekannt</translation></message>
 </context>
 <context>
-  <name>ui::replay::TargetTopicField</name>
+  <name>ui::sending::TargetTopicField</name>
   <message><source>Create topic</source>
     <translation>Topic erstellen</translation></message>
   <message><source>New topic</source>

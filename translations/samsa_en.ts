@@ -1125,7 +1125,7 @@
     <translation><numerusform>%n more topic</numerusform><numerusform>%n more topics</numerusform></translation></message>
 </context>
 <context>
-  <name>ui::replay::EditsPanel</name>
+  <name>ui::sending::EditsPanel</name>
   <message numerus="yes"><source>%n message(s) cannot be changed like this.</source>
     <translation><numerusform>%n message cannot be changed like this.</numerusform><numerusform>%n messages cannot be changed like this.</numerusform></translation></message>
   <message numerus="yes"><source>Preview of %n message(s).</source>

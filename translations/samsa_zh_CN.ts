@@ -29697,7 +29697,7 @@
     <translation>使用整个主题</translation></message>
 </context>
 <context>
-  <name>ui::replay::EditsPanel</name>
+  <name>ui::sending::EditsPanel</name>
   <message><source>%1 is new: these messages do not have it yet.</source>
     <translation>%1 是新增的：这些消息中还没有它。</translation></message>
   <message><source>%1: %2.</source>
@@ -29934,7 +29934,7 @@
     <translation>分区 %1，偏移量 %2</translation></message>
 </context>
 <context>
-  <name>ui::replay::PartitionerField</name>
+  <name>ui::sending::PartitionerField</name>
   <message><source>/s</source>
     <translation>/秒</translation></message>
   <message><source>Detect from keys</source>
@@ -29955,7 +29955,7 @@
     <translation>每秒最多发送的消息数。发送过程中也可以更改。</translation></message>
 </context>
 <context>
-  <name>ui::replay::PlanCard</name>
+  <name>ui::sending::PlanCard</name>
   <message><source>Plan</source>
     <translation>计划</translation></message>
   <message><source>Result</source>
@@ -30112,7 +30112,7 @@
     <translation>未知</translation></message>
 </context>
 <context>
-  <name>ui::replay::TargetTopicField</name>
+  <name>ui::sending::TargetTopicField</name>
   <message><source>Create topic</source>
     <translation>创建主题</translation></message>
   <message><source>New topic</source>

@@ -26,6 +26,7 @@ add_subdirectory(messages)
 add_subdirectory(connections)
 add_subdirectory(localcluster)
 add_subdirectory(compose)
+add_subdirectory(sending)
 add_subdirectory(replay)
 add_subdirectory(deadletters)
 add_subdirectory(alerts)
@@ -51,6 +52,6 @@ list(TRANSFORM features APPEND /page_specs.cpp OUTPUT_VARIABLE specs)
 list(TRANSFORM features PREPEND ui_ OUTPUT_VARIABLE libraries)
 samsa_ui_library(ui_page_specs SOURCES ${specs} LINKS models_workbench ${libraries})
 
-samsa_cold(ui_page_specs ui_access ui_audit ui_changes ui_compose ui_masking ui_query ui_connections ui_groups ui_localcluster ui_overview ui_replay ui_schemas
+samsa_cold(ui_page_specs ui_access ui_audit ui_changes ui_compose ui_masking ui_query ui_connections ui_groups ui_localcluster ui_overview ui_replay ui_sending ui_schemas
   ui_settings ui_shell ui_topics)
 samsa_warm(ui_charts ui_deadletters ui_theme ui_widgets)

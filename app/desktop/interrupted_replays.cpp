@@ -11,7 +11,7 @@
 #include "models/replay/resume.h"
 #include "models/replay/send_messages.h"
 #include "ui/changes/plan_view.h"
-#include "ui/replay/replay_task.h"
+#include "ui/sending/replay_task.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/many.h"
 #include "ui/widgets/plan_dialog.h"
@@ -43,7 +43,7 @@ bool hasState(const QList<replay::StoredReplay>& copy, ReplayState state) {
 }
 
 /// A continued replay has no page, so its row among the running tasks has the controls.
-ui::shell::Task continuedTask(const std::shared_ptr<ui::replay::ReplayTask>& replay) {
+ui::shell::Task continuedTask(const std::shared_ptr<ui::sending::ReplayTask>& replay) {
     const bool isPaused = replay->context->control.paused();
     return {replay->plan.title,
             isPaused ? InterruptedReplays::tr("paused") : InterruptedReplays::tr("running"),
@@ -314,7 +314,7 @@ void InterruptedReplays::plan(const Copy& copy, bool startOver) {
                         m_interrupted.removeIf(
                             [&copy](const Copy& each) { return each.first().id == copy.first().id; });
                         m_continued.removeIf([](const auto& each) { return each.expired(); });
-                        m_continued.append(ui::replay::startReplayTask(service, plan, m_main, [self = QPointer(this)] {
+                        m_continued.append(ui::sending::startReplayTask(service, plan, m_main, [self = QPointer(this)] {
                             if (self)
                                 self->look();
                         }));

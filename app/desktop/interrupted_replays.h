@@ -7,7 +7,7 @@
 #include "models/workbench/services.h"
 #include "ui/shell/main_window.h"
 
-namespace ui::replay {
+namespace ui::sending {
 struct ReplayTask;
 }
 
@@ -39,7 +39,7 @@ private:
     models::workbench::Services& m_services;
     ui::shell::MainWindow& m_main;
     QList<Copy> m_interrupted;
-    QList<std::weak_ptr<ui::replay::ReplayTask>> m_continued;
+    QList<std::weak_ptr<ui::sending::ReplayTask>> m_continued;
     QPointer<QObject> m_waiting; ///< Waits for a cluster to connect.
     bool m_notified = false;
 };

@@ -2,8 +2,8 @@
 
 #include "models/base/future_then.h"
 #include "models/base/task.h"
-#include "ui/replay/edits_panel.h"
-#include "ui/replay/form_parts.h"
+#include "ui/sending/edits_panel.h"
+#include "ui/sending/form_parts.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/dialog.h"
@@ -40,12 +40,12 @@ RepairChoice::RepairChoice(Resending* resending, QWidget* parent)
     : QWidget(parent)
     , m_resending(resending)
     , m_box(new QComboBox(this))
-    , m_edits(replay::wrappedLabel({}, this, theme::Face::Mono)) {
+    , m_edits(sending::wrappedLabel({}, this, theme::Face::Mono)) {
     m_box->setAccessibleName(tr("Repair"));
-    replay::limitWidth(m_box);
+    sending::limitWidth(m_box);
     auto* edit = widgets::localAction(this, tr("Edit…"), [this] { openEditor(); });
     edit->setToolTip(tr("Change a field, the key or a header of every message"));
-    auto* row = replay::controlRow();
+    auto* row = sending::controlRow();
     row->addWidget(m_box, 1);
     row->addWidget(new widgets::Button(edit, theme::ButtonKind::Normal, this));
     auto* column = new QVBoxLayout(this);
@@ -101,8 +101,8 @@ void RepairChoice::use(const Repair& repair) {
     showRepair();
 }
 
-replay::EditsPanel* RepairChoice::makeEditsPanel(QWidget* parent) {
-    auto* panel = new replay::EditsPanel(parent);
+sending::EditsPanel* RepairChoice::makeEditsPanel(QWidget* parent) {
+    auto* panel = new sending::EditsPanel(parent);
     const auto& edits = m_resending->choices().repair.edits;
     panel->setEdits(edits.isEmpty() ? QList{models::replay::Edit()} : edits);
     panel->setPreview([resending = QPointer(m_resending), panel]() -> std::optional<models::replay::Order> {

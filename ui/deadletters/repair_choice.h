@@ -12,7 +12,7 @@ namespace ui::widgets {
 class Dialog;
 class PlainLabel;
 } // namespace ui::widgets
-namespace ui::replay {
+namespace ui::sending {
 class EditsPanel;
 }
 
@@ -28,7 +28,7 @@ private:
     void showRepair();
     void use(const Repair& repair);
     void openEditor();
-    replay::EditsPanel* makeEditsPanel(QWidget* parent);
+    sending::EditsPanel* makeEditsPanel(QWidget* parent);
     void saveAndUse(const Repair& repair, widgets::Dialog* editor);
     void removeSaved(qint64 id, widgets::Dialog* editor);
 

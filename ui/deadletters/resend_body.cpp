@@ -4,8 +4,8 @@
 #include "models/operations/harm.h"
 #include "ui/changes/plan_view.h"
 #include "ui/deadletters/repair_choice.h"
-#include "ui/replay/form_parts.h"
-#include "ui/replay/replay_text.h"
+#include "ui/sending/form_parts.h"
+#include "ui/sending/replay_text.h"
 #include "ui/shell/error_text.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
@@ -59,9 +59,9 @@ void clearLines(QWidget* box) {
 
 void addLine(QWidget* box, const QString& text, const QString& button, const std::function<void()>& pressed) {
     auto* line = new QWidget(box);
-    auto* row = replay::controlRow();
+    auto* row = sending::controlRow();
     line->setLayout(row);
-    row->addWidget(replay::wrappedLabel(text, line, theme::Face::Text, theme::Ink::Primary), 1);
+    row->addWidget(sending::wrappedLabel(text, line, theme::Face::Text, theme::Ink::Primary), 1);
     auto* action = widgets::localAction(line, button, pressed);
     action->setToolTip(text);
     row->addWidget((new widgets::Button(action, theme::ButtonKind::Quiet, line))->small());
@@ -81,7 +81,7 @@ widgets::PlanText textOfPlan(const Resending& resending) {
     } else if (letters.sent.count == 0 && !letters.leftOut.isEmpty()) {
         text.headline = ResendBody::tr("Nothing will be sent.");
     } else if (!resending.parts().isEmpty()) {
-        text = replay::refusedText(resending.parts(), plan.error());
+        text = sending::refusedText(resending.parts(), plan.error());
     } else if (!plan.error().isEmpty()) {
         (resending.letterCount() == 0 ? text.consequences : text.losses).append(plan.error());
     } else {
@@ -95,7 +95,7 @@ widgets::PlanText textOfPlan(const Resending& resending) {
 }
 
 widgets::PlanText textOfRun(const Resending& resending) {
-    const replay::ReplayTask& task = *resending.task();
+    const sending::ReplayTask& task = *resending.task();
     if (!task.outcome)
         return {.headline = task.plan.headline};
     if (!*task.outcome)
@@ -137,7 +137,7 @@ ResendBody::ResendBody(Resending* resending, QWidget* parent)
     , m_rest(new widgets::PlanBody(this))
     , m_leftOut(new SunkenLines(this))
     , m_outcomes(new SunkenLines(this))
-    , m_keys(replay::wrappedLabel({}, this, theme::Face::Mono, theme::Ink::Primary)) {
+    , m_keys(sending::wrappedLabel({}, this, theme::Face::Mono, theme::Ink::Primary)) {
     m_column->setContentsMargins({});
     m_column->setSpacing(12);
     m_column->addWidget(m_top);
@@ -155,7 +155,7 @@ QWidget* ResendBody::addRow(const QString& title, QWidget* content) {
     label->setMinimumWidth(std::max(label->sizeHint().width(), theme::scaled(this, kRowTitleWidth)));
     if (content != m_keys)
         label->setMinimumHeight(theme::kFieldHeight);
-    auto* row = replay::controlRow();
+    auto* row = sending::controlRow();
     line->setLayout(row);
     row->addWidget(label, 0, Qt::AlignTop);
     row->addWidget(content, 1);
@@ -164,7 +164,7 @@ QWidget* ResendBody::addRow(const QString& title, QWidget* content) {
 }
 
 void ResendBody::makeOptions() {
-    m_rate = replay::rateField(this);
+    m_rate = sending::rateField(this);
     m_rate->setValue(m_resending->choices().messagesPerSecond);
     m_rateRow = addRow(tr("Rate"), m_rate);
     m_keepTimestamps = new QCheckBox(tr("Keep timestamps"), this);
@@ -257,10 +257,10 @@ void ResendBody::showRun() {
         return;
     const Outcome worst = worstOf((*outcomes)->counts);
     auto* line = new QWidget(m_outcomes);
-    auto* row = replay::controlRow();
+    auto* row = sending::controlRow();
     line->setLayout(row);
-    row->addWidget(replay::iconMark(iconOf(worst), inkOf(worst), line), 0, Qt::AlignTop);
-    auto* text = replay::wrappedLabel(describe(**outcomes), line, theme::Face::Medium, inkOf(worst));
+    row->addWidget(sending::iconMark(iconOf(worst), inkOf(worst), line), 0, Qt::AlignTop);
+    auto* text = sending::wrappedLabel(describe(**outcomes), line, theme::Face::Medium, inkOf(worst));
     text->setAccessibleDescription(titleOf(worst));
     row->addWidget(text, 1);
     m_outcomes->layout()->addWidget(line);

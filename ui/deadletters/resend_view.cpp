@@ -3,8 +3,8 @@
 #include "models/base/format.h"
 #include "ui/changes/plan_view.h"
 #include "ui/deadletters/resend_body.h"
-#include "ui/replay/form_parts.h"
-#include "ui/replay/plan_card.h"
+#include "ui/sending/form_parts.h"
+#include "ui/sending/plan_card.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/flow_layout.h"
 #include "ui/widgets/label.h"
@@ -57,7 +57,7 @@ ResendView::ResendView(Resending* resending, QWidget* frame)
 }
 
 ResendView* ResendView::inCard(Resending* resending, QWidget* parent) {
-    auto* card = new replay::PlanCard(parent);
+    auto* card = new sending::PlanCard(parent);
     auto* view = new ResendView(resending, card);
     card->replaceBody(view->m_body);
     card->footer()->addWidget(view->m_foot);
@@ -103,10 +103,10 @@ void ResendView::remove() {
 
 void ResendView::makeFoot() {
     m_lock = new QWidget(m_foot);
-    auto* row = replay::controlRow();
+    auto* row = sending::controlRow();
     m_lock->setLayout(row);
     row->addWidget(
-        replay::wrappedLabel(
+        sending::wrappedLabel(
             tr("This is a preview: %1 is read-only until you unlock it.").arg(m_resending->cluster().session->name()),
             m_lock, theme::Face::Medium, theme::Ink::Info),
         1);
@@ -114,7 +114,7 @@ void ResendView::makeFoot() {
         row->addWidget(new widgets::Button(unlock, tr("Unlock…"), theme::ButtonKind::Normal, m_lock));
     m_consent = new widgets::PlanConsent(m_foot);
     connect(m_consent, &widgets::PlanConsent::changed, this, &ResendView::followButtons);
-    m_progressText = replay::wrappedLabel({}, m_foot);
+    m_progressText = sending::wrappedLabel({}, m_foot);
     m_progress = new QProgressBar(m_foot);
     m_progress->setRange(0, kRunSteps);
     m_progress->setTextVisible(false);

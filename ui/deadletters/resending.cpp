@@ -23,7 +23,7 @@ QString refusalText(const models::Error& error) {
 }
 } // namespace
 
-Resending::Resending(shell::PageContext& context, const replay::Endpoint& cluster,
+Resending::Resending(shell::PageContext& context, const sending::Endpoint& cluster,
                      std::shared_ptr<models::store::Database> database, QObject* parent)
     : QObject(parent)
     , m_context(context)
@@ -175,7 +175,7 @@ void Resending::send() {
     if (m_stage != Stage::Planned)
         return;
     m_leftOut = leftOutByPlan();
-    m_task = replay::startReplayTask(m_cluster.changes, withHarmsAllowed(*m_plan), m_context, [self = QPointer(this)] {
+    m_task = sending::startReplayTask(m_cluster.changes, withHarmsAllowed(*m_plan), m_context, [self = QPointer(this)] {
         if (self)
             self->takeEnd();
     });

@@ -4,8 +4,8 @@
 
 #include "models/replay/edits.h"
 #include "ui/deadletters/ticks.h"
-#include "ui/replay/replay_task.h"
-#include "ui/replay/replay_tools.h"
+#include "ui/sending/replay_task.h"
+#include "ui/sending/replay_tools.h"
 
 class QTimer;
 
@@ -33,7 +33,7 @@ public:
     static constexpr int kTrialMessages = 10;
     enum class Stage { Closed, Planning, Planned, Refused, Running, Ended };
 
-    Resending(shell::PageContext& context, const replay::Endpoint& cluster,
+    Resending(shell::PageContext& context, const sending::Endpoint& cluster,
               std::shared_ptr<models::store::Database> database, QObject* parent);
     ~Resending() override;
 
@@ -56,7 +56,7 @@ public:
     /// The order with these edits, as it is planned and previewed.
     [[nodiscard]] models::replay::Order orderWith(const QList<models::replay::Edit>& edits) const;
     [[nodiscard]] shell::PageContext& context() const { return m_context; }
-    [[nodiscard]] const replay::Endpoint& cluster() const { return m_cluster; }
+    [[nodiscard]] const sending::Endpoint& cluster() const { return m_cluster; }
     [[nodiscard]] const std::shared_ptr<models::store::Database>& database() const { return m_database; }
     [[nodiscard]] Stage stage() const { return m_stage; }
     [[nodiscard]] qint64 letterCount() const { return models::replay::offsetCountOf(m_letters); }
@@ -67,7 +67,7 @@ public:
     [[nodiscard]] const QList<models::replay::Prepared>& parts() const { return m_parts; }
     [[nodiscard]] models::deadletters::LetterPlan letters() const;
     /// The run, in the stages Running and Ended.
-    [[nodiscard]] const replay::ReplayTask* task() const { return m_task.get(); }
+    [[nodiscard]] const sending::ReplayTask* task() const { return m_task.get(); }
     /// Whether the letters belong to a run that is at work or can be continued.
     [[nodiscard]] bool hasUnfinishedRun() const;
     /// It is empty until the outcomes of the run have been asked for.
@@ -88,7 +88,7 @@ private:
     void takeEnd();
 
     shell::PageContext& m_context;
-    const replay::Endpoint m_cluster;
+    const sending::Endpoint m_cluster;
     const std::shared_ptr<models::store::Database> m_database;
     QTimer* m_delay;
     Stage m_stage = Stage::Closed;
@@ -99,7 +99,7 @@ private:
     std::shared_ptr<models::replay::ReplayContext> m_planning; ///< The plan of any other context is dropped.
     std::expected<models::operations::Plan, QString> m_plan = std::unexpected(QString());
     QList<models::replay::Prepared> m_parts;
-    std::shared_ptr<replay::ReplayTask> m_task;
+    std::shared_ptr<sending::ReplayTask> m_task;
     std::optional<models::Result<models::deadletters::RunOutcomes>> m_outcomes;
     bool m_isReadingOutcomes = false;
     bool m_needsOutcomes = false; ///< They were asked for while an earlier question was under way.

@@ -5,11 +5,11 @@
 #include "ui/query/chosen_decoding.h"
 #include "ui/replay/copy_source.h"
 #include "ui/replay/copy_templates.h"
-#include "ui/replay/edits_panel.h"
-#include "ui/replay/form_parts.h"
 #include "ui/replay/masking_section.h"
 #include "ui/replay/messages_section.h"
 #include "ui/replay/schemas_section.h"
+#include "ui/sending/edits_panel.h"
+#include "ui/sending/form_parts.h"
 #include "ui/widgets/flow_layout.h"
 
 #include <QBoxLayout>
@@ -54,7 +54,8 @@ std::optional<shell::Location> savedPlace(const QJsonObject& json) {
 
 } // namespace
 
-CopyPage::CopyPage(shell::PageContext& context, const ReplayTools& tools, const QString& cluster, QWidget* parent)
+CopyPage::CopyPage(shell::PageContext& context, const sending::ReplayTools& tools, const QString& cluster,
+                   QWidget* parent)
     : ReplayPage(context, tools, cluster, u"copy"_s, parent) {
     const auto section = [this](const QString& title, auto make) {
         auto* layout = addSection(title);
@@ -68,9 +69,9 @@ CopyPage::CopyPage(shell::PageContext& context, const ReplayTools& tools, const 
     m_messages = new MessagesSection(m_messagesSection->parentWidget());
     m_messagesSection->addWidget(m_messages);
     m_schemas = section(tr("Schemas"), [](QWidget* owner) { return new SchemasSection(owner); });
-    m_partitioner = section(tr("Partitioner"), [](QWidget* owner) { return new PartitionerField(owner); });
+    m_partitioner = section(tr("Partitioner"), [](QWidget* owner) { return new sending::PartitionerField(owner); });
     m_masking = section(tr("Masking"), [](QWidget* owner) { return new MaskingSection(owner); });
-    m_edits = section(tr("Changes"), [](QWidget* owner) { return new EditsPanel(owner); });
+    m_edits = section(tr("Changes"), [](QWidget* owner) { return new sending::EditsPanel(owner); });
     m_edits->setPreview([this]() -> std::optional<Order> {
         const auto order = sourceOrder(m_source->topics().value(0));
         return order ? std::optional(*order) : std::nullopt;
@@ -95,12 +96,12 @@ CopyPage::CopyPage(shell::PageContext& context, const ReplayTools& tools, const 
         load(fresh.forTarget(this->cluster()), {});
     });
     connect(m_schemas, &SchemasSection::edited, this, &CopyPage::edited);
-    connect(m_partitioner, &PartitionerField::edited, this, &CopyPage::edited);
+    connect(m_partitioner, &sending::PartitionerField::edited, this, &CopyPage::edited);
     connect(m_masking, &MaskingSection::edited, this, [this] {
         m_edits->refresh();
         edited();
     });
-    connect(m_edits, &EditsPanel::changed, this, &CopyPage::edited);
+    connect(m_edits, &sending::EditsPanel::changed, this, &CopyPage::edited);
     connect(this, &Page::locationChanged, this, [this] {
         if (!m_source->topics().isEmpty())
             this->context().setTabState(kCopyFormKey, saved(false).toVariantMap());
@@ -110,9 +111,9 @@ CopyPage::CopyPage(shell::PageContext& context, const ReplayTools& tools, const 
 void CopyPage::makeTargetSection() {
     auto* section = addSection(tr("Target"));
     QWidget* owner = section->parentWidget();
-    m_targetBox = new ClusterBox(tr("To cluster"), owner);
-    m_topic = new TargetTopicField(owner);
-    auto* row = controlRow();
+    m_targetBox = new sending::ClusterBox(tr("To cluster"), owner);
+    m_topic = new sending::TargetTopicField(owner);
+    auto* row = sending::controlRow();
     row->addWidget(m_targetBox);
     row->addWidget(m_topic, 1);
     m_keepTimestamps = new QCheckBox(tr("Keep timestamps"), owner);
@@ -124,7 +125,7 @@ void CopyPage::makeTargetSection() {
     section->addLayout(kept);
     for (auto* box : {m_keepTimestamps, m_keepHeaders})
         connect(box, &QCheckBox::toggled, this, &CopyPage::edited);
-    connect(m_topic, &TargetTopicField::edited, this, &CopyPage::edited);
+    connect(m_topic, &sending::TargetTopicField::edited, this, &CopyPage::edited);
     connect(m_targetBox, &QComboBox::activated, this, [this] { moveTo(m_targetBox->currentData().toString()); });
 }
 
@@ -148,11 +149,11 @@ void CopyPage::open(const shell::Location& place) {
     if (place.view.value(u"target"_s) != u"other")
         return;
     auto others = tools().clusters();
-    others.removeIf([this](const ClusterChoice& each) {
+    others.removeIf([this](const sending::ClusterChoice& each) {
         const auto* target = each.local && each.key != cluster() ? tools().endpoint(each.key).session : nullptr;
         return target == nullptr || target->isProtected();
     });
-    std::ranges::stable_sort(others, {}, &ClusterChoice::stopped);
+    std::ranges::stable_sort(others, {}, &sending::ClusterChoice::stopped);
     if (!others.isEmpty()) // The window is still busy opening this place.
         QTimer::singleShot(0, this, [this, key = others.first().key] { moveTo(key); });
 }
@@ -227,7 +228,7 @@ std::expected<Order, QString> CopyPage::readingOrder(const QString& topic) const
     if (const QString problem = m_source->problem(); !problem.isEmpty())
         return std::unexpected(problem);
     const CopyForm wanted = form();
-    const Endpoint from = tools().endpoint(wanted.source);
+    const sending::Endpoint from = tools().endpoint(wanted.source);
     Order order;
     order.source = from.session->config().client;
     order.sourceTopic = topic;
@@ -308,7 +309,7 @@ std::expected<models::replay::SendMessages, QString> CopyPage::change() const {
 QString CopyPage::followClusters() {
     const bool isWithin = m_source->cluster() == cluster();
     const auto& topics = m_source->topics();
-    const Endpoint from = tools().endpoint(m_source->cluster()), to = target();
+    const sending::Endpoint from = tools().endpoint(m_source->cluster()), to = target();
     m_source->follow(isWithin);
     m_targetBox->setClusters(tools().clusters(), cluster());
     if (to.session != nullptr)

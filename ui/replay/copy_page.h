@@ -8,21 +8,25 @@
 
 class QCheckBox;
 
+namespace ui::sending {
+class ClusterBox;
+class EditsPanel;
+class PartitionerField;
+class TargetTopicField;
+} // namespace ui::sending
+
 namespace ui::replay {
 
-class ClusterBox;
 class CopySource;
-class EditsPanel;
 class MaskingSection;
 class MessagesSection;
-class PartitionerField;
 class SchemasSection;
-class TargetTopicField;
 
 class CopyPage : public ReplayPage {
     Q_OBJECT
 public:
-    CopyPage(shell::PageContext& context, const ReplayTools& tools, const QString& cluster, QWidget* parent = nullptr);
+    CopyPage(shell::PageContext& context, const sending::ReplayTools& tools, const QString& cluster,
+             QWidget* parent = nullptr);
 
     void open(const shell::Location& place) override;
     [[nodiscard]] shell::PageHeader header() const override;
@@ -53,17 +57,17 @@ private:
     [[nodiscard]] std::expected<models::replay::Order, QString> readingOrder(const QString& topic) const;
 
     CopySource* m_source;
-    ClusterBox* m_targetBox = nullptr;
-    TargetTopicField* m_topic = nullptr;
+    sending::ClusterBox* m_targetBox = nullptr;
+    sending::TargetTopicField* m_topic = nullptr;
     QCheckBox* m_keepTimestamps = nullptr;
     QCheckBox* m_keepHeaders = nullptr;
     MessagesSection* m_messages;
     QVBoxLayout* m_messagesSection;
     QList<models::replay::Range> m_planned; ///< The first topic's messages, if the last plan has decided them.
     SchemasSection* m_schemas;
-    PartitionerField* m_partitioner;
+    sending::PartitionerField* m_partitioner;
     MaskingSection* m_masking;
-    EditsPanel* m_edits;
+    sending::EditsPanel* m_edits;
     shell::Action* m_save;
     shell::Action* m_templates;
     QString m_fieldsOf; ///< The cluster and topic whose fields are offered.

@@ -2,7 +2,7 @@
 
 #include "models/replay/duplicates.h"
 #include "ui/query/query_bar.h"
-#include "ui/replay/form_parts.h"
+#include "ui/sending/form_parts.h"
 #include "ui/shell/error_text.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/button.h"
@@ -20,28 +20,28 @@ namespace ui::replay {
 
 using models::session::SessionState;
 
-CopySource::CopySource(ReplayTools tools, QWidget* parent)
+CopySource::CopySource(sending::ReplayTools tools, QWidget* parent)
     : QWidget(parent)
     , m_tools(std::move(tools))
-    , m_clusterBox(new ClusterBox(tr("From cluster"), this))
+    , m_clusterBox(new sending::ClusterBox(tr("From cluster"), this))
     , m_topicBox(new widgets::ChoiceBox(this))
-    , m_rate(rateField(this))
+    , m_rate(sending::rateField(this))
     , m_bar(new query::QueryBar(query::Limit::Time | query::Limit::Partitions, this))
     , m_extras(new QWidget(this))
     , m_notice(new QWidget(this)) {
     m_clusterBox->setPlaceholderText(tr("Choose a cluster"));
     m_topicBox->setAccessibleName(tr("From topic"));
     m_topicBox->setPlaceholderText(tr("Choose a topic"));
-    limitWidth(m_topicBox);
+    sending::limitWidth(m_topicBox);
     widgets::setMono(m_topicBox);
-    auto* first = controlRow();
+    auto* first = sending::controlRow();
     first->addWidget(m_clusterBox);
     first->addWidget(m_topicBox, 1);
 
     m_addTopic = new widgets::ChoiceBox(m_extras);
     m_addTopic->setAccessibleName(tr("Add a topic"));
     m_addTopic->setPlaceholderText(tr("Add a topic"));
-    limitWidth(m_addTopic);
+    sending::limitWidth(m_addTopic);
     m_distinct = new QLineEdit(m_extras);
     m_distinct->setAccessibleName(tr("Leave out duplicates by"));
     m_distinct->setPlaceholderText(tr("Leave out duplicates…"));
@@ -56,7 +56,7 @@ CopySource::CopySource(ReplayTools tools, QWidget* parent)
     for (QWidget* each : std::initializer_list<QWidget*>{m_pill, m_rate, m_distinct, m_addTopic})
         m_extras->layout()->addWidget(each);
 
-    m_noticeText = wrappedLabel({}, m_notice, theme::Face::Text, theme::Ink::Primary);
+    m_noticeText = sending::wrappedLabel({}, m_notice, theme::Face::Text, theme::Ink::Primary);
     m_noticeAction = widgets::localAction(this, tr("Use the whole topic"), [this] {
         if (m_isStopped) {
             m_startProblem.clear();
@@ -71,7 +71,7 @@ CopySource::CopySource(ReplayTools tools, QWidget* parent)
             replace(m_cluster, m_topics.value(0));
         }
     });
-    auto* notice = controlRow();
+    auto* notice = sending::controlRow();
     m_notice->setLayout(notice);
     notice->addWidget(m_noticeText, 1);
     notice->addWidget((new widgets::Button(m_noticeAction, theme::ButtonKind::Normal, m_notice))->small());
@@ -178,7 +178,7 @@ void CopySource::follow(bool isTarget) {
     const auto clusters = m_tools.clusters();
     m_clusterBox->setClusters(clusters, m_cluster);
     m_isStopped = std::ranges::any_of(
-        clusters, [this](const ClusterChoice& each) { return each.key == m_cluster && each.stopped; });
+        clusters, [this](const sending::ClusterChoice& each) { return each.key == m_cluster && each.stopped; });
     const auto* session = m_tools.endpoint(m_cluster).session;
     if (session != nullptr && isVisible() && m_tools.connectTo &&
         std::exchange(m_connectRequested, m_cluster) != m_cluster)
@@ -230,7 +230,7 @@ void CopySource::showNotice() {
 }
 
 QString CopySource::problem() const {
-    const Endpoint from = m_tools.endpoint(m_cluster);
+    const sending::Endpoint from = m_tools.endpoint(m_cluster);
     if (from.session == nullptr)
         return tr("Choose the cluster to copy from.");
     if (m_isStopped)

@@ -2,7 +2,7 @@
 // The section Source of a copy: the cluster, its topics, and which of their messages.
 
 #include "ui/replay/copy_form.h"
-#include "ui/replay/replay_tools.h"
+#include "ui/sending/replay_tools.h"
 
 #include <QWidget>
 
@@ -18,14 +18,16 @@ class PillLabel;
 class PlainLabel;
 } // namespace ui::widgets
 
-namespace ui::replay {
-
+namespace ui::sending {
 class ClusterBox;
+}
+
+namespace ui::replay {
 
 class CopySource : public QWidget {
     Q_OBJECT
 public:
-    CopySource(ReplayTools tools, QWidget* parent);
+    CopySource(sending::ReplayTools tools, QWidget* parent);
 
     /// Emits no signal.
     void load(const CopyForm& form);
@@ -50,7 +52,7 @@ private:
     void showTopics();
     void showNotice();
 
-    const ReplayTools m_tools;
+    const sending::ReplayTools m_tools;
     QString m_cluster;
     QStringList m_topics;
     QString m_selectionName;
@@ -61,7 +63,7 @@ private:
     QString m_startProblem;
     std::shared_ptr<const models::session::TopicsSnapshot> m_offered;
 
-    ClusterBox* m_clusterBox;
+    sending::ClusterBox* m_clusterBox;
     widgets::ChoiceBox* m_topicBox;
     widgets::ChoiceBox* m_addTopic;
     widgets::PillLabel* m_pill;

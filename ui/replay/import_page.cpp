@@ -4,7 +4,7 @@
 #include "models/client/registry_settings.h"
 #include "models/sending/topic_profile.h"
 #include "ui/replay/file_preview.h"
-#include "ui/replay/form_parts.h"
+#include "ui/sending/form_parts.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
@@ -28,14 +28,15 @@ constexpr int kAsTopicIndex = 0, kAsTextIndex = 1, kFirstSubjectIndex = 2;
 
 } // namespace
 
-ImportPage::ImportPage(shell::PageContext& context, const ReplayTools& tools, const QString& cluster, QWidget* parent)
+ImportPage::ImportPage(shell::PageContext& context, const sending::ReplayTools& tools, const QString& cluster,
+                       QWidget* parent)
     : ReplayPage(context, tools, cluster, u"import"_s, parent) {
     makeFileSection();
 
     auto* section = addSection(tr("Target"));
-    m_topic = new TargetTopicField(section->parentWidget());
-    m_rate = rateField(section->parentWidget());
-    auto* row = controlRow();
+    m_topic = new sending::TargetTopicField(section->parentWidget());
+    m_rate = sending::rateField(section->parentWidget());
+    auto* row = sending::controlRow();
     row->addWidget(m_topic, 1);
     row->addWidget(m_rate);
     section->addLayout(row);
@@ -43,19 +44,19 @@ ImportPage::ImportPage(shell::PageContext& context, const ReplayTools& tools, co
     section = addSection(tr("Schemas"));
     m_value = addEncoding(section, false);
     m_key = addEncoding(section, true);
-    m_encodingNote = wrappedLabel({}, section->parentWidget(), theme::Face::Small);
+    m_encodingNote = sending::wrappedLabel({}, section->parentWidget(), theme::Face::Small);
     m_keepIds = new QCheckBox(tr("Keep IDs that mean another schema here"), section->parentWidget());
     m_keepIds->setToolTip(tr("An export of another cluster may carry schema IDs that mean something else on this one"));
     section->addWidget(m_encodingNote);
     section->addWidget(m_keepIds);
 
     section = addSection(tr("Partitioner"));
-    m_partitioner = new PartitionerField(section->parentWidget());
+    m_partitioner = new sending::PartitionerField(section->parentWidget());
     section->addWidget(m_partitioner);
 
-    connect(m_topic, &TargetTopicField::edited, this, &ImportPage::edited);
+    connect(m_topic, &sending::TargetTopicField::edited, this, &ImportPage::edited);
     connect(m_keepIds, &QCheckBox::toggled, this, &ImportPage::edited);
-    connect(m_partitioner, &PartitionerField::edited, this, &ImportPage::edited);
+    connect(m_partitioner, &sending::PartitionerField::edited, this, &ImportPage::edited);
     connect(this, &Page::locationChanged, this, [this] {
         QVariantMap kept{{u"cluster"_s, this->cluster()},     {u"topic"_s, m_topic->topic()},
                          {u"file"_s, m_file->text()},         {u"readAs"_s, m_readAs->currentIndex()},
@@ -91,7 +92,7 @@ void ImportPage::makeFileSection() {
                 m_file->setText(path);
         },
         QKeySequence(tr("Ctrl+O")));
-    auto* first = controlRow();
+    auto* first = sending::controlRow();
     first->addWidget(m_file, 1);
     first->addWidget(new widgets::Button(browse, tr("Choose…"), theme::ButtonKind::Normal, owner));
 
@@ -99,12 +100,12 @@ void ImportPage::makeFileSection() {
     m_readAs->setAccessibleName(tr("Read as"));
     m_readAs->addItems({tr("Detect the format"), tr("One value per JSON value or row"), tr("One value per line"),
                         tr("A table with a header row")});
-    limitWidth(m_readAs);
+    sending::limitWidth(m_readAs);
     m_keyField = new QLineEdit(owner);
     m_keyField->setAccessibleName(tr("Key from"));
     m_keyField->setPlaceholderText(tr("Key field, optional"));
     m_keyField->setToolTip(tr("A message without a key gets one from this field of its value, or from this column"));
-    auto* second = controlRow();
+    auto* second = sending::controlRow();
     second->addWidget(m_readAs, 1);
     second->addWidget(m_keyField, 1);
     m_preview = new FilePreview(owner);
@@ -130,14 +131,14 @@ ImportPage::Encoding ImportPage::addEncoding(QVBoxLayout* section, bool ofKey) {
         {ofKey ? tr("Keys with the topic's schema, if any") : tr("Values with the topic's schema, if any"),
          ofKey ? tr("Keys as they are") : tr("Values as they are")});
     encoding.subject->setCurrentIndex(kAsTopicIndex);
-    limitWidth(encoding.subject);
+    sending::limitWidth(encoding.subject);
     encoding.version->setAccessibleName(ofKey ? tr("Key version") : tr("Value version"));
     encoding.version->setRange(0, 999'999);
     encoding.version->setPrefix(tr("Version") + u' ');
     encoding.version->setSpecialValueText(tr("Latest version"));
     encoding.message->setAccessibleName(ofKey ? tr("Key message type") : tr("Value message type"));
     encoding.message->setPlaceholderText(tr("Protobuf type, optional"));
-    auto* row = controlRow();
+    auto* row = sending::controlRow();
     row->addWidget(encoding.subject, 1);
     row->addWidget(encoding.version);
     row->addWidget(encoding.message, 1);
@@ -246,7 +247,7 @@ std::expected<models::replay::SendMessages, QString> ImportPage::change() const 
 }
 
 QString ImportPage::followClusters() {
-    const Endpoint to = target();
+    const sending::Endpoint to = target();
     if (to.session != nullptr)
         m_topic->follow(*to.session);
     if (to.isConnected() && isVisible())

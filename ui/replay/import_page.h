@@ -11,16 +11,19 @@ namespace ui::widgets {
 class ChoiceBox;
 }
 
+namespace ui::sending {
+class PartitionerField;
+class TargetTopicField;
+} // namespace ui::sending
+
 namespace ui::replay {
 
 class FilePreview;
-class PartitionerField;
-class TargetTopicField;
 
 class ImportPage : public ReplayPage {
     Q_OBJECT
 public:
-    ImportPage(shell::PageContext& context, const ReplayTools& tools, const QString& cluster,
+    ImportPage(shell::PageContext& context, const sending::ReplayTools& tools, const QString& cluster,
                QWidget* parent = nullptr);
 
     void open(const shell::Location& place) override;
@@ -54,12 +57,12 @@ private:
     QComboBox* m_readAs = nullptr;
     QLineEdit* m_keyField = nullptr;
     FilePreview* m_preview = nullptr;
-    TargetTopicField* m_topic;
+    sending::TargetTopicField* m_topic;
     QSpinBox* m_rate;
     Encoding m_value, m_key;
     widgets::PlainLabel* m_encodingNote;
     QCheckBox* m_keepIds;
-    PartitionerField* m_partitioner;
+    sending::PartitionerField* m_partitioner;
     QString m_subjectsWanted; ///< The topic and the registry whose subjects were asked for last.
     QString m_subjectsShown;  ///< The same for those that are shown. There is no plan while the two differ.
     QVariantMap m_restored;   ///< The encoding of a restored tab, until the subjects are there.

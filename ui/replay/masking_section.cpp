@@ -2,7 +2,7 @@
 
 #include "models/base/format.h"
 #include "ui/masking/show_originals.h"
-#include "ui/replay/form_parts.h"
+#include "ui/sending/form_parts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
@@ -28,7 +28,7 @@ void addMethods(QComboBox* box) {
 
 MaskingSection::MaskingSection(QWidget* parent)
     : QWidget(parent)
-    , m_title(wrappedLabel({}, this))
+    , m_title(sending::wrappedLabel({}, this))
     , m_rows(new QVBoxLayout)
     , m_suggestion(new QWidget(this)) {
     const auto button = [](QAction* action, theme::ButtonKind kind, QWidget* owner) {
@@ -51,7 +51,7 @@ MaskingSection::MaskingSection(QWidget* parent)
     top->addWidget(button(m_next, theme::ButtonKind::Quiet, this));
     top->addWidget(button(m_originals, theme::ButtonKind::Quiet, this));
 
-    m_suggestionText = wrappedLabel({}, m_suggestion, theme::Face::Text, theme::Ink::Primary);
+    m_suggestionText = sending::wrappedLabel({}, m_suggestion, theme::Face::Text, theme::Ink::Primary);
     auto* leave = widgets::localAction(this, tr("Leave it"), [this] {
         m_declined << m_suggestions.first().rule.field;
         showSuggestion();
@@ -63,9 +63,9 @@ MaskingSection::MaskingSection(QWidget* parent)
         showSuggestion();
         emit edited();
     });
-    auto* suggestion = controlRow();
+    auto* suggestion = sending::controlRow();
     m_suggestion->setLayout(suggestion);
-    suggestion->addWidget(iconMark(u"warning"_s, theme::Ink::Warn, m_suggestion));
+    suggestion->addWidget(sending::iconMark(u"warning"_s, theme::Ink::Warn, m_suggestion));
     suggestion->addWidget(m_suggestionText, 1);
     suggestion->addWidget(button(leave, theme::ButtonKind::Quiet, m_suggestion));
     suggestion->addWidget(button(accept, theme::ButtonKind::Normal, m_suggestion));
@@ -94,14 +94,14 @@ void MaskingSection::addLine(const QString& field, Method method, bool ofSource)
     line.field->setReadOnly(ofSource);
     line.field->setCursorPosition(0);
     widgets::setMono(line.field);
-    offerNames(line.field, m_fields);
+    sending::offerNames(line.field, m_fields);
     line.method->setAccessibleName(tr("Masking rule"));
     addMethods(line.method);
     line.method->setCurrentIndex(line.method->findData(models::masking::toId(method)));
     line.method->setEnabled(!ofSource);
     QWidget* end = nullptr;
     if (ofSource) {
-        end = iconMark(u"lock"_s, theme::Ink::Secondary, row);
+        end = sending::iconMark(u"lock"_s, theme::Ink::Secondary, row);
         row->setToolTip(tr("This is a rule of the source. A copy cannot change it."));
     } else {
         auto* remove = widgets::localAction(row, tr("Do not mask this field"), [this, row] {
@@ -113,12 +113,12 @@ void MaskingSection::addLine(const QString& field, Method method, bool ofSource)
         end->setAccessibleName(remove->text());
     }
     end->setFixedWidth(theme::kFieldHeight);
-    auto* rule = controlRow();
+    auto* rule = sending::controlRow();
     rule->addWidget(line.field, 1);
     rule->addWidget(line.method);
     rule->addWidget(end);
     // The example has a line of its own, so that the field's name keeps the width.
-    auto* example = controlRow();
+    auto* example = sending::controlRow();
     example->setContentsMargins(theme::kGap, 0, 0, 0);
     for (const auto& [title, value] : {std::pair(tr("Before"), line.before), std::pair(tr("After"), line.after)}) {
         example->addWidget(new widgets::PlainLabel(title, row, theme::Face::Small, theme::Ink::Secondary));
@@ -139,7 +139,7 @@ void MaskingSection::addLine(const QString& field, Method method, bool ofSource)
     connect(line.method, &QComboBox::currentIndexChanged, this, changed);
     const qsizetype at = ofSource ? std::ranges::count_if(m_lines, &Line::ofSource) : m_lines.size();
     m_lines.insert(at, line);
-    tabBefore(row, focusProxy());
+    sending::tabBefore(row, focusProxy());
     m_rows->insertWidget(static_cast<int>(at), row);
 }
 
@@ -186,7 +186,7 @@ void MaskingSection::setSource(models::masking::ClusterMasks* masks, const QList
 void MaskingSection::setFields(const QStringList& fields) {
     m_fields = fields;
     for (const auto& line : std::as_const(m_lines))
-        offerNames(line.field, fields);
+        sending::offerNames(line.field, fields);
 }
 
 void MaskingSection::showPlanned(const QList<models::replay::Prepared>& parts) {

@@ -2,7 +2,7 @@
 
 #include "models/base/format.h"
 #include "models/base/task.h"
-#include "ui/replay/form_parts.h"
+#include "ui/sending/form_parts.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/code_editor.h"
 #include "ui/widgets/label.h"
@@ -58,7 +58,7 @@ void MessagesSection::follow(models::replay::Order order) {
     auto* column = clear(); // At once, because the masks may have become stricter.
     if (order.ranges.isEmpty())
         return;
-    column->addWidget(wrappedLabel(tr("Reading…"), m_content));
+    column->addWidget(sending::wrappedLabel(tr("Reading…"), m_content));
     models::task::run(
         this, [order] { return models::replay::shownMessages(order, kMessagesShown + 1); },
         [this, request](const models::Result<QList<ShownMessage>>& messages) {
@@ -67,9 +67,10 @@ void MessagesSection::follow(models::replay::Order order) {
             if (messages && !messages->isEmpty())
                 return showMessages(messages->mid(0, kMessagesShown), messages->size() > kMessagesShown);
             auto* empty = clear();
-            empty->addWidget(wrappedLabel(messages ? tr("The first of these offsets hold no committed message.")
-                                                   : shell::failureSentence(messages.error()),
-                                          m_content));
+            empty->addWidget(sending::wrappedLabel(messages
+                                                       ? tr("The first of these offsets hold no committed message.")
+                                                       : shell::failureSentence(messages.error()),
+                                                   m_content));
         },
         models::task::Lane::Blocking);
 }
@@ -93,7 +94,7 @@ void MessagesSection::showMessages(const QList<ShownMessage>& messages, bool has
                                                : tr("Failed in %1: %2").arg(message.failedIn, message.error),
                     theme::Face::Text, theme::Ink::Bad);
         if (message.value.isEmpty()) {
-            column->addWidget(wrappedLabel(message.note, m_content));
+            column->addWidget(sending::wrappedLabel(message.note, m_content));
         } else if (messages.size() > 1) {
             addLine(message.value.simplified().left(kValueLineMax), theme::Face::Mono, theme::Ink::Primary);
         } else {

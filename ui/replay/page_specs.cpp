@@ -10,12 +10,12 @@ using models::workbench::Services;
 
 namespace {
 
-ReplayTools replayToolsOf(Services& services) {
-    ReplayTools tools;
+sending::ReplayTools replayToolsOf(Services& services) {
+    sending::ReplayTools tools;
     tools.database = services.database;
     tools.selections = &services.selections;
     tools.clusters = [&services] {
-        QList<ClusterChoice> all;
+        QList<sending::ClusterChoice> all;
         for (const auto& cluster : services.local.clusters())
             all.append({Services::localKey(cluster.name), cluster.name, true, !cluster.up});
         if (services.connections)
@@ -25,7 +25,8 @@ ReplayTools replayToolsOf(Services& services) {
     };
     tools.endpoint = [&services](const QString& key) {
         auto* session = services.session(key);
-        return session != nullptr ? Endpoint{session, services.changes(key), services.masks(key)} : Endpoint();
+        return session != nullptr ? sending::Endpoint{session, services.changes(key), services.masks(key)}
+                                  : sending::Endpoint();
     };
     tools.connectTo = [&services](const QString& key) { services.connectTo(key); };
     tools.start = [&services](const QString& key, const std::function<void(const QString&)>& failed) {

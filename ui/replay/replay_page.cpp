@@ -8,9 +8,9 @@
 #include "models/replay/edits.h"
 #include "models/replay/replay_command.h"
 #include "ui/changes/plan_view.h"
-#include "ui/replay/form_parts.h"
-#include "ui/replay/plan_card.h"
-#include "ui/replay/replay_text.h"
+#include "ui/sending/form_parts.h"
+#include "ui/sending/plan_card.h"
+#include "ui/sending/replay_text.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/command_box.h"
@@ -63,7 +63,8 @@ models::Result<void> saveOffsets(const QString& path, const QList<models::replay
 }
 } // namespace
 
-ReplayPage::ReplayPage(shell::PageContext& context, ReplayTools tools, QString cluster, QString kind, QWidget* parent)
+ReplayPage::ReplayPage(shell::PageContext& context, sending::ReplayTools tools, QString cluster, QString kind,
+                       QWidget* parent)
     : Page(context, parent)
     , m_tools(std::move(tools))
     , m_cluster(std::move(cluster))
@@ -83,7 +84,7 @@ ReplayPage::ReplayPage(shell::PageContext& context, ReplayTools tools, QString c
     sections->setAutoFillBackground(false);
     scroll->viewport()->setAutoFillBackground(false);
     form->fill(scroll);
-    m_card = new PlanCard(nullptr); // finishForm() places it.
+    m_card = new sending::PlanCard(nullptr); // finishForm() places it.
     auto* row = widgets::cardRow();
     row->addWidget(form, 1);
     widgets::pageLayout(this)->addLayout(row, 1);
@@ -169,7 +170,7 @@ void ReplayPage::makeActions() {
 }
 
 void ReplayPage::makeFooter() {
-    m_result = wrappedLabel({}, m_card);
+    m_result = sending::wrappedLabel({}, m_card);
     m_result->setAccessibleName(tr("Last run"));
     m_bar = new QProgressBar(m_card);
     m_bar->setRange(0, kProgressSteps);
@@ -266,7 +267,7 @@ std::expected<SendMessages, QString> ReplayPage::wholeChange() const {
     auto wanted = change();
     if (!wanted)
         return wanted;
-    const Endpoint to = target();
+    const sending::Endpoint to = target();
     if (!to.isConnected())
         return std::unexpected(tr("%1 is not connected.").arg(to.session != nullptr ? to.session->name() : m_cluster));
     const auto complete = [&](models::replay::Order& order) {
@@ -316,7 +317,7 @@ void ReplayPage::takePlan(const models::Result<Plan>& plan, const SendMessages& 
         for (const auto& part : std::as_const(m_parts))
             if (part.newTopic)
                 m_tried.remove(part.order.sourceTopic);
-        m_card->showPlan(plan ? cardText(*plan, m_parts) : refusedText(m_parts, m_refusal));
+        m_card->showPlan(plan ? sending::cardText(*plan, m_parts) : sending::refusedText(m_parts, m_refusal));
     }
     showPlanned(m_parts);
     showState();
@@ -363,7 +364,7 @@ void ReplayPage::begin(const Plan& plan) {
     if (service == nullptr || isRunning())
         return;
     m_taskEdits = m_edits;
-    m_task = startReplayTask(service, plan, context(), [page = QPointer(this)] {
+    m_task = sending::startReplayTask(service, plan, context(), [page = QPointer(this)] {
         if (page)
             page->end();
     });
@@ -409,7 +410,8 @@ void ReplayPage::end() {
 void ReplayPage::showResult() {
     const auto* session = target().session;
     const auto& report = *m_finished->context->report;
-    auto text = resultText(m_finished->plan, report, session != nullptr ? session->groups().data.get() : nullptr);
+    auto text =
+        sending::resultText(m_finished->plan, report, session != nullptr ? session->groups().data.get() : nullptr);
     (m_finished->mayHaveRepeated() || m_finished->isIncomplete() || !report.notes.isEmpty() ? text.warnings
                                                                                             : text.consequences)
         .prepend(m_finished->text());

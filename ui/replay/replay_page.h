@@ -3,8 +3,8 @@
 // typing pauses. The button applies exactly the plan that is shown, and the result then takes the plan's place.
 
 #include "models/replay/send_messages.h"
-#include "ui/replay/replay_task.h"
-#include "ui/replay/replay_tools.h"
+#include "ui/sending/replay_task.h"
+#include "ui/sending/replay_tools.h"
 #include "ui/shell/page.h"
 
 class QProgressBar;
@@ -17,9 +17,11 @@ class Button;
 class PlainLabel;
 } // namespace ui::widgets
 
-namespace ui::replay {
-
+namespace ui::sending {
 class PlanCard;
+}
+
+namespace ui::replay {
 
 class ReplayPage : public shell::Page {
     Q_OBJECT
@@ -33,7 +35,7 @@ public:
 
 protected:
     /// `cluster` is the target. `kind` is the page's kind, with which its actions' IDs begin.
-    ReplayPage(shell::PageContext& context, ReplayTools tools, QString cluster, QString kind, QWidget* parent);
+    ReplayPage(shell::PageContext& context, sending::ReplayTools tools, QString cluster, QString kind, QWidget* parent);
 
     /// What the form says now, without the target's settings; or a sentence about what it lacks.
     [[nodiscard]] virtual std::expected<models::replay::SendMessages, QString> change() const = 0;
@@ -57,9 +59,9 @@ protected:
     /// Call it once all sections exist. The rate follows this field during a run, and the field stays usable.
     void finishForm(QSpinBox* rate);
 
-    [[nodiscard]] const ReplayTools& tools() const { return m_tools; }
+    [[nodiscard]] const sending::ReplayTools& tools() const { return m_tools; }
     [[nodiscard]] const QString& cluster() const { return m_cluster; }
-    [[nodiscard]] Endpoint target() const { return m_tools.endpoint(m_cluster); }
+    [[nodiscard]] sending::Endpoint target() const { return m_tools.endpoint(m_cluster); }
 
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
@@ -83,13 +85,13 @@ private:
     void showState();
     [[nodiscard]] QString applyText() const;
 
-    const ReplayTools m_tools;
+    const sending::ReplayTools m_tools;
     const QString m_cluster;
     const QString m_kind;
     QVBoxLayout* m_sections = nullptr;
     QSpinBox* m_rate = nullptr;
     QList<QPointer<QWidget>> m_disabled; ///< The controls that a run has turned off.
-    PlanCard* m_card;
+    sending::PlanCard* m_card;
     QTimer* m_delay;
     QProgressBar* m_bar = nullptr;
     widgets::PlainLabel* m_result = nullptr;
@@ -107,8 +109,8 @@ private:
     bool m_countsAll = false;
     bool m_withoutTransactions = false;
     bool m_plainOffered = false;
-    std::shared_ptr<ReplayTask> m_task;     ///< Until its end has been shown.
-    std::shared_ptr<ReplayTask> m_finished; ///< While its result is shown.
+    std::shared_ptr<sending::ReplayTask> m_task;     ///< Until its end has been shown.
+    std::shared_ptr<sending::ReplayTask> m_finished; ///< While its result is shown.
     QStringList m_resultShown;
     QMap<QString, QList<models::replay::Range>> m_tried; ///< By source topic: what "Try 10 first" has sent.
     quint64 m_edits = 0, m_taskEdits = 0;                ///< They differ if the form was replaced during the run.

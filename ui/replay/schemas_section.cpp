@@ -3,7 +3,7 @@
 #include "models/base/format.h"
 #include "models/base/snapshot_table_model.h"
 #include "models/replay/copy_text.h"
-#include "ui/replay/form_parts.h"
+#include "ui/sending/form_parts.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
 
@@ -54,7 +54,7 @@ SchemasSection::SchemasSection(QWidget* parent)
     , m_keep(new QCheckBox(tr("Keep IDs that mean another schema there"), this))
     , m_table(new widgets::TableView(this))
     , m_rows(new Rows(m_table))
-    , m_note(wrappedLabel({}, this, theme::Face::Small)) {
+    , m_note(sending::wrappedLabel({}, this, theme::Face::Small)) {
     m_copy->setMinimumHeight(theme::kFieldHeight);
     m_table->setAccessibleName(tr("Schemas to copy"));
     m_table->setSource(m_rows);

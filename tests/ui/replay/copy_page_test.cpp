@@ -251,18 +251,18 @@ class CopyPageTest : public QObject {
 
     /// `kept` is the state of a tab from before a restart.
     std::unique_ptr<Tab> open(const Location& place, const QVariantMap& kept = {}) {
-        ui::replay::ReplayTools tools;
+        ui::sending::ReplayTools tools;
         tools.database = m_database;
         tools.selections = &m_selections;
         tools.clusters = [this] {
-            QList<ui::replay::ClusterChoice> all;
+            QList<ui::sending::ClusterChoice> all;
             for (const auto& [key, site] : m_sites)
                 all.append({key, key});
             return all;
         };
         tools.endpoint = [this](const QString& key) {
             const auto& site = *m_sites.at(key);
-            return ui::replay::Endpoint{site.session.get(), site.changes.get(), site.masks.get()};
+            return ui::sending::Endpoint{site.session.get(), site.changes.get(), site.masks.get()};
         };
         tools.connectTo = [this](const QString& key) {
             if (auto& session = *m_sites.at(key)->session; session.state() == session::SessionState::Idle)

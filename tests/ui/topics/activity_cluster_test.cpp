@@ -92,10 +92,10 @@ private slots:
         QCOMPARE(messages.search()->results()->rowCount(), 6);
 
         context.registry.find(u"activity.replay"_s)->trigger();
-        const ui::replay::ReplayTools tools{
+        const ui::sending::ReplayTools tools{
             .database = database,
-            .clusters = [] { return QList<ui::replay::ClusterChoice>{{u"here"_s, u"here"_s}}; },
-            .endpoint = [&](const QString&) { return ui::replay::Endpoint{&session, &changes}; }};
+            .clusters = [] { return QList<ui::sending::ClusterChoice>{{u"here"_s, u"here"_s}}; },
+            .endpoint = [&](const QString&) { return ui::sending::Endpoint{&session, &changes}; }};
         ui::replay::CopyPage copy(context, tools, u"here"_s);
         copy.open(context.went);
         copy.show();

@@ -248,7 +248,7 @@ class WalkTest : public QObject {
                   {u"since"_s, u"2 h ago"_s},
                   {u"mask"_s, u"value.customer.iban=last4"_s}});
         for (auto* button : stage.main().page()->findChildren<ui::widgets::Button*>())
-            if (button->text() == QCoreApplication::translate("ui::replay::EditsPanel", "Add a change"))
+            if (button->text() == QCoreApplication::translate("ui::sending::EditsPanel", "Add a change"))
                 button->click();
         look(stage, u"copy with a mask and a change"_s);
         // A replay whose target begins no transaction.

@@ -16,7 +16,7 @@ class PlainLabel;
 class TableView;
 } // namespace ui::widgets
 
-namespace ui::replay {
+namespace ui::sending {
 
 class EditsPanel : public QWidget {
     Q_OBJECT
@@ -65,4 +65,4 @@ private:
     quint64 m_request = 0; ///< a newer preview drops an older one
 };
 
-} // namespace ui::replay
+} // namespace ui::sending

@@ -1,10 +1,10 @@
-#include "ui/replay/edits_panel.h"
+#include "ui/sending/edits_panel.h"
 
 #include "models/base/format.h"
 #include "models/base/future_then.h"
 #include "models/base/snapshot_table_model.h"
 #include "models/replay/edits.h"
-#include "ui/replay/form_parts.h"
+#include "ui/sending/form_parts.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/fields.h"
@@ -16,7 +16,7 @@
 #include <QTimer>
 #include <QVBoxLayout>
 
-namespace ui::replay {
+namespace ui::sending {
 
 using models::replay::Edit;
 using models::replay::EditPreview;
@@ -295,4 +295,4 @@ void EditsPanel::showEditPreview(const EditPreview& editPreview) {
     m_note->setText(sentences.join(u' '));
 }
 
-} // namespace ui::replay
+} // namespace ui::sending

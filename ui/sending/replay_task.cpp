@@ -1,4 +1,4 @@
-#include "ui/replay/replay_task.h"
+#include "ui/sending/replay_task.h"
 
 #include "models/base/format.h"
 #include "models/changes/outcome_text.h"
@@ -9,7 +9,7 @@
 #include <QCoreApplication>
 #include <QPointer>
 
-namespace ui::replay {
+namespace ui::sending {
 namespace {
 
 namespace format = models::format;
@@ -150,4 +150,4 @@ std::shared_ptr<ReplayTask> startReplayTask(models::changes::ChangeService* serv
     return task;
 }
 
-} // namespace ui::replay
+} // namespace ui::sending

@@ -6,7 +6,7 @@
 #include "models/session/group_snapshot.h"
 #include "ui/widgets/plan_body.h"
 
-namespace ui::replay {
+namespace ui::sending {
 
 widgets::PlanText cardText(const models::operations::Plan& plan, const QList<models::replay::Prepared>& parts);
 /// For a plan that was refused. `refusal` says why, unless the findings do.
@@ -15,4 +15,4 @@ widgets::PlanText refusedText(const QList<models::replay::Prepared>& parts, cons
 widgets::PlanText resultText(const models::operations::Plan& plan, const models::replay::Report& report,
                              const models::session::GroupsSnapshot* groups);
 
-} // namespace ui::replay
+} // namespace ui::sending

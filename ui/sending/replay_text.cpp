@@ -1,4 +1,4 @@
-#include "ui/replay/replay_text.h"
+#include "ui/sending/replay_text.h"
 
 #include "models/base/flag_hints.h"
 #include "models/base/format.h"
@@ -10,7 +10,7 @@
 
 #include <QCoreApplication>
 
-namespace ui::replay {
+namespace ui::sending {
 
 using namespace Qt::StringLiterals;
 using models::replay::Finding;
@@ -224,4 +224,4 @@ widgets::PlanText resultText(const models::operations::Plan& plan, const models:
     return text;
 }
 
-} // namespace ui::replay
+} // namespace ui::sending

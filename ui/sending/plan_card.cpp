@@ -1,6 +1,6 @@
-#include "ui/replay/plan_card.h"
+#include "ui/sending/plan_card.h"
 
-#include "ui/replay/form_parts.h"
+#include "ui/sending/form_parts.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/accessible.h"
 #include "ui/widgets/label.h"
@@ -8,7 +8,7 @@
 #include <QPainter>
 #include <QScrollArea>
 
-namespace ui::replay {
+namespace ui::sending {
 
 namespace {
 
@@ -105,4 +105,4 @@ void PlanCard::markOutdated(const QString& note) {
         label->setInk(theme::Ink::Tertiary);
 }
 
-} // namespace ui::replay
+} // namespace ui::sending

@@ -5,7 +5,7 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/plan_body.h"
 
-namespace ui::replay {
+namespace ui::sending {
 
 class PlanCard : public widgets::Card {
     Q_OBJECT
@@ -30,4 +30,4 @@ private:
     QVBoxLayout* m_footer;
 };
 
-} // namespace ui::replay
+} // namespace ui::sending

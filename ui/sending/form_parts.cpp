@@ -1,4 +1,4 @@
-#include "ui/replay/form_parts.h"
+#include "ui/sending/form_parts.h"
 
 #include "ui/theme/icons.h"
 #include "ui/widgets/fields.h"
@@ -13,7 +13,7 @@
 #include <QPainter>
 #include <QStringListModel>
 
-namespace ui::replay {
+namespace ui::sending {
 
 using namespace Qt::StringLiterals;
 using models::client::Partitioner;
@@ -239,4 +239,4 @@ void PartitionerField::showPlanned(const QList<models::replay::Prepared>& parts)
                                                         : models::sending::describe(detection));
 }
 
-} // namespace ui::replay
+} // namespace ui::sending

@@ -5,7 +5,7 @@
 #include "models/replay/replay_run.h"
 #include "ui/shell/page.h"
 
-namespace ui::replay {
+namespace ui::sending {
 
 /// Use it on the interface thread.
 struct ReplayTask {
@@ -28,4 +28,4 @@ std::shared_ptr<ReplayTask> startReplayTask(models::changes::ChangeService* serv
                                             const models::operations::Plan& plan, shell::PageContext& context,
                                             const std::function<void()>& ended = {});
 
-} // namespace ui::replay
+} // namespace ui::sending

@@ -2,7 +2,7 @@
 // The controls that the forms of Copy and Import share.
 
 #include "models/replay/facts.h"
-#include "ui/replay/replay_tools.h"
+#include "ui/sending/replay_tools.h"
 #include "ui/theme/theme.h"
 
 #include <QComboBox>
@@ -17,7 +17,7 @@ class PillLabel;
 class PlainLabel;
 } // namespace ui::widgets
 
-namespace ui::replay {
+namespace ui::sending {
 
 widgets::PlainLabel* wrappedLabel(const QString& text, QWidget* parent, theme::Face face = theme::Face::Text,
                                   theme::Ink ink = theme::Ink::Secondary);
@@ -93,4 +93,4 @@ private:
     widgets::PlainLabel* m_evidence;
 };
 
-} // namespace ui::replay
+} // namespace ui::sending

@@ -6,7 +6,7 @@
 #include "models/replay/selection.h"
 #include "models/session/cluster_session.h"
 
-namespace ui::replay {
+namespace ui::sending {
 
 struct ClusterChoice {
     QString key;
@@ -36,4 +36,4 @@ struct ReplayTools {
     const models::replay::SelectionStore* selections = nullptr;
 };
 
-} // namespace ui::replay
+} // namespace ui::sending
