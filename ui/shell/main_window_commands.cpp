@@ -82,7 +82,7 @@ void MainWindow::makeGoActions() {
     };
     if (m_pages.find(kAllClusters) != nullptr)
         add(
-            u"go.place."_s + kAllClusters, tr("All clusters"), Qt::CTRL | Qt::SHIFT | Qt::Key_A, 2,
+            u"go.place."_s + kAllClusters, tr("All clusters"), Qt::CTRL | Qt::SHIFT | Qt::Key_M, 2,
             [this] { go({{}, kAllClusters, {}, {}}); }, u"overview"_s);
     for (const PageSpec* spec : m_pages.sidebarEntries())
         addPlace(*spec, u"go"_s);
