@@ -1,5 +1,6 @@
 // The window's program: reads its options, puts the window together, runs it.
 #include "app/common/quit_signals.h"
+#include "app/desktop/background_watch.h"
 #include "app/desktop/check.h"
 #include "app/desktop/opened_links.h"
 #include "app/desktop/state_socket.h"
@@ -58,6 +59,14 @@ void showRecovery(const QString& text) {
         }
     };
     QMetaObject::invokeMethod(qApp, show, Qt::QueuedConnection);
+}
+
+void bringToFront(ui::shell::MainWindow& main, const QString& link) {
+    if (const auto location = ui::shell::Location::fromText(link))
+        main.openLink(*location);
+    main.setWindowState(main.windowState() & ~Qt::WindowMinimized);
+    main.raise();
+    main.activateWindow();
 }
 
 } // namespace
@@ -157,51 +166,56 @@ int runDesktop(int argc, char** argv) {
 
     if (!forPicture)
         models::store::tellRecoveries(models::store::Audience::Window, showRecovery);
+    app::desktop::BackgroundWatch background;
     // A keychain's entries belong to this profile: one that was moved has its own.
     models::workbench::Services services(models::secrets::userKeychain());
-    app::desktop::Window window(services, state, appearance);
-    const auto showLink = [&window](const QString& text) {
-        auto& main = window.main();
-        if (const auto location = ui::shell::Location::fromText(text))
-            main.openLink(*location);
-        main.setWindowState(main.windowState() & ~Qt::WindowMinimized);
-        main.raise();
-        main.activateWindow();
+    auto window = std::make_unique<app::desktop::Window>(services, state, appearance);
+    const auto showLink = [&window, &background](const QString& text) {
+        if (window)
+            bringToFront(window->main(), text);
+        else
+            background.openWindow(text);
     };
-    QObject::connect(&instance, &ui::shell::SingleInstance::received, &window, showLink);
+    QObject::connect(&instance, &ui::shell::SingleInstance::received, &services, showLink);
     const app::desktop::OpenedLinks openedLinks(showLink);
     if (parser.isSet(size)) {
         const QStringList parts = parser.value(size).split(u'x');
         const QSize wanted(parts.value(0).toInt(), parts.value(1).toInt());
         if (wanted.width() < 320 || wanted.height() < 240 || wanted.width() > 16384 || wanted.height() > 16384)
             return refuse(QStringLiteral("--size must be WIDTHxHEIGHT in pixels, not '%1'").arg(parser.value(size)));
-        window.main().resize(wanted);
+        window->main().resize(wanted);
     }
     const app::common::QuitSignals quitSignals;
-    QObject::connect(&quitSignals, &app::common::QuitSignals::asked, &window.main(), &ui::shell::MainWindow::closeNow);
-    window.main().show();
+    QObject::connect(&quitSignals, &app::common::QuitSignals::asked, &services, [&window] {
+        if (window)
+            window->main().closeNow();
+        else
+            QCoreApplication::exit();
+    });
+    window->main().show();
     // Reading a picture loads what reads pictures: the window comes first.
-    QTimer::singleShot(std::chrono::milliseconds(500), &window, [] {
+    QTimer::singleShot(std::chrono::milliseconds(500), window.get(), [] {
         QApplication::setWindowIcon(QIcon(platform::isWindows() ? QStringLiteral(":/samsa/app-icon.ico")
                                                                 : QStringLiteral(":/samsa/app-icon.svg")));
     });
-    const auto door = app::desktop::StateSocket::open(window);
+    auto door = app::desktop::StateSocket::open(*window);
     if (parser.isSet(demo))
-        window.sample().startInAnyCluster(demoRate);
+        window->sample().startInAnyCluster(demoRate);
     if (!parser.isSet(demo) || start)
-        window.start(start);
+        window->start(start);
     if (language.lacksFont)
-        window.main().notify({ui::shell::missingFontText(), ui::theme::Tone::Warn});
+        window->main().notify({ui::shell::missingFontText(), ui::theme::Tone::Warn});
     if (!services.databaseProblem.isEmpty())
-        window.main().notify(
+        window->main().notify(
             {Main::tr("Samsa's database cannot be used, so nothing is saved: %1").arg(services.databaseProblem),
              ui::theme::Tone::Bad});
     if (parser.isSet(palette))
-        QTimer::singleShot(parser.value(after).toInt() / 2, &window, [&] { window.main().palette().open(window.main().place().kind, parser.value(palette)); });
+        QTimer::singleShot(parser.value(after).toInt() / 2, window.get(),
+                           [&] { window->main().palette().open(window->main().place().kind, parser.value(palette)); });
 
     int result = forPicture ? 1 : 0; // closed before there was one
     if (parser.isSet(check)) {
-        app::desktop::Check checking(services, window, parser.value(check));
+        app::desktop::Check checking(services, *window, parser.value(check));
         QObject::connect(&checking, &app::desktop::Check::finished, &application, [&](bool good) {
             result = good ? 0 : 1;
             QCoreApplication::quit();
@@ -209,9 +223,9 @@ int runDesktop(int argc, char** argv) {
         application.exec();
     } else {
         if (parser.isSet(picture)) {
-            QTimer::singleShot(std::clamp(parser.value(after).toInt(), 0, 600000), &window, [&] {
+            QTimer::singleShot(std::clamp(parser.value(after).toInt(), 0, 600000), window.get(), [&] {
                 const QString path = parser.value(picture);
-                const auto saved = ui::widgets::writePicture(path, window.main().grab().toImage());
+                const auto saved = ui::widgets::writePicture(path, window->main().grab().toImage());
                 result =
                     saved ? 0
                           : refuse(
@@ -220,6 +234,20 @@ int runDesktop(int argc, char** argv) {
             });
         }
         application.exec();
+    }
+    std::optional<platform::SignalWatch> hangUps; // Closing the terminal that started Samsa must not end its alerts.
+    while (window && window->keepsWatching()) {
+        door.reset();
+        window.reset();
+        hangUps.emplace(std::vector{platform::Signal::HangUp});
+        std::fputs("samsa: watching without a window; samsa watch --stop ends that\n", stderr);
+        if (const auto link = background.run(services)) {
+            window = std::make_unique<app::desktop::Window>(services, state, appearance);
+            window->main().show();
+            door = app::desktop::StateSocket::open(*window);
+            window->start(ui::shell::Location::fromText(*link));
+            application.exec();
+        }
     }
     instance.close(); // what is left to do takes a moment: who starts Samsa now gets a window of its own
     return result;

@@ -30,6 +30,8 @@ ConnectionActions::ConnectionActions(Services& services, ui::shell::MainWindow& 
     m_main.setLockBand([this](const QString& key) { return lockBand(key); });
     connect(&m_main, &ui::shell::MainWindow::currentLocationChanged, this, &ConnectionActions::refresh);
     connect(&m_services, &Services::clustersChanged, this, &ConnectionActions::refresh);
+    for (auto* session : m_services.sessions()) // They have kept watching since an earlier window closed.
+        follow(session);
     connect(&m_services, &Services::sessionCreated, this, &ConnectionActions::follow);
     connect(&m_services, &Services::connectionRemoved, this, &ConnectionActions::closeRemoved);
     connect(m_services.connections.get(), &connections::ConnectionStore::failed, this, [this](const Error& error) {

@@ -11,7 +11,6 @@
 #include "models/localcluster/taken_port.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
-#include "ui/localcluster/close_dialog.h"
 #include "ui/localcluster/start_cluster_dialog.h"
 #include "ui/localcluster/users_dialog.h"
 
@@ -30,9 +29,6 @@ using ui::theme::Tone;
 using workbench::Services;
 
 namespace {
-
-const auto kWindow = u"window"_s;
-const auto kOnClose = u"runningClusters"_s; ///< "keep", "stop"; nothing: ask
 
 QString whileUp(const LocalCluster& cluster) {
     return cluster.up ? QString() : LocalClusterActions::tr("The cluster is down");
@@ -72,10 +68,9 @@ bool lostItsDisk(const localcluster::LocalNode& node) {
 
 } // namespace
 
-LocalClusterActions::LocalClusterActions(Services& services, ui::shell::MainWindow& main, ui::shell::WindowState& state)
+LocalClusterActions::LocalClusterActions(Services& services, ui::shell::MainWindow& main)
     : m_services(services)
-    , m_main(main)
-    , m_state(state) {
+    , m_main(main) {
     makeCommands();
     new RewindWatch(services, main, this);
     connect(&m_main, &ui::shell::MainWindow::currentLocationChanged, this, &LocalClusterActions::refresh);
@@ -159,18 +154,6 @@ void LocalClusterActions::makeCommands() {
         };
         m_actions.insert(spec.id, m_main.actions().add(spec, &m_main));
     }
-    m_refreshAction =
-        m_main.actions().add({.id = u"local.ask"_s,
-                              .text = tr("Ask before stopping a cluster"),
-                              .menu = u"cluster"_s,
-                              .explanation = tr("When the window closes while programs are using a local cluster"),
-                              .run =
-                                  [this] {
-                                      m_state.setValue(kWindow, kOnClose, {});
-                                      refresh();
-                                  },
-                              .group = group + 1},
-                             &m_main);
 }
 
 std::optional<LocalCluster> LocalClusterActions::here() const {
@@ -184,8 +167,6 @@ void LocalClusterActions::refresh() {
             m_actions[QLatin1String(command.id)]->setRefusal(!cluster          ? tr("This is not a local cluster")
                                                              : command.refusal ? command.refusal(*cluster)
                                                                                : QString());
-    m_refreshAction->setRefusal(m_state.value(kWindow, kOnClose).toString().isEmpty() ? tr("Samsa already asks")
-                                                                                      : QString());
 }
 
 void LocalClusterActions::fillMenu(QMenu* menu, const QString& name) {
@@ -476,47 +457,6 @@ void LocalClusterActions::confirmDelete(const LocalCluster& cluster, bool dataOn
         m_main.closeTabsOf(key);
         m_services.forget(key);
     });
-}
-
-bool LocalClusterActions::mayClose() {
-    QStringList used, programs;
-    for (const auto& name : m_services.local.stopWithUs()) {
-        const auto cluster = m_services.local.cluster(name);
-        if (const auto connected = cluster ? cluster->connectedPrograms() : QStringList(); !connected.isEmpty()) {
-            used.append(name);
-            programs += connected;
-        }
-    }
-    const QString always = m_state.value(kWindow, kOnClose).toString();
-    if (used.isEmpty() || always == u"stop")
-        return true;
-    if (always == u"keep") {
-        keepAndClose(used);
-        return false;
-    }
-    if (m_question)
-        return false;
-    programs.removeDuplicates();
-    auto* dialog = new ui::localcluster::CloseDialog(used, programs, &m_main);
-    m_question = dialog;
-    connect(dialog, &ui::localcluster::CloseDialog::chosen, this, [this, used](bool keepRunning, bool remember) {
-        if (remember)
-            m_state.setValue(kWindow, kOnClose, keepRunning ? u"keep"_s : u"stop"_s);
-        keepRunning ? keepAndClose(used) : m_main.closeNow();
-    });
-    dialog->open();
-    return false;
-}
-
-void LocalClusterActions::keepAndClose(const QStringList& names) {
-    auto left = std::make_shared<qsizetype>(names.size());
-    for (const auto& name : names)
-        m_services.local.keepRunning(name, [this, name, left](const Outcome& problem) {
-            if (problem)
-                m_main.notify({tr("%1 cannot be kept running: %2").arg(name, *problem), Tone::Bad});
-            else if (--*left == 0)
-                m_main.closeNow();
-        });
 }
 
 } // namespace app::desktop

@@ -1,7 +1,6 @@
 #pragma once
-// The window's commands for local clusters: creating, starting, changing and deleting them, copying their clients'
-// settings, and deciding whether they keep running when the window closes. Use it on the interface thread. It must not
-// outlive the Window that creates it.
+// The window's commands for local clusters: creating, starting, changing and deleting them, and copying their clients'
+// settings. Use it on the interface thread. It must not outlive the Window that creates it.
 
 #include "models/workbench/services.h"
 #include "ui/shell/main_window.h"
@@ -17,16 +16,12 @@ namespace app::desktop {
 class LocalClusterActions : public QObject {
     Q_OBJECT
 public:
-    LocalClusterActions(models::workbench::Services& services, ui::shell::MainWindow& main,
-                        ui::shell::WindowState& state);
+    LocalClusterActions(models::workbench::Services& services, ui::shell::MainWindow& main);
 
     void promptForNewCluster(const models::localcluster::StartOptions& proposal);
     /// Starts a new cluster without a form.
     void create(const models::localcluster::StartOptions& options);
     void fillMenu(QMenu* menu, const QString& name);
-    /// False: programs of others use a cluster that would stop with the window, and the user is asked; or it is being
-    /// kept, and then the window closes.
-    bool mayClose();
 
 signals:
     void started(const QString& name); ///< a new one serves
@@ -68,17 +63,13 @@ private:
     void applySettings(const models::localcluster::StartOptions& wanted, const Done& done);
     /// Null if there is no such cluster.
     ui::changes::ChangeFlow* flowOf(const QString& key);
-    void keepAndClose(const QStringList& names);
     [[nodiscard]] Done reportResult(const LocalCluster& cluster, const QString& success = {});
     [[nodiscard]] std::optional<LocalCluster> here() const;
 
     models::workbench::Services& m_services;
     ui::shell::MainWindow& m_main;
-    ui::shell::WindowState& m_state;
     QList<Command> m_commands;
     QHash<QString, ui::shell::Action*> m_actions;
-    ui::shell::Action* m_refreshAction = nullptr;
-    QPointer<QWidget> m_question;
     QHash<QString, ui::changes::ChangeFlow*> m_flows; ///< By the key of their cluster.
 };
 

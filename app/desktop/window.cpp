@@ -1,5 +1,6 @@
 #include "app/desktop/window.h"
 
+#include "app/desktop/background_watch.h"
 #include "app/desktop/cluster_status.h"
 #include "app/desktop/find_anything.h"
 #include "app/desktop/schema_drop.h"
@@ -28,14 +29,6 @@ namespace {
 constexpr int kSidebarGatherMs = 100;
 /// Checks fall due and mutings end even while nothing changes.
 constexpr int kSidebarIdleMs = 2500;
-
-Location placeOfAlert(const QString& key, const alerts::Rule& rule) {
-    if (!rule.group.isEmpty())
-        return {key, QStringLiteral("groups"), rule.group, {}};
-    if (!rule.topic.isEmpty())
-        return {key, QStringLiteral("partitions"), rule.topic, {}};
-    return {key, QStringLiteral("alerts"), rule.id(), {}};
-}
 
 } // namespace
 
@@ -83,7 +76,8 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
                                .run = [this] { connectShown(); }},
                               m_main.get());
     new SchemaDrop(*m_main);
-    m_clusters = std::make_unique<LocalClusterActions>(services, *m_main, state);
+    m_clusters = std::make_unique<LocalClusterActions>(services, *m_main);
+    m_closing = std::make_unique<Closing>(services, *m_main, state);
     connect(m_clusters.get(), &LocalClusterActions::started, this, &Window::arrive);
     m_sample = std::make_unique<Sample>(services, *m_main, state);
     connect(m_sample.get(), &Sample::started, this, &Window::arrive);
@@ -199,14 +193,14 @@ bool Window::mayClose() {
     const QStringList throttles = pendingThrottles();
     const QStringList reasons = throttles + lostDrafts();
     if (reasons.isEmpty())
-        return m_clusters->mayClose();
+        return m_closing->mayClose();
     const QString question =
         throttles.isEmpty() ? tr("Quit with an unsent draft?") : tr("Quit while a throttle is set?");
     auto* dialog = new ui::widgets::Dialog(question, reasons.join(u'\n'), m_main.get());
     m_quitQuestion = dialog;
     dialog->addChoice(tr("Quit anyway"), ui::theme::ButtonKind::Normal, [this, dialog] {
         dialog->dismiss();
-        if (m_clusters->mayClose())
+        if (m_closing->mayClose())
             m_main->closeNow();
     });
     dialog->addChoice(tr("Keep Samsa open"), ui::theme::ButtonKind::Primary, [dialog] { dialog->dismiss(); });
@@ -257,7 +251,7 @@ void Window::notifyAlert(const QString& key, const alerts::Event& event) {
         m_main->withdrawNotice(outdated);
     if (event.delivery == alerts::Delivery::Silenced)
         return;
-    const Location place = placeOfAlert(key, event.rule);
+    const Location place = placeOfAlert(key, event);
     const auto show = [this, place] {
         m_main->openLink(place);
         m_main->setWindowState(m_main->windowState() & ~Qt::WindowMinimized);

@@ -1,6 +1,7 @@
 #pragma once
 // The composition root of the window: services, pages, actions and the sidebar's values meet here and nowhere else.
 
+#include "app/desktop/closing.h"
 #include "app/desktop/connection_actions.h"
 #include "app/desktop/content_keeper.h"
 #include "app/desktop/interrupted_replays.h"
@@ -26,6 +27,8 @@ public:
     [[nodiscard]] ui::shell::MainWindow& main() { return *m_main; }
     [[nodiscard]] ui::shell::ActionRegistry& actions() { return m_actions; }
     [[nodiscard]] Sample& sample() { return *m_sample; }
+    /// Whether the window has closed, and the program is to go on without it.
+    [[nodiscard]] bool keepsWatching() const { return m_closing->keepsWatching(); }
     /// Shows `place`, else the last tab, else the first cluster, else the welcome page.
     void start(const std::optional<ui::shell::Location>& place);
 
@@ -56,6 +59,7 @@ private:
     ui::shell::DesktopNotifier m_notifier;
     std::unique_ptr<ConnectionActions> m_connections; ///< Null without a database.
     std::unique_ptr<LocalClusterActions> m_clusters;
+    std::unique_ptr<Closing> m_closing;
     std::unique_ptr<Sample> m_sample;
     std::unique_ptr<InterruptedReplays> m_replays;
     QPointer<QWidget> m_quitQuestion;

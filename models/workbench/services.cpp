@@ -194,12 +194,15 @@ session::ClusterSession* Services::session(const QString& key) {
     return made;
 }
 
+QList<session::ClusterSession*> Services::sessions() const {
+    auto all = m_sessions.values();
+    std::ranges::sort(all, {}, &session::ClusterSession::name);
+    return all;
+}
+
 QList<session::ClusterSession*> Services::connected() const {
-    QList<session::ClusterSession*> all;
-    for (auto* one : m_sessions)
-        if (one->state() == session::SessionState::Connected)
-            all.append(one);
-    std::sort(all.begin(), all.end(), [](const auto* a, const auto* b) { return a->name() < b->name(); });
+    auto all = sessions();
+    all.removeIf([](const auto* each) { return each->state() != session::SessionState::Connected; });
     return all;
 }
 

@@ -49,9 +49,13 @@ public:
     models::masking::ClusterMasks* masks(const QString& key);
     /// Where the cluster's alerts are posted.
     models::alerts::SavedWebhook* webhook(const QString& key);
+    /// A sentence that says why the cluster's alerts are not checked or not posted. It is empty if nothing is wrong.
+    QString alertObstacle(const QString& key);
 
     /// For changes that need no cluster, such as removing a connection. Their audit entries have an empty cluster key.
     models::changes::ChangeService* profileChanges();
+    /// The sessions that have been created, by name.
+    [[nodiscard]] QList<models::session::ClusterSession*> sessions() const;
     /// The sessions that are connected now, by name.
     [[nodiscard]] QList<models::session::ClusterSession*> connected() const;
     /// Connects an idle session, after fetching its secrets. If they cannot be fetched, the session's state says so. A

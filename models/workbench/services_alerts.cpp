@@ -13,6 +13,16 @@ alerts::SavedWebhook* Services::webhook(const QString& key) {
     return monitor ? monitor->findChild<alerts::SavedWebhook*>() : nullptr;
 }
 
+QString Services::alertObstacle(const QString& key) {
+    const auto* of = session(key);
+    if (of == nullptr)
+        return {};
+    if (of->state() == session::SessionState::Failed && of->handle() == nullptr)
+        return tr("Alerts of %1 are not being checked: %2").arg(of->name(), of->stateError().why);
+    const QString problem = webhook(key)->problem();
+    return problem.isEmpty() ? problem : tr("Alerts of %1 are not reaching the webhook. %2").arg(of->name(), problem);
+}
+
 void Services::startAlerts(session::ClusterSession* session) {
     const QString key = session->key();
     auto* monitor = new groups::AlertService(session, database, session);

@@ -1,22 +1,44 @@
 #pragma once
-// The window closes while programs of others use its local clusters: shall these go on?
+// Asks what shall go on when the window closes: local clusters that other programs use, the watching of clusters that
+// have alert rules, or both.
 
 #include "ui/widgets/dialog.h"
+
+#include <optional>
 
 class QCheckBox;
 
 namespace ui::localcluster {
 
+/// It asks only about the lists of clusters that are not empty.
+struct CloseQuestion {
+    QStringList used = {};     ///< The local clusters that would stop.
+    QStringList programs = {}; ///< Who is connected to them, such as "kcat".
+    QStringList watched = {};
+    QStringList obstacles = {}; ///< Sentences that say which alerts would not be checked or posted.
+};
+
+/// What was not asked has no value.
+struct CloseAnswer {
+    std::optional<bool> keepsRunning = {};
+    std::optional<bool> keepsWatching = {};
+    bool isRemembered = false;
+};
+
 class CloseDialog : public widgets::Dialog {
     Q_OBJECT
 public:
-    /// `programs`: who is connected, as "kcat" and "python3".
-    CloseDialog(const QStringList& clusters, const QStringList& programs, QWidget* near);
+    CloseDialog(const CloseQuestion& question, QWidget* near);
 
 signals:
-    void chosen(bool keepRunning, bool always);
+    void chosen(const ui::localcluster::CloseAnswer& answer);
 
 private:
+    void askAboutRunning(const CloseQuestion& question);
+    void askAboutWatching(const CloseQuestion& question);
+    void askAboutBoth(const CloseQuestion& question);
+    void choose(CloseAnswer answer);
+
     QCheckBox* m_always;
 };
 

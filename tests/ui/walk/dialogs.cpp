@@ -216,8 +216,10 @@ const QList<Over>& overs() {
          true},
         {"close while it is used", "overview", false,
          [](Stage& stage) {
-             (new ui::localcluster::CloseDialog({u"local"_s, u"demo"_s},
-                                                {u"172.17.0.2"_s, u"java"_s, u"kcat"_s, u"python3"_s}, &stage.main()))
+             (new ui::localcluster::CloseDialog({.used = {u"local"_s, u"demo"_s},
+                                                 .programs = {u"172.17.0.2"_s, u"java"_s, u"kcat"_s, u"python3"_s},
+                                                 .watched = {u"shop-prod"_s}},
+                                                &stage.main()))
                  ->open();
          },
          true},
