@@ -31,7 +31,8 @@ def cluster(*options):
             lines = subprocess.check_output([SAMSA, "cluster", "env", "bench"], text=True).splitlines()
             yield dict(line.split("=", 1) for line in lines)
         finally:
-            subprocess.run([SAMSA, "cluster", "down", "bench"], stdout=subprocess.DEVNULL)
+            subprocess.run([SAMSA, "cluster", "down", "bench"], stdout=subprocess.DEVNULL,
+                           env={**os.environ, "SAMSA_HOME": home})
 
 
 def timed(command):
