@@ -107,7 +107,7 @@ if(SAMSA_BUILD_DESKTOP)
     LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_wire)
   samsa_qt_library(app_sql SOURCES sql/row_printer.cpp LINKS app_common models_sql)
   samsa_qt_library(app_watch SOURCES watch/options.cpp watch/watch_command.cpp
-    watch/exposition.cpp watch/metrics_server.cpp LINKS app_common models_alerts
+    watch/exposition.cpp watch/metrics_server.cpp LINKS app_common models_alerts models_watch
   PRIVATE_LINKS app_http)
   add_subdirectory(mcp)
   samsa_qt_library(app_commands

@@ -10,9 +10,9 @@
 #include "models/alerts/monitor.h"
 #include "models/alerts/problem_reading.h"
 #include "models/alerts/state_report.h"
-#include "models/diagnosis/diagnoser.h"
 #include "models/series/metrics_store.h"
 #include "models/session/cluster_session.h"
+#include "models/watch/watcher.h"
 
 #include <QDateTime>
 #include <QEventLoop>
@@ -207,11 +207,11 @@ Result<int> run(const Arguments& given, const ClusterAddress& address) {
     // Nothing draws charts here, and their series would grow to 400 kB for each group.
     QObject::connect(cluster.metrics(), &series::MetricsStore::sampled, cluster.metrics(),
                      &series::MetricsStore::clear);
-    diagnosis::Diagnoser::of(&cluster); // Its judge gives the verdicts, which the metrics need even without rules.
     cluster.connectToCluster();
     if (cluster.state() == session::SessionState::Failed) // unusable settings: it will not try again
         return failed(cluster.stateError(), ErrorCode::Unreachable);
     Monitor monitor(&cluster, nullptr);
+    const models::watch::Watcher watcher(&cluster, {.alerts = &monitor});
     for (const auto& rule : settings->rules) {
         monitor.set(rule);
         if (const qint64 ms = settings->silenceMs.value(rule.id()); ms > 0)

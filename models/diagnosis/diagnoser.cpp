@@ -3,7 +3,7 @@
 #include "models/base/task.h"
 #include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/inquirer.h"
-#include "models/diagnosis/judge.h"
+#include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
 #include "models/wire/wire_client.h"
 
@@ -53,27 +53,6 @@ struct Diagnoser::Private {
             ask(inquirer.takeInquiry(seen()));
     }
 
-    void judge(qint64 nowMs) {
-        constexpr qint64 kAnswerFreshMs = 30'000;
-        const auto timeline = session->timeline();
-        const Hearing hearing{*timeline, *session->problems(), nowMs};
-        judgeCluster(hearing, *session);
-        // After a sleep or without a connection, the timeline tells of the past.
-        const bool isLost =
-            session->state() == session::SessionState::Stale || session->state() == session::SessionState::Failed;
-        if (isLost || std::abs(nowMs - timeline->nowMs) > kAnswerFreshMs || hearing.problems.isReading())
-            return;
-        endOrphanedProblems(hearing, *session);
-        const auto topics = session->topics().data;
-        if (const auto groups = session->groups().data) {
-            progressJudge.judge(hearing, *groups, [this](const QString& group) { return diagnoseNow(group, {}); });
-            if (topics)
-                lossJudge.judge(hearing, *groups, *topics);
-        }
-        if (topics)
-            silenceJudge.judge(hearing, *topics);
-    }
-
     /// The more groups there are, the longer a summary is reused.
     [[nodiscard]] qint64 summaryFreshMs() const {
         return std::clamp<qint64>(session->groups() ? 30 * session->groups()->groups.size() : 0, 5000, 30'000);
@@ -114,9 +93,6 @@ struct Diagnoser::Private {
     Diagnoser* owner = nullptr;
     session::ClusterSession* session = nullptr;
     Inquirer inquirer = {};
-    ProgressJudge progressJudge = {};
-    LossJudge lossJudge = {};
-    SilenceJudge silenceJudge = {};
     QHash<std::pair<QString, QString>, Summary> summaries = {}; ///< By group and topic.
     qint64 sweptMs = 0;
     bool isAsking = false;
@@ -125,17 +101,8 @@ struct Diagnoser::Private {
 Diagnoser::Diagnoser(session::ClusterSession* session)
     : QObject(session)
     , m_private(std::make_unique<Private>(Private{this, session})) {
-    connect(session, &session::ClusterSession::observed, this, [this](qint64 nowMs) {
-        m_private->sweep();
-        m_private->judge(nowMs);
-    });
+    connect(session, &session::ClusterSession::observed, this, [this] { m_private->sweep(); });
     connect(session, &session::ClusterSession::stateChanged, this, [this] { m_private->summaries.clear(); });
-    const auto announce = [session](const problems::Problem& problem) {
-        if (const auto event = eventOf(problem))
-            session->events()->add(*event);
-    };
-    connect(session->problems(), &problems::ProblemLog::began, this, announce);
-    connect(session->problems(), &problems::ProblemLog::finished, this, announce);
 }
 
 Diagnoser::~Diagnoser() = default;
@@ -149,6 +116,10 @@ Diagnosis Diagnoser::diagnose(const QString& group, const QString& topic) {
     if (m_private->canAsk())
         m_private->ask(m_private->inquirer.takeInquiry(m_private->seen(), group));
     return *m_private->diagnoseNow(group, topic);
+}
+
+std::shared_ptr<const Diagnosis> Diagnoser::freshSummary(const QString& group) {
+    return m_private->diagnoseNow(group, {});
 }
 
 std::shared_ptr<const Diagnosis> Diagnoser::summary(const QString& group, const QString& topic) {

@@ -1,6 +1,6 @@
 #pragma once
-// The diagnoses of one session's groups. It diagnoses a group only when a page or a judge asks for it, and runs the
-// judges of judge.h whenever the session has observed something. Interface thread.
+// The diagnoses of one session's groups. It diagnoses a group only when a page or a judge asks for it.
+// Interface thread.
 
 #include "models/diagnosis/diagnosis.h"
 
@@ -16,7 +16,7 @@ namespace models::diagnosis {
 class Diagnoser : public QObject {
     Q_OBJECT
 public:
-    /// Returns the session's diagnoser, which the session owns. No problem is recorded before the first call.
+    /// Returns the session's diagnoser, which the session owns.
     static Diagnoser* of(session::ClusterSession* session);
     ~Diagnoser() override;
 
@@ -26,6 +26,8 @@ public:
     /// For lists, which may ask about every group after every snapshot. The answer is never null. It is reused for
     /// up to half a minute unless the group's members or verdict change, so its figures may be that old.
     [[nodiscard]] std::shared_ptr<const Diagnosis> summary(const QString& group, const QString& topic = {});
+    /// For judges. It is up to date, replaces the group's summary, and asks the cluster nothing.
+    [[nodiscard]] std::shared_ptr<const Diagnosis> freshSummary(const QString& group);
 
 private:
     explicit Diagnoser(session::ClusterSession* session);

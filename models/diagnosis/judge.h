@@ -1,19 +1,14 @@
 #pragma once
 // Turns what a session has observed into records of problems. Each judge says only what it sees now, and ProblemLog
-// decides when a recovery has lasted. They have no clock. models/timeline/README.md has the rules.
-// Interface thread.
+// decides when a recovery has lasted. They have no clock. models/problems/README.md has the rules, and
+// models/watch runs the judges. Interface thread.
 
 #include "models/diagnosis/diagnosis.h"
 #include "models/problems/problem_log.h"
-#include "models/session/event_log.h"
 #include "models/session/snapshots.h"
 #include "models/timeline/timeline.h"
 
 #include <functional>
-
-namespace models::session {
-class ClusterSession;
-}
 
 namespace models::diagnosis {
 
@@ -31,6 +26,8 @@ public:
 
     /// It asks for the diagnoses of few groups, and rarely for those that stay the same.
     void judge(const Hearing& hearing, const session::GroupsSnapshot& groups, const Diagnose& diagnose);
+    /// Whether the group looks suspicious, and its diagnosis cannot tell yet.
+    [[nodiscard]] bool isUndecided(const QString& group) const { return m_looks.value(group).isUndecided; }
 
 private:
     /// The last conclusion about a group that needs watching.
@@ -40,6 +37,7 @@ private:
         bool isFine = false;       ///< With neither, nothing is known.
         qint64 differsSinceMs = 0; ///< Since when the diagnosis has named another cause than the record.
         bool isOfLeftOver = false; ///< The record is of a topic that the members were seen not to read.
+        bool isUndecided = false;
     };
     static void conclude(Look& look, const Hearing& hearing, const timeline::GroupRecord& record,
                          const Diagnosis& diagnosis);
@@ -95,14 +93,5 @@ private:
     QHash<QString, qint64> m_unwritableMs; ///< When each topic last had a partition that refused writes.
     qint64 m_judgedMs = 0;
 };
-
-/// Records the problems of the connection, the brokers, the quorum and the partitions.
-void judgeCluster(const Hearing& hearing, const session::ClusterSession& session);
-/// Ends the problems of groups and topics that have been deleted.
-void endOrphanedProblems(const Hearing& hearing, const session::ClusterSession& session);
-
-/// The event for a problem's beginning, or for its end if it has one. The kinds that judgeCluster() records have events
-/// of their own, and get none. Nor does a muted problem.
-std::optional<session::Event> eventOf(const problems::Problem& problem);
 
 } // namespace models::diagnosis

@@ -257,6 +257,7 @@ void ProgressJudge::conclude(Look& look, const Hearing& hearing, const GroupReco
     const bool isStopped = open != nullptr && open->kind == Problem::Kind::Stopped;
     look = {.atMs = hearing.nowMs,
             .isOfLeftOver = isStopped && (look.isOfLeftOver || countLeftOver(record, open->partitions) > 0)};
+    look.isUndecided = diagnosis.progress().cause == Cause::Unknown;
     const Finding* finding = decisiveFinding(diagnosis, record);
     const bool findsLeftOver = finding != nullptr && isLeftOver(record, *finding);
     // A left-over topic never recovers, so it shares no record with another trouble, and waits until that has ended.

@@ -1,6 +1,7 @@
 #pragma once
 // One problem of a cluster, from its start to its end. It is a plain value, and holds no translated text.
 
+#include "models/base/certainty.h"
 #include "models/client/kafka_types.h"
 
 #include <QList>
@@ -11,14 +12,15 @@
 namespace models::problems {
 
 struct Problem {
-    /// A group has at most one open problem of the first four kinds. Its kind follows the diagnosis, and its start
-    /// stays.
+    /// Each kind has a row in kinds.h. A group has at most one open problem of the first four kinds. Its kind follows
+    /// the diagnosis, and its start stays.
     enum class Kind {
         Stalled, ///< Its consumers run or keep restarting, but get no further.
         Stopped, ///< Nobody reads.
         Behind,  ///< It reads more slowly than messages arrive.
         Rebalancing,
         Expired, ///< Messages were deleted before the group read them.
+        Lag,     ///< A group's lag is over the limit of a rule.
         Silent,  ///< A busy topic gets no messages.
         Unreachable,
         BrokerDown,
@@ -26,17 +28,21 @@ struct Problem {
         Offline,
         UnderMinIsr,
         UnderReplicated,
+        Disk,
+        Certificate,
         ConnectorFailed,
         DeadLetters,
         Backup,
+        MessagesLost, ///< A local broker has found that its log lacks messages.
+        RegistryDown, ///< The schema registry of a local cluster has crashed.
     };
     /// The value of `mutedUntilMs` that lasts until the problem ends or changes its kind.
     static constexpr qint64 kUntilItChanges = std::numeric_limits<qint64>::max();
 
     qint64 id = 0; ///< It is unique in its cluster, and survives a restart.
     Kind kind = Kind::Stalled;
-    QString subject = {}; ///< A group, a topic, a broker's ID, a connector or a backup's place. Empty for the cluster.
-    QString cause = {};   ///< For a group, the diagnosis's word for programs, such as "slow-member".
+    QString subject = {}; ///< What KindSpec::subject says. It is empty for a problem of the whole cluster.
+    QString cause = {};   ///< A word for programs. For a group, it is the diagnosis's, such as "slow-member".
     bool isSevere = false;
     qint64 startMs = 0;
     bool beganEarlier = false;    ///< It began before `startMs`, when Samsa was not watching.
@@ -52,17 +58,26 @@ struct Problem {
     QList<client::TopicPartition> partitions = {}; ///< Those of a group that it concerns.
     /// Expired: the offsets up to which this record and earlier ones have counted the group's losses.
     QMap<client::TopicPartition, qint64> lostUpTo = {};
+    /// For each subscription whose limit the problem exceeds, by its ID, since when it has. The log maintains it.
+    QMap<QString, qint64> overLimitSinceMs = {};
+
+    // The remaining fields describe the last sighting. They are not saved, so they are empty after a restart.
+    /// The figure that limits are compared with, in the kind's unit. Where a rule counts brokers or tasks, it is the
+    /// count of the whole cluster.
+    Figure value = {};
+    Figure seconds = {};                 ///< Lag: the age of the oldest unread message.
+    QMap<QString, QString> details = {}; ///< Names and figures for the sentence, such as a disk's "directory".
     bool operator==(const Problem&) const = default;
 
     [[nodiscard]] bool isOpen() const { return endMs == 0; }
     [[nodiscard]] bool isMuted(qint64 nowMs) const { return mutedUntilMs > nowMs; }
     [[nodiscard]] bool isOfProgress() const { return kind <= Kind::Rebalancing; }
-    [[nodiscard]] bool isOfGroup() const { return kind <= Kind::Expired; }
+    [[nodiscard]] bool isOfGroup() const { return kind <= Kind::Lag; }
 };
 
-/// The word for programs and for the database, such as "broker-down".
+/// The word for programs and for the database, such as "brokers-down". Rules have the same names.
 QString nameOf(Problem::Kind kind);
-/// Returns nothing for a word that this version does not know.
+/// Also takes the names that earlier versions saved. Returns nothing for a word that this version does not know.
 std::optional<Problem::Kind> problemKindOf(const QString& name);
 /// A word or two for a row, such as "Stalled". It is translated.
 QString labelOf(const Problem& problem);

@@ -4,6 +4,7 @@
 #include "models/problems/problem_store.h"
 #include "models/series/history.h"
 
+#include <QCoreApplication>
 #include <QSet>
 #include <algorithm>
 #include <map>
@@ -18,28 +19,9 @@ constexpr qint64 kComesBackWithinMs = 3'600'000;
 /// Figures that change all the time are saved this rarely.
 constexpr qint64 kSaveFiguresEveryMs = 10 * 60'000LL;
 
-/// For how long a subject must look fine before its problem ends.
-struct RecoveryTime {
-    qint64 leastMs = 0;
-    qint64 mostMs = 0;
+struct LogText {
+    Q_DECLARE_TR_FUNCTIONS(ProblemLog)
 };
-
-RecoveryTime recoveryTimeOf(Problem::Kind kind) {
-    constexpr qint64 kMinute = 60'000;
-    switch (kind) {
-    case Problem::Kind::Stalled:
-    case Problem::Kind::Stopped:
-    case Problem::Kind::Silent:
-        return {2 * kMinute, 15 * kMinute};
-    case Problem::Kind::Behind:
-    case Problem::Kind::Rebalancing:
-        return {5 * kMinute, 20 * kMinute};
-    case Problem::Kind::Expired: // By default, a broker applies retention every five minutes.
-        return {15 * kMinute, 60 * kMinute};
-    default:
-        return {10'000, kMinute};
-    }
-}
 
 using ProblemKey = std::pair<Problem::Kind, QString>;
 
@@ -61,7 +43,7 @@ struct OpenProblem {
     /// A problem that has lasted, or has come back, must prove its recovery for longer.
     [[nodiscard]] bool hasRecovered() const {
         constexpr qint64 kPartOfDuration = 10;
-        const RecoveryTime time = recoveryTimeOf(problem.kind);
+        const KindSpec::Recovery time = specOf(problem.kind).recovery;
         const qint64 forDurationMs = (problem.recoveringSinceMs - problem.startMs) / kPartOfDuration;
         return fineForMs >= std::min(std::max(time.leastMs * (1 + returns), forDurationMs), time.mostMs);
     }
@@ -73,6 +55,31 @@ void shiftProblem(Problem& problem, qint64 byMs) {
         if (*time != 0 && *time != Problem::kUntilItChanges)
             *time += byMs;
     }
+    for (qint64& sinceMs : problem.overLimitSinceMs)
+        sinceMs += byMs;
+}
+
+/// Notes which limits the problem exceeds, counting from `sinceMs` for a new one. Returns whether they are others now.
+bool noteLimits(Problem& problem, const QList<Subscription>& subscriptions, qint64 sinceMs) {
+    QMap<QString, qint64> over;
+    for (const Subscription& each : subscriptions) {
+        if (!each.covers(problem) || !each.isSelective())
+            continue;
+        const bool wasOver = problem.overLimitSinceMs.contains(each.id);
+        if (wasOver ? !each.isClearedBy(problem) : each.isExceededBy(problem))
+            over.insert(each.id, problem.overLimitSinceMs.value(each.id, sinceMs));
+    }
+    return std::exchange(problem.overLimitSinceMs, over).keys() != over.keys();
+}
+
+/// The latest time until which a subscription mutes the problem, or 0.
+qint64 subscribedMuteMs(const Problem& problem, const QList<Subscription>& subscriptions) {
+    qint64 untilMs = 0;
+    for (const Subscription& each : subscriptions) {
+        if (each.mutedUntilMs > untilMs && each.covers(problem))
+            untilMs = each.mutedUntilMs;
+    }
+    return untilMs;
 }
 
 /// When a problem became what is `seen` now. The diagnosis dates a standstill by its offsets, which stand still both
@@ -136,23 +143,33 @@ struct ProblemLog::Private {
         return lastId;
     }
 
+    void muteAsSubscribed(Problem& problem, qint64 nowMs) const {
+        if (const qint64 untilMs = subscribedMuteMs(problem, subscriptions); untilMs > nowMs)
+            problem.mutedUntilMs = std::max(problem.mutedUntilMs, untilMs);
+    }
+
     void begin(const Problem& seen, qint64 nowMs) {
         const ProblemKey key = problemKeyOf(seen);
         const Problem* last = owner->findEnded(seen.kind, seen.subject);
         const qint64 lastEndMs = last != nullptr ? last->endMs : 0;
         const qint64 startMs = std::min(nowMs, std::max(seen.startMs > 0 ? seen.startMs : nowMs, lastEndMs));
-        const Problem problem{.id = takeId(nowMs),
-                              .kind = seen.kind,
-                              .subject = seen.subject,
-                              .cause = seen.cause,
-                              .isSevere = seen.isSevere,
-                              .startMs = startMs,
-                              .beganEarlier = seen.beganEarlier && startMs > lastEndMs,
-                              .seenMs = nowMs,
-                              .mutedUntilMs = seen.mutedUntilMs,
-                              .amount = seen.amount,
-                              .partitions = seen.partitions,
-                              .lostUpTo = seen.lostUpTo};
+        Problem problem{.id = takeId(nowMs),
+                        .kind = seen.kind,
+                        .subject = seen.subject,
+                        .cause = seen.cause,
+                        .isSevere = seen.isSevere,
+                        .startMs = startMs,
+                        .beganEarlier = seen.beganEarlier && startMs > lastEndMs,
+                        .seenMs = nowMs,
+                        .mutedUntilMs = seen.mutedUntilMs,
+                        .amount = seen.amount,
+                        .partitions = seen.partitions,
+                        .lostUpTo = seen.lostUpTo,
+                        .value = seen.value,
+                        .seconds = seen.seconds,
+                        .details = seen.details};
+        muteAsSubscribed(problem, nowMs);
+        noteLimits(problem, subscriptions, startMs);
         const bool hasComeBack = lastEndMs > 0 && startMs - lastEndMs < kComesBackWithinMs;
         save(open[key] = {.problem = problem, .returns = hasComeBack ? 1 : 0});
         if (!isReading)
@@ -170,6 +187,7 @@ struct ProblemLog::Private {
             if (problem.mutedUntilMs == Problem::kUntilItChanges)
                 problem.mutedUntilMs = 0;
         }
+        const bool hasOtherKind = seen.kind != problem.kind;
         // Rebalances and lag are not comparable.
         const bool hasOtherUnit =
             (seen.kind == Problem::Kind::Rebalancing) != (problem.kind == Problem::Kind::Rebalancing);
@@ -179,9 +197,17 @@ struct ProblemLog::Private {
         problem.isSevere = seen.isSevere;
         problem.partitions = seen.partitions;
         problem.lostUpTo = seen.lostUpTo;
+        problem.value = seen.value;
+        problem.seconds = seen.seconds;
+        problem.details = seen.details;
         problem.seenMs = nowMs;
         entry.isSaved = false;
+        if (hasOtherKind)
+            muteAsSubscribed(problem, nowMs);
+        const bool hasCrossedLimit = noteLimits(problem, subscriptions, nowMs);
         if (std::exchange(problem.recoveringSinceMs, 0) != 0) {
+            // A figure that was within its limit meanwhile has not been over it for the whole time.
+            std::ranges::fill(problem.overLimitSinceMs, nowMs);
             ++entry.returns;
             save(entry);
         }
@@ -189,7 +215,7 @@ struct ProblemLog::Private {
             figuresSavedMs = nowMs;
             saveOpen();
         }
-        if (hasChanged || hasLostMore) {
+        if (hasChanged || hasLostMore || hasCrossedLimit) {
             save(entry);
             emit owner->changed();
         }
@@ -283,6 +309,7 @@ struct ProblemLog::Private {
             problem.beganEarlier = old.beganEarlier;
             problem.isReconstructed = old.isReconstructed;
             problem.amount = std::max(problem.amount, old.amount);
+            problem.overLimitSinceMs.insert(old.overLimitSinceMs);
             if (problem.kind == old.kind || old.mutedUntilMs != Problem::kUntilItChanges)
                 problem.mutedUntilMs = std::max(problem.mutedUntilMs, old.mutedUntilMs);
         }
@@ -306,6 +333,8 @@ struct ProblemLog::Private {
     std::map<ProblemKey, OpenProblem> open = {};
     QList<Problem> ended = {}; ///< In the order in which they ended.
     KindChanges kindChanges = {};
+    QList<Subscription> subscriptions = {};
+    QMap<Problem::Kind, QList<Unchecked>> unchecked = {};
     std::shared_ptr<series::History> history = {};
     QString cluster = {};
     qint64 lastId = 0;
@@ -349,7 +378,10 @@ bool ProblemLog::isReading() const {
 }
 
 void ProblemLog::clear() {
-    *m_private = {.owner = this, .lastId = m_private->lastId, .attachment = m_private->attachment + 1};
+    *m_private = {.owner = this,
+                  .subscriptions = m_private->subscriptions,
+                  .lastId = m_private->lastId,
+                  .attachment = m_private->attachment + 1};
     emit changed();
 }
 
@@ -435,6 +467,76 @@ void ProblemLog::mute(const QList<qint64>& ids, qint64 untilMs) {
     }
     m_private->saveOpen();
     emit changed();
+}
+
+void ProblemLog::setSubscriptions(const QList<Subscription>& subscriptions) {
+    const QList<Subscription> before = std::exchange(m_private->subscriptions, subscriptions);
+    if (before == subscriptions)
+        return;
+    for (auto& [key, entry] : m_private->open) {
+        const qint64 formerMs = subscribedMuteMs(entry.problem, before);
+        const qint64 untilMs = subscribedMuteMs(entry.problem, subscriptions);
+        if (untilMs == formerMs)
+            continue;
+        qint64& mutedUntilMs = entry.problem.mutedUntilMs;
+        mutedUntilMs = mutedUntilMs == formerMs ? untilMs : std::max(mutedUntilMs, untilMs);
+        m_private->save(entry);
+    }
+    emit subscriptionsChanged();
+    emit changed();
+}
+
+const QList<Subscription>& ProblemLog::subscriptions() const {
+    return m_private->subscriptions;
+}
+
+QList<Subscription> ProblemLog::subscriptionsTo(Problem::Kind kind) const {
+    QList<Subscription> found;
+    std::ranges::copy_if(std::as_const(m_private->subscriptions), std::back_inserter(found),
+                         [kind](const Subscription& each) { return each.kind == kind; });
+    return found;
+}
+
+qint64 ProblemLog::concernsSinceMs(const Subscription& subscription, const Problem& problem) const {
+    if (!subscription.covers(problem))
+        return 0;
+    return subscription.isSelective() ? problem.overLimitSinceMs.value(subscription.id) : kindSinceMs(problem);
+}
+
+void ProblemLog::setUnchecked(Problem::Kind kind, const QList<Unchecked>& unchecked) {
+    m_private->unchecked.insert(kind, unchecked);
+}
+
+QList<Unchecked> ProblemLog::unchecked(Problem::Kind kind) const {
+    const auto found = m_private->unchecked.constFind(kind);
+    if (found != m_private->unchecked.cend() && !m_private->isReading)
+        return *found;
+    return {{.reason = LogText::tr("Samsa has not checked this yet"), .isAwaited = true}};
+}
+
+std::optional<Unchecked> ProblemLog::whyUnchecked(const Subscription& subscription) const {
+    std::optional<Unchecked> first;
+    for (const Unchecked& each : unchecked(subscription.kind)) {
+        if (!each.concerns(subscription))
+            continue;
+        if (each.isAwaited)
+            return each;
+        if (!first)
+            first = each;
+    }
+    return first;
+}
+
+QList<Problem> ProblemLog::open(Problem::Kind kind) const {
+    const ProblemKey first = problemKeyOf(kind, {});
+    const auto& all = m_private->open;
+    QList<Problem> problems;
+    for (auto it = all.lower_bound(first); it != all.end() && it->first.first == first.first; ++it) {
+        if (it->second.problem.kind == kind)
+            problems.append(it->second.problem);
+    }
+    std::ranges::stable_sort(problems, {}, &Problem::startMs);
+    return problems;
 }
 
 QList<Problem> ProblemLog::open() const {

@@ -1,8 +1,8 @@
 #pragma once
-// The problems of one cluster, open and ended. Whoever finds a problem reports it here, and everything that shows or
-// announces problems reads them here. It has no clock. Interface thread.
+// The problems of one cluster, open and ended, and what cannot be checked now. Judges report here, and everything that
+// shows or announces problems reads them here. It has no clock. Interface thread.
 
-#include "models/problems/problem.h"
+#include "models/problems/subscription.h"
 
 #include <QObject>
 #include <memory>
@@ -46,8 +46,25 @@ public:
     /// A muted problem leaves the counts and raises no alert. A time of 0 unmutes it.
     void mute(const QList<qint64>& ids, qint64 untilMs);
 
+    /// Replaces the cluster's rules. Judges read their limits, and the open problems follow changes of their muting.
+    void setSubscriptions(const QList<Subscription>& subscriptions);
+    [[nodiscard]] const QList<Subscription>& subscriptions() const;
+    [[nodiscard]] QList<Subscription> subscriptionsTo(Problem::Kind kind) const;
+    /// Since when an open problem has been of the subscription's kind and beyond its limit, or 0 if it is not. That
+    /// stays true while the problem recovers.
+    [[nodiscard]] qint64 concernsSinceMs(const Subscription& subscription, const Problem& problem) const;
+
+    /// Replaces what the judge of this kind cannot tell. An empty list says that it has checked everything.
+    void setUnchecked(Problem::Kind kind, const QList<Unchecked>& unchecked);
+    /// A kind that no judge has looked at yet is unchecked and awaited.
+    [[nodiscard]] QList<Unchecked> unchecked(Problem::Kind kind) const;
+    /// Why the subscription cannot be called fine, or nothing if it can. An awaited reason comes before the others.
+    [[nodiscard]] std::optional<Unchecked> whyUnchecked(const Subscription& subscription) const;
+
     /// Oldest first, with the muted ones.
     [[nodiscard]] QList<Problem> open() const;
+    /// The same for one kind.
+    [[nodiscard]] QList<Problem> open(Problem::Kind kind) const;
     /// The problems that have ended and overlap [fromMs, toMs), the one that began last first.
     [[nodiscard]] QList<Problem> ended(qint64 fromMs, qint64 toMs) const;
     /// The open problem of this kind, or null. Any of the four kinds of a group's progress finds the same problem. The
@@ -61,8 +78,10 @@ public:
 signals:
     void began(const models::problems::Problem& problem);
     void finished(const models::problems::Problem& problem);
-    /// A problem began, ended, changed its kind, cause or severity, or was muted; or the saved ones have been read.
+    /// A problem began, ended, changed its kind, cause or severity, crossed a limit, or was muted; or the saved ones
+    /// have been read.
     void changed();
+    void subscriptionsChanged();
 
 private:
     struct Private;

@@ -17,6 +17,9 @@ QString storedProblem(const Problem& problem, qint64 kindChangedMs) {
     QJsonArray lostUpTo;
     for (auto it = problem.lostUpTo.cbegin(); it != problem.lostUpTo.cend(); ++it)
         lostUpTo.append(QJsonArray{it.key().topic, it.key().partition, it.value()});
+    QJsonObject overLimit;
+    for (const auto& [id, sinceMs] : problem.overLimitSinceMs.asKeyValueRange())
+        overLimit.insert(id, sinceMs);
     const QJsonObject data{{u"kind"_s, nameOf(problem.kind)},
                            {u"subject"_s, problem.subject},
                            {u"cause"_s, problem.cause},
@@ -31,7 +34,8 @@ QString storedProblem(const Problem& problem, qint64 kindChangedMs) {
                            {u"mutedUntilMs"_s, problem.mutedUntilMs},
                            {u"amount"_s, problem.amount},
                            {u"partitions"_s, partitions},
-                           {u"lostUpTo"_s, lostUpTo}};
+                           {u"lostUpTo"_s, lostUpTo},
+                           {u"overLimitSinceMs"_s, overLimit}};
     return QString::fromUtf8(QJsonDocument(data).toJson(QJsonDocument::Compact));
 }
 
@@ -58,6 +62,9 @@ std::optional<Problem> restoredProblem(qint64 id, qint64 endMs, const QString& s
         problem.partitions.append({partition[0].toString(), partition[1].toInt()});
     for (const QJsonArray lostUpTo = data[u"lostUpTo"].toArray(); const auto& loss : lostUpTo)
         problem.lostUpTo.insert({loss[0].toString(), loss[1].toInt()}, loss[2].toInteger());
+    const QJsonObject overLimit = data[u"overLimitSinceMs"].toObject();
+    for (auto it = overLimit.begin(); it != overLimit.end(); ++it)
+        problem.overLimitSinceMs.insert(it.key(), it.value().toInteger());
     return problem;
 }
 

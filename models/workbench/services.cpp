@@ -2,7 +2,6 @@
 
 #include "models/base/task.h"
 #include "models/connections/connection_settings.h"
-#include "models/diagnosis/diagnoser.h"
 #include "models/localcluster/local_control.h"
 #include "models/maintenance/throttle_cleaner.h"
 #include "models/prometheus/session_history.h"
@@ -180,10 +179,10 @@ session::ClusterSession* Services::session(const QString& key) {
     if (history)
         made->setHistory(history);
     prometheus::attachHistory(made);
-    diagnosis::Diagnoser::of(made); // It finds problems before any page asks about them.
     if (config.local)
         followLocalServices(*this, made);
     startAlerts(made);
+    startWatcher(made);
     if (connections)
         connect(new SessionLock(made, connections.get(), &local), &SessionLock::changed, this,
                 &Services::clustersChanged);

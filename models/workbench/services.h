@@ -24,6 +24,10 @@
 #include <QSet>
 #include <memory>
 
+namespace models::watch {
+class Watcher;
+}
+
 namespace models::workbench {
 
 /// Who uses the services.
@@ -46,6 +50,8 @@ public:
     /// The one way to change that cluster.
     models::changes::ChangeService* changes(const QString& key);
     models::groups::AlertService* alerts(const QString& key);
+    /// Finds the cluster's problems while it is connected, and words them.
+    models::watch::Watcher* watcher(const QString& key);
     models::masking::ClusterMasks* masks(const QString& key);
     /// Where the cluster's alerts are posted.
     models::alerts::SavedWebhook* webhook(const QString& key);
@@ -105,6 +111,8 @@ private:
     [[nodiscard]] QString commandNameOf(const QString& key) const;
     // services_alerts.cpp
     void startAlerts(models::session::ClusterSession* session);
+    // services_watch.cpp
+    void startWatcher(models::session::ClusterSession* session);
     // services_commands.cpp
     void followCommands();
     // services_connections.cpp

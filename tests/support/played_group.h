@@ -2,6 +2,7 @@
 // Shows a session a group that reads at steady rates, one snapshot after the other, so that it can be diagnosed.
 
 #include "models/diagnosis/diagnoser.h"
+#include "models/watch/watcher.h"
 #include "tests/support/session_filler.h"
 
 #include <QDateTime>
@@ -22,7 +23,8 @@ inline models::session::GroupsSnapshot playGroup(models::session::ClusterSession
                                                  const models::session::TopicsSnapshot& topics = {},
                                                  const QString& type = QStringLiteral("classic")) {
     constexpr qint64 kPlayedSeconds = 180, kFirstOffset = 1000;
-    models::diagnosis::Diagnoser::of(&session);
+    if (models::watch::Watcher::of(&session) == nullptr)
+        new models::watch::Watcher(&session);
     const qint64 startMs = QDateTime::currentMSecsSinceEpoch() - kPlayedSeconds * 1000;
     models::session::GroupsSnapshot groups;
     for (qint64 second = 0; second <= kPlayedSeconds; second += 2) {

@@ -55,7 +55,7 @@ void leadToSubject(shell::Problem& row, const Record& record, const QString& clu
         return lead(Text::tr("Show connectors"), u"connectors"_s);
     case RecordKind::DeadLetters:
         return lead(Text::tr("Open dead letters"), u"deadletters"_s, record.subject);
-    case RecordKind::Backup:
+    default:
         return lead(Text::tr("Show backups"), u"backups"_s);
     }
 }

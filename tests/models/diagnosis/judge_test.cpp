@@ -232,11 +232,11 @@ private slots:
         for (const auto state : {models::session::BrokerState::Down, models::session::BrokerState::Unknown}) {
             broker.state = state;
             cluster.run(60);
-            QCOMPARE(cluster.records(), u"broker-down 2");
+            QCOMPARE(cluster.records(), u"brokers-down 2");
         }
         broker.state = models::session::BrokerState::Up;
         cluster.run(30);
-        QCOMPARE(cluster.records(), u"broker-down 2 ended");
+        QCOMPARE(cluster.records(), u"brokers-down 2 ended");
         QVERIFY(cluster.session.events()->events().isEmpty());
     }
 

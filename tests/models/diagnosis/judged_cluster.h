@@ -4,6 +4,8 @@
 
 #include "models/diagnosis/diagnoser.h"
 #include "models/problems/problem_log.h"
+#include "models/watch/check_results.h"
+#include "models/watch/watcher.h"
 #include "tests/support/session_filler.h"
 
 #include <functional>
@@ -30,7 +32,7 @@ struct JudgedCluster {
 
     JudgedCluster() {
         models::session::SessionFiller::setState(session, models::session::SessionState::Connected);
-        models::diagnosis::Diagnoser::of(&session);
+        new models::watch::Watcher(&session, {.clock = [this] { return nowMs; }, .checks = [this] { return checks; }});
     }
 
     /// Calls `before` with the seconds that have passed, ahead of each step.
@@ -58,6 +60,7 @@ struct JudgedCluster {
 
     models::session::ClusterSession session{{QStringLiteral("c-1"), QStringLiteral("payments"), {}}};
     models::session::BrokersSnapshot brokers;
+    models::watch::CheckResults checks;
     QMap<QString, Reader> readers;
     qint64 nowMs = kStartMs;
 

@@ -9,6 +9,8 @@
 #include "models/series/history.h"
 #include "models/session/clock_watch.h"
 #include "models/session/cluster_view.h"
+#include "models/watch/check_results.h"
+#include "models/watch/watcher.h"
 #include "tests/models/week/model_readers.h"
 #include "tests/support/session_filler.h"
 
@@ -28,7 +30,9 @@ public:
         , m_session(configOf())
         , m_monitor(&m_session, store::Database::open(folder + u"/samsa.db"_s).value()) {
         m_monitor.setClock([&model] { return model.nowMs; });
-        diagnosis::Diagnoser::of(&m_session);
+        new watch::Watcher(&m_session, {.alerts = &m_monitor,
+                                        .clock = [&model] { return model.nowMs; },
+                                        .checks = [] { return watch::CheckResults(); }});
         m_session.setHistory(m_history);
         m_view.recorder().awaitPast();
         m_view.setFreshness(qint64{60'000} * 1'000'000, qint64{60'000} * 1'000'000);

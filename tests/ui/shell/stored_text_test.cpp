@@ -3,6 +3,7 @@
 #include "models/base/certainty.h"
 #include "models/base/format.h"
 #include "models/base/language.h"
+#include "models/problems/kinds.h"
 #include "models/series/event_wording.h"
 #include "models/series/history.h"
 #include "tests/support/test_registry.h"
@@ -65,6 +66,16 @@ class StoredTextTest : public QObject {
         return texts;
     }
 
+    static QStringList problemEventTitles() {
+        QStringList titles;
+        for (const auto& spec : models::problems::allKinds()) {
+            if (spec.events.began != nullptr)
+                titles << QCoreApplication::translate("ProblemEvents", spec.events.began)
+                       << QCoreApplication::translate("ProblemEvents", spec.events.ended);
+        }
+        return titles;
+    }
+
 private slots:
     void initTestCase() { Q_INIT_RESOURCE(samsa_translations); }
     void cleanup() { QLocale::setDefault(m_locale); }
@@ -75,7 +86,7 @@ private slots:
             return textsOf(u"models/session/event_diff.cpp"_s, "Events",
                            u"^(broker %1|brokers %1 and %2|%n \\w+\\(s\\)|%1, %2, %3)$|u2192"_s) +
                    textsOf(u"models/session/visibility_tracker.cpp"_s, "VisibilityTracker", u"^$"_s) +
-                   textsOf(u"models/diagnosis/judge_events.cpp"_s, "ProblemEvents", u"^$"_s) +
+                   problemEventTitles() +
                    textsOf(u"models/workbench/services_local.cpp"_s, "models::workbench::Services", u"^$"_s) +
                    QStringList{
                        QCoreApplication::translate("models::Reason", "the broker at %1 is not responding")

@@ -1,0 +1,34 @@
+#include "models/watch/problem_events.h"
+
+#include "models/problems/kinds.h"
+
+#include <QCoreApplication>
+
+namespace models::watch {
+
+std::optional<session::Event> eventOf(const problems::Problem& problem) {
+    constexpr int kGoodNews = -1, kWarning = 1, kBad = 2;
+    const problems::KindSpec& spec = problems::specOf(problem.kind);
+    if (spec.events.began == nullptr || problem.isMuted(problem.seenMs))
+        return std::nullopt;
+    session::Event event;
+    event.title =
+        QCoreApplication::translate("ProblemEvents", problem.isOpen() ? spec.events.began : spec.events.ended);
+    if (problem.isOpen()) {
+        event.wallMs = problem.startMs;
+        event.kind = session::EventKind::ProblemBegan;
+        event.severity = problem.isSevere ? kBad : kWarning;
+    } else {
+        event.wallMs = problem.endMs;
+        event.kind = session::EventKind::ProblemEnded;
+        event.severity = kGoodNews;
+    }
+    event.detail = problem.subject;
+    if (spec.subject == problems::Subject::Group)
+        event.group = problem.subject;
+    else if (spec.subject == problems::Subject::Topic)
+        event.topic = problem.subject;
+    return event;
+}
+
+} // namespace models::watch

@@ -1,0 +1,213 @@
+#include "models/watch/problem_rows.h"
+
+#include "models/base/format.h"
+#include "models/base/time_zone.h"
+#include "models/diagnosis/diagnosis.h"
+#include "models/watch/text.h"
+
+#include <cmath>
+
+namespace models::watch {
+
+using namespace Qt::StringLiterals;
+using problems::KindSpec;
+using problems::Problem;
+
+namespace {
+
+bool isRecovering(const Problem& problem) {
+    return problem.recoveringSinceMs > 0;
+}
+
+/// A group in a crash loop looks fine again and again, so its row stays as it is until the problem has ended.
+bool hasEased(const Problem& problem) {
+    return isRecovering(problem) && !problem.isOfGroup();
+}
+
+/// "14:03", with the day if that is not today.
+QString minuteText(qint64 timeMs, qint64 nowMs) {
+    const QDateTime time = zone::at(timeMs);
+    return time.date() == zone::at(nowMs).date() ? time.toString(u"HH:mm") : format::dayAndClock(timeMs, false);
+}
+
+/// 612.4 becomes 610. The value must be above 0.
+double toTwoDigits(double value) {
+    const double unit = std::pow(10, std::floor(std::log10(value)) - 1);
+    return std::round(value / unit) * unit;
+}
+
+QStringList boldNamesOf(const Problem& problem) {
+    QStringList names{problem.details.value(u"origin"_s), problem.details.value(u"consumer"_s)};
+    if (problems::specOf(problem.kind).subject != problems::Subject::Broker)
+        names.prepend(problem.subject);
+    if (!problem.partitions.isEmpty())
+        names.append(problem.partitions.first().topic);
+    names.removeAll(QString());
+    return names;
+}
+
+QString sentenceOfRecord(const Problem& problem, const RowSource& source) {
+    constexpr qint64 kSeenRecentlyMs = 5 * 60'000LL;
+    if (problem.kind == Problem::Kind::Expired) // The messages stay lost, whatever the group does now.
+        return sentenceOf(problem);
+    if (isRecovering(problem)) {
+        Problem past = problem;
+        past.endMs = problem.recoveringSinceMs;
+        return Text::tr("%1 It looks fine now, and Samsa is checking that it stays that way.").arg(sentenceOf(past));
+    }
+    // Some judges go on without Kafka, and have just seen their problems.
+    constexpr qint64 kJustSeenMs = 5000;
+    if (source.nowMs - problem.seenMs > (source.isUnreachable ? kJustSeenMs : kSeenRecentlyMs))
+        return Text::tr("%1 Samsa last saw this at %2.")
+            .arg(sentenceOf(problem), minuteText(problem.seenMs, source.nowMs));
+    if (problem.kind == Problem::Kind::Silent && problem.amount > 0)
+        return Text::tr("%1 It usually gets about %2.")
+            .arg(sentenceOf(problem), format::rate(toTwoDigits(problem.amount)));
+    return sentenceOf(problem);
+}
+
+/// It is empty unless the group's diagnosis is alarming now, or says that it is catching up.
+QString sentenceOfDiagnosis(const Problem& problem, const RowSource& source) {
+    if (!problem.isOfProgress() || !source.diagnosisOf)
+        return {};
+    const auto diagnosis = source.diagnosisOf(problem.subject);
+    const bool isCatchingUp = problem.kind == Problem::Kind::Behind && !isRecovering(problem) &&
+                              diagnosis->progress().figures[u"reason"].toString() == u"catching-up";
+    if (!isAlarming(diagnosis->progress().cause) && !isCatchingUp)
+        return {};
+    // Messages that expired have a row of their own.
+    return Text::tr("%1: %2").arg(problem.subject, diagnosis->progress().sentence);
+}
+
+void linkRecords(ProblemRow& row, const QList<Problem>& problems) {
+    for (const Problem& problem : problems) {
+        row.records.append(problem.id);
+        row.isSevere = row.isSevere || (problem.isSevere && !hasEased(problem));
+    }
+}
+
+ProblemRow rowOfOne(const Problem& problem, const RowSource& source) {
+    ProblemRow row{.kind = problem.kind,
+                   .label = hasEased(problem) ? Text::tr("Recovering") : labelOf(problem),
+                   .sentence = sentenceOfDiagnosis(problem, source),
+                   .names = boldNamesOf(problem),
+                   .sinceMs = problem.startMs,
+                   .beganEarlier = problem.beganEarlier,
+                   .button = buttonOf(problem)};
+    if (row.sentence.isEmpty())
+        row.sentence = sentenceOfRecord(problem, source);
+    linkRecords(row, {problem});
+    return row;
+}
+
+problems::Button buttonToGroups(const QList<Problem>& problems) {
+    problems::Button button{Text::tr("Show groups"), {u"groups"_s}};
+    if (std::ranges::all_of(problems, &Problem::isOfProgress))
+        button.place.view.insert(u"only"_s, u"behind"_s);
+    return button;
+}
+
+/// The problems are of one kind, which has subjects.
+ProblemRow rowOfSeveral(const QList<Problem>& problems) {
+    const Problem& worst = *std::ranges::max_element(
+        problems, {}, [](const Problem& each) { return std::pair(!hasEased(each), each.amount); });
+    ProblemRow row{.kind = worst.kind,
+                   .label = labelOf(worst),
+                   .sentence =
+                       problems::specOf(worst.kind).several.text().arg(format::count(problems.size()), worst.subject),
+                   .names = boldNamesOf(worst),
+                   .button = worst.isOfGroup() ? buttonToGroups(problems) : buttonOf(worst)};
+    linkRecords(row, problems);
+    return row;
+}
+
+/// A badge counts the problems at its place, or their partitions or messages if the kind counts those.
+QString badgeOf(const KindSpec& spec, const QList<Problem>& problems) {
+    const bool countsValue =
+        spec.limit.role == problems::LimitSpec::Role::Filters &&
+        (spec.limit.unit == problems::Unit::Partitions || spec.limit.unit == problems::Unit::Messages);
+    FigureSum sum;
+    for (const Problem& problem : problems) {
+        if (!hasEased(problem))
+            sum.add(countsValue ? problem.value : Figure{1, {}});
+    }
+    const Figure count = sum.total();
+    if (count.value <= 0)
+        return {};
+    return spec.badge.text(count.value).replace(u"%1"_s, qualifiedShort(format::count(count.value), count.certainty));
+}
+
+QList<ProblemRow> rowsOfKind(const KindSpec& spec, const QList<Problem>& problems, const RowSource& source) {
+    // Each topic has its own entry in the sidebar, and the other subjects of one kind share one.
+    const bool hasOwnPlaces = spec.subject == problems::Subject::Topic;
+    if (problems.size() > kUnfoldedMax) {
+        ProblemRow row = rowOfSeveral(problems);
+        row.badge = badgeOf(spec, problems);
+        return {row};
+    }
+    QList<ProblemRow> rows;
+    for (const Problem& problem : problems) {
+        rows.append(rowOfOne(problem, source));
+        rows.last().badge = badgeOf(spec, hasOwnPlaces ? QList{problem} : problems);
+    }
+    return rows;
+}
+
+QString sentenceOfMuting(const QList<Problem>& muted, qint64 nowMs) {
+    const auto [first, last] = std::ranges::minmax(muted, {}, &Problem::mutedUntilMs);
+    const bool isOne = muted.size() == 1;
+    if (first.mutedUntilMs == Problem::kUntilItChanges)
+        return isOne ? Text::tr("It is muted until it changes.") : Text::tr("Each is muted until it changes.");
+    const QString time = minuteText(first.mutedUntilMs, nowMs);
+    if (first.mutedUntilMs != last.mutedUntilMs)
+        return Text::tr("The first is unmuted at %1.").arg(time);
+    return (isOne ? Text::tr("It is muted until %1.") : Text::tr("They are muted until %1.")).arg(time);
+}
+
+ProblemRow rowOfSeveralKinds(const QList<Problem>& muted) {
+    QStringList labels;
+    for (const Problem& problem : muted)
+        labels.append(labelOf(problem));
+    labels.removeDuplicates();
+    ProblemRow row{.kind = muted.first().kind,
+                   .sentence = Text::tr("%Ln problem(s) are muted: %1.", nullptr, static_cast<int>(muted.size()))
+                                   .arg(labels.join(u", "_s))};
+    if (std::ranges::all_of(muted, &Problem::isOfGroup))
+        row.button = buttonToGroups(muted);
+    linkRecords(row, muted);
+    return row;
+}
+
+} // namespace
+
+QList<ProblemRow> rowsOf(const QList<Problem>& problems, const RowSource& source) {
+    QMap<Problem::Kind, QList<Problem>> byKind;
+    QSet<qint64> recovering;
+    for (const Problem& problem : problems) {
+        byKind[problem.kind].append(problem);
+        if (isRecovering(problem))
+            recovering.insert(problem.id);
+    }
+    QList<ProblemRow> rows;
+    for (const KindSpec& spec : problems::allKinds())
+        rows += rowsOfKind(spec, byKind.value(spec.kind), source);
+    // Among equally severe problems, those that look fine again come last.
+    std::ranges::stable_sort(rows, {}, [&recovering](const ProblemRow& row) {
+        return std::pair(!row.isSevere, row.records.size() == 1 && recovering.contains(row.records.first()));
+    });
+    return rows;
+}
+
+ProblemRow rowOfMuted(const QList<Problem>& muted, const RowSource& source) {
+    const bool isOfOneKind = std::ranges::count(muted, muted.first().kind, &Problem::kind) == muted.size();
+    ProblemRow row = muted.size() == 1 ? rowOfOne(muted.first(), {source.nowMs, source.isUnreachable})
+                     : isOfOneKind     ? rowOfSeveral(muted)
+                                       : rowOfSeveralKinds(muted);
+    row.isSevere = false;
+    row.label = Text::tr("Muted");
+    row.sentence += u' ' + sentenceOfMuting(muted, source.nowMs);
+    row.sinceMs = 0;
+    return row;
+}
+
+} // namespace models::watch
