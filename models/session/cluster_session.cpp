@@ -8,6 +8,7 @@
 #include "models/series/recorder.h"
 #include "models/session/poll_thread.h"
 #include "models/session/provider_settings.h"
+#include "models/timeline/cluster_change.h"
 #include "models/timeline/timeline_store.h"
 
 #include <QCoreApplication>
@@ -71,7 +72,8 @@ ClusterSession::ClusterSession(SessionConfig config, QObject* parent)
     , m_events(new EventLog(this))
     , m_metrics(new series::MetricsStore(this))
     , m_problems(new problems::ProblemLog(this))
-    , m_timeline(std::make_shared<const timeline::Timeline>()) {
+    , m_timeline(std::make_shared<const timeline::Timeline>())
+    , m_changes(std::make_shared<const QList<timeline::ClusterChange>>()) {
     m_relock->setSingleShot(true);
     connect(m_relock, &QTimer::timeout, this, [this] { setReadOnly(true); });
     connect(m_events, &EventLog::added, this, [this](const Event& event) {
@@ -137,6 +139,15 @@ void ClusterSession::setWritesHistory(bool writes) {
     m_problems->clear(); // The saved records replace those that this process has made of the same problems.
     m_problems->attach(history, m_config.key);
     readTimeline();
+}
+
+std::shared_ptr<series::History> ClusterSession::history() const {
+    return m_recorder != nullptr && m_recorder->isClaimed() ? m_recorder->history() : nullptr;
+}
+
+void ClusterSession::setChanges(const QList<timeline::ClusterChange>& changes) {
+    if (changes != *m_changes)
+        m_changes = std::make_shared<const QList<timeline::ClusterChange>>(changes);
 }
 
 void ClusterSession::claimHistory() {
@@ -245,6 +256,7 @@ void ClusterSession::setClientConfig(const client::ClientConfig& config) {
     m_problems->clear();
     m_timeline = std::make_shared<const timeline::Timeline>();
     m_past = Past::Unread;
+    setChanges({});
     m_events->clear();
     emit brokersChanged();
     emit topicsChanged();

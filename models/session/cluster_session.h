@@ -27,6 +27,7 @@ namespace models::problems {
 class ProblemLog;
 }
 namespace models::timeline {
+struct ClusterChange;
 struct GroupRecord;
 struct Timeline;
 } // namespace models::timeline
@@ -112,6 +113,13 @@ public:
     /// What has been observed, also by earlier runs. It is never null, and is as new as the snapshots.
     [[nodiscard]] const std::shared_ptr<const timeline::Timeline>& timeline() const { return m_timeline; }
     [[nodiscard]] problems::ProblemLog* problems() const { return m_problems; }
+    using Changes = std::shared_ptr<const QList<timeline::ClusterChange>>;
+    /// The changes to topics, settings, ACLs and quotas that the watcher has found, with the newest first. It is never
+    /// null, and is replaced only when the list is different.
+    [[nodiscard]] const Changes& changes() const { return m_changes; }
+    void setChanges(const QList<timeline::ClusterChange>& changes);
+    /// Returns null until the history knows which cluster answers.
+    [[nodiscard]] std::shared_ptr<series::History> history() const;
     /// Puts a group's reconstructed past before what was watched of it, if the two meet.
     void takePast(std::shared_ptr<const timeline::GroupRecord> past);
     /// From now on the timeline, its series and the problems are kept there, and continue what was kept before. Call it
@@ -176,6 +184,7 @@ private:
     series::Recorder* m_recorder = nullptr;
     problems::ProblemLog* m_problems;
     std::shared_ptr<const timeline::Timeline> m_timeline;
+    Changes m_changes;
     enum class Past { Unread, Reading, Read };
     Past m_past = Past::Unread; ///< Of the timeline in the history.
     bool m_eventsRestored = false;
