@@ -108,6 +108,12 @@ void SegmentedChoice::setCurrent(int index) {
     update();
 }
 
+void SegmentedChoice::setText(int index, const QString& text) {
+    m_choices[index] = text;
+    setCurrent(m_current);
+    updateGeometry();
+}
+
 void SegmentedChoice::choose(int index) {
     if (index < 0 || index >= m_choices.size() || index == m_current)
         return;

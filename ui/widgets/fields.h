@@ -51,6 +51,7 @@ public:
     explicit SegmentedChoice(const QStringList& choices, QWidget* parent = nullptr);
     [[nodiscard]] int current() const { return m_current; }
     void setCurrent(int index);
+    void setText(int index, const QString& text);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 

@@ -1,9 +1,11 @@
 #include "ui/widgets/table_delegate.h"
 
+#include "models/base/doubt_role.h"
 #include "models/base/format.h"
 #include "models/base/snapshot_table_model.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/name_column.h"
 #include "ui/widgets/pill.h"
 #include "ui/widgets/table_view.h"
@@ -119,6 +121,12 @@ void TableDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                                               (numeric ? Qt::AlignTrailing : Qt::AlignLeading) | Qt::AlignVCenter,
                                               {theme::textWidth(font, shown), 1}, box.translated(0, 1)),
                           painter->pen().color());
+    if (!index.data(models::kDoubtRole).toString().isEmpty())
+        drawDoubtLine(painter,
+                      QStyle::alignedRect(option.direction,
+                                          (numeric ? Qt::AlignTrailing : Qt::AlignLeading) | Qt::AlignVCenter,
+                                          {theme::textWidth(font, shown), QFontMetrics(font).height() + 2}, box),
+                      t);
     painter->restore();
 }
 
@@ -152,7 +160,9 @@ QSize TableDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& in
 bool TableDelegate::helpEvent(QHelpEvent* event, QAbstractItemView* view, const QStyleOptionViewItem& option, const QModelIndex& index) {
     if (event->type() == QEvent::ToolTip && index.isValid()) {
         // What the model says, else the whole text of a cell that is cut.
-        QString tip = index.data(Qt::ToolTipRole).toString();
+        QString tip = index.data(models::kDoubtRole).toString();
+        if (tip.isEmpty())
+            tip = index.data(Qt::ToolTipRole).toString();
         const QString text = index.data(Qt::DisplayRole).toString();
         if (tip.isEmpty() && QFontMetrics(theme::of(m_view).font(theme::Face::Medium)).horizontalAdvance(text) > option.rect.width() - 2 * kCellPad)
             tip = text;

@@ -5,6 +5,7 @@
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/column_menu.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/table_delegate.h"
 
 #include <QApplication>
@@ -406,8 +407,10 @@ void TableView::currentChanged(const QModelIndex& current, const QModelIndex& pr
     viewport()->update();
     if (current.isValid())
         m_wantedKey.clear();
-    if (current.row() != previous.row() || !previous.isValid())
+    if (current.row() != previous.row() || !previous.isValid()) {
+        showDoubtsOfCurrentRow(this);
         emit currentKeyChanged(currentKey());
+    }
 }
 
 void TableView::mouseMoveEvent(QMouseEvent* event) {
@@ -432,6 +435,7 @@ void TableView::focusInEvent(QFocusEvent* event) {
     // Qt marks a row with the focus and leaves it unselected: who comes with the keyboard sees it chosen, and the first arrow does not skip it.
     if (event->reason() != Qt::MouseFocusReason && currentIndex().isValid() && !selectionModel()->hasSelection())
         selectionModel()->select(currentIndex(), QItemSelectionModel::Select | QItemSelectionModel::Rows);
+    showDoubtsOfCurrentRow(this);
     hold();
     viewport()->update();
 }
