@@ -44,7 +44,7 @@ SettingsEditor::SettingsEditor(models::changes::ChangeService* service, ChangeFl
         if (index.column() == SettingTableModel::NewColumn && state == u"changed")
             look.pill = theme::Tone::Warn;
         if (index.column() == SettingTableModel::NowColumn && state == u"set")
-            look.ink = theme::Ink::Accent;
+            look.face = theme::Face::Strong;
         if (state == u"off" || index.column() >= SettingTableModel::SourceColumn)
             look.ink = theme::Ink::Secondary;
         look.wraps = index.column() == SettingTableModel::MeaningColumn;

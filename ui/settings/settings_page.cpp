@@ -207,7 +207,7 @@ shell::PageHeader SettingsPage::header() const {
         readOnly += row.entry.readOnly ? 1 : 0;
     }
     if (m_editor->model()->rowCount() > 0) {
-        header.pills.append({tr("%n set here", nullptr, set), set > 0 ? theme::Tone::Accent : theme::Tone::Neutral});
+        header.pills.append({tr("%n set here", nullptr, set)});
         header.pills.append({tr("%n read-only", nullptr, readOnly)});
     }
     if (m_editor->pendingEditCount() > 0)

@@ -2,15 +2,10 @@
 
 #include "models/base/format.h"
 #include "models/changes/poller.h"
-#include "models/series/metrics_store.h"
 #include "models/topics/tiered_storage.h"
 #include "models/topics/topic_plans.h"
 #include "models/topics/topic_status.h"
 #include "models/topics/topic_table_model.h"
-#include "ui/charts/chart_commands.h"
-#include "ui/charts/period_choice.h"
-#include "ui/charts/time_axis.h"
-#include "ui/charts/time_chart.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/health_tone.h"
 #include "ui/widgets/button.h"
@@ -21,10 +16,8 @@
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
-#include <QDateTime>
 #include <QMenu>
 #include <QSplitter>
-#include <cmath>
 
 namespace ui::topics {
 
@@ -41,33 +34,14 @@ PartitionsPage::PartitionsPage(shell::PageContext& context, models::session::Clu
     split->setHandleWidth(theme::kCardGap);
     widgets::pageLayout(this)->addWidget(split, 1);
 
-    auto* axis = new charts::TimeAxis(this);
-    m_chartCard = new widgets::Card(tr("Messages per second"), {}, split);
-    m_chart = new charts::TimeChart(tr("Messages per second"), charts::Unit::MessagesPerSecond, session->metrics(),
-                                    axis, m_chartCard);
-    m_chart->setEmptyText(tr("No traffic was recorded in this period."));
-    auto* period = new charts::PeriodChoice(axis, m_chartCard);
-    period->setCompact(true);
-    m_chartCard->head()->addWidget(period);
-    m_chartCard->head()->addWidget(m_chart->menuButton());
-    m_chartCard->body()->addWidget(m_chart, 1);
-    m_chartCard->setMinimumHeight(170);
-    context.onTick(m_chart, [this, axis] {
-        const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        const qint64 since = cluster()->metrics()->shownSinceMs(now, axis->defaultSpanMs());
-        axis->setDataStart(since > 0 ? since : now);
-        axis->tick(now);
-    });
-    charts::addChartCommands(context, this, u"partitions"_s);
-
     m_card = new widgets::Card(tr("Partitions"), {}, split);
     m_card->setMinimumHeight(180);
     m_card->head()->addWidget(
         (new widgets::Button(topicActions()->addPartitions, theme::ButtonKind::Quiet, m_card))->small());
     makeTable();
     makeTierCard(split);
-    split->setSizes({200, 560, 240});
-    split->setStretchFactor(1, 1);
+    split->setSizes({560, 240});
+    split->setStretchFactor(0, 1);
 }
 
 void PartitionsPage::makeTable() {
@@ -143,7 +117,6 @@ bool PartitionsPage::isTiered() const {
 }
 
 void PartitionsPage::switchTopic() {
-    using namespace models::series;
     const QString& name = place().name;
     m_table->selectionModel()->clear();
     m_partitions->setTopic(name);
@@ -155,13 +128,10 @@ void PartitionsPage::switchTopic() {
         return models::operations::Answer{
             {TRY(models::topics::tiersSection(context, state, models::topics::contentsOf(context, state)))}};
     });
-    m_chart->setTitle(tr("Messages per second in %1").arg(name), charts::Unit::MessagesPerSecond);
-    m_chart->setLines({{name, {Quantity::MessagesPerSecond, Scope::Topic, name}}});
 }
 
 void PartitionsPage::showTopic() {
     const auto* shown = topic();
-    m_chartCard->setVisible(shown != nullptr);
     m_tierCard->setVisible(isTiered());
     if (shown == nullptr || (shown->error && shown->partitions.isEmpty())) {
         if (shown == nullptr)
@@ -184,9 +154,6 @@ void PartitionsPage::showTopic() {
                                               : format::bytes(shown->bytes),
                                    shown->byteCertainty);
     m_card->setNote(parts.join(u", "));
-    m_chartCard->setNote(shown->messagesPerSecond < 0
-                             ? QString()
-                             : tr("%1 now").arg(format::countShort(std::round(shown->messagesPerSecond))));
     m_stack->showContent();
 }
 

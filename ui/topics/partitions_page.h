@@ -1,5 +1,5 @@
 #pragma once
-// A topic's write rate, and its partitions with their leaders, replicas and offsets.
+// A topic's partitions with their leaders, replicas and offsets.
 
 #include "ui/topics/topic_page.h"
 
@@ -8,9 +8,6 @@ class Poller;
 }
 namespace models::topics {
 class PartitionTableModel;
-}
-namespace ui::charts {
-class TimeChart;
 }
 namespace ui::widgets {
 class Card;
@@ -37,8 +34,6 @@ private:
     void showTopic() override;
 
     models::topics::PartitionTableModel* m_partitions;
-    widgets::Card* m_chartCard;
-    charts::TimeChart* m_chart;
     widgets::Card* m_card;
     widgets::TableView* m_table = nullptr;
     widgets::StateStack* m_stack = nullptr;
