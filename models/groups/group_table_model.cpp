@@ -1,5 +1,6 @@
 #include "models/groups/group_table_model.h"
 
+#include "models/base/doubt_role.h"
 #include "models/base/format.h"
 #include "models/base/time_zone.h"
 #include "models/client/admin_types.h"
@@ -27,38 +28,36 @@ bool isRebalancing(const QString& state) {
 }
 
 template <class Row>
-QVariant lagToolTip(const Row& row, bool inTime) {
-    const Figure lag = inTime ? row.timeLagFigure(QDateTime::currentMSecsSinceEpoch()) : row.lagFigure();
-    return lag.certainty.isExact() ? QVariant() : QVariant(explanation(lag.certainty));
+Figure lagOrAgeOf(const Row& row, bool inTime) {
+    return inTime ? row.timeLagFigure(QDateTime::currentMSecsSinceEpoch()) : row.lagFigure();
 }
 
-QString partitionVerdictText(const GroupPartitionRow& row) {
-    constexpr qint64 kSameDayMs = 20 * 3'600'000LL;
-    const auto& verdict = row.verdict;
-    if (row.state.isPastEnd && !isAlarming(verdict.cause))
-        return Text::tr("past the end");
-    if (verdict.cause != Cause::Stuck || verdict.sinceMs <= 0 ||
-        QDateTime::currentMSecsSinceEpoch() - verdict.sinceMs > kSameDayMs)
-        return verdict.text;
-    return Text::tr("%1 since %2").arg(verdict.text, zone::at(verdict.sinceMs).toString(QStringLiteral("HH:mm")));
+/// A cell of the column Lag, or with `inTime` of the column Behind.
+template <class Row>
+QVariant lagCell(const Row& row, bool inTime, int role) {
+    if (role != Qt::DisplayRole && role != SortRole && role != NumberRole && role != kDoubtRole)
+        return {};
+    const Figure figure = lagOrAgeOf(row, inTime);
+    if (role == kDoubtRole)
+        return explanation(figure.certainty);
+    if (role != Qt::DisplayRole)
+        return figure.value;
+    return figureText(figure, inTime ? lagTimeText(figure) : format::count(figure.value));
 }
 
-/// The diagnosis's sentence while it agrees with the record, and then the start of the problem.
+/// What the diagnosis adds to the group's status: the cause while it agrees with the record, and the problem's start.
 QString reasonText(const Diagnosis& diagnosis, const problems::Problem* problem, qint64 nowMs) {
     constexpr qint64 kWithinDayMs = 20 * 3'600'000LL;
     if (problem == nullptr || diagnosis.lag.certainty.kind == Certainty::Kind::Stale)
-        return diagnosis.headline();
-    QString sentence = sentenceOf(*problem);
-    if (problem->recoveringSinceMs > 0)
-        sentence = Text::tr("The group seems to be recovering.");
-    else if (nameOf(diagnosis.progress().cause) == problem->cause)
-        sentence = diagnosis.progress().sentence;
+        return diagnosis.cause() == Cause::None ? QString() : diagnosis.headline();
+    const bool agrees = problem->recoveringSinceMs == 0 && nameOf(diagnosis.progress().cause) == problem->cause;
     const QString start = nowMs - problem->startMs > kWithinDayMs
                               ? format::dayAndClock(problem->startMs, false)
                               : zone::at(problem->startMs).toString(QStringLiteral("HH:mm"));
     const QString since =
-        problem->beganEarlier ? Text::tr("The problem began before %1.") : Text::tr("The problem began at %1.");
-    return sentence + u' ' + since.arg(start);
+        (problem->beganEarlier ? Text::tr("The problem began before %1.") : Text::tr("The problem began at %1."))
+            .arg(start);
+    return agrees ? diagnosis.progress().sentence + u' ' + since : since;
 }
 
 QString assignmentText(const QList<client::TopicPartition>& partitions) {
@@ -96,6 +95,12 @@ QString stateText(const Group& group) {
     return group.lagCertainty.kind == Certainty::Kind::Stale ? qualifiedShort(text, group.lagCertainty) : text;
 }
 
+QString figureText(const Figure& figure, const QString& text) {
+    const bool saysNothing = figure.value < 0 || figure.certainty.kind == Certainty::Kind::Unknown ||
+                             (figure.value == 0 && !figure.certainty.isUpperBound());
+    return saysNothing ? format::count(-1) : text;
+}
+
 QString lagTimeText(const Figure& timeLag) {
     if (timeLag.value < 0)
         return {};
@@ -109,13 +114,13 @@ GroupTableModel::GroupTableModel(QObject* parent)
     : SnapshotTableModel(
           {{QStringLiteral("id"), tr("Group")},
            {QStringLiteral("protocol"), tr("Protocol")},
-           {QStringLiteral("state"), tr("State")},
+           {QStringLiteral("state"), tr("State"), false, tr("The state that Kafka reports"), false},
            {QStringLiteral("members"), tr("Members"), true},
            {QStringLiteral("partitions"), tr("Partitions"), true, {}, false},
            {QStringLiteral("lag"), tr("Lag"), true, tr("Unread messages")},
            {QStringLiteral("behind"), tr("Behind"), true, tr("Age of the oldest unread message")},
            {QStringLiteral("trend"), tr("Trend"), true, tr("Change in lag, in messages per second"), false},
-           {QStringLiteral("verdict"), tr("Verdict")},
+           {QStringLiteral("verdict"), tr("Status")},
            {QStringLiteral("reason"), tr("Diagnosis")},
            {QStringLiteral("assignor"), tr("Assignor"), false, {}, false},
            {QStringLiteral("coordinator"), tr("Coordinator"), false, {}, false}},
@@ -146,14 +151,14 @@ QString GroupTableModel::keyOf(const GroupRow& row) const {
 
 QVariant GroupTableModel::cellOf(const GroupRow& diagnosed, int column, int role) {
     const Group& row = diagnosed.group;
+    if (role != StateRole && (column == LagColumn || column == BehindColumn))
+        return lagCell(row, column == BehindColumn, role);
     switch (role) {
     case StateRole:
         return diagnosed.status.state();
     case Qt::ToolTipRole:
         if (column == VerdictColumn || column == ReasonColumn)
             return diagnosed.headline;
-        if (column == LagColumn || column == BehindColumn)
-            return lagToolTip(row, column == BehindColumn);
         return column == StateColumn && row.error ? QVariant(row.error->why) : QVariant();
     case Qt::DisplayRole:
     case SortRole:
@@ -174,16 +179,9 @@ QVariant GroupTableModel::cellOf(const GroupRow& diagnosed, int column, int role
         return words(stateText(row));
     case MembersColumn: return number(members, format::count(members));
     case PartitionsColumn: return number(partitions, format::count(partitions));
-    case LagColumn:
-        return number(row.lag, qualifiedShort(format::count(row.lag), row.lagFigure().certainty));
     case TrendColumn: {
         const QString size = format::rate(std::abs(row.lagPerSecond));
         return number(row.lagPerSecond, std::abs(row.lagPerSecond) < 0.5 ? QString() : row.lagPerSecond > 0 ? u'+' + size : QChar(0x2212) + size);
-    }
-    case BehindColumn: {
-        const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        const Figure age = row.timeLagFigure(now);
-        return number(age.value, qualifiedShort(lagTimeText(age), age.certainty));
     }
     case VerdictColumn:
         return role == SortRole ? QVariant(static_cast<int>(diagnosed.status.level)) : words(diagnosed.status.label);
@@ -196,12 +194,11 @@ QVariant GroupTableModel::cellOf(const GroupRow& diagnosed, int column, int role
 }
 
 GroupPartitionTableModel::GroupPartitionTableModel(QObject* parent)
-    : SnapshotTableModel({{QStringLiteral("topic"), tr("Topic")},
-                          {QStringLiteral("partition"), tr("Partition"), true},
+    : SnapshotTableModel({{QStringLiteral("partition"), tr("Partition")},
                           {QStringLiteral("verdict"), tr("State")},
                           {QStringLiteral("member"), tr("Member")},
                           {QStringLiteral("committed"), tr("Committed"), true},
-                          {QStringLiteral("end"), tr("End"), true},
+                          {QStringLiteral("end"), tr("End"), true, {}, false},
                           {QStringLiteral("lag"), tr("Lag"), true},
                           {QStringLiteral("behind"), tr("Behind"), true, tr("Age of the oldest unread message")},
                           {QStringLiteral("host"), tr("Host"), false, {}, false}},
@@ -232,13 +229,13 @@ QString GroupPartitionTableModel::keyOf(const GroupPartitionRow& row) const {
 
 QVariant GroupPartitionTableModel::cellOf(const GroupPartitionRow& diagnosed, int column, int role) {
     const GroupPartition& row = diagnosed.state;
+    if (role != StateRole && (column == LagColumn || column == BehindColumn))
+        return lagCell(row, column == BehindColumn, role);
     switch (role) {
     case StateRole:
         return row.isPastEnd && !isAlarming(diagnosed.verdict.cause) ? QStringLiteral("warning")
                                                                      : stateOf(diagnosed.verdict.cause);
     case Qt::ToolTipRole:
-        if (column == LagColumn || column == BehindColumn)
-            return lagToolTip(row, column == BehindColumn);
         return column == MemberColumn ? QVariant(row.memberId) : QVariant();
     case Qt::DisplayRole:
     case SortRole:
@@ -248,21 +245,20 @@ QVariant GroupPartitionTableModel::cellOf(const GroupPartitionRow& diagnosed, in
     const bool display = role == Qt::DisplayRole;
     const auto number = [display](qint64 value, const QString& text) -> QVariant { return display ? QVariant(text) : QVariant(value); };
     switch (column) {
-    case TopicColumn: return role == NumberRole ? QVariant() : QVariant(row.partition.topic);
-    case PartitionColumn: return number(row.partition.partition, QString::number(row.partition.partition));
+    case PartitionColumn:
+        if (role == SortRole) // Partition 10 comes after partition 9.
+            return QString(row.partition.topic + u' ' +
+                           QString::number(row.partition.partition).rightJustified(10, u'0'));
+        return display ? QVariant(client::partitionName(row.partition)) : QVariant();
     case CommittedColumn: return number(row.committed, row.committed < 0 ? tr("nothing yet") : format::count(row.committed));
     case EndColumn: return number(row.end, format::count(row.end));
-    case LagColumn:
-        return number(row.lag, qualifiedShort(format::count(row.lag), row.lagFigure().certainty));
-    case BehindColumn: {
-        const qint64 now = QDateTime::currentMSecsSinceEpoch();
-        const Figure age = row.timeLagFigure(now);
-        return number(age.value, qualifiedShort(lagTimeText(age), age.certainty));
-    }
     case VerdictColumn:
-        return role == NumberRole ? QVariant()
-               : role == SortRole ? QVariant(static_cast<int>(diagnosed.verdict.cause))
-                                  : QVariant(partitionVerdictText(diagnosed));
+        if (role == SortRole)
+            return static_cast<int>(diagnosed.verdict.cause);
+        if (!display)
+            return {};
+        return row.isPastEnd && !isAlarming(diagnosed.verdict.cause) ? Text::tr("past the end")
+                                                                     : diagnosed.verdict.text;
     case MemberColumn:
         return role == NumberRole ? QVariant() : QVariant(diagnosed.reader);
     case HostColumn: return role == NumberRole ? QVariant() : QVariant(hostText(row.host));
@@ -310,6 +306,8 @@ QString GroupMemberTableModel::keyOf(const GroupMemberRow& row) const {
 QVariant GroupMemberTableModel::cellOf(const GroupMemberRow& row, int column, int role) {
     if (role == StateRole)
         return stateOf(row.cause);
+    if (role == kDoubtRole && column == LagColumn)
+        return row.member.assignment.isEmpty() ? QString() : explanation(row.lag.certainty);
     if (role == Qt::ToolTipRole && column == ClientColumn)
         return row.member.memberId;
     if (role != Qt::DisplayRole && role != SortRole && role != NumberRole)
@@ -324,7 +322,7 @@ QVariant GroupMemberTableModel::cellOf(const GroupMemberRow& row, int column, in
     case BarColumn:
         return number(row.share, {});
     case LagColumn:
-        return number(row.lag.value, qualifiedShort(format::count(row.lag.value), row.lag.certainty));
+        return number(row.lag.value, figureText(row.lag, format::count(row.lag.value)));
     case ShareColumn:
         return number(row.share, row.share < 0 ? format::count(-1) : format::percent(row.share));
     case HostColumn:

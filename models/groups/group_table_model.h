@@ -20,7 +20,8 @@ struct GroupRow {
 };
 
 /// Columns: id, protocol, state, members, partitions (with offsets), lag, behind (the same in time), trend (per
-/// second), verdict, reason (the diagnosis), assignor, coordinator. StateRole is that of the group's status.
+/// second), verdict (the status), reason (the diagnosis), assignor, coordinator. StateRole is that of the group's
+/// status.
 class GroupTableModel : public SnapshotTableModel<GroupRow> {
     Q_OBJECT
 public:
@@ -53,6 +54,9 @@ QString stateText(const QString& kafkaState);
 QString stateText(const session::Group& group);
 /// A member's host without the slash that Java puts before it.
 QString hostText(const QString& host);
+/// A figure that a page marks as a doubt unless it is exact. A 0 that is no upper bound would look fine, so it is
+/// an en dash.
+QString figureText(const Figure& figure, const QString& text);
 /// Formats a lag in time without its qualifier: "12 s", "3 min" or "0 s". Empty when it is unknown.
 QString lagTimeText(const Figure& timeLag);
 
@@ -68,7 +72,6 @@ class GroupPartitionTableModel : public SnapshotTableModel<GroupPartitionRow> {
     Q_OBJECT
 public:
     enum ColumnIndex {
-        TopicColumn,
         PartitionColumn,
         VerdictColumn,
         MemberColumn,

@@ -121,9 +121,14 @@ qint64 MetricsStore::shownSinceMs(qint64 nowMs, qint64 spanMs) const {
     if (auto* outside = OutsideHistory::of(this); outside != nullptr && outside->generation() > 0)
         return nowMs - spanMs;
     qint64 sinceMs = m_past.lastMs > nowMs - spanMs ? m_past.firstMs : m_liveSinceMs;
-    for (const auto& [pieces, doubts] : m_reconstructed)
-        if (const auto shown = overlapping(pieces, nowMs - spanMs, nowMs); !shown.empty())
-            sinceMs = std::min(sinceMs > 0 ? sinceMs : nowMs, shown.front().startMs);
+    for (const auto& [key, past] : m_reconstructed.asKeyValueRange()) {
+        const auto shown = overlapping(past.pieces, nowMs - spanMs, nowMs);
+        // A topic's rate is also zero before the topic existed.
+        const auto first = std::ranges::find_if(
+            shown, [isRate = !isLevel(key.quantity)](const Piece& piece) { return !isRate || piece.amount > 0; });
+        if (first != shown.end())
+            sinceMs = std::min(sinceMs > 0 ? sinceMs : nowMs, first->startMs);
+    }
     return sinceMs;
 }
 

@@ -161,7 +161,7 @@ void paintCursor(QPainter* painter, const ChartPlot& plot, const ChartScene& sce
             continue;
         painter->setPen(QPen(t.panel, 1.5));
         painter->setBrush(colour);
-        painter->drawEllipse(QPointF(x, plot.yOf(std::min(value, scene.scale.top))), 3.5, 3.5);
+        painter->drawEllipse(QPointF(x, plot.yOf(value)), 3.5, 3.5);
     }
     paintCursorBox(painter, plot,
                    rows + ownMarkRowsAt(plot, scene, x, nowMs) + markRowsAt(plot, scene, x, nowMs) +

@@ -35,6 +35,18 @@ double watchedMean(const models::series::PastView& past, const models::series::S
     return watchedMs > 0 ? sum / watchedMs : models::series::kGap;
 }
 
+QStringList doubtsOfLines(const ChartScene& scene, qint64 nowMs) {
+    QList<Stretch> hatched;
+    for (const auto& stretch : scene.unknown)
+        hatched.append(stretch.time);
+    QStringList doubts;
+    for (const auto& line : scene.coverage)
+        doubts.append(line.isOthers && !without(scene.reconstructed, line.drawn).isEmpty()
+                          ? TimeChart::tr("The others are known only while Samsa watches.")
+                          : doubtOfLine(line, scene.time, hatched, nowMs));
+    return doubts;
+}
+
 } // namespace
 
 LineCoverage TimeChart::coverageOf(const ChartLine& line, const QVector<ChartPoint>& points, const Stretch& time,
@@ -42,8 +54,8 @@ LineCoverage TimeChart::coverageOf(const ChartLine& line, const QVector<ChartPoi
     const qint64 untilMs = std::max(m_axis->nowMs(), time.toMs);
     LineCoverage coverage{.drawn = drawnStretches({points}),
                           .doubts = m_past->doubts(line.key, time.fromMs, time.toMs),
-                          .unknownLabel =
-                              line.unknownLabel.isEmpty() ? tr("%1 unknown").arg(shortNameOf(line)) : line.unknownLabel,
+                          .unknownLabel = line.unknownLabel.isEmpty() ? tr("No data for %1").arg(shortNameOf(line))
+                                                                      : line.unknownLabel,
                           .isOthers = models::series::isOthersKey(line.key)};
     if (m_showsTraces)
         return coverage;
@@ -82,12 +94,12 @@ ChartScene TimeChart::cutScene(const Stretch& time, int columns) const {
         scene.names.append(shortNameOf(line));
         scene.coverage.append(coverageOf(line, points.last(), time, columns));
     }
-    scene.scale = scaleFor(highestToShow(points, m_axis->spanMs(), scene.stepMs), m_unit,
-                           m_unit == m_scene->unit ? m_scene->scale : ValueScale{0, 0});
+    scene.scale = scaleFor(highestOf(points), m_unit, m_unit == m_scene->unit ? m_scene->scale : ValueScale{0, 0});
     scene.known = stretchesOf(scene.coverage, &LineCoverage::drawn);
     scene.watched = stretchesOf(scene.coverage, &LineCoverage::watched);
     scene.reconstructed = without(stretchesOf(scene.coverage, &LineCoverage::reconstructed), scene.watched);
     scene.unknown = unknownIn(scene);
+    scene.doubts = doubtsOfLines(scene, nowMs);
     if (scene.known.isEmpty() && scene.unknown.isEmpty())
         scene.emptyText = m_past->isLoading()                     ? tr("Loading history…")
                           : m_isReadingPast && !m_lines.isEmpty() ? tr("Loading earlier activity…")
@@ -115,7 +127,9 @@ QList<UnknownStretch> TimeChart::unknownIn(const ChartScene& scene) const {
     // The newest values arrive late: reading, for example, is known only at the next commit.
     const qint64 outsideStepMs = traces().traces().grid.stepMs;
     const bool isLate = m_axis->nowMs() - lastMs <= models::series::MetricsStore::kCurrentMs + outsideStepMs;
-    const Stretch due{scene.time.fromMs, isLate ? std::min(lastMs, scene.time.toMs) : scene.time.toMs};
+    const qint64 startMs = m_axis->showsDefaultSpan() ? m_axis->dataStartMs() : 0;
+    const Stretch due{std::max(scene.time.fromMs, startMs),
+                      isLate ? std::min(lastMs, scene.time.toMs) : scene.time.toMs};
     auto all =
         unknownStretches(scene.coverage, due, scene.stepMs, [this](const Stretch& time) { return explain(time); });
     // Such a stretch only lies before Prometheus's next point.
@@ -138,25 +152,35 @@ UnknownStretch TimeChart::explain(const Stretch& time) const {
     return {time, tr("Not watched"), tr("Samsa was not watching this, and has no values for it.")};
 }
 
-QString TimeChart::presentValueText(const ChartLine& line) const {
+TimeChart::PresentValue TimeChart::presentValueOf(const ChartLine& line) const {
     constexpr qint64 kMeanMsMin = 15'000, kCurrentMs = models::series::MetricsStore::kCurrentMs;
     const qint64 nowMs = m_axis->nowMs();
     const double newest = m_past->newest(line.key);
     if (m_showsTraces)
-        return valueText(newest, m_unit);
+        return {newest};
     if (std::isnan(newest)) {
         const auto past = m_store->reconstruction(line.key).pieces;
         const bool endsReconstructed = !past.isEmpty() && nowMs - past.last().endMs <= kCurrentMs &&
                                        std::isnan(watchedMean(*m_past, line.key, {past.last().endMs, nowMs}));
-        return endsReconstructed ? valueText(past.last().value(), m_unit, Origin::Approximate)
-                                 : valueText(newest, m_unit);
+        return {endsReconstructed ? past.last().value() : newest, endsReconstructed};
     }
     if (models::series::isLevel(line.key.quantity))
-        return valueText(newest, m_unit);
+        return {newest};
     // The rate of the last second jumps around the line, which joins the means of columns.
     const double mean =
         watchedMean(*m_past, line.key, {nowMs - std::clamp(m_scene->stepMs, kMeanMsMin, kCurrentMs), nowMs});
-    return valueText(std::isnan(mean) ? newest : mean, m_unit);
+    return {std::isnan(mean) ? newest : mean};
+}
+
+qint64 TimeChart::knownSinceMs() const {
+    if (m_past->isLoading() || m_scene->known.isEmpty())
+        return 0;
+    qint64 sinceMs = m_scene->known.first().fromMs;
+    // The store may have more than was drawn so far.
+    for (const auto& line : m_lines)
+        if (const auto pieces = m_store->reconstruction(line.key).pieces; !pieces.isEmpty())
+            sinceMs = std::min(sinceMs, pieces.first().startMs);
+    return sinceMs;
 }
 
 QList<ChartTableRow> TimeChart::rows() const {

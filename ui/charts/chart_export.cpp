@@ -56,6 +56,7 @@ QImage TimeChart::picture() {
     wide.m_isReadingPast = m_isReadingPast;
     wide.m_showsTraces = m_showsTraces;
     wide.refresh();
+    wide.m_legend->resize(kPlotSize.width(), 0); // Its rows depend on its width.
     wide.m_legend->resize(kPlotSize.width(), wide.m_legend->sizeHint().height());
     const QPixmap plot = wide.m_plot->picture(kScale);
 

@@ -4,6 +4,7 @@
 #include "ui/charts/chart_plot.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
+#include "ui/widgets/doubt.h"
 
 #include <QHelpEvent>
 #include <QPainter>
@@ -16,10 +17,6 @@ constexpr int kDashWidth = 10;
 constexpr int kNameIndent = 16;
 constexpr int kLegendColumnGap = 32;
 constexpr int kLegendValueRoom = 80;
-
-int legendRowsFor(qsizetype entries) {
-    return static_cast<int>((entries + 1) / 2);
-}
 
 } // namespace
 
@@ -34,6 +31,7 @@ void ChartLegend::setEntries(const QList<Entry>& entries) {
         return;
     const bool hasSameNames = std::ranges::equal(entries, m_entries, {}, &Entry::name, &Entry::name);
     m_entries = entries;
+    placeDoubts();
     update();
     if (hasSameNames)
         return;
@@ -42,6 +40,31 @@ void ChartLegend::setEntries(const QList<Entry>& entries) {
         names.append(entry.wholeName);
     setAccessibleName(tr("Lines: %1").arg(names.join(QStringLiteral(", "))));
     updateGeometry();
+}
+
+void ChartLegend::placeDoubts() {
+    const QFont font = theme::of(this).font(theme::Face::SmallMedium);
+    for (qsizetype i = 0; i < std::max(m_entries.size(), m_doubts.size()); ++i) {
+        const Entry entry = m_entries.value(i);
+        while (!entry.doubt.isEmpty() && m_doubts.size() <= i)
+            m_doubts.append(new widgets::Doubt(this));
+        if (i >= m_doubts.size())
+            continue;
+        QRect value = entry.doubt.isEmpty() ? QRect() : rectOf(i).adjusted(0, 0, 0, -2);
+        value.setLeft(value.right() + 1 - theme::textWidth(font, entry.value));
+        m_doubts[i]->mark(value, entry.wholeName, entry.doubt);
+    }
+}
+
+void ChartLegend::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    placeDoubts();
+    updateGeometry();
+}
+
+int ChartLegend::columnCount() const {
+    const bool fitsThree = 3 * wantedColumnWidth() + 2 * kLegendColumnGap <= width();
+    return fitsThree ? 3 : 2;
 }
 
 void ChartLegend::reserve(int entries) {
@@ -76,9 +99,11 @@ QRect ChartLegend::rectOf(qsizetype entry) const {
             left -= inlineWidthOf(each) + theme::kPad;
         return {left, 0, inlineWidthOf(m_entries[entry]), height()};
     }
-    const int rows = legendRowsFor(m_entries.size());
-    const int room = m_entries.size() == 1 ? width() : (width() - kLegendColumnGap) / 2;
-    const int column = std::min(room, wantedColumnWidth());
+    const int columns = columnCount();
+    const auto rows = (m_entries.size() + columns - 1) / columns;
+    const int room = m_entries.size() == 1 ? width() : (width() - (columns - 1) * kLegendColumnGap) / columns;
+    // A value stays near its name in a wide chart.
+    const int column = std::min(room, wantedColumnWidth() + kLegendColumnGap);
     return {static_cast<int>(entry / rows) * (column + kLegendColumnGap), static_cast<int>(entry % rows) * rowHeight(),
             column, rowHeight()};
 }
@@ -87,7 +112,8 @@ QSize ChartLegend::sizeHint() const {
     if (m_isInline)
         return {static_cast<int>(m_entries.size()) * wantedColumnWidth(), rowHeight()};
     const int width = m_entries.size() > 1 ? 2 * wantedColumnWidth() + kLegendColumnGap : wantedColumnWidth();
-    return {width, legendRowsFor(std::max(m_entries.size(), m_reserved)) * rowHeight()};
+    const auto entries = static_cast<int>(std::max(m_entries.size(), m_reserved));
+    return {width, (entries + columnCount() - 1) / columnCount() * rowHeight()};
 }
 
 QSize ChartLegend::minimumSizeHint() const {

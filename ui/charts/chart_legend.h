@@ -1,8 +1,12 @@
 #pragma once
-// A chart's lines with their colors and values, in two columns. The tooltip of an entry has its whole name.
+// A chart's lines with their colors and values, in two or three columns. The tooltip of an entry has its whole name.
 
 #include <QList>
 #include <QWidget>
+
+namespace ui::widgets {
+class Doubt;
+}
 
 namespace ui::charts {
 
@@ -14,6 +18,7 @@ public:
         QString wholeName;
         int colour = 0; ///< As lineColour() takes it.
         QString value = {};
+        QString doubt = {}; ///< The reason for a mark on the value.
         bool operator==(const Entry&) const = default;
     };
 
@@ -30,15 +35,19 @@ public:
 
 protected:
     void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
     bool event(QEvent* event) override;
 
 private:
+    void placeDoubts();
+    [[nodiscard]] int columnCount() const;
     [[nodiscard]] int rowHeight() const;
     [[nodiscard]] int wantedColumnWidth() const;
     [[nodiscard]] int inlineWidthOf(const Entry& entry) const;
     [[nodiscard]] QRect rectOf(qsizetype entry) const;
 
     QList<Entry> m_entries;
+    QList<widgets::Doubt*> m_doubts; ///< By entry. Entries after the last doubt have none.
     qsizetype m_reserved = 1;
     bool m_isInline = false;
 };

@@ -121,6 +121,7 @@ ChartPlot::ChartPlot(QWidget* parent) : QWidget(parent), m_surface(new Surface(t
     connect(m_surface, &QCustomPlot::afterLayout, this, [this] {
         m_surface->yAxis->setRange(-kBelowZeroPx * valuePerPixel(),
                                    (plotRect().height() - kBelowZeroPx) * valuePerPixel());
+        emit laidOut();
     });
     // Ticks are made before the layout, so the height of the plot is estimated from that of the widget.
     m_surface->values->labelsMax = [this] {
@@ -197,7 +198,7 @@ void ChartPlot::setLines(const QVector<Line>& lines) {
         QVector<QCPGraphData> samples;
         samples.reserve(m_lines.at(i).points.size());
         for (const auto& point : m_lines.at(i).points)
-            samples.append({static_cast<double>(point.timeMs) / 1000, std::min(point.value, m_scale.top)});
+            samples.append({static_cast<double>(point.timeMs) / 1000, point.value});
         m_surface->graph(static_cast<int>(i))->data()->set(samples, true);
     }
     applyTheme();

@@ -37,7 +37,7 @@ public:
     [[nodiscard]] const ValueScale& scale() const { return m_scale; }
     /// So many pixels stay free of lines above the top of the scale; at most a third of the plot.
     void setHeadroom(int pixels);
-    /// The first line lies on top. Values above the scale are drawn at its top, so set the scale first.
+    /// The first line lies on top.
     void setLines(const QVector<Line>& lines);
     /// Painted over the lines, in this widget's coordinates.
     void setOverlay(std::function<void(QPainter*)> paint);
@@ -57,6 +57,9 @@ public:
     [[nodiscard]] double xOf(qint64 timeMs) const;
     [[nodiscard]] qint64 timeAt(double x) const;
     [[nodiscard]] double yOf(double value) const;
+
+signals:
+    void laidOut(); ///< plotRect() may have changed.
 
 protected:
     void changeEvent(QEvent* event) override;

@@ -7,7 +7,6 @@
 #include <QDateTime>
 #include <array>
 #include <cmath>
-#include <map>
 #include <numeric>
 
 namespace ui::charts {
@@ -72,20 +71,6 @@ double drawnValueAt(const QVector<ChartPoint>& points, qint64 timeMs) {
     return timeMs - before->timeMs < after->timeMs - timeMs ? before->value : after->value;
 }
 
-QVector<ChartPoint> peaksAbove(const QVector<ChartPoint>& points, double top) {
-    QVector<ChartPoint> peaks;
-    bool wasAbove = false;
-    for (const auto& point : points) {
-        const bool isAbove = point.value > top;
-        if (isAbove && !wasAbove)
-            peaks.append(point);
-        else if (isAbove && point.value >= peaks.last().value)
-            peaks.last() = point;
-        wasAbove = isAbove;
-    }
-    return peaks;
-}
-
 QList<Stretch> drawnStretches(const QList<QVector<ChartPoint>>& lines) {
     QList<Stretch> segments;
     for (const auto& points : lines)
@@ -125,34 +110,12 @@ QList<Stretch> without(const QList<Stretch>& stretches, const QList<Stretch>& ta
     return parts;
 }
 
-double highestToShow(const QList<QVector<ChartPoint>>& lines, qint64 spanMs, qint64 stepMs) {
-    constexpr qint64 kBriefMsMin = 20'000;
-    constexpr qint64 kBriefPartOfSpan = 30;
-    constexpr qint64 kBriefPartOfMeasured = 3;
-    constexpr double kSpikeTimesTheRest = 4;
-    std::map<qint64, double> highestOfColumn;
-    double current = 0;
-    for (const auto& points : lines) {
-        for (const auto& point : points) {
-            if (std::isnan(point.value))
-                continue;
-            double& highest = highestOfColumn[(point.timeMs - 1) / stepMs];
-            highest = std::max(highest, point.value);
-        }
-        if (!points.isEmpty())
-            current = std::fmax(current, points.last().value);
-    }
-    if (highestOfColumn.empty())
-        return 0;
-    QList<double> values;
-    for (const auto& column : highestOfColumn)
-        values.append(column.second);
-    std::ranges::sort(values, std::greater());
-    const qint64 briefColumns = std::max(kBriefMsMin, spanMs / kBriefPartOfSpan) / stepMs + 1;
-    const double rest = std::max(current, values[std::min(briefColumns, values.size() / kBriefPartOfMeasured)]);
-    if (rest <= 0)
-        return values.first();
-    return *std::ranges::lower_bound(values, kSpikeTimesTheRest * rest, std::greater());
+double highestOf(const QList<QVector<ChartPoint>>& lines) {
+    double highest = 0;
+    for (const auto& points : lines)
+        for (const auto& point : points)
+            highest = std::fmax(highest, point.value);
+    return highest;
 }
 
 ValueScale scaleFor(double highest, Unit unit, const ValueScale& before) {

@@ -33,8 +33,6 @@ int columnsFor(qint64 spanMs, int widthPx);
 QVector<ChartPoint> pointsOf(const QList<models::series::Bucket>& buckets, qint64 nowMs);
 /// The value of the nearest point, or NaN where no line is drawn.
 double drawnValueAt(const QVector<ChartPoint>& points, qint64 timeMs);
-/// The highest point of each part of the line that lies above `top`.
-QVector<ChartPoint> peaksAbove(const QVector<ChartPoint>& points, double top);
 
 /// The stretches in which at least one line is drawn, oldest first.
 QList<Stretch> drawnStretches(const QList<QVector<ChartPoint>>& lines);
@@ -45,8 +43,8 @@ QList<Stretch> without(const QList<Stretch>& stretches, const QList<Stretch>& ta
 /// The parts of `whole` that lie outside `stretches`, which are in order and do not overlap.
 QList<Stretch> stretchesOutside(const QList<Stretch>& stretches, const Stretch& whole);
 
-/// The highest value that the scale must hold. It leaves out a brief spike that has passed and would flatten the rest.
-double highestToShow(const QList<QVector<ChartPoint>>& lines, qint64 spanMs, qint64 stepMs);
+/// The highest value of any line, which the scale must hold.
+double highestOf(const QList<QVector<ChartPoint>>& lines);
 
 /// A value axis from 0 to `top` with a line every `step`.
 struct ValueScale {

@@ -1,7 +1,5 @@
 #include "ui/charts/chart_scene.h"
 
-#include "models/base/format.h"
-#include "ui/charts/text.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
 #include "ui/widgets/pill.h"
@@ -41,19 +39,6 @@ QRectF plateOf(const theme::Theme& t, const QString& text) {
     return QRect(0, 0, theme::textWidth(font, text) + 1, QFontMetrics(font).height());
 }
 
-/// The top of a plate that keeps as far from the lines as the top, the middle or the bottom of `area` allows.
-double freeTopFor(const ChartPlot& plot, const ChartScene& scene, const QRectF& plate, const QRectF& area) {
-    const auto clearanceOf = [&](double top) {
-        double clearance = area.height();
-        for (const auto& line : scene.lines)
-            for (const double x : {plate.left(), plate.center().x(), plate.right()})
-                clearance = std::fmin(clearance, std::abs(plot.yOf(drawnValueAt(line.points, plot.timeAt(x))) - top -
-                                                          plate.height() / 2));
-        return clearance;
-    };
-    return std::ranges::max({plate.top(), area.top() + 4, area.bottom() - 6 - plate.height()}, {}, clearanceOf);
-}
-
 void paintStretches(QPainter* painter, const ChartPlot& plot, const ChartScene& scene) {
     const theme::Theme& t = theme::of(&plot);
     for (const bool isWatched : {false, true}) {
@@ -65,16 +50,10 @@ void paintStretches(QPainter* painter, const ChartPlot& plot, const ChartScene& 
         }
     }
     for (const auto& stretch : scene.unknown) {
-        QRectF area = areaOf(plot, stretch.time);
+        const QRectF area = areaOf(plot, stretch.time);
         QRectF plate = plateOf(t, stretch.label);
-        // One line of many gets only a band, because hatching all of the plot would bury the others.
-        const bool isBand = stretch.isPartial && scene.lines.size() > 2;
-        if (isBand)
-            area.setHeight(plate.height() + 4);
         paintHatching(painter, t, area.toRect());
         plate.moveCenter(area.center());
-        if (stretch.isPartial && !isBand)
-            plate.moveTop(freeTopFor(plot, scene, plate, area));
         if (plate.width() + theme::kGap <= area.width())
             paintPlate(painter, t, plate, stretch.label, t.ink2);
     }
@@ -93,34 +72,6 @@ void paintOwnMarks(QPainter* painter, const ChartPlot& plot, const ChartScene& s
             continue;
         lastX = x;
         painter->drawLine(QPointF(x, plot.yOf(scene.scale.top)), QPointF(x, plot.yOf(0)));
-    }
-}
-
-/// An arrow shows where a line leaves the scale, and its highest value stands beside the arrow.
-void paintCutPeaks(QPainter* painter, const ChartPlot& plot, const ChartScene& scene) {
-    const theme::Theme& t = theme::of(&plot);
-    const QRectF all = plot.plotRect();
-    const double y = plot.yOf(scene.scale.top);
-    QList<std::pair<ChartPoint, QColor>> peaks;
-    for (const auto& line : scene.lines)
-        for (const auto& peak : peaksAbove(line.points, scene.scale.top))
-            peaks.append({peak, lineColour(t, line.colour)});
-    std::ranges::sort(peaks, std::greater(), [](const auto& peak) { return peak.first.value; });
-    QRegion taken;
-    for (const auto& [peak, colour] : std::as_const(peaks)) {
-        const double x = std::clamp(plot.xOf(peak.timeMs), all.left(), all.right());
-        painter->setPen(Qt::NoPen);
-        painter->setBrush(colour);
-        painter->drawPolygon(QPolygonF({QPointF(x - 4, y), QPointF(x + 4, y), QPointF(x, y - 6)}));
-        const QString text =
-            Text::tr("%1, mean of %2").arg(valueText(peak.value, scene.unit), models::format::duration(scene.stepMs));
-        QRectF plate = plateOf(t, text).translated(x + 10, y + 2);
-        if (plate.right() > all.right())
-            plate.moveRight(x - 10);
-        if (taken.intersects(plate.toRect()))
-            continue;
-        taken += plate.toRect();
-        paintPlate(painter, t, plate, text, t.ink2);
     }
 }
 
@@ -194,7 +145,7 @@ int ChartScene::headroom() const {
 bool ChartScene::looksLike(const ChartScene& other, const QSize& size) const {
     const auto frameOf = [](const ChartScene& scene) {
         return std::tie(scene.time, scene.unit, scene.scale, scene.unknown, scene.emptyText, scene.pausedText,
-                        scene.note, scene.isNoteTrouble);
+                        scene.note, scene.isNoteTrouble, scene.doubts);
     };
     const qint64 pixelMs = (time.toMs - time.fromMs) / std::max(1, size.width());
     const double pixelValue = scale.top / std::max(1, size.height());
@@ -214,6 +165,14 @@ bool ChartScene::looksLike(const ChartScene& other, const QSize& size) const {
     return frameOf(*this) == frameOf(other) && names == other.names && areSameMarks(marks, other.marks) &&
            areSameMarks(ownMarks, other.ownMarks) && std::ranges::equal(coverage, other.coverage, isSameCoverage) &&
            std::ranges::equal(lines, other.lines, isSameLine);
+}
+
+QRect dottedAxisRect(const ChartPlot& plot, const ChartScene& scene) {
+    constexpr int kReach = 5;
+    if (!scene.hasTimeAxis || scene.reconstructed.isEmpty())
+        return {};
+    const QRect area = areaOf(plot, {scene.reconstructed.first().fromMs, scene.reconstructed.last().toMs}).toRect();
+    return {area.left(), plot.plotRect().bottom() + kWatchedLineDrop - kReach + 1, area.width(), 2 * kReach};
 }
 
 bool areSameMarks(const QList<models::series::Mark>& a, const QList<models::series::Mark>& b) {
@@ -254,7 +213,6 @@ void paintScene(QPainter* painter, const ChartPlot& plot, const ChartScene& scen
     painter->setRenderHint(QPainter::Antialiasing);
     paintOwnMarks(painter, plot, scene);
     paintMarks(painter, plot, scene);
-    paintCutPeaks(painter, plot, scene);
     paintTexts(painter, plot, scene);
 }
 

@@ -16,6 +16,7 @@ struct ChartScene {
     QVector<ChartPlot::Line> lines;
     QStringList names;            ///< Of the lines.
     QList<LineCoverage> coverage; ///< Of the lines.
+    QStringList doubts;           ///< Of the lines, for their figures in the legend.
     QList<Stretch> known;         ///< Where a line is drawn.
     QList<Stretch> watched;       ///< The part of that which Samsa measured itself.
     QList<Stretch> reconstructed;
@@ -33,6 +34,9 @@ struct ChartScene {
     /// Whether the two give the same picture in a plot of this size, to the pixel.
     [[nodiscard]] bool looksLike(const ChartScene& other, const QSize& size) const;
 };
+
+/// Where the time axis is dotted, with some room for the pointer. It is empty if nothing was reconstructed.
+QRect dottedAxisRect(const ChartPlot& plot, const ChartScene& scene);
 
 bool areSameMarks(const QList<models::series::Mark>& a, const QList<models::series::Mark>& b);
 

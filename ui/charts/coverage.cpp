@@ -1,7 +1,9 @@
 #include "ui/charts/coverage.h"
 
+#include "models/series/metrics_store.h"
 #include "ui/charts/text.h"
 
+#include <QMap>
 #include <numeric>
 #include <set>
 
@@ -31,7 +33,57 @@ QList<qint64> edgesOf(const QList<LineCoverage>& lines, const Stretch& whole) {
     return {edges.lower_bound(whole.fromMs), edges.upper_bound(whole.toMs)};
 }
 
+/// The reason that covers the most time outside `hatched`, with its stretches. Doubts too brief to see are left out.
+std::pair<QString, QList<Stretch>> mainDoubtOf(const LineCoverage& line, bool isUnknown, const Stretch& time,
+                                               const QList<Stretch>& hatched) {
+    constexpr qint64 kInvisiblePart = 50;
+    QMap<QString, QList<Stretch>> byReason;
+    for (const auto& doubt : line.doubts)
+        if (doubt.isUnknown == isUnknown)
+            byReason[doubt.reason] +=
+                stretchesOutside(hatched, {std::max(doubt.fromMs, time.fromMs), std::min(doubt.toMs, time.toMs)});
+    std::pair<QString, QList<Stretch>> longest;
+    qint64 longestMs = (time.toMs - time.fromMs) / kInvisiblePart;
+    for (const auto& [reason, stretches] : byReason.asKeyValueRange()) {
+        qint64 sumMs = 0;
+        for (const Stretch& stretch : std::as_const(stretches))
+            sumMs += stretch.toMs - stretch.fromMs;
+        if (sumMs > longestMs) {
+            longestMs = sumMs;
+            longest = {reason, united(stretches)};
+        }
+    }
+    return longest;
+}
+
 } // namespace
+
+QString doubtOfLine(const LineCoverage& line, const Stretch& time, const QList<Stretch>& hatched, qint64 nowMs) {
+    QStringList sentences;
+    if (const auto [reason, stretches] = mainDoubtOf(line, true, time, hatched); !reason.isEmpty()) {
+        const qint64 untilMs = stretches.last().toMs;
+        const bool isKnownSince = !line.drawn.isEmpty() && line.drawn.first().toMs > untilMs;
+        sentences.append(
+            isKnownSince
+                ? Text::tr("This line is unknown before %1, because %2.").arg(minuteLabel(untilMs, nowMs), reason)
+                : Text::tr("This line is unknown at times, because %1.").arg(reason));
+    }
+    if (const QString reason = mainDoubtOf(line, false, time, hatched).first; !reason.isEmpty())
+        sentences.append(Text::tr("This line is partly approximate, because %1.").arg(reason));
+    return sentences.join(u' ');
+}
+
+QString doubtOfAxis(const QList<LineCoverage>& lines, qint64 nowMs) {
+    const QString how = Text::tr("Samsa reconstructed the dotted part from message timestamps and commits.");
+    const auto watched = stretchesOf(lines, &LineCoverage::watched);
+    if (watched.size() != 1 || nowMs - watched.first().toMs > models::series::MetricsStore::kCurrentMs)
+        return how;
+    qint64 sinceMs = watched.first().toMs;
+    for (const auto& line : lines)
+        if (line.watchedSinceMs > 0)
+            sinceMs = std::min(sinceMs, line.watchedSinceMs);
+    return how + u' ' + Text::tr("It has been watching since %1.").arg(minuteLabel(sinceMs, nowMs));
+}
 
 QString nameOf(Origin origin) {
     using namespace Qt::StringLiterals;
@@ -67,24 +119,18 @@ QList<UnknownStretch> unknownStretches(const QList<LineCoverage>& lines, const S
     for (qsizetype i = 1; i < edges.size(); ++i) {
         UnknownStretch next{{edges[i - 1], edges[i]}, {}};
         const qint64 middleMs = std::midpoint(edges[i - 1], edges[i]);
+        if (std::ranges::any_of(lines, [middleMs](const auto& line) { return anyContains(line.drawn, middleMs); }))
+            continue;
         QStringList labels;
-        for (const auto& line : lines) {
-            if (anyContains(line.drawn, middleMs))
-                next.isPartial = true;
-            else if (doubtAt(line, middleMs, true) != nullptr)
+        for (const auto& line : lines)
+            if (doubtAt(line, middleMs, true) != nullptr)
                 labels.append(line.unknownLabel);
-        }
-        if (labels.size() == 1)
-            next.label = labels.first();
-        else if (!labels.isEmpty())
-            next.label = next.isPartial ? Text::tr("%n line(s) unknown", nullptr, static_cast<int>(labels.size()))
-                                        : Text::tr("Unknown");
-        else if (!next.isPartial)
+        if (labels.isEmpty())
             next = explain(next.time);
         else
-            continue;
+            next.label = lines.size() == 1 ? labels.first() : Text::tr("Unknown");
         const bool touches = !all.isEmpty() && all.last().time.toMs == next.time.fromMs;
-        const bool isSame = touches && all.last().label == next.label && all.last().isPartial == next.isPartial;
+        const bool isSame = touches && all.last().label == next.label;
         if (isSame || (touches && isBrief(next))) {
             all.last().time.toMs = next.time.toMs;
             continue;
@@ -93,7 +139,6 @@ QList<UnknownStretch> unknownStretches(const QList<LineCoverage>& lines, const S
             next.time.fromMs = all.takeLast().time.fromMs;
         all.append(next);
     }
-    all.removeIf([&](const UnknownStretch& one) { return one.isPartial && isBrief(one); });
     return all;
 }
 

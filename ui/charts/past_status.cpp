@@ -27,7 +27,7 @@ QString stateText(PastRequest::State state, const models::past::Budget& budget, 
     case PastRequest::State::Waiting:
         return {};
     case PastRequest::State::Reading:
-        return Text::tr("Loading earlier activity from the cluster…");
+        return Text::tr("Loading earlier activity…");
     case PastRequest::State::Cancelled:
         return Text::tr("Loading earlier activity was cancelled.");
     case PastRequest::State::Failed:
@@ -36,11 +36,8 @@ QString stateText(PastRequest::State state, const models::past::Budget& budget, 
         break;
     }
     if (budget.hasRunOut)
-        return Text::tr("Samsa stopped reading at its limit of %1.").arg(costText(budget.limit));
-    if (budget.hasLeftTieredStorage)
-        return Text::tr("A part of this period is only in tiered storage.");
-    return budget.spent.requests > 0 ? Text::tr("Loading earlier activity took %1.").arg(costText(budget.spent))
-                                     : QString();
+        return Text::tr("A part of this period is not loaded.");
+    return budget.hasLeftTieredStorage ? Text::tr("A part of this period is only in tiered storage.") : QString();
 }
 
 } // namespace
@@ -82,9 +79,7 @@ PastStatus::PastStatus(PastRequest* request, QWidget* parent)
 }
 
 void PastStatus::follow() {
-    const bool saysOnlyTheCost =
-        !m_text->text().isEmpty() && m_cancel->isHidden() && m_resume->isHidden() && m_tiered->isHidden();
-    if (m_request->state() != PastRequest::State::Reading || !saysOnlyTheCost) {
+    if (m_request->state() != PastRequest::State::Reading || !m_text->text().isEmpty()) {
         m_patience.stop();
         showState(m_request->state(), m_request->budget(), m_request->error());
     } else if (!m_patience.isActive()) {
@@ -103,7 +98,7 @@ void PastStatus::showState(PastRequest::State state, const models::past::Budget&
     m_tiered->setVisible(isDone && budget.hasLeftTieredStorage && !budget.allowsTieredStorage);
     const QString spending = Text::tr("This view may use up to %1. So far it has used %2.")
                                  .arg(costText(budget.limit), costText(budget.spent));
-    setToolTip(state == PastRequest::State::Waiting ? QString() : spending);
+    setToolTip(m_text->text().isEmpty() ? QString() : spending);
     setAccessibleDescription(toolTip());
 }
 

@@ -1,5 +1,6 @@
 #pragma once
-// One line that says how the reading of the past is going and what it has cost, with the buttons that steer it.
+// A few words while the past is being read or is incomplete, with the buttons that steer the reading. The tooltip has
+// its cost.
 
 #include "models/activity/past_request.h"
 

@@ -2,6 +2,7 @@
 
 #include "models/base/moment.h"
 #include "models/base/time_zone.h"
+#include "ui/charts/chart_points.h"
 #include "ui/charts/time_axis.h"
 #include "ui/shell/error_text.h"
 #include "ui/widgets/dialog.h"
@@ -22,6 +23,7 @@ struct NamedPeriod {
 constexpr std::array<NamedPeriod, 5> kNamedPeriods{
     {{u"15min", 900'000}, {u"1h", 3'600'000}, {u"6h", 21'600'000}, {u"1d", 86'400'000}, {u"7d", 604'800'000}}};
 constexpr int kRangeIndex = kNamedPeriods.size();
+constexpr QStringView kSincePrefix = u"since-";
 
 /// Returns kRangeIndex for any other word.
 int indexOfPeriod(QStringView word) {
@@ -65,6 +67,7 @@ PeriodChoice::PeriodChoice(TimeAxis* axis, QWidget* parent)
     m_row->installEventFilter(this);
     m_dropDown = new QComboBox(this);
     m_dropDown->addItems(labels);
+    m_dropDown->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins({});
     for (auto* widget : std::initializer_list<QWidget*>{m_row, m_dropDown}) {
@@ -97,10 +100,20 @@ void PeriodChoice::setPeriod(const QString& period) {
         apply(period);
 }
 
+QString PeriodChoice::since(qint64 fromMs) {
+    return kSincePrefix.toString() + QString::number(fromMs);
+}
+
 void PeriodChoice::apply(const QString& period) {
+    const qint64 sinceMs = period.startsWith(kSincePrefix) ? period.mid(kSincePrefix.size()).toLongLong() : 0;
     if (const int index = indexOfPeriod(period); index != kRangeIndex) {
         m_period = period;
+        m_axis->setDataStart(0);
         m_axis->setDefaultSpan(kNamedPeriods.at(static_cast<std::size_t>(index)).spanMs);
+    } else if (sinceMs > 0) {
+        m_period = since(sinceMs);
+        m_axis->setDataStart(sinceMs);
+        m_axis->setDefaultSpan(TimeAxis::kSpanMaxMs);
     } else if (const auto range = rangeOfPeriod(period)) {
         m_period = period;
         m_axis->setRange(range->first, range->second);
@@ -123,10 +136,20 @@ void PeriodChoice::followAxis() {
         m_row->setCurrent(index);
         m_dropDown->setCurrentIndex(index);
     }
-    if (index != kRangeIndex && m_period != named->word) { // The user left a range for the live view.
-        m_period = named->word.toString();
+    const qint64 sinceMs = m_axis->showsDefaultSpan() ? m_axis->dataStartMs() : 0;
+    setRangeText(sinceMs > 0 ? tr("Since %1").arg(minuteLabel(sinceMs, m_axis->nowMs())) : tr("Range…"));
+    if (index == kRangeIndex && sinceMs == 0)
+        return;
+    const QString live = index == kRangeIndex ? since(sinceMs) : named->word.toString();
+    if (std::exchange(m_period, live) != live) // The user left a range for the live view.
         emit chosen();
-    }
+}
+
+void PeriodChoice::setRangeText(const QString& text) {
+    if (text == m_dropDown->itemText(kRangeIndex))
+        return;
+    m_row->setText(kRangeIndex, text);
+    m_dropDown->setItemText(kRangeIndex, text);
 }
 
 void PeriodChoice::askForRange() {

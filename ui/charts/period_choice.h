@@ -1,6 +1,6 @@
 #pragma once
-// Chooses the period that a TimeAxis shows: the last 15 minutes, hour, 6 hours, day or week, or a range of the past.
-// While the user has zoomed or paused a chart, it shows "Range…".
+// Chooses the period that a TimeAxis shows: the last 15 minutes, hour, 6 hours, day or week, the time since a moment,
+// or a range of the past. While the user has zoomed or paused a chart, it shows "Range…".
 //
 //     auto* choice = new PeriodChoice(axis, this);
 //     choice->setPeriod(place.view.value(u"period"_s));
@@ -28,11 +28,13 @@ public:
 
     /// Shows a drop-down instead of a row of choices.
     void setCompact(bool compact);
-    /// "15min", "1h", "6h", "1d", "7d", or a range in milliseconds since 1970: "1800000000000-1800003600000". Links and
-    /// saved tabs hold this text.
+    /// "15min", "1h", "6h", "1d", "7d", "since-1800000000000", or a range: "1800000000000-1800003600000". The numbers
+    /// are milliseconds since 1970. Links and saved tabs hold this text.
     [[nodiscard]] QString period() const { return m_period; }
     /// Ignores the current period, and any text that period() cannot return. It does not emit chosen().
     void setPeriod(const QString& period);
+    /// The text of the period that begins then and follows the present.
+    [[nodiscard]] static QString since(qint64 fromMs);
 
 signals:
     void chosen(); ///< The user changed period().
@@ -45,6 +47,7 @@ private:
     void askForRange();
     void apply(const QString& period);
     void followAxis();
+    void setRangeText(const QString& text);
 
     TimeAxis* m_axis;
     widgets::SegmentedChoice* m_row;

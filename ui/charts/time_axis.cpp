@@ -10,12 +10,11 @@ namespace {
 
 /// The span grows in a few steps, because each new span redraws every point.
 qint64 spanAtAge(qint64 ageMs, qint64 defaultSpanMs) {
-    constexpr qint64 kGrowingSpanMaxMs = 900'000;
-    if (defaultSpanMs <= kGrowingSpanMaxMs)
-        for (const qint64 spanMs : {60'000, 120'000, 300'000, 600'000})
-            if (ageMs <= spanMs)
-                return std::min(spanMs, defaultSpanMs);
-    return defaultSpanMs;
+    constexpr qint64 kStepsMax = 24;
+    qint64 stepMs = 60'000;
+    while (ageMs > kStepsMax * stepMs)
+        stepMs *= 2;
+    return std::min(defaultSpanMs, std::max<qint64>(1, (ageMs + stepMs - 1) / stepMs) * stepMs);
 }
 
 } // namespace

@@ -13,9 +13,9 @@ class TimeAxis : public QObject {
 public:
     explicit TimeAxis(QObject* parent = nullptr);
 
-    /// Nothing was measured before. Until a default span of up to 15 minutes has filled, the axis shows 1, 2, 5 or 10
-    /// minutes of it, so that the first lines can be seen.
+    /// Until the default span has filled, the axis shows only the time since then, in round steps. 0 turns that off.
     void setDataStart(qint64 startMs) { m_startMs = startMs; }
+    [[nodiscard]] qint64 dataStartMs() const { return m_startMs; }
     /// The present moves on; live charts follow. Wall clock, milliseconds.
     void tick(qint64 nowMs);
     [[nodiscard]] qint64 nowMs() const { return m_nowMs; }

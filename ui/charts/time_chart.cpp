@@ -8,6 +8,7 @@
 #include "ui/theme/style.h"
 #include "ui/widgets/accessible.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/short_names.h"
 
 #include <QContextMenuEvent>
@@ -77,6 +78,7 @@ TimeChart::TimeChart(const QString& title, Unit unit, const models::series::Metr
     , m_past(new models::series::PastView(store, this))
     , m_axis(axis)
     , m_plot(new ChartPlot(this))
+    , m_axisDoubt(new widgets::Doubt(this, widgets::Doubt::Line::None))
     , m_legend(new ChartLegend(this))
     , m_scene(std::make_unique<ChartScene>())
     , m_emptyText(tr("No data yet")) {
@@ -87,6 +89,11 @@ TimeChart::TimeChart(const QString& title, Unit unit, const models::series::Metr
     setAccessibleName(title);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_plot->setOverlay([this](QPainter* painter) { paintOver(painter); });
+    connect(m_plot, &ChartPlot::laidOut, this, [this] {
+        if (m_axis)
+            m_axisDoubt->mark(dottedAxisRect(*m_plot, *m_scene), tr("Time axis"),
+                              doubtOfAxis(m_scene->coverage, m_axis->nowMs()));
+    });
     connect(axis, &TimeAxis::moved, this, &TimeChart::follow);
     connect(store, &models::series::MetricsStore::sampled, this, [this] {
         if (!m_legend->visibleRegion().isEmpty() && !window()->isMinimized())
@@ -312,11 +319,14 @@ void TimeChart::showValues() {
     QList<ChartLegend::Entry> entries;
     for (const auto& line : std::as_const(m_lines)) {
         const qsizetype i = entries.size();
-        const QString value = m_axis->isLive() && !hasCursor
-                                  ? presentValueText(line)
-                                  : valueText(drawnValueAt(m_scene->lines.value(i).points, timeMs), m_unit,
-                                              m_scene->coverage.value(i).originAt(timeMs));
-        entries.append({shortNames.of(line.name), line.name, colourOf(line.name), value});
+        const PresentValue shown = m_axis->isLive() && !hasCursor
+                                       ? presentValueOf(line)
+                                       : PresentValue{drawnValueAt(m_scene->lines.value(i).points, timeMs)};
+        QString doubt = m_scene->doubts.value(i);
+        if (shown.isReconstructed)
+            doubt = QString(tr("This is the last reconstructed value.") + u' ' + doubt).trimmed();
+        entries.append({shortNames.of(line.name), line.name, colourOf(line.name), valueText(shown.value, m_unit),
+                        m_forPicture ? QString() : doubt});
     }
     m_legend->setEntries(entries);
 }
@@ -330,7 +340,10 @@ QString TimeChart::summary() const {
             highest = std::isnan(highest) ? bucket.max : std::isnan(bucket.max) ? highest : std::max(highest, bucket.max);
         if (std::isnan(highest))
             continue;
-        parts.append(tr("%1 now %2, highest %3").arg(line.name, presentValueText(line), valueText(highest, m_unit)));
+        const PresentValue present = presentValueOf(line);
+        const QString now =
+            valueText(present.value, m_unit, present.isReconstructed ? Origin::Approximate : Origin::Watched);
+        parts.append(tr("%1 now %2, highest %3").arg(line.name, now, valueText(highest, m_unit)));
     }
     const QString span = models::format::duration(m_axis->spanMs());
     if (parts.isEmpty())

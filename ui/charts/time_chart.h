@@ -24,6 +24,10 @@
 class QAction;
 class QImage;
 
+namespace ui::widgets {
+class Doubt;
+}
+
 namespace ui::charts {
 
 class ChartLegend;
@@ -62,6 +66,8 @@ public:
     /// The time that is drawn, and how each line is known in it.
     [[nodiscard]] Stretch drawnTime() const;
     [[nodiscard]] const QList<LineCoverage>& coverage() const;
+    /// Where the first line begins in the drawn time. It is 0 while the history is loading, or if there is no line.
+    [[nodiscard]] qint64 knownSinceMs() const;
     /// The lines with their values, which are the newest or those under the cursor. Place it once, below the chart. It
     /// keeps the height of `linesReserved` lines. Without a legend, the values stand beside the cursor.
     [[nodiscard]] QWidget* legend(int linesReserved = 1);
@@ -137,7 +143,11 @@ private:
                                           int columns) const;
     [[nodiscard]] QList<UnknownStretch> unknownIn(const ChartScene& scene) const;
     [[nodiscard]] UnknownStretch explain(const Stretch& time) const;
-    [[nodiscard]] QString presentValueText(const ChartLine& line) const;
+    struct PresentValue {
+        double value = 0;
+        bool isReconstructed = false;
+    };
+    [[nodiscard]] PresentValue presentValueOf(const ChartLine& line) const;
     [[nodiscard]] QList<struct ChartTableRow> rows() const; ///< The newest comes first.
     // time_chart.cpp
     void paintOver(QPainter* painter);
@@ -149,6 +159,7 @@ private:
     models::series::PastView* m_past;
     QPointer<TimeAxis> m_axis;
     ChartPlot* m_plot;
+    widgets::Doubt* m_axisDoubt;
     ChartLegend* m_legend;
     QList<ChartLine> m_lines;
     QList<models::series::SeriesKey> m_leftOut;

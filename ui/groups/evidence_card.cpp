@@ -1,10 +1,11 @@
 #include "ui/groups/evidence_card.h"
 
+#include "models/client/admin_types.h"
 #include "models/messages/field_path.h"
 #include "ui/shell/error_text.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
-#include "ui/widgets/label.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/plain_table_view.h"
 #include "ui/widgets/state_view.h"
 
@@ -84,13 +85,9 @@ EvidenceCard::EvidenceCard(const Actions& actions, QWidget* parent)
     auto* column = new QVBoxLayout(content);
     column->setContentsMargins({});
     column->setSpacing(theme::kGap);
-    const auto addLabel = [&](theme::Face face, theme::Ink ink) {
-        auto* label = new widgets::PlainLabel({}, content, face, ink);
-        label->setWordWrap(true);
-        column->addWidget(label);
-        return label;
-    };
-    m_where = addLabel(theme::Face::Small, theme::Ink::Secondary);
+    m_where = new widgets::DoubtedLabel(content, theme::Face::Small, theme::Ink::Secondary);
+    m_where->setWordWrap(true);
+    column->addWidget(m_where);
     m_callout = new Callout(content);
     column->addWidget(m_callout);
     m_open = new widgets::Button(actions.open, tr("Open"), theme::ButtonKind::Primary, content);
@@ -101,7 +98,9 @@ EvidenceCard::EvidenceCard(const Actions& actions, QWidget* parent)
     buttons->addStretch(1);
     column->addLayout(buttons);
     column->addWidget(widgets::hairline(content));
-    m_plainValue = addLabel(theme::Face::Mono, theme::Ink::Primary);
+    m_plainValue = new widgets::PlainLabel({}, content, theme::Face::Mono);
+    m_plainValue->setWordWrap(true);
+    column->addWidget(m_plainValue);
     m_fields = new QTreeWidget(content);
     m_fields->setAccessibleName(tr("Fields"));
     m_fields->setLayoutDirection(Qt::LeftToRight);
@@ -119,9 +118,6 @@ EvidenceCard::EvidenceCard(const Actions& actions, QWidget* parent)
         view->setMinimumHeight(theme::scaled(this, 96));
         column->addWidget(view, 1);
     }
-    m_footer = addLabel(theme::Face::Small, theme::Ink::Secondary);
-    m_footer->setText(tr("This is the first message that is not committed. If the consumer commits in batches, the "
-                         "cause may be a later one."));
     m_stack = new widgets::StateStack(content, this);
     head();
     body()->setSpacing(0);
@@ -142,7 +138,7 @@ void EvidenceCard::showFailure(const models::Error& error) {
 }
 
 void EvidenceCard::showParts(bool ofMessage) {
-    for (auto* part : std::initializer_list<QWidget*>{m_plainValue, m_fields, m_footer})
+    for (auto* part : std::initializer_list<QWidget*>{m_plainValue, m_fields})
         part->setVisible(ofMessage);
     m_skip->hide();
     m_keys->setVisible(!ofMessage);
@@ -150,7 +146,7 @@ void EvidenceCard::showParts(bool ofMessage) {
 }
 
 void EvidenceCard::showKeys(const models::client::TopicPartition& partition, const models::messages::HotKeys& keys) {
-    m_where->setText(tr("%1, partition %2").arg(partition.topic, QString::number(partition.partition)));
+    m_where->set(partitionName(partition));
     m_callout->set(keys.keys.isEmpty() ? QString() : keys.summary, keys.keys.isEmpty() ? keys.summary : QString());
     m_keys->setRows(hotKeyTable(keys));
     showParts(false);
@@ -160,19 +156,22 @@ void EvidenceCard::showMessage(const models::messages::StuckMessage& message) {
     namespace format = models::format;
     m_message = message;
     const auto& record = message.record;
-    m_where->setText(tr("%1, partition %2, offset %3, %4")
-                         .arg(message.topic, QString::number(record.partition), format::count(record.offset),
-                              record.timestampMs < 0
-                                  ? tr("no timestamp")
-                                  : format::clockOrDay(record.timestampMs, QDateTime::currentMSecsSinceEpoch())));
+    const QString offset = tr("offset %1").arg(format::count(record.offset));
+    const QString time = record.timestampMs < 0
+                             ? tr("no timestamp")
+                             : format::clockOrDay(record.timestampMs, QDateTime::currentMSecsSinceEpoch());
+    const bool namesNeighbor = message.difference.laterOffset >= 0 || message.difference.previousOffset >= 0;
+    m_where->set(tr("%1, %2, %3").arg(models::client::partitionName({message.topic, record.partition}), offset, time),
+                 namesNeighbor ? QString()
+                               : tr("This is the first message that is not committed. If the consumer commits in "
+                                    "batches, the cause may be a later one."),
+                 offset);
     const auto& found = message.difference.found;
     QStringList headlines;
     for (const auto& each : found)
         headlines.append(each.headline);
     m_callout->set(headlines.join(u' '), found.isEmpty() ? message.difference.summary : found.first().usual);
     showParts(true);
-    m_footer->setVisible(found.isEmpty() && message.difference.laterOffset < 0 &&
-                         message.difference.previousOffset < 0);
     const bool isWithheld = models::messages::isWithheld(record);
     const bool isPlain = record.value && !(message.value.hasTree && message.value.root.isGroup());
     m_plainValue->setVisible(isWithheld || isPlain);

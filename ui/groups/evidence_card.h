@@ -10,6 +10,7 @@ class QTreeWidgetItem;
 
 namespace ui::widgets {
 class Button;
+class DoubtedLabel;
 class PlainTableView;
 class StateStack;
 } // namespace ui::widgets
@@ -45,14 +46,13 @@ private:
 
     QAction* m_readAgain;
     widgets::StateStack* m_stack = nullptr;
-    widgets::PlainLabel* m_where = nullptr;
+    widgets::DoubtedLabel* m_where = nullptr;
     Callout* m_callout = nullptr;
     widgets::Button* m_open = nullptr;
     widgets::Button* m_skip = nullptr;
     widgets::PlainLabel* m_plainValue = nullptr; ///< A value that has no fields.
     QTreeWidget* m_fields = nullptr;
     widgets::PlainTableView* m_keys = nullptr;
-    widgets::PlainLabel* m_footer = nullptr;
     std::optional<models::messages::StuckMessage> m_message;
 };
 

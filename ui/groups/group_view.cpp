@@ -8,16 +8,19 @@
 #include "models/session/cluster_session.h"
 #include "ui/charts/period_choice.h"
 #include "ui/charts/time_axis.h"
-#include "ui/groups/diagnosis_card.h"
+#include "ui/groups/cause_card.h"
 #include "ui/groups/evidence_card.h"
 #include "ui/groups/happened_list.h"
+#include "ui/groups/headline_card.h"
 #include "ui/groups/timeline_card.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/name_column.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
 
+#include <QDateTime>
 #include <QHeaderView>
 #include <QMenu>
 #include <QScrollArea>
@@ -32,7 +35,7 @@ using PartitionModel = models::groups::GroupPartitionTableModel;
 namespace {
 
 constexpr int kMemberRowsShownMax = 5;
-constexpr int kPartitionRowsShownMin = 3, kPartitionRowsShownMax = 8;
+constexpr int kPartitionRowsShownMax = 6;
 constexpr int kSideColumnViewWidthMin = 1000;
 constexpr int kEvidenceWidthMin = 280, kEvidenceWidthMax = 420;
 
@@ -84,6 +87,13 @@ theme::Tone toneOfState(const QString& state) {
     return state == u"warning" ? theme::Tone::Warn : theme::Tone::Neutral;
 }
 
+bool hasNoOffsets(const models::session::Group& group) {
+    const auto hasCommit = [](const auto& partition) { return partition.committed >= 0; };
+    const bool isListed = !group.error && !group.pending && group.lagCertainty.isUpperBound();
+    return isListed && !group.isReplay && group.type.compare(u"share", Qt::CaseInsensitive) != 0 &&
+           std::ranges::none_of(group.partitions, hasCommit);
+}
+
 GroupView::GroupView(shell::PageContext& context, models::session::ClusterSession* session,
                      models::masking::ClusterMasks* masks, changes::ChangeFlow* flow, const PageActions& actions,
                      QWidget* parent)
@@ -104,9 +114,11 @@ GroupView::GroupView(shell::PageContext& context, models::session::ClusterSessio
     outer->setContentsMargins({});
     outer->addWidget(m_scroll);
     QWidget* content = m_scroll->widget();
-    m_diagnosisCard = new DiagnosisCard(content);
+    m_headlineCard = new GroupHeadlineCard(content);
     m_timelineCard = new TimelineCard(session->metrics(), m_axis, m_past, content);
     m_side = new QWidget(content);
+    m_causeCard = new CauseCard(m_side);
+    m_causeCard->hide();
     auto* readAgain = widgets::localAction(this, tr("Try again"), [this] { readEvidence(); });
     m_evidenceCard = new EvidenceCard({m_openEvidence, m_skip, readAgain}, m_side);
     m_evidenceCard->hide();
@@ -116,25 +128,24 @@ GroupView::GroupView(shell::PageContext& context, models::session::ClusterSessio
     m_memberCard = new widgets::Card(tr("Lag by member"), {}, content);
     makeMembers();
 
-    m_sideLayout = new QBoxLayout(QBoxLayout::TopToBottom, m_side);
+    m_sideLayout = new QVBoxLayout(m_side);
     m_sideLayout->setContentsMargins({});
     m_sideLayout->setSpacing(theme::kCardGap);
-    m_sideLayout->addWidget(m_evidenceCard, 3);
-    m_sideLayout->addWidget(m_happened);
     m_column = new QVBoxLayout;
     m_column->setSpacing(theme::kCardGap);
-    m_column->addWidget(m_timelineCard);
-    m_column->addWidget(m_partitionCard, 1);
-    m_row = widgets::cardRow();
-    m_row->addLayout(m_column, 1);
+    m_column->addWidget(m_timelineCard, 1);
+    m_column->addWidget(m_partitionCard);
+    auto* row = widgets::cardRow();
+    row->addLayout(m_column, 1);
+    row->addWidget(m_side);
     auto* page = widgets::pageLayout(content);
-    page->addWidget(m_diagnosisCard);
-    page->addLayout(m_row, 1);
+    page->addWidget(m_headlineCard);
+    page->addLayout(row, 1);
     page->addWidget(m_memberCard);
     arrange();
 
     followPast();
-    connect(m_diagnosisCard, &DiagnosisCard::stepChosen, this, &GroupView::takeStep);
+    connect(m_causeCard, &CauseCard::stepChosen, this, &GroupView::takeStep);
     if (masks != nullptr)
         connect(masks, &models::masking::ClusterMasks::changed, this, &GroupView::readEvidence);
     refreshActions();
@@ -173,9 +184,8 @@ void GroupView::makePartitions() {
     m_partitionTable = new widgets::TableView(m_partitionCard);
     m_partitionTable->setSource(m_partitions);
     m_partitionTable->setAccessibleName(tr("Lag by partition"));
-    m_partitionTable->setInitialWidths({{u"topic"_s, 130},
-                                        {u"partition"_s, 76},
-                                        {u"verdict"_s, 160},
+    m_partitionTable->setInitialWidths({{u"partition"_s, 150},
+                                        {u"verdict"_s, 140},
                                         {u"committed"_s, 126},
                                         {u"end"_s, 126},
                                         {u"lag"_s, 112},
@@ -183,15 +193,15 @@ void GroupView::makePartitions() {
                                         {u"host"_s, 140}},
                                        u"member"_s);
     // Offsets name a place, so they are shown whole or not at all.
-    m_partitionTable->setNarrow({{u"topic"_s, 110},
-                                 {u"partition"_s, 76},
-                                 {u"verdict"_s, 156},
+    m_partitionTable->setNarrow({{u"partition"_s, 150},
+                                 {u"verdict"_s, 140},
                                  {u"member"_s, 110},
                                  {u"committed"_s, 126},
                                  {u"end"_s, 126},
                                  {u"lag"_s, 112},
                                  {u"behind"_s, 126}},
                                 {u"end"_s, u"committed"_s, u"behind"_s, u"member"_s});
+    widgets::NameColumn::add(m_partitionTable, PartitionModel::PartitionColumn);
     m_partitionTable->sortByColumn(PartitionModel::LagColumn, Qt::DescendingOrder);
     m_partitionTable->setCellStyle(partitionCellStyle);
     m_partitionTable->setRowMenu([this](QMenu* menu, const QString&) {
@@ -225,20 +235,25 @@ void GroupView::resizeEvent(QResizeEvent* event) {
     arrange();
 }
 
-/// The side cards go to the right of the charts and the partitions, or in a row between them.
+/// The side cards go to the right of the charts. On a narrow page, the explanation goes above them instead.
 void GroupView::arrange() {
     const bool isWide = width() >= theme::scaled(this, kSideColumnViewWidthMin);
-    const int sideWidth =
-        std::clamp(width() * 3 / 10, theme::scaled(this, kEvidenceWidthMin), theme::scaled(this, kEvidenceWidthMax));
-    m_side->setMinimumWidth(isWide ? sideWidth : 0);
-    m_side->setMaximumWidth(isWide ? sideWidth : QWIDGETSIZE_MAX);
-    QBoxLayout* holder = isWide ? m_row : m_column;
-    if (holder->indexOf(m_side) >= 0)
+    m_side->setFixedWidth(
+        std::clamp(width() * 3 / 10, theme::scaled(this, kEvidenceWidthMin), theme::scaled(this, kEvidenceWidthMax)));
+    m_side->setVisible(isWide && group() != nullptr);
+    if ((isWide ? m_sideLayout : m_column)->indexOf(m_happened) >= 0)
         return;
-    (isWide ? m_column : m_row)->removeWidget(m_side);
-    holder->insertWidget(1, m_side);
-    m_sideLayout->setDirection(isWide ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    m_sideLayout->setStretchFactor(m_happened, isWide ? 2 : 3);
+    for (auto* card : std::initializer_list<QWidget*>{m_causeCard, m_evidenceCard, m_happened})
+        (isWide ? m_column : m_sideLayout)->removeWidget(card);
+    if (isWide) {
+        m_sideLayout->addWidget(m_causeCard);
+        m_sideLayout->addWidget(m_evidenceCard, 3);
+        m_sideLayout->addWidget(m_happened, 1);
+    } else {
+        m_column->insertWidget(0, m_causeCard);
+        m_column->insertWidget(1, m_evidenceCard);
+        m_column->addWidget(m_happened);
+    }
 }
 
 void GroupView::open(const shell::Location& place) {
@@ -255,6 +270,11 @@ void GroupView::open(const shell::Location& place) {
     m_partitions->setRows({});
     m_members->setRows({});
     m_hasChosenPartition = false;
+    m_periodStartMs = m_knownSinceMs = 0;
+    if (!m_isPeriodChosen) {
+        m_axis->reset();
+        m_period->setPeriod(u"6h"_s);
+    }
     readEvidence();
 }
 
@@ -283,8 +303,10 @@ void GroupView::refresh() {
     auto* diagnoser = models::diagnosis::Diagnoser::of(m_session);
     m_diagnosis = shown != nullptr ? diagnoser->diagnose(shown->id) : models::diagnosis::Diagnosis();
     // Of a group that is not known there is one thing to say, and it needs the room.
-    for (auto* card : std::initializer_list<QWidget*>{m_diagnosisCard, m_timelineCard, m_side, m_memberCard})
+    for (auto* card : std::initializer_list<QWidget*>{m_headlineCard, m_timelineCard, m_happened, m_memberCard})
         card->setVisible(shown != nullptr);
+    m_column->setStretchFactor(m_partitionCard, shown != nullptr ? 0 : 1);
+    arrange();
     if (shown != nullptr) {
         showPast(*shown);
         showMembers(*shown);
@@ -293,6 +315,32 @@ void GroupView::refresh() {
     chooseEvidence();
     refreshActions();
     m_partitionTable->viewport()->update(); // Ages grow without new rows.
+}
+
+void GroupView::showDiagnosis() {
+    using models::diagnosis::Cause;
+    const auto* shown = group();
+    if (shown == nullptr)
+        return m_causeCard->hide();
+    // The headline is about the present, whichever period the charts show.
+    const auto headline =
+        models::activity::headlineOf(m_diagnosis, m_past->events(shown->id, 0, std::numeric_limits<qint64>::max()));
+    auto findings = QList{m_diagnosis.first()} + m_diagnosis.otherCauses();
+    findings.removeIf([](const auto& finding) { return finding.cause == Cause::None; });
+    QString text = headline.text;
+    QString doubt;
+    const auto& progress = m_diagnosis.progress();
+    if (m_oddity && isMessageSuspect() && progress.cause == Cause::Stuck &&
+        progress.partitions.contains(m_evidence.partition)) {
+        text = stuckHeadline(headline, m_evidence.partition, *m_oddity, m_diagnosis.takenMs);
+        findings.removeOne(progress); // The message is the evidence.
+    } else if (hasNoOffsets(*shown) && !isAlarming(m_diagnosis.cause())) {
+        text = tr("This group has never committed.");
+        doubt = tr("Its offsets may also have expired, or been deleted.");
+    }
+    m_headlineCard->showHeadline(text, doubt);
+    m_headlineCard->showFigures(m_diagnosis, shown->timeLagFigure(QDateTime::currentMSecsSinceEpoch()));
+    m_causeCard->showFindings(findings, text);
 }
 
 void GroupView::showMembers(const models::session::Group& group) {
@@ -326,12 +374,14 @@ void GroupView::showPartitions() {
     m_partitions->show(shown != nullptr ? *shown : models::session::Group(), m_diagnosis);
     const auto troubled =
         std::ranges::count_if(m_diagnosis.partitions, [](const auto& each) { return isAlarming(each.cause); });
-    m_partitionCard->setNote(troubled == 0 ? QString()
-                                           : tr("%1 of %2 affected")
-                                                 .arg(models::format::count(troubled),
-                                                      models::format::count(m_diagnosis.partitions.size())));
-    const int rows = std::clamp(m_partitions->rowCount(), kPartitionRowsShownMin, kPartitionRowsShownMax);
-    m_partitionStack->setMinimumHeight(std::max(theme::scaled(this, 130), heightOfRows(*m_partitionTable, rows)));
+    const bool showsAll = m_partitions->rowCount() <= kPartitionRowsShownMax;
+    m_partitionCard->setNote(
+        troubled == 0 || showsAll
+            ? QString()
+            : tr("%1 of %2 affected")
+                  .arg(models::format::count(troubled), models::format::count(m_diagnosis.partitions.size())));
+    const int rows = std::min(m_partitions->rowCount(), kPartitionRowsShownMax);
+    m_partitionStack->setMinimumHeight(rows > 0 ? heightOfRows(*m_partitionTable, rows) : theme::scaled(this, 130));
     if (m_partitions->rowCount() > 0)
         return m_partitionStack->showContent();
     auto* state = m_partitionStack->state();

@@ -2,6 +2,7 @@
 // One group: its diagnosis, past, members and partitions, and the messages that explain its lag.
 
 #include "models/diagnosis/diagnosis.h"
+#include "models/messages/message_difference.h"
 #include "ui/groups/evidence_choice.h"
 #include "ui/shell/page.h"
 
@@ -39,8 +40,9 @@ class TableView;
 
 namespace ui::groups {
 
-class DiagnosisCard;
+class CauseCard;
 class EvidenceCard;
+class GroupHeadlineCard;
 class HappenedList;
 class TimelineCard;
 
@@ -70,7 +72,7 @@ public:
     [[nodiscard]] QWidget* firstFocus() const;
     /// The page puts it into its header.
     [[nodiscard]] charts::PeriodChoice* periodChoice() const { return m_period; }
-    /// Adds the period to a place that has charts, once the user or a link has chosen one.
+    /// Adds the period to the place, once the user or a link has chosen one.
     [[nodiscard]] shell::Location withPeriod(shell::Location place) const;
 
 signals:
@@ -87,11 +89,14 @@ private:
     void arrange();
     void makeMembers();
     void makePartitions();
+    void showDiagnosis();
     void showMembers(const models::session::Group& group);
     void showPartitions();
     // group_view_past.cpp
     void followPast();
     void wantPast();
+    /// Until the user or a link chooses a period, it is that of the incident, or the lifetime of a young group.
+    void fitPeriod(const models::session::Group& group);
     void showPast(const models::session::Group& group);
     void showEvents();
     // group_view_actions.cpp
@@ -101,6 +106,7 @@ private:
     void openMessages(const models::client::TopicPartition& partition);
     [[nodiscard]] const models::client::GroupMember* selectedMember() const;
     void chooseEvidence();
+    [[nodiscard]] bool isMessageSuspect() const;
     void showBlame();
     void readEvidence();
     [[nodiscard]] models::messages::EvidenceSource evidenceSource() const;
@@ -116,11 +122,11 @@ private:
     charts::PeriodChoice* m_period;
     models::activity::PastRequest* m_past;
     QScrollArea* m_scroll = nullptr;
-    QBoxLayout* m_row = nullptr;
-    QBoxLayout* m_column = nullptr; ///< The charts and the partitions, at the start of the row.
-    QWidget* m_side = nullptr;      ///< The evidence and what happened.
+    QBoxLayout* m_column = nullptr; ///< The charts and the partitions.
+    QWidget* m_side = nullptr;      ///< The causes, the evidence and what happened, on a wide page.
     QBoxLayout* m_sideLayout = nullptr;
-    DiagnosisCard* m_diagnosisCard = nullptr;
+    GroupHeadlineCard* m_headlineCard = nullptr;
+    CauseCard* m_causeCard = nullptr;
     TimelineCard* m_timelineCard = nullptr;
     HappenedList* m_happened = nullptr;
     EvidenceCard* m_evidenceCard = nullptr;
@@ -142,13 +148,17 @@ private:
     EvidenceRequest m_evidence;
     qint64 m_messageOffset = -1; ///< Of the message that is shown. Markers may lie between it and the group's offset.
     quint64 m_readings = 0;      ///< Only the answer to the newest one is shown.
-    bool m_isMessageOdd = false; ///< It differs from the messages before it.
+    std::optional<models::messages::Difference> m_oddity; ///< How it differs from the messages before it.
+    qint64 m_knownSinceMs = 0;                            ///< As in GroupDates.
+    qint64 m_periodStartMs = 0; ///< Of the period that fitPeriod() chose, or 0 for the usual one.
     bool m_isNeighborOdd = false;
     bool m_hasChosenPartition = false; ///< The table selects its first row by itself when it gets the focus.
     bool m_isPeriodChosen = false;
     bool m_hidesMemberLag = false;
 };
 
+/// Whether the group certainly has no committed offset.
+bool hasNoOffsets(const models::session::Group& group);
 /// The tone of a state as models::StateRole has it.
 theme::Tone toneOfState(const QString& state);
 

@@ -7,7 +7,7 @@
 #include "models/masking/cluster_masks.h"
 #include "models/messages/topic_decoding.h"
 #include "models/session/cluster_session.h"
-#include "ui/groups/diagnosis_card.h"
+#include "ui/groups/cause_card.h"
 #include "ui/groups/evidence_card.h"
 #include "ui/groups/group_view.h"
 #include "ui/groups/sample_pause.h"
@@ -41,10 +41,10 @@ void GroupView::makeActions() {
     };
     const auto openTopic = [this, chosenPartition] {
         if (const auto partition = chosenPartition())
-            m_context.go(withPeriod({m_place.cluster,
-                                     u"partitions"_s,
-                                     partition->topic,
-                                     {{u"selected"_s, models::client::partitionName(*partition)}}}));
+            m_context.go({m_place.cluster,
+                          u"partitions"_s,
+                          partition->topic,
+                          {{u"selected"_s, models::client::partitionName(*partition)}}});
     };
     m_openTopic = actions.add({.id = u"groups.topic"_s,
                                .text = tr("Open topic"),
@@ -124,7 +124,7 @@ void GroupView::refreshActions() {
 
 void GroupView::takeStep(const models::diagnosis::Finding& finding) {
     if (const auto place = placeOfStep(m_place.cluster, finding); !place.isEmpty())
-        return m_context.go(withPeriod(place));
+        return m_context.go(place);
     m_memberTable->selectKey(finding.memberId);
     m_memberTable->setFocus(Qt::OtherFocusReason);
     m_scroll->ensureWidgetVisible(m_memberCard, 0, theme::kPageGap);
@@ -158,13 +158,18 @@ void GroupView::chooseEvidence() {
     showBlame();
 }
 
-/// A skip loses a message, so the card offers one only where that message is the likely cause.
-void GroupView::showBlame() {
+bool GroupView::isMessageSuspect() const {
     const auto crashesHere = [this](const models::diagnosis::Finding& finding) {
         return finding.crashesAtMessage && finding.partitions.first() == m_evidence.partition;
     };
     const bool causesCrashes = !m_isNeighborOdd && std::ranges::any_of(m_diagnosis.findings, crashesHere);
-    const bool isSuspect = m_messageOffset >= 0 && (m_isMessageOdd || causesCrashes);
+    return m_messageOffset >= 0 && (m_oddity || causesCrashes);
+}
+
+/// A skip loses a message, so the card offers one only where that message is the likely cause.
+void GroupView::showBlame() {
+    showDiagnosis();
+    const bool isSuspect = isMessageSuspect();
     m_evidenceCard->offerSkip(isSuspect);
     const auto* verdict = m_diagnosis.verdictOf(m_evidence.partition);
     if (m_evidence.kind == EvidenceKind::Keys)
@@ -223,7 +228,7 @@ void GroupView::readEvidence() {
                 return;
         }
         m_messageOffset = message->record.offset;
-        m_isMessageOdd = !difference.found.isEmpty();
+        m_oddity = difference.found.isEmpty() ? std::nullopt : std::optional(difference.found.first());
         m_isNeighborOdd = difference.previousOffset >= 0 || difference.laterOffset >= 0;
         m_evidenceCard->showMessage(*message);
         showBlame();

@@ -3,9 +3,9 @@
 #include "models/session/cluster_session.h"
 #include "ui/charts/period_choice.h"
 #include "ui/charts/time_axis.h"
-#include "ui/groups/diagnosis_card.h"
 #include "ui/groups/group_view.h"
 #include "ui/groups/happened_list.h"
+#include "ui/groups/incident_period.h"
 #include "ui/groups/timeline_card.h"
 
 #include <QDateTime>
@@ -32,7 +32,7 @@ void GroupView::followPast() {
 }
 
 shell::Location GroupView::withPeriod(shell::Location place) const {
-    if (m_isPeriodChosen && !place.name.isEmpty() && (place.kind == u"groups" || place.kind == u"partitions"))
+    if (m_isPeriodChosen)
         place.view[u"period"_s] = m_period->period();
     return place;
 }
@@ -54,15 +54,29 @@ void GroupView::wantPast() {
         m_past->pause();
 }
 
+void GroupView::fitPeriod(const models::session::Group& group) {
+    if (m_isPeriodChosen || !m_axis->showsDefaultSpan())
+        return;
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    const auto events = m_past->events(group.id, nowMs - kUsualPeriodMs, nowMs + 1);
+    if (m_knownSinceMs == 0 && m_past->state() == PastRequest::State::Done) {
+        const qint64 knownMs = m_timelineCard->knownSinceMs();
+        m_knownSinceMs = knownMs > m_axis->fromMs() + m_axis->spanMs() / 20 ? knownMs : 0;
+    }
+    const qint64 startMs =
+        periodStartMs(events, {group.unreadAtLeast ? 0 : group.unreadSinceMs, m_knownSinceMs}, nowMs);
+    // The start of an incident becomes more exact as the past is read, which must not keep moving the charts.
+    const bool hasMoved = std::abs(startMs - m_periodStartMs) > (nowMs - startMs) / 3;
+    if (startMs == 0 || !(hasMoved || startMs == m_knownSinceMs))
+        return;
+    m_periodStartMs = startMs;
+    m_period->setPeriod(charts::PeriodChoice::since(startMs));
+}
+
 void GroupView::showPast(const models::session::Group& group) {
-    // The headline is about the present, whichever period the charts show.
-    const auto events = m_past->events(group.id, 0, std::numeric_limits<qint64>::max());
-    m_diagnosisCard->showDiagnosis(m_diagnosis, models::activity::headlineOf(m_diagnosis, events).text);
-    const auto hasCommit = [](const auto& partition) { return partition.committed >= 0; };
-    const bool hasNoOffsets = group.type.compare(u"share", Qt::CaseInsensitive) != 0 && !group.error &&
-                              !group.pending && group.lagCertainty.isExact() &&
-                              std::ranges::none_of(group.partitions, hasCommit);
-    m_timelineCard->showGroup(m_diagnosis, *m_session->timeline(), !hasNoOffsets);
+    wantPast();
+    m_timelineCard->showGroup(m_diagnosis, *m_session->timeline());
+    fitPeriod(group);
     showEvents();
 }
 

@@ -1,7 +1,7 @@
 #include "ui/groups/happened_list.h"
 
 #include "ui/widgets/button.h"
-#include "ui/widgets/label.h"
+#include "ui/widgets/doubt.h"
 
 #include <QGridLayout>
 #include <QPainter>
@@ -34,7 +34,7 @@ private:
 HappenedList::HappenedList(QWidget* parent)
     : Card(tr("What happened"), {}, parent)
     , m_grid(new QGridLayout)
-    , m_footer(new PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary)) {
+    , m_none(new widgets::DoubtedLabel(this, theme::Face::Text, theme::Ink::Secondary)) {
     auto* more = widgets::localAction(this, {}, [this] {
         m_rowsMax = m_events.size() > m_rowsMax ? m_rowsMax + kRowsMore : kRowsAtFirst;
         refreshRows();
@@ -44,10 +44,9 @@ HappenedList::HappenedList(QWidget* parent)
     m_grid->setHorizontalSpacing(theme::kGap);
     m_grid->setVerticalSpacing(0);
     m_grid->setColumnStretch(2, 1);
-    m_footer->setWordWrap(true);
     body()->setContentsMargins(14, 7, 14, 12);
     body()->addLayout(m_grid);
-    body()->addWidget(m_footer);
+    body()->addWidget(m_none);
     body()->addStretch(1);
     refreshRows();
 }
@@ -56,17 +55,9 @@ void HappenedList::showEvents(const GroupEvents& events, Knowledge knowledge, qi
     m_events = {events.crbegin(), events.crend()};
     m_nowMs = nowMs;
     refreshRows();
-    QString footer;
-    if (knowledge == Knowledge::Whole)
-        footer = events.isEmpty() ? tr("Samsa found no changes or problems in this period.") : QString();
-    else if (knowledge == Knowledge::Reading)
-        footer = tr("Samsa is still loading earlier events.");
-    else if (events.isEmpty())
-        footer = tr("Samsa has data for only a part of this period, and found no changes or problems in it.");
-    else
-        footer = tr("Samsa has data for only a part of this period, so more may have happened.");
-    m_footer->setText(footer);
-    m_footer->setVisible(!footer.isEmpty());
+    m_none->set(knowledge == Knowledge::Reading ? tr("Loading…") : tr("No earlier problems."),
+                knowledge == Knowledge::Partial ? tr("Samsa has data for only a part of this period.") : QString());
+    m_none->setVisible(events.isEmpty());
 }
 
 void HappenedList::addRow() {

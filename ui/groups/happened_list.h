@@ -8,7 +8,8 @@ class QGridLayout;
 
 namespace ui::widgets {
 class Button;
-}
+class DoubtedLabel;
+} // namespace ui::widgets
 
 namespace ui::groups {
 
@@ -18,7 +19,7 @@ public:
     explicit HappenedList(QWidget* parent = nullptr);
 
     enum class Knowledge { Reading, Partial, Whole };
-    /// `events` are oldest first. Only a period that is wholly known can have had no events.
+    /// `events` are oldest first. Unless the period is wholly known, the lack of events is a doubt.
     void showEvents(const GroupEvents& events, Knowledge knowledge, qint64 nowMs);
 
     static constexpr qsizetype kRowsAtFirst = 5;
@@ -39,7 +40,7 @@ private:
     qint64 m_nowMs = 0;
     qsizetype m_rowsMax = kRowsAtFirst;
     QGridLayout* m_grid;
-    widgets::PlainLabel* m_footer;
+    widgets::DoubtedLabel* m_none;
     widgets::Button* m_more = nullptr;
     QList<Row> m_rows;
 };

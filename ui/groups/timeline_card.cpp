@@ -1,6 +1,5 @@
 #include "ui/groups/timeline_card.h"
 
-#include "ui/charts/past_key.h"
 #include "ui/charts/past_status.h"
 #include "ui/charts/time_chart.h"
 #include "ui/widgets/label.h"
@@ -15,6 +14,18 @@ namespace {
 constexpr int kLagPlotHeight = 128, kRatesPlotHeight = 144;
 constexpr int kReadColor = 1, kWrittenColor = 2, kLagColor = 3;
 
+/// The other topics of a group would hide that it has stopped reading one. It is empty for all topics.
+QString troubledTopicOf(const models::diagnosis::Diagnosis& diagnosis) {
+    const auto& finding = diagnosis.progress();
+    if (!diagnosis.topic.isEmpty() || !isAlarming(finding.cause) || finding.partitions.isEmpty())
+        return diagnosis.topic;
+    const QString& topic = finding.partitions.first().topic;
+    const auto isOfTopic = [&topic](const auto& partition) { return partition.topic == topic; };
+    const bool readsOthers =
+        !std::ranges::all_of(diagnosis.partitions, isOfTopic, &models::diagnosis::PartitionVerdict::partition);
+    return readsOthers && std::ranges::all_of(finding.partitions, isOfTopic) ? topic : QString();
+}
+
 } // namespace
 
 TimelineCard::TimelineCard(const models::series::MetricsStore* measured, charts::TimeAxis* axis, PastRequest* past,
@@ -23,22 +34,20 @@ TimelineCard::TimelineCard(const models::series::MetricsStore* measured, charts:
     , m_axis(axis)
     , m_lag(new TimeChart(tr("Lag"), charts::Unit::Messages, measured, axis, this))
     , m_rates(new TimeChart(tr("Written and read"), charts::Unit::MessagesPerSecond, measured, axis, this))
+    , m_ratesUnit(new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))
     , m_lanes(new EventLanes(m_rates, axis, this)) {
     setAccessibleName(tr("Timeline"));
     body()->setContentsMargins(14, 7, 14, 5);
     body()->setSpacing(2);
     m_lag->setStacking(TimeChart::Stacking::Upper);
-    m_lag->setFixedHeight(theme::scaled(this, kLagPlotHeight));
+    m_lag->setMinimumHeight(theme::scaled(this, kLagPlotHeight));
     m_rates->setStacking(TimeChart::Stacking::Lower);
-    m_rates->setFixedHeight(theme::scaled(this, kRatesPlotHeight));
-    addChart(m_lag, tr("Lag"), tr("messages"));
-    addChart(m_rates, tr("Written and read"), tr("messages per second"));
+    m_rates->setMinimumHeight(theme::scaled(this, kRatesPlotHeight));
+    addChart(m_lag, tr("Lag"), new widgets::PlainLabel(tr("messages"), this, theme::Face::Small, theme::Ink::Secondary),
+             new charts::PastStatus(past, this));
+    addChart(m_rates, tr("Written and read"), m_ratesUnit, m_rates->inlineLegend());
     body()->addWidget(widgets::hairline(this));
     body()->addWidget(m_lanes);
-    body()->addWidget(widgets::hairline(this));
-    body()->addSpacing(4);
-    body()->addWidget(new charts::PastKey({m_lag, m_rates}, this));
-    body()->addWidget(new charts::PastStatus(past, this));
     connect(past, &PastRequest::changed, this, [this, past] {
         for (auto* chart : {m_lag, m_rates})
             chart->setReadingPast(past->state() == PastRequest::State::Reading);
@@ -46,32 +55,32 @@ TimelineCard::TimelineCard(const models::series::MetricsStore* measured, charts:
     connect(m_lag, &TimeChart::drawn, this, &TimelineCard::drawn);
 }
 
-void TimelineCard::addChart(TimeChart* chart, const QString& title, const QString& unit) {
+void TimelineCard::addChart(TimeChart* chart, const QString& title, widgets::PlainLabel* unit, QWidget* aside) {
     auto* heading = new QHBoxLayout;
     heading->setSpacing(theme::kGap);
     heading->addWidget(new widgets::PlainLabel(title, this, theme::Face::Strong));
-    heading->addWidget((new widgets::PlainLabel(unit, this, theme::Face::Small, theme::Ink::Secondary))->shrinkable());
+    heading->addWidget(unit->shrinkable());
     heading->addStretch(1);
-    heading->addWidget(chart->inlineLegend());
+    heading->addWidget(aside);
     heading->addWidget(chart->menuButton());
     body()->addLayout(heading);
-    chart->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    body()->addWidget(chart);
+    chart->setEmptyText(tr("No data for this period."));
+    body()->addWidget(chart, 1);
 }
 
-void TimelineCard::showGroup(const models::diagnosis::Diagnosis& diagnosis, const models::timeline::Timeline& timeline,
-                             bool hasOffsets) {
+void TimelineCard::showGroup(const models::diagnosis::Diagnosis& diagnosis,
+                             const models::timeline::Timeline& timeline) {
     using namespace models::series;
     const QString& group = diagnosis.group;
-    const QString lag = diagnosis.topic.isEmpty() ? tr("lag") : tr("lag in all topics");
-    const QString noOffsets = tr("This group has never committed, or its offsets are gone.");
-    for (auto* chart : {m_lag, m_rates})
-        chart->setEmptyText(hasOffsets ? tr("No data for this period.") : noOffsets);
-    m_lag->setLines(
-        {{lag, {Quantity::Lag, Scope::Group, group}, hasOffsets ? tr("Lag unknown") : noOffsets, kLagColor, true}});
-    m_rates->setLines({{tr("written"), models::timeline::Timeline::writtenKey(group, diagnosis.topic),
-                        tr("Writes unknown"), kWrittenColor},
-                       {tr("read"), timeline.readKey(group, diagnosis.topic), tr("Reads unknown"), kReadColor}});
+    const QString topic = troubledTopicOf(diagnosis);
+    m_ratesUnit->setText(topic.isEmpty() ? tr("per second") : tr("per second, in %1").arg(topic));
+    m_lag->setLines({{tr("lag"), {Quantity::Lag, Scope::Group, group}, tr("Lag unknown"), kLagColor, true}});
+    m_rates->setLines({{tr("written"), models::timeline::Timeline::writtenKey(group, topic), {}, kWrittenColor},
+                       {tr("read"), timeline.readKey(group, topic), {}, kReadColor}});
+}
+
+qint64 TimelineCard::knownSinceMs() const {
+    return m_lag->knownSinceMs();
 }
 
 void TimelineCard::showEvents(const GroupEvents& events) {

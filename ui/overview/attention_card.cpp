@@ -4,6 +4,7 @@
 #include "ui/shell/pieces.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/accessible.h"
+#include "ui/widgets/doubt.h"
 
 #include <QApplication>
 #include <QDateTime>
@@ -19,19 +20,15 @@ using widgets::PlainLabel;
 
 namespace {
 
-/// A narrower card leaves out the durations.
-constexpr int kDurationsWidthMin = 960;
-
 /// The columns of the grid. Those between them are gaps.
 enum AttentionColumn {
     IconColumn = 1,
     LabelColumn = 3,
     SentenceColumn = 5,
-    SinceColumn = 7,
-    DurationColumn = 9,
-    MuteColumn = 11,
-    ButtonColumn = 13,
-    AttentionColumnCount = 15
+    DurationColumn = 7,
+    MuteColumn = 9,
+    ButtonColumn = 11,
+    AttentionColumnCount = 13
 };
 
 QString iconOfTone(Tone tone) {
@@ -82,8 +79,7 @@ private:
 AttentionCard::AttentionCard(QWidget* parent)
     : Card(parent)
     , m_icon(new Icon(this))
-    , m_heading(new PlainLabel({}, this, theme::Face::Strong))
-    , m_summary(new PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary))
+    , m_heading(new widgets::DoubtedLabel(this, theme::Face::Strong))
     , m_grid(new QGridLayout) {
     widgets::setAccessibleRole(this, QAccessible::Grouping);
     setAccessibleName(tr("Needs attention"));
@@ -95,21 +91,19 @@ AttentionCard::AttentionCard(QWidget* parent)
     m_more = (new widgets::Button(more, theme::ButtonKind::Quiet, this))->small();
     m_heading->setElide(Qt::ElideNone);
     m_heading->setMinimumHeight(26);
-    m_summary->setWordWrap(true);
     auto* top = new QHBoxLayout;
     top->setContentsMargins(13, 0, 7, 0);
     top->setSpacing(theme::kGap);
     top->addWidget(m_icon);
     top->addWidget(m_heading);
-    top->addWidget(m_summary, 1);
+    top->addStretch(1);
     top->addWidget(m_more);
     m_grid->setHorizontalSpacing(0);
     m_grid->setVerticalSpacing(4);
     for (const auto& [column, gapBefore] : {std::pair(IconColumn, 13),
                                             {LabelColumn, 6},
                                             {SentenceColumn, theme::kPad},
-                                            {SinceColumn, theme::kPad},
-                                            {DurationColumn, 12},
+                                            {DurationColumn, theme::kPad},
                                             {MuteColumn, 12},
                                             {ButtonColumn, theme::kGap},
                                             {AttentionColumnCount, 7}})
@@ -136,22 +130,19 @@ void AttentionCard::addRow() {
                   new Icon(this),
                   new PlainLabel({}, this, theme::Face::Medium),
                   new SentenceLabel(this),
-                  new PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary),
-                  new PlainLabel({}, this, theme::Face::Small, theme::Ink::Tertiary),
+                  new widgets::DoubtedLabel(this, theme::Face::Text, theme::Ink::Secondary),
                   new shell::FlatButton(mute, muteContent, this),
                   new widgets::Button(follow, theme::ButtonKind::Normal, this)};
     row.label->setElide(Qt::ElideNone);
     row.sentence->setMinimumHeight(theme::kControlHeight);
-    for (auto* time : {row.since, row.duration}) {
-        time->setElide(Qt::ElideNone);
-        time->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
-    }
+    row.duration->setElide(Qt::ElideNone);
+    row.duration->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
     row.button->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
     const int top = 2 * static_cast<int>(index);
     m_grid->addWidget(row.line, top, 0, 1, AttentionColumnCount);
     int column = IconColumn;
-    for (auto* part : std::initializer_list<QWidget*>{row.icon, row.label, row.sentence, row.since, row.duration,
-                                                      row.mute, row.button})
+    for (auto* part :
+         std::initializer_list<QWidget*>{row.icon, row.label, row.sentence, row.duration, row.mute, row.button})
         m_grid->addWidget(part, top + 1, std::exchange(column, column + 2));
     setTabOrder(m_rows.isEmpty() ? m_more : m_rows.last().button, row.mute);
     setTabOrder(row.mute, row.button);
@@ -222,24 +213,17 @@ void AttentionCard::refreshHeading() {
     const int count = shell::countOf(m_attention.problems);
     m_icon->set(iconOfTone(tone()), tone());
     m_icon->setVisible(count == 0);
+    QString heading = tone() == Tone::Good ? tr("Nothing needs attention") : tr("Not everything could be checked");
     if (count > 0)
-        m_heading->setText(tr("Needs attention"));
+        heading = tr("Needs attention");
     else if (m_attention.isChecking)
-        m_heading->setText(tr("Still checking for problems…"));
+        heading = tr("Still checking for problems…");
     else if (m_attention.muted)
-        m_heading->setText(tr("All known problems are muted"));
-    else
-        m_heading->setText(tone() == Tone::Good ? tr("Nothing needs attention")
-                                                : tr("Not everything could be checked"));
-    QStringList summary;
-    if (count > 0)
-        summary.append(tr("%Ln problem(s)", nullptr, count));
+        heading = tr("All known problems are muted");
+    QStringList doubt = m_attention.reasons;
     if (!m_attention.unchecked.isEmpty())
-        summary.append(tr("Not checked: %1").arg(QLocale().createSeparatedList(m_attention.unchecked)));
-    m_summary->setText(summary.join(u"  \u00b7  "_s));
-    const QString reasons = m_attention.reasons.join(u' ');
-    m_summary->setToolTip(reasons.isEmpty() ? QString() : shell::plainToolTip(reasons));
-    m_summary->setAccessibleDescription(reasons);
+        doubt.prepend(tr("Samsa has not checked %1.").arg(QLocale().createSeparatedList(m_attention.unchecked)));
+    m_heading->set(heading, doubt.join(u' '));
     m_more->action()->setText(m_showsAll ? tr("Show fewer") : tr("Show all %1").arg(count));
     m_more->setVisible(m_attention.problems.size() > kRowsAtFirst);
 }
@@ -258,7 +242,7 @@ void AttentionCard::refreshRow(qsizetype index) {
     row.icon->set(isMuted ? u"muted"_s : iconOfTone(problem.tone), problem.tone);
     row.label->setText(problem.label);
     row.label->setInk(inkOfTone(problem.tone));
-    // Without a start, the sentence also gets the room of the times.
+    // Without a start, the sentence also gets the room of the duration.
     const int lastColumn = problem.sinceMs > 0 ? SentenceColumn : DurationColumn;
     m_grid->removeWidget(row.sentence);
     m_grid->addWidget(row.sentence, 2 * static_cast<int>(index) + 1, SentenceColumn, 1,
@@ -277,24 +261,19 @@ void AttentionCard::refreshRow(qsizetype index) {
 }
 
 void AttentionCard::refreshTimes() {
-    const bool isWide = width() >= theme::scaled(this, kDurationsWidthMin);
     for (qsizetype i = 0; i < m_rows.size(); ++i) {
-        const Row& row = m_rows[i];
+        auto* duration = m_rows[i].duration;
         const bool hasStart = i < m_shown.size() && m_shown[i].sinceMs > 0;
-        row.since->setVisible(hasStart);
-        row.duration->setVisible(hasStart && isWide);
+        duration->setVisible(hasStart);
         if (!hasStart)
             continue;
         const shell::Problem& problem = m_shown[i];
-        const QString since = problem.beganEarlier ? tr("since at least %1") : tr("since %1");
-        row.since->setText(since.arg(timeText(problem.sinceMs, m_nowMs)));
-        row.duration->setText(minutesText(m_nowMs - problem.sinceMs));
+        const QString start = timeText(problem.sinceMs, m_nowMs);
+        duration->set(minutesText(m_nowMs - problem.sinceMs),
+                      problem.beganEarlier ? tr("It began before %1, when Samsa was not watching.").arg(start)
+                                           : QString());
+        duration->setToolTip(problem.beganEarlier ? QString() : tr("It began at %1.").arg(start));
     }
-}
-
-void AttentionCard::resizeEvent(QResizeEvent* event) {
-    Card::resizeEvent(event);
-    refreshTimes();
 }
 
 } // namespace ui::overview

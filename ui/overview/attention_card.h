@@ -1,6 +1,6 @@
 #pragma once
-// "Needs attention": each problem as one sentence, its start and one button. Muted problems share one gray row. Without
-// problems it is a single line.
+// "Needs attention": each problem as one sentence, its duration and one button. Muted problems share one gray row.
+// Without problems it is a single line.
 
 #include "ui/overview/problems.h"
 #include "ui/overview/sentence_label.h"
@@ -10,7 +10,8 @@ class QGridLayout;
 
 namespace ui::widgets {
 class Button;
-}
+class DoubtedLabel;
+} // namespace ui::widgets
 namespace ui::shell {
 class FlatButton;
 }
@@ -34,9 +35,6 @@ signals:
     /// A time of 0 unmutes them.
     void muteWanted(const QList<qint64>& records, qint64 untilMs);
 
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
     class Icon;
     struct Row {
@@ -44,8 +42,7 @@ private:
         Icon* icon;
         widgets::PlainLabel* label;
         SentenceLabel* sentence;
-        widgets::PlainLabel* since;
-        widgets::PlainLabel* duration;
+        widgets::DoubtedLabel* duration;
         shell::FlatButton* mute;
         widgets::Button* button;
     };
@@ -63,8 +60,7 @@ private:
     qint64 m_nowMs = 0;
     bool m_showsAll = false;
     Icon* m_icon;
-    widgets::PlainLabel* m_heading;
-    widgets::PlainLabel* m_summary;
+    widgets::DoubtedLabel* m_heading;
     widgets::Button* m_more;
     QGridLayout* m_grid;
     QList<Row> m_rows; ///< They are reused, so a button keeps the focus while its sentence changes.

@@ -1,5 +1,6 @@
 #include "ui/overview/brokers_card.h"
 
+#include "models/base/doubt_role.h"
 #include "models/base/format.h"
 #include "models/base/snapshot_table_model.h"
 #include "ui/overview/sentence_label.h"
@@ -118,8 +119,9 @@ protected:
         const auto figure = [&](double value, const QString& text, const models::Certainty& certainty = {}) {
             if (role == models::SortRole || (role == models::NumberRole && value >= 0 && certainty.isExact()))
                 return QVariant(value);
-            return value < 0 ? words(text)
-                             : words(models::qualifiedShort(text, certainty), models::explanation(certainty));
+            if (role == models::kDoubtRole && value >= 0)
+                return QVariant(models::explanation(certainty));
+            return words(certainty.kind == models::Certainty::Kind::Unknown ? format::count(-1) : text);
         };
         // A local broker has a line before Kafka has said anything about it.
         const bool isKnown = facts.state != BrokerFacts::State::Unknown || facts.replicas > 0;

@@ -2,11 +2,13 @@
 
 #include "models/base/names.h"
 #include "models/series/ranking.h"
+#include "models/series/reconstruction.h"
 #include "ui/overview/chart_lines.h"
 #include "ui/widgets/button.h"
-#include "ui/widgets/label.h"
+#include "ui/widgets/doubt.h"
 
 #include <QMenu>
+#include <cmath>
 
 namespace ui::overview {
 
@@ -18,22 +20,21 @@ ChartCard::ChartCard(const models::series::MetricsStore* store, charts::TimeAxis
     , m_chart(new charts::TimeChart({}, charts::Unit::Messages, store, axis, this))
     , m_choices(new QMenu(this))
     , m_openChoices(widgets::localAction(this, {}, [] {}))
-    , m_notes(new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Tertiary)) {
+    , m_leftOut(new widgets::DoubtedLabel(this, theme::Face::Small, theme::Ink::Tertiary)) {
     constexpr int kPlotHeight = 190;
     auto* choice = (new widgets::Button(m_openChoices, theme::ButtonKind::Quiet, this))->small();
     choice->setObjectName(QStringLiteral("chartChoice"));
     connect(m_openChoices, &QAction::triggered, this,
             [this, choice] { m_choices->popup(choice->mapToGlobal(QPoint(0, choice->height() + 2))); });
     head()->insertWidget(2, choice);
-    m_notes->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
-    head()->addWidget(m_notes->shrinkable());
+    head()->addWidget(m_leftOut->shrinkable());
     head()->addWidget(m_chart->menuButton());
     m_chart->setMinimumHeight(theme::scaled(this, kPlotHeight));
     body()->setContentsMargins(14, 7, 14, 7);
     body()->setSpacing(2);
     body()->addWidget(m_chart, 1);
     body()->addWidget(m_chart->legend(kChartLinesMax + 1));
-    m_notes->hide();
+    m_leftOut->hide();
     connect(m_ranking, &models::series::Ranking::changed, this, &ChartCard::rankingChanged);
 }
 
@@ -57,24 +58,37 @@ QStringList ChartCard::drawn(models::series::Quantity quantity, models::series::
     return names;
 }
 
+/// The highest mean over a thirtieth of the period, of what memory has.
+double ChartCard::peakOf(const models::series::SeriesKey& key) const {
+    using namespace models::series;
+    constexpr int kParts = 30;
+    const auto* series = m_store->series(key);
+    const Pieces pieces =
+        watchedOrReconstructed(series != nullptr ? series->pieces() : Pieces(), m_store->reconstruction(key).pieces);
+    double peak = 0;
+    for (const auto& bucket : cutOf(pieces, m_axis->fromMs(), m_axis->toMs(), kParts))
+        peak = std::fmax(peak, bucket.mean);
+    return peak;
+}
+
 QStringList ChartCard::chooseEntities(const Entities& entities, QStringList ranked) {
     using namespace models::series;
+    constexpr qsizetype kWeighedMax = 30;
     QStringList shown = drawn(entities.quantity, entities.scope);
+    shown.removeAll(m_onlyOther);
     if (m_ranking->isLoading() && !shown.isEmpty())
         return shown;
     if (std::exchange(m_chosenForSpanMs, m_axis->spanMs()) != m_axis->spanMs())
         shown.clear();
-    const auto recentWeight = [&](const QString& name) {
-        const auto* series = m_store->series({entities.quantity, entities.scope, name});
-        return series == nullptr ? 0 : weightOf(series->pieces(), entities.quantity, m_axis->fromMs(), m_axis->toMs());
-    };
-    const auto pastWeight = [&](const QString& name) {
-        return weightOf(m_store->reconstruction({entities.quantity, entities.scope, name}).pieces, entities.quantity,
-                        m_axis->fromMs(), m_axis->toMs());
-    };
+    QHash<QString, double> peaks;
+    for (const auto& name : shown + ranked.mid(0, kWeighedMax) + entities.likely.mid(0, kWeighedMax))
+        if (!peaks.contains(name))
+            peaks.insert(name, peakOf({entities.quantity, entities.scope, name}));
+    ranked = withHighestPeaks(ranked, peaks);
     if (m_isReadingPast)
         std::ranges::stable_partition(ranked, [&shown](const QString& name) { return shown.contains(name); });
-    QStringList chosen = chooseLines({entities.troubled, ranked, shown, recentWeight, pastWeight});
+    QStringList chosen =
+        chooseLines({entities.troubled, ranked, shown, [&peaks](const QString& name) { return peaks.value(name); }});
     if (entities.scope == Scope::Broker)
         std::ranges::sort(chosen, {}, [](const QString& id) { return id.toInt(); });
     return chosen;
@@ -116,10 +130,15 @@ void ChartCard::showEntities(const Entities& entities) {
     QList<charts::ChartLine> lines;
     if (entities.scope == Scope::Cluster)
         lines.append({tr("whole cluster"), keyOf({})});
-    for (const auto& name : entities.scope == Scope::Cluster ? QStringList() : chooseEntities(wanted, ranked)) {
+    const auto addLine = [&](const QString& name) {
         lines.append({entities.scope == Scope::Broker ? tr("broker %1").arg(name) : name, keyOf(name)});
         all.remove(name);
-    }
+    };
+    for (const auto& name : entities.scope == Scope::Cluster ? QStringList() : chooseEntities(wanted, ranked))
+        addLine(name);
+    m_onlyOther = all.size() == 1 && !lines.isEmpty() ? *all.cbegin() : QString();
+    if (!m_onlyOther.isEmpty())
+        addLine(m_onlyOther);
     if (const auto others = static_cast<int>(all.size()); others > 0 && !lines.isEmpty())
         lines.append({isLevel(entities.quantity) ? tr("Worst of %Ln other(s)", nullptr, others)
                                                  : tr("Sum of %Ln other(s)", nullptr, others),
@@ -128,13 +147,19 @@ void ChartCard::showEntities(const Entities& entities) {
     for (const auto& name : std::as_const(wanted.leftOut))
         leftOutKeys.append(keyOf(name));
     m_chart->setLines(lines, leftOutKeys);
+    showLeftOut(wanted.leftOut);
+}
 
-    QStringList notes{m_chart->namesNote()};
-    if (const auto count = static_cast<int>(leftOutKeys.size()); count > 0)
-        notes.prepend(tr("Without %Ln muted or idle group(s)", nullptr, count));
-    notes.removeAll(QString());
-    m_notes->setText(notes.join(QStringLiteral("  \u00b7  ")));
-    m_notes->setVisible(!notes.isEmpty());
+void ChartCard::showLeftOut(const QStringList& names) {
+    constexpr qsizetype kNamedMax = 5;
+    const auto count = static_cast<int>(names.size());
+    QStringList named = names.mid(0, kNamedMax);
+    if (count > kNamedMax)
+        named.append(tr("%Ln more", nullptr, count - static_cast<int>(kNamedMax)));
+    m_leftOut->setVisible(count > 0);
+    m_leftOut->set(tr("%Ln left out", nullptr, count),
+                   tr("Muted and abandoned groups would flatten the other lines, so the chart leaves out %1.")
+                       .arg(QLocale().createSeparatedList(named)));
 }
 
 } // namespace ui::overview

@@ -1,5 +1,6 @@
 #pragma once
-// One chart of the overview, with a line for each of five entities and a gray line for all others.
+// One chart of the overview, with a line for each of five entities and a gray line for all others. If only one
+// other remains, the sixth line has its name.
 
 #include "ui/charts/time_chart.h"
 #include "ui/widgets/card.h"
@@ -8,6 +9,10 @@ class QMenu;
 
 namespace models::series {
 class Ranking;
+}
+
+namespace ui::widgets {
+class DoubtedLabel;
 }
 
 namespace ui::overview {
@@ -42,6 +47,8 @@ signals:
     void rankingChanged(); ///< The lines should be chosen again.
 
 private:
+    [[nodiscard]] double peakOf(const models::series::SeriesKey& key) const;
+    void showLeftOut(const QStringList& names);
     [[nodiscard]] QStringList chooseEntities(const Entities& entities, QStringList ranked);
 
     const models::series::MetricsStore* m_store;
@@ -50,7 +57,8 @@ private:
     charts::TimeChart* m_chart;
     QMenu* m_choices;
     QAction* m_openChoices;
-    widgets::PlainLabel* m_notes;
+    widgets::DoubtedLabel* m_leftOut;
+    QString m_onlyOther; ///< It has a line because no other remained, and not because it was chosen.
     qint64 m_chosenForSpanMs = 0;
     bool m_isReadingPast = false;
 };

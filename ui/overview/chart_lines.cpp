@@ -23,8 +23,7 @@ QStringList chooseLines(const LineCandidates& candidates) {
         const double weight = candidates.weightOf(name);
         const auto staying = std::ranges::find_if(leaving, [&](const QString& other) {
             const double otherWeight = candidates.weightOf(other);
-            return std::min(weight, otherWeight) > kAboutAsLarge * std::max(weight, otherWeight) ||
-                   candidates.pastWeightOf(other) > kAboutAsLarge * weight;
+            return std::min(weight, otherWeight) > kAboutAsLarge * std::max(weight, otherWeight);
         });
         if (staying != leaving.end())
             name = leaving.takeAt(staying - leaving.begin());
@@ -33,6 +32,23 @@ QStringList chooseLines(const LineCandidates& candidates) {
         chosen = candidates.shown;
     std::ranges::stable_partition(chosen, [&](const QString& name) { return candidates.troubled.contains(name); });
     return chosen;
+}
+
+QStringList withHighestPeaks(const QStringList& ranked, const QHash<QString, double>& peaks) {
+    QStringList byPeak = ranked;
+    byPeak.removeIf([&peaks](const QString& name) { return peaks.value(name) <= 0; });
+    std::ranges::stable_sort(byPeak, std::greater(), [&peaks](const QString& name) { return peaks.value(name); });
+    QStringList merged;
+    for (qsizetype i = 0; i < std::min<qsizetype>(byPeak.size(), kChartLinesMax); ++i) {
+        merged.append(byPeak[i]);
+        // A quiet moment ranks by chance, so the watched order must not bring in a line that is too low to be seen.
+        if (const double peak = peaks.value(ranked[i], -1);
+            peak < 0 || peak >= peaks.value(byPeak.value(kChartLinesMax - 1)) / 2)
+            merged.append(ranked[i]);
+    }
+    merged += ranked;
+    merged.removeDuplicates();
+    return merged;
 }
 
 QStringList troubledSubjects(QList<models::problems::Problem> open, qint64 nowMs,
@@ -48,14 +64,19 @@ QStringList troubledSubjects(QList<models::problems::Problem> open, qint64 nowMs
 }
 
 QStringList likelyTopics(const models::session::TopicsSnapshot& topics) {
+    constexpr qsizetype kTopicsMax = 30, kPartitionsMax = 200;
     QList<const models::session::Topic*> all;
     for (const auto& topic : topics.topics)
         if (topics.messagesPerSecond >= 0 && topic.messages > 0 && !models::isInternalTopic(topic.name))
             all.append(&topic);
     std::ranges::stable_sort(all, std::greater(), &models::session::Topic::messages);
     QStringList names;
-    for (const auto* topic : all.mid(0, kChartLinesMax))
-        names.append(topic->name);
+    qsizetype partitions = 0;
+    for (const auto* topic : all.mid(0, kTopicsMax)) {
+        partitions += topic->partitions.size();
+        if (names.size() < kChartLinesMax || partitions <= kPartitionsMax)
+            names.append(topic->name);
+    }
     return names;
 }
 
@@ -83,10 +104,10 @@ QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const m
         if (!group.isIdle() || group.lag <= 0 || group.unreadSinceMs <= 0)
             return false;
         const auto* record = timeline.groupOf(group.id);
-        const bool hasRead = record != nullptr && !record->runs.isEmpty() && record->runs.last().toMs >= fromMs;
-        const bool isFarBehind = nowMs - group.unreadSinceMs > models::series::kDayMs;
-        const bool isUntroubled = !troubled.contains(group.id);
-        return !hasRead && (isFarBehind || (isUntroubled && group.unreadSinceMs < fromMs));
+        const qint64 idleSinceMs =
+            troubled.contains(group.id) ? std::min(fromMs, nowMs - models::series::kDayMs) : fromMs;
+        const bool hasRead = record != nullptr && !record->runs.isEmpty() && record->runs.last().toMs >= idleSinceMs;
+        return !hasRead && group.unreadSinceMs < fromMs;
     };
     QStringList leftOut;
     for (const auto& group : groups.groups)

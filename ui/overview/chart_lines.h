@@ -4,6 +4,7 @@
 #include "models/problems/problem.h"
 #include "models/session/group_snapshot.h"
 
+#include <QHash>
 #include <QStringList>
 #include <functional>
 
@@ -22,31 +23,32 @@ struct LineCandidates {
     QStringList troubled = {}; ///< They have an open problem that is not muted. The gravest comes first.
     QStringList ranked = {};   ///< By their size over the whole period.
     QStringList shown = {};    ///< The lines so far.
-    /// The recent total or peak of an entity.
+    /// The peak of an entity in the period.
     std::function<double(const QString&)> weightOf;
-    /// The same of its reconstructed past, which only those have that were shown.
-    std::function<double(const QString&)> pastWeightOf = [](const QString&) { return 0.0; };
 };
 
-/// The troubled entities, and then the largest. A line that is shown does not give way to one that is about as large,
-/// or
-/// to one of which less was watched than its own past has. The order stays while the lines do.
+/// The troubled entities, and then the largest. A line that is shown does not give way to one that is about as large.
+/// The order stays while the lines do.
 QStringList chooseLines(const LineCandidates& candidates);
+
+/// Merges two orders: `ranked`, which is by what Samsa watched, and that of `peaks`, which include the reconstructed
+/// past. They take turns, so that both what is busy now and what had a burst get a line.
+QStringList withHighestPeaks(const QStringList& ranked, const QHash<QString, double>& peaks);
 
 /// The subjects of the open problems that `concerns` accepts and nobody has muted: the severe ones first, and then the
 /// newest.
 QStringList troubledSubjects(QList<models::problems::Problem> open, qint64 nowMs,
                              const std::function<bool(const models::problems::Problem&)>& concerns);
 
-/// The topics that hold the most messages, which are the likeliest to have had traffic. It is empty until the present
-/// rates are known, because those come first.
+/// The topics that hold the most messages, which are the likeliest to have had traffic, as far as their past is cheap
+/// to read. It is empty until the present rates are known, because those come first.
 QStringList likelyTopics(const models::session::TopicsSnapshot& topics);
 /// The groups with the largest lag, and then those with the most members.
 QStringList likelyGroups(const models::session::GroupsSnapshot& groups);
 
 /// The groups whose old backlogs would flatten every other line: those whose problems are all muted, and the abandoned
-/// ones. A group is abandoned if it is idle, has lag, and has not read since `fromMs`. It must also be more than a day
-/// behind, or have been judged to have no problem and have unread messages from before `fromMs`.
+/// ones. A group is abandoned if it is idle, has unread messages from before `fromMs`, and has not been seen reading
+/// since then. If it has an open problem, it must not have been seen reading for a day.
 QStringList groupsLeftOut(const models::session::GroupsSnapshot& groups, const models::timeline::Timeline& timeline,
                           const QList<models::problems::Problem>& open, qint64 fromMs, qint64 nowMs);
 

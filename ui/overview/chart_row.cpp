@@ -4,7 +4,6 @@
 #include "models/base/names.h"
 #include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
-#include "ui/charts/past_key.h"
 #include "ui/charts/past_status.h"
 #include "ui/overview/chart_card.h"
 #include "ui/overview/chart_lines.h"
@@ -26,18 +25,12 @@ ChartRow::ChartRow(shell::PageContext& context, models::session::ClusterSession*
     , m_session(session)
     , m_axis(axis)
     , m_past(new PastRequest(session, this))
-    , m_layout(new QBoxLayout(QBoxLayout::TopToBottom))
+    , m_layout(new QBoxLayout(QBoxLayout::TopToBottom, this))
     , m_traffic(new ChartCard(session->metrics(), axis, this))
     , m_groups(new ChartCard(session->metrics(), axis, this)) {
-    auto* footer = new QHBoxLayout;
-    footer->setContentsMargins(14, 0, 14, 0);
-    footer->addWidget(new charts::PastKey({m_traffic->chart(), m_groups->chart()}, this), 1);
-    footer->addWidget(new charts::PastStatus(m_past, this), 0, Qt::AlignTop);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(4);
-    column->addLayout(m_layout, 1);
-    column->addLayout(footer);
+    // Topics are read first and groups last, so it is the groups' chart that stays incomplete.
+    m_groups->head()->insertWidget(m_groups->head()->count() - 1, new charts::PastStatus(m_past, this));
+    m_layout->setContentsMargins({});
     m_layout->setSpacing(theme::kCardGap);
     for (auto* card : {m_traffic, m_groups}) {
         m_layout->addWidget(card, 1);
@@ -135,17 +128,28 @@ void ChartRow::refresh() {
 }
 
 void ChartRow::wantPast() {
-    const auto topics = m_traffic->drawn(Quantity::MessagesPerSecond, Scope::Topic);
+    // A topic that is not drawn may have had a burst, which then earns it a line.
+    QStringList topics = m_traffic->drawn(Quantity::MessagesPerSecond, Scope::Topic) + m_likelyTopics;
+    topics.removeDuplicates();
     const auto groups = m_groups->drawn(m_showsLagInMessages ? Quantity::Lag : Quantity::TimeBehind, Scope::Group);
     if (isVisible() && !window()->isMinimized() && !(topics.isEmpty() && groups.isEmpty()))
-        m_past->wantLines(topics, groups, m_axis->fromMs(), m_axis->toMs());
+        m_past->wantLines(topics, groups, wantedFromMs(), m_axis->toMs());
     else
         m_past->pause();
 }
 
+qint64 ChartRow::wantedFromMs() const {
+    const bool isShortened = m_axis->showsDefaultSpan() && m_axis->dataStartMs() > 0;
+    return isShortened ? std::min(m_axis->fromMs(), m_axis->toMs() - kUsualSpanMs) : m_axis->fromMs();
+}
+
+bool ChartRow::isReadingPast() const {
+    return m_past->state() == PastRequest::State::Reading;
+}
+
 bool ChartRow::reachesBack() const {
     const qint64 sinceMs = m_session->metrics()->liveSinceMs();
-    return sinceMs > 0 && m_axis->fromMs() < sinceMs;
+    return sinceMs > 0 && wantedFromMs() < sinceMs;
 }
 
 void ChartRow::refreshTraffic() {
@@ -172,6 +176,7 @@ void ChartRow::refreshTraffic() {
             for (const auto& broker : brokers->brokers)
                 entities.current.append(QString::number(broker.id));
     }
+    m_likelyTopics = entities.likely;
     m_traffic->showEntities(entities);
     m_traffic->chart()->setEmptyText(m_axis->isLive() ? emptyTrafficText(brokers.data.get(), topics.data.get(), m_bytes)
                                                       : tr("No traffic was recorded in this period."));

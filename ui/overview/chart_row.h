@@ -40,6 +40,10 @@ public:
     [[nodiscard]] QRect lagPlotRect() const;
     /// The times in which the past of at least one charted group was reconstructed.
     [[nodiscard]] QList<charts::Stretch> reconstructedForGroups() const;
+    [[nodiscard]] bool isReadingPast() const;
+
+    /// The period that the page opens on, unless the cluster is younger.
+    static constexpr qint64 kUsualSpanMs = 15 * 60'000;
 
 signals:
     void chosen(); ///< by the user: to be remembered
@@ -54,6 +58,8 @@ private:
     void refreshTraffic();
     void refreshGroups();
     void wantPast();
+    /// A period that was shortened to the cluster's lifetime is read whole, because the cluster may prove to be older.
+    [[nodiscard]] qint64 wantedFromMs() const;
     /// Whether the period begins before Samsa began to watch in this run.
     [[nodiscard]] bool reachesBack() const;
 
@@ -64,6 +70,7 @@ private:
     ChartCard* m_traffic;
     ChartCard* m_groups;
     QList<std::pair<QAction*, std::function<bool()>>> m_choices; ///< Each with the test of whether it is taken.
+    QStringList m_likelyTopics;
     By m_by = By::Topic;
     bool m_bytes = false;
     bool m_showsLagInMessages = false;

@@ -346,6 +346,18 @@ void OverviewPage::advanceAxis() {
     m_axis->tick(QDateTime::currentMSecsSinceEpoch());
 }
 
+void OverviewPage::fitPeriod() {
+    constexpr qint64 kYoungMs = ChartRow::kUsualSpanMs * 2 / 3;
+    if (m_place.view.contains(u"period"_s) || !m_axis->showsDefaultSpan() || m_charts->isReadingPast())
+        return;
+    const qint64 nowMs = m_axis->nowMs();
+    const qint64 sinceMs = m_session->metrics()->shownSinceMs(nowMs, ChartRow::kUsualSpanMs);
+    // An older cluster's past is not known in the first moments, and the period should not jump there and back.
+    const bool hasSettled = nowMs - m_session->metrics()->liveSinceMs() >= 3 * kRefreshEveryMs;
+    const bool isYoung = sinceMs > 0 && hasSettled && nowMs - sinceMs < kYoungMs;
+    m_period->setPeriod(isYoung ? charts::PeriodChoice::since(sinceMs) : u"15min"_s);
+}
+
 void OverviewPage::tick() {
     if (!m_sinceRefresh.hasExpired(kRefreshEveryMs))
         return advanceAxis();
@@ -375,6 +387,7 @@ void OverviewPage::refresh() {
     m_sinceRefresh.start();
     noteBrokers();
     advanceAxis();
+    fitPeriod();
     refreshCards(m_axis->nowMs());
     refreshPast();
     refreshActions();
@@ -451,8 +464,8 @@ void OverviewPage::follow(const shell::Location& problem) {
     if (const auto command = kCommands.constFind(problem.view.value(kProblemCommand)); command != kCommands.cend())
         return carryOut(problem.view.value(kProblemBroker).toInt(), *command);
     shell::Location place = problem;
-    const bool hasCharts = !place.name.isEmpty() && (place.kind == u"groups" || place.kind == u"partitions");
-    if (hasCharts && m_place.view.contains(u"period"_s))
+    // A group's page finds the period of its incident by itself.
+    if (place.kind == u"activity" && m_place.view.contains(u"period"_s))
         place.view[u"period"_s] = m_period->period();
     context().go(place);
 }

@@ -75,6 +75,8 @@ private:
     void refreshCards(qint64 nowMs);
     void refreshPast();
     void advanceAxis();
+    /// Until the user chooses a period, a young cluster is shown over its own lifetime.
+    void fitPeriod();
     void showEvents(bool isShown);
     void refreshState();
     void refreshActions();

@@ -104,7 +104,8 @@ ReaderRow readerRow(const models::session::Group& group, const models::diagnosis
              figureCell(lag, models::format::count(lag.value)),
              figureCell(oldest, models::groups::lagTimeText(oldest)),
              {models::groups::stateText(group)},
-             models::stateCell(diagnosis.headline(), CellState::Quiet)}};
+             models::stateCell(diagnosis.cause() == models::diagnosis::Cause::None ? QString() : diagnosis.headline(),
+                               CellState::Quiet)}};
 }
 
 QList<models::Column> readerColumns() {

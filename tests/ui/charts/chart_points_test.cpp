@@ -48,19 +48,9 @@ private slots:
                  (QList<Stretch>{{0, kStep}, {4 * kStep, 5 * kStep}, {6 * kStep, 7 * kStep}}));
     }
 
-    void onlyABriefSpikeThatHasPassedLeavesTheScale() {
-        const QList<double> calm(50, 60);
-        const auto highestOf = [](const QList<double>& values) {
-            return highestToShow({lineOf(values)}, values.size() * kStep, kStep);
-        };
-        const QList<double> spike{9000, 4000};
-        QCOMPARE(highestOf(spike + calm), 60.0);
-        QCOMPARE(peaksAbove(lineOf(spike + calm + spike), 80).size(), 2);
-        QCOMPARE(peaksAbove(lineOf(spike + calm), 80).first().value, 9000.0);
-        QCOMPARE(highestOf(calm + spike), 9000.0);                   // It is still going on.
-        QCOMPARE(highestOf(QList<double>(10, 9000) + calm), 9000.0); // It was not brief.
-        QCOMPARE(highestOf(QList<double>{200} + calm), 200.0);       // It flattens nothing.
-        QCOMPARE(highestOf(spike + QList<double>(50, 0)), 9000.0);   // There is nothing to flatten.
+    void theScaleHoldsEvenABriefSpike() {
+        const QList<double> calm(50, 6);
+        QVERIFY(scaleFor(highestOf({lineOf(QList<double>{300, -1} + calm)}), Unit::Messages, {8, 2}).top >= 300);
     }
 
     void aLabelTouchesItsOwnLineAndCoversNoOtherLabelsLine() {
@@ -159,8 +149,6 @@ private slots:
         QCOMPARE(spanAtAge(59'000), 60'000);
         QCOMPARE(spanAtAge(61'000), 120'000);
         QCOMPARE(spanAtAge(900'000), TimeAxis::kSpanAtFirstMs);
-        axis.setDefaultSpan(3'600'000); // Whoever asks for an hour gets it.
-        QCOMPARE(spanAtAge(4000), 3'600'000);
     }
 
     void momentsOfAnotherDaySayWhich() {

@@ -1,10 +1,10 @@
 // Charts of a past that was read from the cluster: what they hatch, and what they say about each value.
 #include "tests/support/test_registry.h"
 #include "ui/charts/chart_legend.h"
-#include "ui/charts/past_key.h"
 #include "ui/charts/past_status.h"
 #include "ui/charts/time_chart.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/label.h"
 
 #include <QTest>
@@ -39,20 +39,34 @@ class ChartPastTest : public QObject {
     };
 
 private slots:
-    void oneUnknownLineIsHatched() {
+    void eachDoubtIsOneMark() {
         const Hour hour;
         const auto explain = [](const Stretch& time) { return UnknownStretch{time, u"Not watched"_s}; };
         const Stretch drawn = hour.chart.drawnTime();
         QCOMPARE(unknownStretches(hour.chart.coverage(), {drawn.fromMs, at(70)}, kMinuteMs, explain),
-                 (QList<UnknownStretch>{{{drawn.fromMs, at(20)}, u"Reads unknown"_s, {}, true},
-                                        {{at(60), at(70)}, u"Not watched"_s}}));
+                 (QList<UnknownStretch>{{{at(60), at(70)}, u"Not watched"_s}}));
         const auto clock = [](int minute) { return minuteLabel(at(minute), at(60)); };
-        QCOMPARE(
-            keyOf(hour.chart.coverage(), hour.chart.drawnTime(), at(60)),
-            (QList<KeyEntry>{{Origin::Watched, u"Watched since "_s + clock(50)},
-                             {Origin::Reconstructed, u"Reconstructed"_s, u"from timestamps and commits"_s},
-                             {Origin::Unknown, u"Unknown before about %1:"_s.arg(clock(20)), u"the commits are gone"_s},
-                             {Origin::Approximate, u"Partly approximate:"_s, u"of gaps"_s}}));
+        const auto entries = hour.chart.findChild<ChartLegend*>()->entries();
+        QCOMPARE(entries.first().doubt, QString());
+        QCOMPARE(entries.last().doubt, u"This line is unknown before %1, because the commits are gone. "
+                                       "This line is partly approximate, because of gaps."_s.arg(clock(20)));
+        const auto* axis = hour.chart.findChild<ui::widgets::Doubt*>({}, Qt::FindDirectChildrenOnly);
+        QTRY_VERIFY(axis->isVisible());
+        QVERIFY(axis->accessibleDescription().endsWith(u"watching since %1."_s.arg(clock(50))));
+        QVERIFY(axis->y() > hour.chart.plotRect().center().y() && (axis->focusPolicy() & Qt::TabFocus) != 0);
+    }
+
+    void aChartKnowsWhereItsLineBegins() {
+        const SeriesKey lag{Quantity::Lag, Scope::Group, u"billing"_s};
+        MetricsStore store;
+        store.add({{lag, Piece::ofLevel(at(57), at(60), 9)}});
+        TimeAxis axis;
+        axis.setDefaultSpan(kHourMs);
+        axis.tick(at(60));
+        TimeChart chart({}, Unit::Messages, &store, &axis);
+        chart.setLines({{u"lag"_s, lag}});
+        chart.show();
+        QCOMPARE(chart.knownSinceMs(), at(57));
     }
 
     void eachValueSaysHowItIsKnown() {
@@ -61,8 +75,7 @@ private slots:
             hour.axis.setCursor(at(minute));
             return hour.chart.findChild<ChartLegend*>()->entries().last().value;
         };
-        QCOMPARE((QStringList{readAt(10), readAt(30), readAt(55)}),
-                 (QStringList{u"\u2013"_s, u"about 7.0/s"_s, u"9.0/s"_s}));
+        QCOMPARE((QStringList{readAt(10), readAt(30), readAt(55)}), (QStringList{u"\u2013"_s, u"7.0/s"_s, u"9.0/s"_s}));
         QStringList rows;
         for (const QString& line : hour.chart.csv().trimmed().split(u'\n'))
             rows.append(line.section(u',', 1));
@@ -86,7 +99,8 @@ private slots:
         hour.store.fill(unwatched, at(0), at(30), {{{at(0), at(30), 4 * 1800, Source::Reconstructed}}});
         QVERIFY2(values().startsWith(u"9.") && values().endsWith(u"|\u2013"), qPrintable(values()));
         hour.store.fill(unwatched, at(30), at(60), {{{at(30), at(60), 5 * 1800, Source::Reconstructed}}});
-        QVERIFY2(values().endsWith(u"|about 5.0/s"), qPrintable(values()));
+        QVERIFY2(values().endsWith(u"|5.0/s"), qPrintable(values()));
+        QVERIFY(hour.chart.findChild<ChartLegend*>()->entries().last().doubt.contains(u"last reconstructed"));
     }
 
     void theStatusOffersOnlyWhatHelps() {
@@ -103,11 +117,13 @@ private slots:
             return texts.join(u'|');
         };
         QCOMPARE(offered(State::Reading), u"Cancel"_s);
+        budget.spent.requests = 1634;
         QCOMPARE(offered(State::Done), QString());
+        QCOMPARE(status.findChild<ui::widgets::PlainLabel*>()->text(), QString());
         QCOMPARE(offered(State::Cancelled), u"Continue reading"_s);
         budget.hasRunOut = budget.hasLeftTieredStorage = true;
         QCOMPARE(offered(State::Done), u"Continue reading|Include tiered storage"_s);
-        QVERIFY(status.findChild<ui::widgets::PlainLabel*>()->text().contains(u"128 MB"));
+        QVERIFY(status.toolTip().contains(u"128 MB"));
     }
 };
 

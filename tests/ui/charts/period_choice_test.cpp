@@ -54,6 +54,20 @@ private slots:
         QCOMPARE(window.chosen.size(), 1);
     }
 
+    void aPeriodCanBeginAtAMomentAndStayLive() {
+        Window window;
+        const qint64 sinceMs = window.axis.nowMs() - 170'000;
+        window.choice.setPeriod(PeriodChoice::since(sinceMs));
+        QVERIFY(window.axis.isLive() && window.axis.spanMs() == 180'000);
+        QVERIFY(window.row->accessibleDescription().startsWith(u"Since "));
+        window.axis.tick(sinceMs + 3'000'000);
+        QVERIFY(window.axis.fromMs() <= sinceMs && window.axis.spanMs() < 3'300'000);
+        QCOMPARE(window.chosen.size(), 0);
+        QTest::keyClick(window.row, Qt::Key_Left);
+        QCOMPARE(window.choice.period(), u"7d"_s);
+        QCOMPARE(window.axis.spanMs(), 604'800'000);
+    }
+
     void aZoomedChartIsARangeThatCanBeTyped() {
         Window window;
         window.axis.zoom(2, 0);

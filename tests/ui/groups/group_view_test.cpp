@@ -1,5 +1,6 @@
 // One group's page: its headline, rows that agree with it, and the way to the message that it is stuck on.
 #include "models/activity/past_request.h"
+#include "models/base/doubt_role.h"
 #include "models/changes/change_service.h"
 #include "models/groups/alert_service.h"
 #include "models/groups/group_table_model.h"
@@ -9,14 +10,17 @@
 #include "tests/support/played_group.h"
 #include "tests/support/test_registry.h"
 #include "ui/charts/time_chart.h"
-#include "ui/groups/diagnosis_card.h"
+#include "ui/groups/cause_card.h"
 #include "ui/groups/evidence_card.h"
 #include "ui/groups/evidence_choice.h"
 #include "ui/groups/groups_page.h"
 #include "ui/groups/happened_list.h"
+#include "ui/groups/headline_card.h"
+#include "ui/groups/incident_period.h"
 #include "ui/groups/timeline_card.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/table_view.h"
 
@@ -39,6 +43,13 @@ class GroupViewTest : public QObject {
             if (label->isVisible())
                 texts << label->text();
         return texts.join(u'|');
+    }
+    static QString doubtsOf(const QWidget& widget) {
+        QStringList reasons;
+        for (const auto* doubt : widget.findChildren<ui::widgets::Doubt*>())
+            if (doubt->isVisible())
+                reasons << doubt->accessibleDescription();
+        return reasons.join(u'|');
     }
     struct OpenGroup {
         tests::FakePageContext context;
@@ -80,14 +91,17 @@ private slots:
         const OpenGroup open(10, 10);
         QVERIFY(open.page.header().pills.first().tone == ui::theme::Tone::Good);
         QCOMPARE(open.states(), QStringList(4, u"ok"_s));
+        QCOMPARE(open.page.header().pills.size(), 1);
+        QVERIFY(open.page.findChild<ui::groups::CauseCard*>()->isHidden());
         QVERIFY(!open.context.registry.find(u"groups.skip"_s)->isEnabled());
     }
 
     void theRowsOfASlowMemberAgreeWithTheHeadline() {
         OpenGroup open(4, 4);
         QCOMPARE(open.page.header().pills.first().text, u"falling behind"_s);
-        const auto* card = open.page.findChild<ui::groups::DiagnosisCard*>();
-        QVERIFY2(textOf(*card).contains(u"warehouse-1") && textOf(*card).contains(u"2,160"), qPrintable(textOf(*card)));
+        const auto* card = open.page.findChild<ui::groups::CauseCard*>();
+        QVERIFY2(textOf(*card).contains(u"warehouse-1"), qPrintable(textOf(*card)));
+        QVERIFY(textOf(*open.page.findChild<ui::groups::GroupHeadlineCard*>()).contains(u"2,160"));
         QCOMPARE(open.states(), (QStringList{u"warning"_s, u"warning"_s, u"ok"_s, u"ok"_s}));
         QCOMPARE(open.column(u"Members"_s, Members::LagColumn), (QStringList{u"2,160"_s, u"0"_s}));
         card->findChild<ui::widgets::Button*>()->click();
@@ -142,23 +156,59 @@ private slots:
         QVERIFY(choose(diagnosis::Cause::Stuck, 1000).kind == Kind::None);
     }
 
-    void theLagOfAStuckGroupIsNeverSteadyOrFalling() {
-        ui::groups::DiagnosisCard card;
+    void onlyAUsefulFigureGetsATile() {
+        using Estimate = diagnosis::Estimate;
+        ui::groups::GroupHeadlineCard card;
+        card.resize(1200, 80);
         card.show();
-        const auto trendOf = [&card](diagnosis::Cause cause, double readPerSecond) {
-            card.showDiagnosis({.findings = {diagnosis::Finding{.cause = cause}},
-                                .lag = {1109, {}},
-                                .writtenPerSecond = 3,
-                                .readPerSecond = readPerSecond,
-                                .partitions = {diagnosis::PartitionVerdict{.cause = cause}}},
-                               {});
-            const QStringList texts = textOf(card).split(u'|');
-            return texts.value(texts.indexOf(u"1,109"_s) + 1);
+        diagnosis::Diagnosis seen{.lag = {0, {}},
+                                  .catchUp = {.kind = Estimate::Kind::Already, .text = u"It keeps up"_s},
+                                  .expiry = {.kind = Estimate::Kind::Never, .text = u"Not at this rate"_s}};
+        card.showFigures(seen, {0, {}});
+        QCOMPARE(textOf(card), u"|Lag|0");
+        seen.lag = {1109, Certainty::atMost(u"the topic has gaps"_s)};
+        seen.expiry = {Estimate::Kind::Within, 13 * series::kDayMs, -1, u"in about 13 days"_s};
+        card.showFigures(seen, {90'000, {}});
+        QCOMPARE(textOf(card), u"|Lag|1,109|Behind|1 min 30 s");
+        QTRY_COMPARE(doubtsOf(card), u"The true figure may be lower because the topic has gaps.");
+        seen.expiry = {Estimate::Kind::Within, 25 * series::kMinuteMs, -1, u"in about 25 min"_s};
+        seen.lag = {0, Certainty::atLeast(u"a topic is hidden"_s)};
+        card.showFigures(seen, {});
+        QCOMPARE(textOf(card), u"|Lag|\u2013|Unread messages expire|in about 25 min");
+    }
+
+    void aCellMarksItsDoubtWithoutASign() {
+        session::Group group;
+        group.partitions.append({{u"orders"_s, 3}, 72, 100, 28, {}, {}, {}});
+        group.partitions[0].lagCertainty = Certainty::atMost(u"the topic has gaps"_s);
+        Partitions model;
+        model.show(group, {});
+        QCOMPARE(model.index(0, Partitions::PartitionColumn).data().toString(), u"orders-3");
+        QCOMPARE(model.index(0, Partitions::LagColumn).data().toString(), u"28");
+        QVERIFY(model.index(0, Partitions::LagColumn).data(kDoubtRole).toString().contains(u"gaps"));
+    }
+
+    void thePeriodIsThatOfTheIncidentOrOfAYoungGroup() {
+        using Event = activity::GroupEvent;
+        constexpr qint64 kNow = 1'800'000'000'000;
+        const auto ago = [](qint64 minutes) { return kNow - minutes * series::kMinuteMs; };
+        const auto startOf = [](const QList<Event>& events, const ui::groups::GroupDates& dates = {}) {
+            return ui::groups::periodStartMs(events, dates, kNow);
         };
-        QCOMPARE(trendOf(diagnosis::Cause::TooSlow, 3), u"steady"_s);
-        QCOMPARE(trendOf(diagnosis::Cause::Stuck, 3), u"unread messages"_s);
-        QCOMPARE(trendOf(diagnosis::Cause::Stuck, 5), u"unread messages"_s);
-        QVERIFY(trendOf(diagnosis::Cause::Stuck, 1).startsWith(u"growing"));
+        const Event deployment{.kind = Event::Kind::MembersChanged, .timeMs = ago(300), .untilMs = ago(300)};
+        const Event ended{.kind = Event::Kind::Stopped, .timeMs = ago(200), .untilMs = ago(160)};
+        Event open{.kind = Event::Kind::Stalled, .timeMs = ago(120)};
+        QCOMPARE(startOf({deployment}), 0);
+        QCOMPARE(startOf({deployment}, {.knownSinceMs = ago(3)}), ago(3));
+        QCOMPARE(startOf({deployment, ended}), ago(210));
+        QCOMPARE(startOf({ended, open}), ago(150));
+        QCOMPARE(startOf({open}, {.knownSinceMs = ago(125)}), ago(125));
+        open.beganEarlier = true;
+        QCOMPARE(startOf({open}, {.unreadSinceMs = ago(400)}), ago(500));
+
+        const OpenGroup stalled(10, 0);
+        QVERIFY(stalled.page.findChild<ui::charts::TimeAxis*>()->spanMs() < 15 * series::kMinuteMs);
+        QCOMPARE(stalled.page.location().toText(), u"samsa:here/groups/warehouse"_s);
     }
 
     void aMessageThatDiffersIsPreferred() {
@@ -183,7 +233,7 @@ private slots:
     void theChartShowsTheSeriesOfTheSession() {
         constexpr qint64 kNow = 1'800'000'000'000;
         const timeline::Timeline seen;
-        metrics::MetricsStore measured;
+        series::MetricsStore measured;
         measured.add({{timeline::Timeline::writtenKey(u"billing"_s), {kNow - 60'000, kNow, 60 * 57}},
                       {seen.readKey(u"billing"_s), {kNow - 60'000, kNow - 10'000, 50 * 51}}});
         ui::charts::TimeAxis axis;
@@ -203,22 +253,20 @@ private slots:
     void thePeriodFollowsLinks() {
         OpenGroup open(10, 10);
         const auto* axis = open.page.findChild<ui::charts::TimeAxis*>();
-        QCOMPARE(axis->spanMs(), 6 * metrics::kHourMs);
+        QCOMPARE(axis->spanMs(), 6 * series::kHourMs);
         QCOMPARE(open.page.header().actions.size() - open.page.header().quiet.size(), 2);
         open.page.open({u"here"_s, u"groups"_s, u"warehouse"_s, {{u"period"_s, u"1d"_s}}});
         open.page.open({u"here"_s, u"groups"_s, u"warehouse"_s, {}});
-        QCOMPARE(axis->spanMs(), metrics::kDayMs);
+        QCOMPARE(axis->spanMs(), series::kDayMs);
         QCOMPARE(open.page.location().toText(), u"samsa:here/groups/warehouse?period=1d"_s);
-        open.context.registry.find(u"groups.topic"_s)->trigger();
-        QCOMPARE(open.context.went.view.value(u"period"_s), u"1d"_s);
     }
 
     void closeEventsShareAMarkThatMovesTheCursor() {
         using Event = activity::GroupEvent;
         constexpr qint64 kNow = 1'800'000'000'000;
-        const metrics::MetricsStore measured;
+        const series::MetricsStore measured;
         ui::charts::TimeAxis axis;
-        axis.setDefaultSpan(6 * metrics::kHourMs);
+        axis.setDefaultSpan(6 * series::kHourMs);
         axis.tick(kNow);
         activity::PastRequest past(nullptr, nullptr);
         ui::groups::TimelineCard card(&measured, &axis, &past);
@@ -227,7 +275,7 @@ private slots:
         ui::groups::GroupEvents events;
         for (int i = 0; i < 30; ++i)
             events.append({.kind = Event::Kind::Expired, .timeMs = kNow - 14'400'000 + i * 1000, .label = u"Lost"_s});
-        events.append({.kind = Event::Kind::MembersChanged, .timeMs = kNow - metrics::kHourMs, .label = u"New"_s});
+        events.append({.kind = Event::Kind::MembersChanged, .timeMs = kNow - series::kHourMs, .label = u"New"_s});
         card.showEvents(events);
         auto* lanes = card.findChild<ui::groups::EventLanes*>();
         QTRY_COMPARE(lanes->marks().size(), 2);
@@ -238,7 +286,7 @@ private slots:
         QTest::keyClick(lanes, Qt::Key_Right);
         QCOMPARE(axis.cursorMs(), events.last().timeMs);
 
-        constexpr qint64 kJoinedMs = kNow - metrics::kHourMs;
+        constexpr qint64 kJoinedMs = kNow - series::kHourMs;
         timeline::GroupState deployed;
         deployed.departed = {{.id = u"old"_s, .joinedMs = kJoinedMs, .leftMs = kJoinedMs + 60'000}};
         deployed.members = {{.id = u"new"_s, .joinedMs = kJoinedMs + 60'000}};
@@ -255,10 +303,10 @@ private slots:
         ui::groups::HappenedList list;
         list.show();
         list.showEvents({}, Knowledge::Partial, 0);
-        QVERIFY(textOf(list).contains(u"only a part"));
+        QTRY_VERIFY(doubtsOf(list).contains(u"only a part"));
         list.showEvents({{.timeMs = 1, .title = u"Older"_s}, {.timeMs = 2, .title = u"Newer"_s}}, Knowledge::Whole, 0);
         const QString text = textOf(list);
-        QVERIFY2(!text.contains(u"only a part") && text.section(u"Newer"_s, 1).contains(u"Older"), qPrintable(text));
+        QVERIFY2(doubtsOf(list).isEmpty() && text.section(u"Newer"_s, 1).contains(u"Older"), qPrintable(text));
     }
 
     void theCardMarksTheFieldAndHidesSubstitutes() {

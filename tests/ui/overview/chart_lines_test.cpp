@@ -35,14 +35,31 @@ private slots:
         QCOMPARE(chosen({}, u"bcdef"_s, u"abcde"_s), u"bcdef"_s);
     }
 
-    void aLineWithAPastStaysUntilMoreWasWatchedOfAnother() {
-        const QStringList shown{u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s};
-        const auto weightOf = [](const QString& name) { return name == u"new" ? 100.0 : 1.0; };
-        LineCandidates candidates{{}, QStringList{u"new"_s} + shown, shown, weightOf};
-        candidates.pastWeightOf = [](const QString&) { return 5000.0; };
-        QCOMPARE(chooseLines(candidates), shown);
-        candidates.pastWeightOf = [](const QString&) { return 50.0; };
-        QVERIFY(chooseLines(candidates).contains(u"new"_s));
+    void aBurstInThePastEarnsALineAndTheLastTopicIsNamed() {
+        using namespace models::series;
+        const auto keyOf = [](const QString& name) {
+            return SeriesKey{Quantity::MessagesPerSecond, Scope::Topic, name};
+        };
+        MetricsStore store;
+        ChartCard::Entities entities{Quantity::MessagesPerSecond, Scope::Topic};
+        entities.current = entities.likely = u"a b c d e f burst"_s.split(u' ');
+        for (const auto& name : std::as_const(entities.current))
+            store.add({{keyOf(name), {kNow - 30'000, kNow, name == u"burst" ? 3.0 : 6.0}}});
+        ui::charts::TimeAxis axis;
+        axis.tick(kNow);
+        ChartCard card(&store, &axis, nullptr);
+        card.showEntities(entities);
+        QVERIFY(!card.drawn(entities.quantity, entities.scope).contains(u"burst"));
+        store.fill(keyOf(u"burst"_s), kNow - 200'000, kNow - 170'000,
+                   {{{kNow - 200'000, kNow - 170'000, 90, Source::Reconstructed}}});
+        card.showEntities(entities);
+        QCOMPARE(card.drawn(entities.quantity, entities.scope).first(), u"burst"_s);
+
+        MetricsStore empty;
+        ChartCard six(&empty, &axis, nullptr);
+        entities.current = entities.likely = u"a b c d e f"_s.split(u' ');
+        six.showEntities(entities);
+        QCOMPARE(six.chart()->lines().last().name, u"f"_s);
     }
 
     void withoutMeasurementsTheLargestLagComesFirst() {
@@ -65,7 +82,7 @@ private slots:
 
     void onlyMutedAndAbandonedGroupsAreLeftOut() {
         models::session::GroupsSnapshot groups;
-        for (const auto& id : u"abandoned ancient died muted recent running stopped undated"_s.split(u' ')) {
+        for (const auto& id : u"abandoned ancient died muted neglected recent running stopped undated"_s.split(u' ')) {
             auto& group = groups.groups.emplaceBack();
             group.id = id;
             group.lag = 233;
@@ -76,9 +93,13 @@ private slots:
         }
         models::timeline::Timeline timeline;
         timeline.groups[u"died"_s].runs = {{kNow - 600'000, kNow - 30'000}};
-        const QList<Problem> open{
-            {.subject = u"ancient"_s}, {.subject = u"stopped"_s}, {.subject = u"muted"_s, .mutedUntilMs = kNow + 1}};
-        QCOMPARE(groupsLeftOut(groups, timeline, open, kNow - 900'000, kNow).join(u' '), u"abandoned ancient muted"_s);
+        timeline.groups[u"stopped"_s].runs = {{kNow - 7'200'000, kNow - 3'600'000}};
+        const QList<Problem> open{{.subject = u"ancient"_s},
+                                  {.subject = u"neglected"_s},
+                                  {.subject = u"stopped"_s},
+                                  {.subject = u"muted"_s, .mutedUntilMs = kNow + 1}};
+        QCOMPARE(groupsLeftOut(groups, timeline, open, kNow - 900'000, kNow).join(u' '),
+                 u"abandoned ancient muted neglected"_s);
     }
 
     void theWorstOfTheOthersIgnoresWhatIsLeftOut() {

@@ -16,6 +16,7 @@
 #include "ui/overview/problem_watch.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/label.h"
 #include "ui/widgets/state_view.h"
 #include "ui/widgets/table_view.h"
@@ -121,7 +122,7 @@ private slots:
         QCOMPARE(offered(card), QString()); // The table of a broker that is down cannot be folded.
         QCOMPARE(
             card.table()->textOf(ui::widgets::TableView::Format::Tsv, false).section(u'\n', 1, 1).replace(u'\t', u'|'),
-            u"Broker 1|not responding|||\u2013|14|\u2013|\u2013|500 B (stale)"_qs);
+            u"Broker 1|not responding|||\u2013|14|\u2013|\u2013|500 B"_qs);
     }
 
     void remoteBrokersAreOneLineWhileAllAreUp() {
@@ -149,7 +150,8 @@ private slots:
             });
         };
         card.setAttention({{}, {u"consumer groups"_qs}, {}}, 0);
-        QVERIFY(card.tone() == ui::theme::Tone::Neutral && says(u"Not checked: consumer groups"_qs));
+        QVERIFY(card.tone() == ui::theme::Tone::Neutral && says(u"Not everything"_qs));
+        QVERIFY(card.findChild<ui::widgets::Doubt*>()->accessibleDescription().contains(u"consumer groups"));
         QVERIFY(!says(u"Nothing needs attention"_qs));
         card.setAttention({.problems = {}, .unchecked = {u"2 groups"_qs}, .reasons = {}, .isChecking = true}, 0);
         QVERIFY(says(u"Still checking"_qs) && !says(u"No problems"_qs));
@@ -178,7 +180,7 @@ private slots:
         shop.page.open({u"shop"_qs, u"overview"_qs, {}, {{u"period"_qs, u"6h"_qs}}});
         QCOMPARE(shop.page.findChild<ui::charts::TimeAxis*>()->spanMs(), 6 * 3'600'000);
         button(shop.page, u"See why"_qs)->click();
-        QCOMPARE(shop.context.went.toText(), u"samsa:shop/groups/warehouse?period=6h"_qs);
+        QCOMPARE(shop.context.went.toText(), u"samsa:shop/groups/warehouse"_qs);
     }
 
     void itOpensWithoutSelectingABroker() {
