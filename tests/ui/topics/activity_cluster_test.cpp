@@ -45,8 +45,8 @@ private slots:
         const auto restoreZone = qScopeGuard([] { zone::set({}); });
         QVERIFY(zone::set(u"Asia/Kathmandu"_s));
         const qint64 startMs =
-            metrics::roundedDown(QDateTime::currentMSecsSinceEpoch(), metrics::kHourMs) - metrics::kDayMs;
-        const qint64 endMs = startMs + 2 * metrics::kHourMs;
+            series::roundedDown(QDateTime::currentMSecsSinceEpoch(), series::kHourMs) - series::kDayMs;
+        const qint64 endMs = startMs + 2 * series::kHourMs;
         const qint64 stepMs = past::Period::rounded(startMs, endMs).stepMs;
         const qint64 fromMs = startMs + stepMs;
         const qint64 toMs = startMs + 3 * stepMs;

@@ -276,9 +276,9 @@ void Stage::fill() {
         }
         const qint64 measuredFromMs = QDateTime::currentMSecsSinceEpoch() - 300'000;
         for (int second = 0; second < 300; ++second) {
-            using metrics::Quantity, metrics::Scope;
+            using series::Quantity, series::Scope;
             const qint64 startMs = measuredFromMs + second * 1000LL;
-            const auto piece = [startMs](double amount) { return metrics::Piece{startMs, startMs + 1000, amount}; };
+            const auto piece = [startMs](double amount) { return series::Piece{startMs, startMs + 1000, amount}; };
             m_session->metrics()->add({{{Quantity::MessagesPerSecond, Scope::Topic, longTopic()}, piece(2400 + second)},
                                        {{Quantity::MessagesPerSecond, Scope::Topic, u"orders"_s}, piece(1200)},
                                        {{Quantity::MessagesPerSecond, Scope::Cluster, {}}, piece(3600)},
