@@ -22,13 +22,14 @@ namespace {
 
 /// The columns of the grid. Those between them are gaps.
 enum AttentionColumn {
-    IconColumn = 1,
-    LabelColumn = 3,
-    SentenceColumn = 5,
-    DurationColumn = 7,
-    MuteColumn = 9,
-    ButtonColumn = 11,
-    AttentionColumnCount = 13
+    ClusterColumn = 1,
+    IconColumn = 3,
+    LabelColumn = 5,
+    SentenceColumn = 7,
+    DurationColumn = 9,
+    MuteColumn = 11,
+    ButtonColumn = 13,
+    AttentionColumnCount = 15
 };
 
 QString iconOfTone(Tone tone) {
@@ -76,6 +77,40 @@ private:
     Tone m_tone = Tone::Neutral;
 };
 
+/// The mark and the name of a problem's cluster.
+class AttentionCard::ClusterCell : public QWidget {
+public:
+    explicit ClusterCell(QWidget* parent)
+        : QWidget(parent) {
+        widgets::setAccessibleRole(this, QAccessible::StaticText);
+    }
+    void set(const QString& key, const QString& name, const QStringList& allNames) {
+        m_key = key;
+        m_allNames = allNames;
+        setAccessibleName(name);
+        setToolTip(shell::plainToolTip(name));
+        update();
+    }
+    [[nodiscard]] QSize sizeHint() const override { return {theme::scaled(this, 160), theme::of(this).rowHeight()}; }
+    [[nodiscard]] QSize minimumSizeHint() const override { return {130, sizeHint().height()}; }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        constexpr int kMarkAndGaps = 26;
+        const auto& t = theme::of(this);
+        const QString name =
+            widgets::elidedApart(accessibleName(), m_allNames, t.font(theme::Face::Text), width() - kMarkAndGaps);
+        const shell::PieceLine line{
+            {shell::Piece::mark(m_key), shell::Piece::text(name, theme::Face::Text, t.ink2)}, 8, 0};
+        QPainter painter(this);
+        line.paint(&painter, rect(), layoutDirection(), t);
+    }
+
+private:
+    QString m_key;
+    QStringList m_allNames;
+};
+
 AttentionCard::AttentionCard(QWidget* parent)
     : Card(parent)
     , m_icon(new Icon(this))
@@ -85,7 +120,7 @@ AttentionCard::AttentionCard(QWidget* parent)
     setAccessibleName(tr("Needs attention"));
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Minimum);
     auto* more = widgets::localAction(this, {}, [this] {
-        m_showsAll = !m_showsAll;
+        m_rowsAdded = m_attention.problems.size() > rowsMax() ? m_rowsAdded + kRowsAddedMax : 0;
         refresh();
     });
     m_more = (new widgets::Button(more, theme::ButtonKind::Quiet, this))->small();
@@ -100,7 +135,7 @@ AttentionCard::AttentionCard(QWidget* parent)
     top->addWidget(m_more);
     m_grid->setHorizontalSpacing(0);
     m_grid->setVerticalSpacing(4);
-    for (const auto& [column, gapBefore] : {std::pair(IconColumn, 13),
+    for (const auto& [column, gapBefore] : {std::pair(ClusterColumn, 13),
                                             {LabelColumn, 6},
                                             {SentenceColumn, theme::kPad},
                                             {DurationColumn, theme::kPad},
@@ -127,6 +162,7 @@ void AttentionCard::addRow() {
                                  shell::Piece::icon(isMutedRow(index) ? QString() : u"chevron-down"_s, ink, 12)}};
     };
     const Row row{widgets::hairline(this),
+                  new ClusterCell(this),
                   new Icon(this),
                   new PlainLabel({}, this, theme::Face::Medium),
                   new SentenceLabel(this),
@@ -140,13 +176,17 @@ void AttentionCard::addRow() {
     row.button->setSizePolicy(QSizePolicy::Minimum, QSizePolicy::Fixed);
     const int top = 2 * static_cast<int>(index);
     m_grid->addWidget(row.line, top, 0, 1, AttentionColumnCount);
-    int column = IconColumn;
-    for (auto* part :
-         std::initializer_list<QWidget*>{row.icon, row.label, row.sentence, row.duration, row.mute, row.button})
+    int column = ClusterColumn;
+    for (auto* part : std::initializer_list<QWidget*>{row.cluster, row.icon, row.label, row.sentence, row.duration,
+                                                      row.mute, row.button})
         m_grid->addWidget(part, top + 1, std::exchange(column, column + 2));
     setTabOrder(m_rows.isEmpty() ? m_more : m_rows.last().button, row.mute);
     setTabOrder(row.mute, row.button);
     m_rows.append(row);
+}
+
+int AttentionCard::rowsMax() const {
+    return (m_clusters.isEmpty() ? kRowsAtFirst : kRowsOfClustersAtFirst) + m_rowsAdded;
 }
 
 bool AttentionCard::isMutedRow(qsizetype index) const {
@@ -155,22 +195,23 @@ bool AttentionCard::isMutedRow(qsizetype index) const {
 
 void AttentionCard::muteOrUnmute(qsizetype index) {
     const QList<qint64> records = m_shown.value(index).records;
+    const QString cluster = m_shown.value(index).place.cluster;
     if (isMutedRow(index)) {
-        emit muteWanted(records, 0);
+        emit muteWanted(records, 0, cluster);
         return;
     }
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setAccessibleName(tr("Mute"));
     const auto offer = [&](const QString& text, std::chrono::milliseconds duration) {
-        menu->addAction(text, this, [this, records, duration] {
-            emit muteWanted(records, QDateTime::currentMSecsSinceEpoch() + duration.count());
+        menu->addAction(text, this, [this, records, duration, cluster] {
+            emit muteWanted(records, QDateTime::currentMSecsSinceEpoch() + duration.count(), cluster);
         });
     };
     offer(tr("For an hour"), std::chrono::hours(1));
     offer(tr("For a day"), std::chrono::hours(24));
     menu->addAction(records.size() == 1 ? tr("Until it changes") : tr("Until each one changes"), this,
-                    [this, records] { emit muteWanted(records, Record::kUntilItChanges); });
+                    [this, records, cluster] { emit muteWanted(records, Record::kUntilItChanges, cluster); });
     const QWidget* button = m_rows[index].mute;
     menu->popup(button->mapToGlobal(QPoint(0, button->height() + 2)));
 }
@@ -188,6 +229,11 @@ void AttentionCard::setNames(const ClusterNames& names) {
     refresh();
 }
 
+void AttentionCard::setClusters(const QHash<QString, QString>& namesByKey) {
+    if (std::exchange(m_clusters, namesByKey) != namesByKey)
+        refresh();
+}
+
 Tone AttentionCard::tone() const {
     if (!m_attention.problems.isEmpty())
         return m_attention.problems.first().tone;
@@ -196,7 +242,7 @@ Tone AttentionCard::tone() const {
 
 void AttentionCard::refresh() {
     const QWidget* const focused = isAncestorOf(QApplication::focusWidget()) ? QApplication::focusWidget() : nullptr;
-    m_shown = m_showsAll ? m_attention.problems : m_attention.problems.mid(0, kRowsAtFirst);
+    m_shown = m_attention.problems.mid(0, rowsMax());
     if (m_attention.muted)
         m_shown.append(*m_attention.muted);
     while (m_rows.size() < m_shown.size())
@@ -224,8 +270,10 @@ void AttentionCard::refreshHeading() {
     if (!m_attention.unchecked.isEmpty())
         doubt.prepend(tr("Samsa has not checked %1.").arg(QLocale().createSeparatedList(m_attention.unchecked)));
     m_heading->set(heading, doubt.join(u' '));
-    m_more->action()->setText(m_showsAll ? tr("Show fewer") : tr("Show all %1").arg(count));
-    m_more->setVisible(m_attention.problems.size() > kRowsAtFirst);
+    const qsizetype hidden = m_attention.problems.size() - rowsMax();
+    const QString unfold = hidden > kRowsAddedMax ? tr("Show more") : tr("Show all %1").arg(count);
+    m_more->action()->setText(hidden > 0 ? unfold : tr("Show fewer"));
+    m_more->setVisible(m_attention.problems.size() > rowsMax() - m_rowsAdded);
 }
 
 void AttentionCard::refreshRow(qsizetype index) {
@@ -234,6 +282,9 @@ void AttentionCard::refreshRow(qsizetype index) {
     const shell::Problem problem = m_shown.value(index);
     for (auto* part : std::initializer_list<QWidget*>{row.line, row.icon, row.label, row.sentence})
         part->setVisible(isShown);
+    const QString cluster = m_clusters.value(problem.place.cluster);
+    row.cluster->set(problem.place.cluster, cluster, m_clusters.values());
+    row.cluster->setVisible(!cluster.isEmpty());
     row.mute->setVisible(!problem.records.isEmpty());
     row.button->setVisible(!problem.button.isEmpty());
     if (!isShown)
@@ -253,11 +304,12 @@ void AttentionCard::refreshRow(qsizetype index) {
         row.mute->action()->setText(text);
         row.mute->refresh();
     }
-    row.mute->setAccessibleDescription(problem.sentence);
+    const QString spoken = cluster.isEmpty() ? problem.sentence : tr("%1: %2").arg(cluster, problem.sentence);
+    row.mute->setAccessibleDescription(spoken);
     const auto kind = index == 0 ? theme::ButtonKind::Primary : theme::ButtonKind::Normal;
     row.button->setKind(isMuted ? theme::ButtonKind::Quiet : kind);
     row.button->action()->setText(problem.button);
-    row.button->setAccessibleDescription(problem.sentence);
+    row.button->setAccessibleDescription(spoken);
 }
 
 void AttentionCard::refreshTimes() {

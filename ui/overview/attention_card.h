@@ -25,20 +25,26 @@ public:
     /// It changes only the widgets that say something else now.
     void setAttention(const Attention& attention, qint64 nowMs);
     void setNames(const ClusterNames& names);
+    /// Makes it a list of several clusters' problems: it shows more rows, and each names the cluster of its place.
+    void setClusters(const QHash<QString, QString>& namesByKey);
     /// Good only if everything was checked, and nothing was found or muted.
     [[nodiscard]] theme::Tone tone() const;
 
     static constexpr int kRowsAtFirst = 4; ///< More would push the charts out of view.
+    static constexpr int kRowsOfClustersAtFirst = 15;
+    static constexpr int kRowsAddedMax = 30; ///< Each row has its own widgets, so a long list unfolds in steps.
 
 signals:
     void chosen(const ui::shell::Location& place);
-    /// A time of 0 unmutes them.
-    void muteWanted(const QList<qint64>& records, qint64 untilMs);
+    /// A time of 0 unmutes them. `cluster` is that of the row's place.
+    void muteWanted(const QList<qint64>& records, qint64 untilMs, const QString& cluster);
 
 private:
     class Icon;
+    class ClusterCell;
     struct Row {
         QWidget* line;
+        ClusterCell* cluster;
         Icon* icon;
         widgets::PlainLabel* label;
         SentenceLabel* sentence;
@@ -52,13 +58,15 @@ private:
     void refreshRow(qsizetype index);
     void refreshTimes();
     void muteOrUnmute(qsizetype index);
+    [[nodiscard]] int rowsMax() const;
     [[nodiscard]] bool isMutedRow(qsizetype index) const;
 
     Attention m_attention;
     QList<shell::Problem> m_shown; ///< One for each visible row.
     ClusterNames m_names;
     qint64 m_nowMs = 0;
-    bool m_showsAll = false;
+    QHash<QString, QString> m_clusters;
+    int m_rowsAdded = 0;
     Icon* m_icon;
     widgets::DoubtedLabel* m_heading;
     widgets::Button* m_more;
