@@ -1,7 +1,6 @@
 #include "models/diagnosis/examination.h"
 
-#include "models/client/admin_types.h"
-#include "models/diagnosis/text.h"
+#include "models/client/partition_names.h"
 
 #include <QMap>
 
@@ -90,10 +89,10 @@ QString Examination::nameOf(const Member& member) const {
 }
 
 QString Examination::namesOf(const Partitions& partitions) {
-    QStringList names;
+    QList<client::TopicPartition> named;
     for (const auto* each : partitions)
-        names.append(client::partitionName(each->partition));
-    return someNames(names);
+        named.append(each->partition);
+    return client::partitionsText(named);
 }
 
 double Examination::shareOf(const Partitions& partitions) const {

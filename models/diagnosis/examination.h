@@ -42,7 +42,7 @@ public:
 
     [[nodiscard]] const Member* member(const QString& id) const;
     [[nodiscard]] QString nameOf(const Member& member) const;
-    /// "orders-1, orders-2, orders-3 and 4 more"
+    /// As client::partitionsText().
     [[nodiscard]] static QString namesOf(const Partitions& partitions);
     /// The share of the reported lag that these partitions hold.
     [[nodiscard]] double shareOf(const Partitions& partitions) const;
