@@ -57,17 +57,4 @@ double Series::valueAt(qint64 timeMs) const {
     return found.empty() || found.front().source == Source::Unwatched ? kGap : found.front().value();
 }
 
-double RateMeter::update(double counter, qint64 monotonicNs) {
-    if (std::isnan(counter) || counter < 0) {
-        m_valid = false;
-        return kGap;
-    }
-    const bool usable = m_valid && counter >= m_counter && monotonicNs > m_ns;
-    const double rate = usable ? (counter - m_counter) * 1e9 / static_cast<double>(monotonicNs - m_ns) : kGap;
-    m_valid = true;
-    m_counter = counter;
-    m_ns = monotonicNs;
-    return rate;
-}
-
 } // namespace models::series

@@ -55,18 +55,4 @@ private:
     Pieces m_pieces;
 };
 
-/// Turns a growing counter into a rate. A counter that went back (topic recreated, records deleted, broker restarted)
-/// or a missing reading gives no rate and starts over: never a spike.
-class RateMeter {
-public:
-    /// `monotonicNs` from one clock; returns units per second, or NaN.
-    double update(double counter, qint64 monotonicNs);
-    void reset() { m_valid = false; }
-
-private:
-    bool m_valid = false;
-    double m_counter = 0;
-    qint64 m_ns = 0;
-};
-
 } // namespace models::series

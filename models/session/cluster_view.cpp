@@ -114,7 +114,7 @@ void ClusterView::setOffsets(const QList<client::OffsetResult>& answers, client:
     const bool areEnds = at == client::OffsetAt::Latest;
     if (areEnds)
         scheduleAfterEnds(known, monotonicNs);
-    m_readings.setOffsets(known, at, monotonicNs, moment);
+    m_readings.setOffsets(known, at, monotonicNs);
     for (const auto& answer : std::as_const(known)) {
         if (answer.error || answer.offset < 0)
             continue;
@@ -138,7 +138,6 @@ void ClusterView::setCommitted(const QString& group, const Result<QList<client::
 }
 
 void ClusterView::noteClockStep(qint64 byMs) {
-    m_readings.restartRates();
     m_schedule.refresh();
     if (byMs < 0)
         m_recorder.noteClockWentBack(-byMs);
@@ -192,6 +191,9 @@ GroupsSnapshot ClusterView::groups(qint64 nowMs, qint64 monotonicNs) {
     };
     GroupsSnapshot snapshot = m_groups.snapshot(nowMs, m_readings, m_recorder.timeline(), monotonicNs, complete);
     m_recorder.forgetGoneGroups(snapshot);
+    const auto isUnread = [](const Group& group) { return group.pending && group.partitions.isEmpty(); };
+    if (snapshot.completeness.isExact() && !snapshot.pending && std::ranges::none_of(snapshot.groups, isUnread))
+        m_recorder.noteAllGroupsSeen(nowMs - m_schedule.restMs() / 2); // A list is reused for a part of a rest.
     return snapshot;
 }
 

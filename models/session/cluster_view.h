@@ -130,6 +130,8 @@ private:
     void scheduleAfterGroup(const Group& group, const Group* before, qint64 nowMs, qint64 monotonicNs);
     /// Fills in what is sure about the partitions' health, and counts those with problems.
     void judgeHealth(Topic& topic, const client::TopicState& state, const Certainty& metadata) const;
+    [[nodiscard]] Rates ratesOf(const client::TopicPartition& key, const Partition& partition,
+                                qint64 monotonicNs) const;
     /// Fills in the message counts, sizes and rates.
     void measure(BuiltTopic& built, qint64 monotonicNs) const;
     /// Without those that are being added and have not caught up.

@@ -1,6 +1,8 @@
 // The part of ClusterView that tells the schedule what the answers show, and turns its decisions into requests.
 #include "models/session/cluster_view.h"
 
+#include "models/session/current_rate.h"
+
 #include <algorithm>
 #include <array>
 
@@ -43,7 +45,9 @@ bool ClusterView::isCalm() const {
 
 bool ClusterView::mayRest(const client::TopicPartition& partition, int leader) const {
     const auto* reading = m_readings.offsets(partition);
-    const bool isComplete = reading != nullptr && reading->begin >= 0 && !std::isnan(reading->rate);
+    const timeline::Log* log = m_recorder.timeline().logOf(partition);
+    const bool isComplete = reading != nullptr && reading->begin >= 0 && log != nullptr &&
+                            !std::isnan(currentRate(log->ends, m_recorder.timeline().resumedMs));
     return isComplete && !reading->wantedNs && m_evidence.statusOf(leader).state == BrokerState::Up;
 }
 

@@ -2,6 +2,7 @@
 #include "models/base/failure_names.h"
 #include "models/base/names.h"
 #include "models/session/cluster_view.h"
+#include "models/session/current_rate.h"
 
 #include <QCoreApplication>
 #include <algorithm>
@@ -99,6 +100,19 @@ void ClusterView::judgeHealth(Topic& topic, const client::TopicState& state, con
     }
 }
 
+ClusterView::Rates ClusterView::ratesOf(const client::TopicPartition& key, const Partition& partition,
+                                        qint64 monotonicNs) const {
+    if (partition.offline()) // Nobody can write to it.
+        return {.messages = 0};
+    const timeline::Log* log = m_recorder.timeline().logOf(key);
+    if (log == nullptr || !m_readings.hasFreshEnd(key, monotonicNs))
+        return {};
+    Rates rates{.messages = currentRate(log->ends, m_recorder.timeline().resumedMs)};
+    if (m_readings.hasFreshSize(partition.leader, key, monotonicNs) && (rates.messages == 0 || bytesPerWrite(*log) > 0))
+        rates.bytes = rates.messages * std::max(0.0, bytesPerWrite(*log));
+    return rates;
+}
+
 void ClusterView::measure(BuiltTopic& built, qint64 monotonicNs) const {
     Topic& topic = built.topic;
     built.currentUntilNs = std::numeric_limits<qint64>::max();
@@ -122,8 +136,7 @@ void ClusterView::measure(BuiltTopic& built, qint64 monotonicNs) const {
         addCount(topic.bytes, partition.bytes);
         lacksOffsets = lacksOffsets || partition.messages() < 0;
         lacksSize = lacksSize || partition.bytes < 0;
-        built.rates.append({m_readings.rateOf(key, partition.offline(), monotonicNs),
-                            m_readings.byteRateOf(partition.leader, key, monotonicNs)});
+        built.rates.append(ratesOf(key, partition, monotonicNs));
         addKnown(rate, built.rates.last().messages);
         addKnown(byteRate, built.rates.last().bytes);
         built.mayRest = built.mayRest && mayRest(key, partition.leader);

@@ -49,6 +49,26 @@ bool looksLikeMoveByHand(const timeline::Progress& before, const GroupPartition&
     return waitedMs(before, presence) > kOldBacklogMs && seen.committed >= before.position + before.lag;
 }
 
+/// Whether a commit without a member and without an epoch may still be a consumer's. One that crashes within a second
+/// is rarely seen as a member, and some clients name no epoch.
+bool mayBeFleetingConsumer(const timeline::GroupRecord& record, const timeline::Progress& before,
+                           const GroupPartition& seen, const Presence& presence) {
+    constexpr qint64 kStuckMs = 20'000, kReturnAwaitedMs = 15 * 60'000;
+    const bool skipsStuckMessage =
+        seen.committed == before.commits.last() + 1 && seen.lag > 0 && waitedMs(before, presence) >= kStuckMs;
+    if (presence.seesEveryMember || before.hasEpoch || skipsStuckMessage)
+        return false;
+    const auto lastOf = [](const QList<qint64>& timesMs) { return timesMs.isEmpty() ? 0 : timesMs.last(); };
+    const qint64 activeMs =
+        std::max({record.membersChangedMs, lastOf(record.rebalancesMs), lastOf(record.memberlessMs)});
+    return presence.leavesSomeWaiting || (activeMs > 0 && record.nowMs - activeMs <= kReturnAwaitedMs);
+}
+
+/// A consumer that retention has overtaken continues at the start of the log, with most of the log still before it.
+bool isNearLogStart(const GroupPartition& seen) {
+    return seen.committed - seen.begin < seen.end - seen.committed;
+}
+
 /// The first offset of the step that is not known to be a marker or a gap.
 qint64 firstUnreadOf(const timeline::Progress& before, const GroupPartition& seen) {
     return std::clamp(before.position - before.deletedUnread, before.commits.last(), seen.committed);
@@ -66,8 +86,9 @@ std::optional<Step> explainPassedStart(const timeline::Progress& before, const G
     // Kafka Streams deletes what it has read from its repartition topics, right up to its commit.
     const bool wasPurged = seen.partition.topic.endsWith(u"-repartition") || seen.committed == seen.begin;
     const bool wasFarBehind = steps.largest > 0 && before.lag > plausible;
+    // Without the size of its commits, reading and expiry look alike.
     if (before.deletedUnread == 0 && !wasPurged && steps.largest == 0)
-        return Step(); // Without the size of its commits, reading and expiry look alike.
+        return Step{.mayHoldExpired = isNearLogStart(seen)};
     if (before.deletedUnread == 0 && (wasPurged || !wasFarBehind))
         return std::nullopt;
 
@@ -77,7 +98,23 @@ std::optional<Step> explainPassedStart(const timeline::Progress& before, const G
     const qint64 rest = seen.committed - seen.begin;
     if (wasReading)
         (rest <= plausible ? step.read : step.skipped) = rest;
+    else if (!before.memberId.isEmpty() && isNearLogStart(seen))
+        step.read = rest;
     return step;
+}
+
+/// The step ends before the start of the log. The consumer may be working through what it had fetched. But if the step
+/// is far too long for that, it has jumped to an earlier start, and retention has moved on since.
+std::optional<Step> explainJumpToEarlierStart(const timeline::Progress& before, const GroupPartition& seen,
+                                              qint64 resumedMs, qint64 nowMs) {
+    const qint64 from = before.commits.last();
+    const RecentSteps steps = recentStepsOf(before.commits, resumedMs);
+    if (before.deletedUnread == 0 || seen.committed < before.position ||
+        !isReadingSteadily(before.commits, steps, nowMs) || seen.committed - from <= kStepsPlausible * steps.largest)
+        return std::nullopt;
+    const qint64 firstUnread = firstUnreadOf(before, seen);
+    const qint64 start = std::max(before.position, seen.committed - steps.largest);
+    return Step{.markers = firstUnread - from, .expired = start - firstUnread, .read = seen.committed - start};
 }
 
 } // namespace
@@ -120,7 +157,8 @@ Committer committerOf(const timeline::GroupRecord& record, const timeline::Progr
     if (earlier >= (record.hasProtocol ? 2 : 1) &&
         waitedMs(before, presence) <= memberlessPatienceMs(record.memberlessMs))
         return Committer::Consumer;
-    if (record.hasProtocol && !hasEpoch && !record.commitsWithoutMembers(record.nowMs))
+    if (record.hasProtocol && !hasEpoch && !record.commitsWithoutMembers(record.nowMs) &&
+        !mayBeFleetingConsumer(record, before, seen, presence))
         return Committer::Tool;
     // A short job may join and leave between two readings.
     return isRunDue(record) ? Committer::Consumer : Committer::Unknown;
@@ -132,11 +170,16 @@ Step explainStep(const timeline::Progress& before, const GroupPartition& seen, C
     const qint64 length = seen.committed - from;
     const qint64 firstUnread = firstUnreadOf(before, seen);
     const qint64 markers = firstUnread - from;
+    const qint64 deleted = seen.begin - firstUnread;
     if (resumedMs == nowMs) { // Anything may have happened, but what was gone before the break was not read in it.
         const qint64 expired = before.memberId.isEmpty() ? std::min(length - markers, before.deletedUnread) : 0;
-        return expired > 0 ? Step{.markers = markers, .expired = expired} : Step();
+        return expired > 0 ? Step{.markers = markers, .expired = expired}
+                           : Step{.mayHoldExpired = deleted > kMarkersMax && isNearLogStart(seen)};
     }
-    const qint64 deleted = seen.begin - firstUnread;
+    if (seen.committed < seen.begin && committer == Committer::Consumer) {
+        if (const auto step = explainJumpToEarlierStart(before, seen, resumedMs, nowMs))
+            return *step;
+    }
     if (deleted > (before.deletedUnread > 0 ? 0 : kMarkersMax) && seen.committed >= seen.begin) {
         if (committer == Committer::Tool)
             return {.markers = markers, .expired = deleted, .skipped = seen.committed - seen.begin};

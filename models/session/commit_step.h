@@ -27,9 +27,11 @@ enum class Committer {
 };
 /// What the previous reading of a group and the present one say about its members.
 struct Presence {
-    qint64 beforeMs = 0;         ///< The time of the previous reading.
-    bool hasHadMembers = false;  ///< At either reading.
-    bool hasJustStarted = false; ///< It has members, and had none at the previous reading.
+    qint64 beforeMs = 0;            ///< The time of the previous reading.
+    bool hasHadMembers = false;     ///< At either reading.
+    bool hasJustStarted = false;    ///< It has members, and had none at the previous reading.
+    bool seesEveryMember = false;   ///< No member can have come and gone between the two.
+    bool leavesSomeWaiting = false; ///< In some partition, messages had been waiting and the commit has not moved.
 };
 /// `before` is the group's progress up to the previous reading.
 Committer committerOf(const timeline::GroupRecord& record, const timeline::Progress& before, const GroupPartition& seen,
@@ -41,6 +43,7 @@ struct Step {
     qint64 expired = 0;
     qint64 skipped = 0;
     qint64 read = 0;
+    bool mayHoldExpired = false; ///< What is left over may have been deleted unread, so it tells no speed.
 };
 /// `before` is the group's progress up to the previous reading. Samsa has watched it without a break since
 /// `resumedMs`, which may be now.

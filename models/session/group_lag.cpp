@@ -29,6 +29,7 @@ bool isRecentCommit(qint64 committedSinceMs, qint64 nowMs) {
 struct Arrival {
     qint64 timeMs = -1;
     qint64 seenMs = 0;       ///< When Samsa first saw an end beyond it.
+    qint64 unseenMs = 0;     ///< When Samsa last saw the log without it, or 0.
     bool wasEarlier = false; ///< It was there when Samsa first looked.
 };
 
@@ -38,13 +39,14 @@ Arrival arrivalOf(const timeline::Log* log, qint64 offset, qint64 nowMs) {
     const auto& points = log->ends.points;
     const auto after = std::ranges::upper_bound(points, offset, {}, &timeline::Trail::Point::offset);
     if (after == points.end())
-        return {log->ends.lastMs(), nowMs};
+        return {log->ends.lastMs(), nowMs, log->ends.lastMs()};
     if (after == points.begin())
-        return {after->timeMs, after->timeMs, true};
-    return {std::max(std::prev(after)->timeMs, log->ends.timeOf(offset)), after->timeMs};
+        return {after->timeMs, after->timeMs, 0, true};
+    return {std::max(std::prev(after)->timeMs, log->ends.timeOf(offset)), after->timeMs, std::prev(after)->timeMs};
 }
 
-/// Sets the age of the oldest unread message, from its timestamp or else from when Samsa saw the log grow.
+/// Sets the age of the oldest unread message, from when Samsa saw the log grow. Its timestamp counts only where it
+/// agrees with that, because producers set it, and resends and backfills keep old ones.
 void dateBacklog(GroupPartition& partition, const Backlog& backlog, const timeline::Timeline& timeline, qint64 nowMs) {
     if (partition.lag == 0) {
         partition.unreadSinceMs = 0;
@@ -53,12 +55,17 @@ void dateBacklog(GroupPartition& partition, const Backlog& backlog, const timeli
     const Arrival arrival = arrivalOf(timeline.logOf(partition.partition), backlog.position(), nowMs);
     partition.unreadSinceMs = arrival.timeMs;
     partition.unreadAtLeast = arrival.wasEarlier;
-    // A timestamp from after Samsa first saw the message comes from a wrong clock, and would hide the backlog's age.
     const qint64 timestampMs = backlog.firstTimestampMs(arrival.wasEarlier, nowMs);
-    if (timestampMs > 0 && timestampMs <= arrival.seenMs + kClockSkewMs) {
-        partition.unreadSinceMs = timestampMs;
-        partition.unreadAtLeast = false;
-    }
+    partition.unreadTimestampMs = std::max<qint64>(0, timestampMs);
+    if (timestampMs <= 0 || timestampMs > arrival.seenMs + kClockSkewMs ||
+        timestampMs < arrival.unseenMs - kClockSkewMs)
+        return;
+    partition.unreadSinceMs = timestampMs;
+    partition.unreadAtLeast = false;
+    // A running consumer that is only seconds behind has passed such a message within a minute.
+    constexpr qint64 kPassedWithinMs = 60'000;
+    partition.unreadAtMost = arrival.wasEarlier && !partition.memberId.isEmpty() &&
+                             nowMs - arrival.seenMs < kPassedWithinMs && nowMs - timestampMs > kPassedWithinMs;
 }
 
 void takeOldestBacklog(Group& group, const GroupPartition& partition) {

@@ -26,10 +26,18 @@ Figure withoutGaps(Figure lag, bool uncommitted) {
     return lag;
 }
 
+Figure doubtingTimestamp(Figure age, bool isInDoubt) {
+    if (isInDoubt && age.certainty.isExact())
+        age.certainty = Certainty::atMost(
+            LagText::tr("the oldest unread message may have arrived much later than its timestamp says"));
+    return age;
+}
+
 } // namespace
 
 Figure GroupPartition::timeLagFigure(qint64 nowMs) const {
-    return timeLagOf(withoutGaps(lagFigure(), committed < 0), unreadSinceMs, unreadAtLeast, nowMs);
+    return doubtingTimestamp(timeLagOf(withoutGaps(lagFigure(), committed < 0), unreadSinceMs, unreadAtLeast, nowMs),
+                             unreadAtMost);
 }
 
 void GroupPartition::markStale(const Certainty& stale) {
@@ -53,7 +61,11 @@ Figure Group::lagFigure() const {
 Figure Group::timeLagFigure(qint64 nowMs) const {
     const bool uncommitted = std::ranges::any_of(
         partitions, [](const GroupPartition& partition) { return partition.committed < 0 && partition.lag > 0; });
-    return timeLagOf(withoutGaps(lagFigure(), uncommitted), unreadSinceMs, unreadAtLeast, nowMs);
+    const bool isInDoubt = std::ranges::any_of(partitions, [this](const GroupPartition& partition) {
+        return partition.unreadAtMost && partition.unreadSinceMs == unreadSinceMs;
+    });
+    return doubtingTimestamp(timeLagOf(withoutGaps(lagFigure(), uncommitted), unreadSinceMs, unreadAtLeast, nowMs),
+                             isInDoubt);
 }
 
 Figure GroupsSnapshot::totalLag() const {

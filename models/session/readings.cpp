@@ -7,8 +7,7 @@ namespace models::session {
 
 using client::TopicPartition;
 
-void Readings::setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs,
-                          const timeline::Moment& moment) {
+void Readings::setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs) {
     for (const auto& answer : answers) {
         if (answer.error || answer.offset < 0)
             continue;
@@ -16,11 +15,6 @@ void Readings::setOffsets(const QList<client::OffsetResult>& answers, client::Of
         if (at == client::OffsetAt::Earliest) {
             reading.begin = answer.offset;
             continue;
-        }
-        if (moment.isClearlyAfter(reading.metered) || reading.metered == timeline::Moment()) {
-            reading.rate =
-                reading.meter.update(static_cast<double>(answer.offset), monotonicNs - moment.slackMs * 1'000'000);
-            reading.metered = moment;
         }
         reading.end = answer.offset;
         reading.takenNs = monotonicNs;
@@ -52,35 +46,20 @@ void Readings::setLogDirs(int broker, const wire::LogDirs& dirs, qint64 monotoni
     QSet<TopicPartition> seen;
     for (const auto& replica : dirs.replicas) {
         const TopicPartition partition{replica.topic, replica.partition};
-        auto& size = sizes[partition];
-        size.rate = size.meter.update(static_cast<double>(replica.bytes), monotonicNs);
-        size.bytes = replica.bytes;
-        size.takenNs = monotonicNs;
+        sizes[partition] = {replica.bytes, monotonicNs};
         seen.insert(partition);
     }
     sizes.removeIf([&seen](const auto& it) { return !seen.contains(it.key()); });
 }
 
-void Readings::restartRates() {
-    for (auto& reading : m_offsets) {
-        reading.meter.reset();
-        reading.metered = {};
-    }
-    for (auto& sizes : m_sizes)
-        for (auto& size : sizes)
-            size.meter.reset();
+bool Readings::hasFreshEnd(const TopicPartition& partition, qint64 monotonicNs) const {
+    const auto* reading = offsets(partition);
+    return reading != nullptr && monotonicNs - dueNs(*reading) <= m_offsetsFreshNs;
 }
 
-double Readings::rateOf(const TopicPartition& partition, bool offline, qint64 monotonicNs) const {
-    if (offline)
-        return 0; // nobody can write to it: that is known
-    const auto it = m_offsets.constFind(partition);
-    return it == m_offsets.cend() || monotonicNs - dueNs(*it) > m_offsetsFreshNs ? series::kGap : it->rate;
-}
-
-double Readings::byteRateOf(int broker, const TopicPartition& partition, qint64 monotonicNs) const {
+bool Readings::hasFreshSize(int broker, const TopicPartition& partition, qint64 monotonicNs) const {
     const auto* known = size(broker, partition);
-    return known == nullptr || monotonicNs - known->takenNs > m_bytesFreshNs ? series::kGap : known->rate;
+    return known != nullptr && monotonicNs - known->takenNs <= m_bytesFreshNs;
 }
 
 void Readings::keepOnly(const QSet<QString>& topics) {

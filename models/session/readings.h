@@ -1,6 +1,5 @@
 #pragma once
-// Inside models/session: what was read of each partition: its newest offsets and sizes, and how fast they grow.
-// Pure state.
+// Inside models/session: what was read of each partition: its newest offsets and sizes. Pure state.
 
 #include "models/client/kafka_types.h"
 #include "models/series/series.h"
@@ -31,25 +30,17 @@ public:
         qint64 end = -1;
         qint64 takenNs = 0;
         std::optional<qint64> wantedNs; ///< Since when a newer end has been asked for in vain.
-        double rate = series::kGap;
-        series::RateMeter meter;
-        timeline::Moment metered; ///< Of the last end that the meter took.
     };
     struct Size {
         qint64 bytes = -1;
         qint64 takenNs = 0;
-        double rate = series::kGap;
-        series::RateMeter meter;
     };
     using Sizes = QHash<client::TopicPartition, Size>;
 
-    void setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs,
-                    const timeline::Moment& moment);
+    void setOffsets(const QList<client::OffsetResult>& answers, client::OffsetAt at, qint64 monotonicNs);
     /// Records that the partition's end is due, whether or not its leader can be asked.
     void noteWanted(const client::TopicPartition& partition, qint64 monotonicNs);
     void setLogDirs(int broker, const wire::LogDirs& dirs, qint64 monotonicNs);
-    /// The next rates start from the next readings, because the time since the last ones is not known.
-    void restartRates();
 
     void keepOnly(const QSet<QString>& topics);
     void forgetOffsets(const QString& topic); ///< it was made anew: nothing of the old one may be compared with it
@@ -58,11 +49,11 @@ public:
     [[nodiscard]] const Offsets* offsets(const client::TopicPartition& partition) const;
     [[nodiscard]] const Size* size(int broker, const client::TopicPartition& partition) const;
     [[nodiscard]] const Sizes* sizes(int broker) const;
-    /// kGap where the last reading is too old.
-    [[nodiscard]] double rateOf(const client::TopicPartition& partition, bool offline, qint64 monotonicNs) const;
-    [[nodiscard]] double byteRateOf(int broker, const client::TopicPartition& partition, qint64 monotonicNs) const;
+    /// A rate is known only while its readings are fresh.
+    [[nodiscard]] bool hasFreshEnd(const client::TopicPartition& partition, qint64 monotonicNs) const;
+    [[nodiscard]] bool hasFreshSize(int broker, const client::TopicPartition& partition, qint64 monotonicNs) const;
 
-    /// Until then, the two rates of the partition stay as they are unless something is read or wanted.
+    /// Until then, the two answers above stay as they are unless something is read or wanted.
     [[nodiscard]] qint64 freshUntilNs(int leader, const client::TopicPartition& partition) const;
     /// When the next end was due, or will be at the latest.
     [[nodiscard]] qint64 dueNs(const Offsets& reading) const;

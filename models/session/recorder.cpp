@@ -1,6 +1,8 @@
 // The part of Recorder that notes partitions, and derives series from trails.
 #include "models/session/recorder.h"
 
+#include "models/session/current_rate.h"
+
 #include <algorithm>
 #include <map>
 
@@ -8,7 +10,6 @@ namespace models::session {
 
 using series::Quantity;
 using series::Scope;
-using timeline::Trail;
 
 namespace {
 
@@ -16,6 +17,20 @@ qint64 sinceWhen(qint64 sinceMs, bool holds, qint64 nowMs) {
     if (!holds)
         return 0;
     return sinceMs > 0 ? sinceMs : nowMs;
+}
+
+/// Measures the size of new messages, which may differ from that of the log's older or compacted ones.
+void noteGrowth(timeline::Log& log, const timeline::Sizing& now) {
+    constexpr qint64 kOffsetsMin = 20, kApartMinMs = 30'000;
+    const timeline::Sizing& from = log.sizedFrom;
+    const bool hasOnlyGrown =
+        from.timeMs > 0 && now.begin == from.begin && now.end >= from.end && now.bytes > from.bytes;
+    // The end is read a little later than the size, which matters less the more was written in between.
+    if (hasOnlyGrown && (now.end - from.end < kOffsetsMin || now.timeMs - from.timeMs < kApartMinMs))
+        return;
+    if (hasOnlyGrown)
+        log.bytesPerNewOffset = static_cast<double>(now.bytes - from.bytes) / static_cast<double>(now.end - from.end);
+    log.sizedFrom = now;
 }
 
 void notePartition(timeline::Log& log, const Partition& partition, qint64 nowMs) {
@@ -27,16 +42,12 @@ void notePartition(timeline::Log& log, const Partition& partition, qint64 nowMs)
     if (partition.offline() && partition.end >= 0 && !log.ends.isEmpty())
         log.ends.note(nowMs, log.ends.last());
     // Sizes are read less often than offsets, so the quotient is best just after the size has changed.
-    const bool isNewSize = std::exchange(log.bytes, partition.bytes) != partition.bytes;
+    const qint64 bytesBefore = std::exchange(log.bytes, partition.bytes);
+    const bool isNewSize = bytesBefore != partition.bytes;
+    if (isNewSize && bytesBefore >= 0 && partition.bytes >= 0 && partition.end >= 0)
+        noteGrowth(log, {nowMs, partition.begin, partition.end, partition.bytes});
     if ((isNewSize || log.bytesPerOffset < 0) && partition.bytes > 0 && partition.messages() > 0)
         log.bytesPerOffset = static_cast<double>(partition.bytes) / static_cast<double>(partition.messages());
-}
-
-double growthOf(const QList<const Trail*>& trails, qint64 fromMs, qint64 toMs) {
-    double growth = 0;
-    for (const auto* trail : trails)
-        growth += trail->at(toMs) - trail->at(fromMs);
-    return growth;
 }
 
 } // namespace
@@ -62,7 +73,7 @@ void Recorder::noteClockWentBack(qint64 byMs) {
     if (m_timeline.nowMs == 0)
         return;
     m_timeline.shift(-byMs);
-    m_measuredMs = 0;
+    m_measuredMs = m_allGroupsSeenMs = 0;
     for (auto& [key, piece] : m_recording.measurements) {
         piece.startMs -= byMs;
         piece.endMs -= byMs;
@@ -129,29 +140,50 @@ void Recorder::noteTopics(const TopicsSnapshot& topics, qint64 nowMs) {
         m_timeline.topics.removeIf([&topics](const auto& it) { return topics.find(it.key()) == nullptr; });
 }
 
-void Recorder::addPieces(const series::SeriesKey& key, const Trails& trails, qint64 fromMs, qint64 toMs) {
+double Recorder::growthOf(const Terms& terms, qint64 fromMs, qint64 toMs) {
+    double growth = 0;
+    for (const auto& [trail, factor] : terms)
+        growth += factor * (trail->at(toMs) - trail->at(fromMs));
+    return growth;
+}
+
+void Recorder::addPieces(const series::SeriesKey& key, Terms terms, qint64 fromMs, qint64 toMs) {
     constexpr qint64 kPieceMs = 5000;
     constexpr qint64 kPiecesMax = 24;
-    Trails moving = trails;
-    moving.removeIf([fromMs](const Trail* trail) { return trail->stillSinceMs() <= fromMs; });
+    terms.removeIf([fromMs](const Term& term) { return term.trail->stillSinceMs() <= fromMs; });
     // A sum waits for its quietest partition, and the busy ones have more detail than that.
-    const qint64 pieces = moving.isEmpty() ? 1 : std::clamp<qint64>((toMs - fromMs) / kPieceMs, 1, kPiecesMax);
+    const qint64 pieces = terms.isEmpty() ? 1 : std::clamp<qint64>((toMs - fromMs) / kPieceMs, 1, kPiecesMax);
     for (qint64 i = 0; i < pieces; ++i) {
         const qint64 startMs = fromMs + (toMs - fromMs) * i / pieces;
         const qint64 endMs = fromMs + (toMs - fromMs) * (i + 1) / pieces;
-        m_recording.measurements.append({key, {startMs, endMs, growthOf(moving, startMs, endMs)}});
+        m_recording.measurements.append({key, {startMs, endMs, growthOf(terms, startMs, endMs)}});
     }
 }
 
-bool Recorder::countWritten(const series::SeriesKey& key, const Trails& ends, qint64& untilMs) {
+void Recorder::addBytes(const series::SeriesKey& key, const Logs& logs, qint64 fromMs, qint64 toMs) {
+    Terms terms;
+    bool hasGrown = false, hasSize = false;
+    for (const auto* log : logs) {
+        hasSize = hasSize || log->bytes >= 0;
+        if (log->ends.stillSinceMs() <= fromMs)
+            continue;
+        hasGrown = true;
+        if (bytesPerWrite(*log) > 0)
+            terms.append({&log->ends, bytesPerWrite(*log)});
+    }
+    if (hasGrown ? !terms.isEmpty() : hasSize)
+        addPieces({Quantity::BytesPerSecond, key.scope, key.entity}, std::move(terms), fromMs, toMs);
+}
+
+void Recorder::countWritten(const series::SeriesKey& key, const Logs& logs, qint64& untilMs) {
     constexpr qint64 kPieceMinMs = 500;
     qint64 firstMs = 0, toMs = m_timeline.nowMs;
-    for (const auto* trail : ends) {
-        firstMs = std::max(firstMs, trail->firstMs());
-        toMs = std::min(toMs, trail->lastMs());
+    for (const auto* log : logs) {
+        firstMs = std::max(firstMs, log->ends.firstMs());
+        toMs = std::min(toMs, log->ends.lastMs());
     }
     if (toMs == 0)
-        return false;
+        return;
     // What a new or recreated partition got before it was first read is not known. That would leave a hole in the
     // lines of the cluster and its brokers with every new topic, so these count the partition from then on.
     const bool isOfFewTopics = key.scope == Scope::Topic || key.scope == Scope::Group;
@@ -160,15 +192,20 @@ bool Recorder::countWritten(const series::SeriesKey& key, const Trails& ends, qi
     else if (isOfFewTopics)
         untilMs = std::max(untilMs, firstMs);
     if (toMs - untilMs < kPieceMinMs)
-        return false;
+        return;
     const qint64 fromMs = std::exchange(untilMs, toMs);
     const bool isWatched =
         toMs - fromMs <= kReadingsApartMaxMs && (m_timeline.breakMs <= fromMs || m_timeline.breakMs >= toMs);
+    Terms ends;
+    ends.reserve(logs.size());
+    for (const auto* log : logs)
+        ends.append({&log->ends});
     if (isWatched)
-        addPieces(key, ends, fromMs, toMs);
+        addPieces(key, std::move(ends), fromMs, toMs);
     else if (firstMs <= fromMs)
         m_recording.measurements.append({key, {fromMs, toMs, growthOf(ends, fromMs, toMs), series::Source::Unwatched}});
-    return isWatched;
+    if (isWatched && key.scope != Scope::Group)
+        addBytes(key, logs, fromMs, toMs);
 }
 
 void Recorder::addLevel(const series::SeriesKey& key, qint64 fromMs, qint64 toMs, double level) {
@@ -179,36 +216,32 @@ void Recorder::addLevel(const series::SeriesKey& key, qint64 fromMs, qint64 toMs
 void Recorder::measure(const BrokersSnapshot& brokers, const TopicsSnapshot& topics, qint64 nowMs) {
     if (m_awaitsPast)
         return;
-    Trails ofCluster;
-    std::map<int, Trails> ofBrokers;
+    Logs ofCluster;
+    std::map<int, Logs> ofBrokers;
     for (const auto& topic : topics.topics) {
         const auto record = m_timeline.topics.find(topic.name);
         if (record == m_timeline.topics.end() || topic.partitions.isEmpty())
             continue;
-        Trails ends;
+        Logs logs;
         for (const auto& partition : topic.partitions) {
             if (partition.id < 0 || partition.id >= record->partitions.size())
                 continue;
-            const Trail* trail = &record->partitions.at(partition.id).ends;
+            const timeline::Log* log = &record->partitions.at(partition.id);
             if (partition.offline() && partition.end < 0)
                 continue;
-            ends.append(trail);
-            ofBrokers[partition.leader].append(trail);
+            logs.append(log);
+            ofBrokers[partition.leader].append(log);
         }
-        if (ends.isEmpty())
+        if (logs.isEmpty())
             continue;
-        const qint64 fromMs = record->countedUntilMs;
-        if (countWritten({Quantity::MessagesPerSecond, Scope::Topic, topic.name}, ends, record->countedUntilMs))
-            addLevel({Quantity::BytesPerSecond, Scope::Topic, topic.name}, fromMs, record->countedUntilMs,
-                     topic.bytesPerSecond);
+        countWritten({Quantity::MessagesPerSecond, Scope::Topic, topic.name}, logs, record->countedUntilMs);
         if (!topic.internal) // What the cluster writes about itself is not the user's traffic.
-            ofCluster += ends;
+            ofCluster += logs;
     }
     countWritten({Quantity::MessagesPerSecond, Scope::Cluster, {}}, ofCluster, m_timeline.countedUntilMs[QString()]);
 
     const qint64 beforeMs = std::exchange(m_measuredMs, nowMs);
     const qint64 fromMs = nowMs - beforeMs <= kBreakMs ? beforeMs : nowMs;
-    addLevel({Quantity::BytesPerSecond, Scope::Cluster, {}}, fromMs, nowMs, topics.bytesPerSecond);
     if (topics.leaderSilent == 0)
         addLevel({Quantity::BytesOnDisk, Scope::Cluster, {}}, fromMs, nowMs, static_cast<double>(topics.bytes));
     for (const auto& broker : brokers.brokers) {
@@ -219,7 +252,6 @@ void Recorder::measure(const BrokersSnapshot& brokers, const TopicsSnapshot& top
         }
         countWritten({Quantity::MessagesPerSecond, Scope::Broker, id}, ofBrokers[broker.id],
                      m_timeline.countedUntilMs[id]);
-        addLevel({Quantity::BytesPerSecond, Scope::Broker, id}, fromMs, nowMs, broker.bytesInPerSecond);
         addLevel({Quantity::BytesOnDisk, Scope::Broker, id}, fromMs, nowMs, static_cast<double>(broker.bytes));
     }
 }

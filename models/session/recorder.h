@@ -6,6 +6,7 @@
 #include "models/session/sparse_backlogs.h"
 #include "models/timeline/timeline.h"
 
+#include <QMap>
 #include <memory>
 
 namespace models::session {
@@ -26,6 +27,8 @@ public:
     void resumeFrom(const timeline::Timeline& past, qint64 nowMs);
     void noteClusterId(const QString& id);
     void noteClockWentBack(qint64 byMs);
+    /// Says that no member comes and goes between two readings, as in a replay of __consumer_offsets.
+    void expectEveryMember() { m_seesEveryMember = true; }
 
     /// `topicId` may be empty.
     void noteEnd(const client::TopicPartition& partition, const QString& topicId, qint64 end,
@@ -39,6 +42,8 @@ public:
     /// As timeline::joinPast().
     void takePast(const timeline::GroupRecord& past);
     void forgetGoneGroups(const GroupsSnapshot& groups);
+    /// Every group that existed at that time has been noted.
+    void noteAllGroupsSeen(qint64 timeMs) { m_allGroupsSeenMs = timeMs; }
     /// Extends the series of the cluster, its brokers and its topics as far as every partition has been read.
     void measure(const BrokersSnapshot& brokers, const TopicsSnapshot& topics, qint64 nowMs);
 
@@ -46,7 +51,13 @@ public:
     Recording take();
 
 private:
-    using Trails = QList<const timeline::Trail*>;
+    /// A part of a series: the growth of the trail, times the factor.
+    struct Term {
+        const timeline::Trail* trail = nullptr;
+        double factor = 1;
+    };
+    using Terms = QList<Term>;
+    using Logs = QList<const timeline::Log*>;
     /// After a longer silence of the whole cluster, such as a computer's sleep, what happened in between is not known.
     static constexpr qint64 kBreakMs = 30'000;
     /// Even a quiet partition or group is read more often than this while Samsa watches it.
@@ -56,28 +67,40 @@ private:
     /// How many of the newest points a trail keeps as they were observed.
     [[nodiscard]] qsizetype observedMax() const;
 
-    /// Adds by how much the trails have grown between the two times.
-    void addPieces(const series::SeriesKey& key, const Trails& trails, qint64 fromMs, qint64 toMs);
-    /// Adds what was written from `untilMs` on, and moves that time as far as all ends are known. Returns whether that
-    /// was a stretch which Samsa has watched.
-    bool countWritten(const series::SeriesKey& key, const Trails& ends, qint64& untilMs);
+    static double growthOf(const Terms& terms, qint64 fromMs, qint64 toMs);
+    /// Adds by how much the terms have grown between the two times.
+    void addPieces(const series::SeriesKey& key, Terms terms, qint64 fromMs, qint64 toMs);
+    /// Adds the messages and bytes that were written from `untilMs` on, and moves that time as far as all ends are
+    /// known. `key` is that of the messages.
+    void countWritten(const series::SeriesKey& key, const Logs& logs, qint64& untilMs);
+    void addBytes(const series::SeriesKey& key, const Logs& logs, qint64 fromMs, qint64 toMs);
     void addLevel(const series::SeriesKey& key, qint64 fromMs, qint64 toMs, double level);
 
     // recorder_groups.cpp
     struct Visit;
+    [[nodiscard]] Visit visitOf(const timeline::GroupRecord& record, const Group& group, qint64 nowMs) const;
     void noteCoordinator(timeline::GroupRecord& record) const;
     void notePartitions(timeline::GroupRecord& record, const Group& group, Visit& visit);
     void noteCommit(timeline::GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen,
                     Visit& visit);
+    /// Notes where a partition that is new to the group ended before the group had it.
+    void noteOldEnd(const QString& group, const GroupPartition& seen, const Visit& visit);
+    /// Returns how many offsets were read.
+    qint64 noteFirstCommit(const QString& group, const timeline::Progress& progress, const GroupPartition& seen,
+                           Visit& visit);
     void noteRun(timeline::GroupRecord& record, const Visit& visit) const;
     void countGroup(timeline::GroupRecord& record, const Group& group, const Visit& visit);
     void countReading(timeline::GroupRecord& record, const Visit& visit);
 
     timeline::Timeline m_timeline;
     SparseBacklogs m_sparseBacklogs;
+    /// By group, for the partitions in which it has not committed yet.
+    QHash<QString, QMap<client::TopicPartition, qint64>> m_oldEnds;
     Recording m_recording;
     bool m_awaitsPast = false;
+    bool m_seesEveryMember = false;
     int m_partitions = 0;
+    qint64 m_allGroupsSeenMs = 0;
     qint64 m_measuredMs = 0; ///< When measure() was last called.
 };
 

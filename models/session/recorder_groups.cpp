@@ -23,6 +23,10 @@ struct Recorder::Visit : Presence {
     bool hasAdvanced = false;
     bool hasGoneBack = false;
     bool isReadingKnown = true; ///< It is known how much was read since the previous one.
+    /// When the group was last known not to read the partitions that are new in this reading, or 0.
+    qint64 absentMs = 0;
+    /// The members whose first commit in some partition covers only messages that were there before them.
+    QSet<QString> readersOfOldMessages = {};
 };
 
 namespace {
@@ -90,16 +94,77 @@ void leaveOut(timeline::Trail& commits, qint64 unread) {
         point.offset += unread;
 }
 
+/// The usual time between the group's commits, or 0 if it is not known.
+qint64 commitsApartMs(const GroupRecord& record) {
+    qint64 apartMs = 0;
+    for (const auto& progress : record.partitions)
+        if (const qint64 ownMs = recentStepsOf(progress.commits, record.resumedMs).apartMs; ownMs > 0)
+            apartMs = apartMs == 0 ? ownMs : std::min(apartMs, ownMs);
+    return apartMs;
+}
+
 /// For how long messages may wait for a commit before they count as not read. Until then, the line of reading waits.
 qint64 commitPatienceMs(const GroupRecord& record) {
     constexpr qint64 kLeastMs = 15'000, kWithoutCommitsMs = 150'000, kMostMs = 10 * 60'000;
     if (record.members.isEmpty() && record.hasProtocol && !record.commitsWithoutMembers(record.nowMs))
         return 0;
-    qint64 apartMs = 0;
-    for (const auto& progress : record.partitions)
-        if (const qint64 ownMs = recentStepsOf(progress.commits, record.resumedMs).apartMs; ownMs > 0)
-            apartMs = apartMs == 0 ? ownMs : std::min(apartMs, ownMs);
+    const qint64 apartMs = commitsApartMs(record);
     return apartMs == 0 ? kWithoutCommitsMs : std::clamp(2 * apartMs, kLeastMs, kMostMs);
+}
+
+/// The commit that ends a stall stands only for the time since the consumer went on, so the line of reading stays at
+/// zero until then. Call this before that commit is noted. Returns false if nothing tells when the consumer went on.
+bool extendStall(const GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen, qint64 beforeMs) {
+    constexpr qint64 kStallMinMs = 45'000;
+    timeline::Trail& reading = progress.reading;
+    const qint64 waitedMs = beforeMs - std::max(progress.commits.stillSinceMs(), progress.clearMs);
+    if (waitedMs < kStallMinMs || reading.isEmpty() || reading.lastMs() >= beforeMs ||
+        waitedMs <= commitPatienceMs(record))
+        return true;
+    qint64 wentOnMs = beforeMs;
+    if (seen.memberId.isEmpty() || seen.memberId == progress.memberId) {
+        const qint64 apartMs = commitsApartMs(record);
+        if (apartMs == 0 && progress.ownerSinceMs < reading.lastMs())
+            return false;
+        wentOnMs = std::min(beforeMs, apartMs > 0 ? record.nowMs - apartMs : progress.ownerSinceMs);
+    }
+    if (wentOnMs > reading.lastMs())
+        reading.note(wentOnMs, reading.last());
+    return true;
+}
+
+/// Whether messages had been waiting in a partition whose commit is still the same.
+bool leavesSomeWaiting(const GroupRecord& record, const Group& group) {
+    return std::ranges::any_of(group.partitions, [&record](const GroupPartition& seen) {
+        const timeline::Progress* before = record.find(seen.partition);
+        return before != nullptr && before->hasCommit && before->lag > 0 && before->commits.last() == seen.committed;
+    });
+}
+
+/// A consumer that starts at the end commits either all its partitions or none of them. So one that has committed old
+/// messages in only some starts at the beginning, and has to read all that its other partitions hold.
+void oweOldMessages(GroupRecord& record, const QSet<QString>& members) {
+    for (timeline::Progress& progress : record.partitions) {
+        if (!progress.hasCommit && progress.lag > 0 && members.contains(progress.memberId))
+            progress.commits.note(record.nowMs, progress.position);
+    }
+}
+
+/// Notes what waits after the commit. The trail of commits is up to date.
+void noteBacklog(timeline::Progress& progress, const GroupPartition& seen, qint64 nowMs) {
+    const bool hasCommit = seen.committed >= 0;
+    const qint64 readFrom = hasCommit ? seen.committed : progress.commits.last();
+    // Only the offsets after a message that the group need not read can all be markers.
+    const bool mayBeMarkers = !seen.lagCertainty.isExact() && (hasCommit || readFrom > seen.position());
+    if (std::min(seen.lag, seen.end - readFrom) <= (mayBeMarkers ? kMarkersMax : 0) && seen.openTransactionAt < 0)
+        progress.clearMs = nowMs;
+    progress.hasCommit = hasCommit;
+    progress.position = seen.position();
+    progress.lag = seen.lag;
+    progress.unreadSinceMs = seen.unreadAtLeast ? 0 : std::max<qint64>(0, seen.unreadSinceMs);
+    progress.unreadTimestampMs = seen.unreadTimestampMs;
+    progress.deletedUnread = seen.deletedUnread;
+    progress.transactionAt = seen.openTransactionAt;
 }
 
 /// Redpanda places groups by another hash than Kafka. So a partition of __consumer_offsets stands for the group's
@@ -147,7 +212,7 @@ Levels levelsOf(const GroupRecord& record, const Group& group) {
     }
     if (isWhole)
         return {group.lag, group.timeLagFigure(record.nowMs)};
-    if (counted.isEmpty())
+    if (std::ranges::none_of(counted, [](const GroupPartition* each) { return each->committed >= 0 || each->lag > 0; }))
         return {};
     Levels levels{0, {0, {}}};
     for (const GroupPartition* each : std::as_const(counted)) {
@@ -189,6 +254,27 @@ void Recorder::noteUnreadGroup(const Group& group, qint64 nowMs) {
     }
 }
 
+Recorder::Visit Recorder::visitOf(const GroupRecord& record, const Group& group, qint64 nowMs) const {
+    Visit visit{{.beforeMs = record.nowMs, .seesEveryMember = m_seesEveryMember}, nowMs};
+    qint64 lastSeenMs = record.partitions.isEmpty() ? record.nowMs : 0;
+    for (const auto& progress : record.partitions) {
+        lastSeenMs = std::max(lastSeenMs, progress.commits.lastMs());
+        visit.stillSinceMs = std::max(visit.stillSinceMs, progress.commits.stillSinceMs());
+        visit.lagBefore += std::max<qint64>(0, progress.lag);
+    }
+    visit.isAfterBreak = lastSeenMs < m_timeline.breakMs || nowMs - lastSeenMs > kReadingsApartMaxMs;
+    // The members of a group that could not be read are not known to have left.
+    visit.isUnread = group.error || (group.partitions.isEmpty() && group.pending);
+    visit.hasJustStarted = record.members.isEmpty() && !group.members.isEmpty();
+    visit.hasHadMembers = !record.members.isEmpty() || !group.members.isEmpty();
+    visit.leavesSomeWaiting = !visit.hasHadMembers && leavesSomeWaiting(record, group);
+    if (record.nowMs == 0 && m_allGroupsSeenMs >= m_timeline.resumedMs)
+        visit.absentMs = m_allGroupsSeenMs;
+    else if (record.fromMs > 0 && !visit.isAfterBreak)
+        visit.absentMs = record.nowMs;
+    return visit;
+}
+
 void Recorder::noteGroup(const Group& group, const timeline::Moment& moment) {
     if (m_awaitsPast)
         return;
@@ -198,18 +284,7 @@ void Recorder::noteGroup(const Group& group, const timeline::Moment& moment) {
     const bool wasUnread = record.readUntilMs == 0 && record.disturbedMs == record.nowMs;
     if (wasUnread ? moment.timeMs < record.nowMs : !moment.isClearlyAfter({record.nowMs, record.slackMs}))
         return;
-    Visit visit{{.beforeMs = record.nowMs}, moment.timeMs};
-    qint64 lastSeenMs = record.partitions.isEmpty() ? record.nowMs : 0;
-    for (const auto& progress : std::as_const(record.partitions)) {
-        lastSeenMs = std::max(lastSeenMs, progress.commits.lastMs());
-        visit.stillSinceMs = std::max(visit.stillSinceMs, progress.commits.stillSinceMs());
-        visit.lagBefore += std::max<qint64>(0, progress.lag);
-    }
-    visit.isAfterBreak = lastSeenMs < m_timeline.breakMs || visit.nowMs - lastSeenMs > kReadingsApartMaxMs;
-    // The members of a group that could not be read are not known to have left.
-    visit.isUnread = group.error || (group.partitions.isEmpty() && group.pending);
-    visit.hasJustStarted = record.members.isEmpty() && !group.members.isEmpty();
-    visit.hasHadMembers = !record.members.isEmpty() || !group.members.isEmpty();
+    Visit visit = visitOf(record, group, moment.timeMs);
 
     record.group = group.id;
     record.nowMs = moment.timeMs;
@@ -250,6 +325,8 @@ void Recorder::notePartitions(GroupRecord& record, const Group& group, Visit& vi
         const GroupPartition& seen = group.partitions[i];
         const auto* log = m_timeline.logOf(seen.partition);
         const bool isSeen = seen.lag >= 0 && seen.lagCertainty.kind < Certainty::Kind::Stale;
+        if (progress.ownerSinceMs == 0)
+            noteOldEnd(record.group, seen, visit);
         if (isSeen) {
             noteCommit(record, progress, seen, visit);
         } else {
@@ -267,11 +344,36 @@ void Recorder::notePartitions(GroupRecord& record, const Group& group, Visit& vi
             (record.isShare && record.membersChangedMs == visit.nowMs))
             progress.ownerSinceMs = visit.nowMs;
     }
+    if (!visit.readersOfOldMessages.isEmpty())
+        oweOldMessages(record, visit.readersOfOldMessages);
     // A member may have committed just before it left.
     if (visit.hasHadMembers || visit.hasGoneBack || group.isReplay)
         record.memberlessMs.clear();
     else if (visit.hasAdvanced && !visit.isAfterBreak)
         appendBounded(record.memberlessMs, visit.nowMs, kMemberlessMax);
+}
+
+void Recorder::noteOldEnd(const QString& group, const GroupPartition& seen, const Visit& visit) {
+    const auto* log = m_timeline.logOf(seen.partition);
+    if (visit.absentMs == 0 || log == nullptr || log->ends.isEmpty())
+        return;
+    if (log->ends.firstMs() <= visit.absentMs || (visit.seesEveryMember && seen.committed < 0))
+        m_oldEnds[group].insert(seen.partition, static_cast<qint64>(log->ends.at(visit.absentMs)));
+}
+
+qint64 Recorder::noteFirstCommit(const QString& group, const timeline::Progress& progress, const GroupPartition& seen,
+                                 Visit& visit) {
+    const auto oldEnds = m_oldEnds.find(group);
+    const qint64 oldEnd = oldEnds != m_oldEnds.end() ? oldEnds->take(seen.partition) : 0;
+    if (seen.committed <= seen.begin)
+        return 0;
+    if (seen.committed <= oldEnd && !seen.memberId.isEmpty())
+        visit.readersOfOldMessages.insert(seen.memberId);
+    // The commit tells how much was read only if there was nothing older to start at.
+    if (!progress.commits.isEmpty() && progress.commits.last() <= seen.begin)
+        return seen.committed - seen.begin;
+    visit.isReadingKnown = false;
+    return 0;
 }
 
 void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, const GroupPartition& seen, Visit& visit) {
@@ -293,11 +395,11 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
     qint64 reached = record.isShare ? finishedUpTo(seen) : seen.committed;
     qint64 read = 0;
     if (commits.isEmpty() || isOfOldTopic || hasCommit != progress.hasCommit) {
-        // A first commit tells how much was read only if there was nothing older to start at.
-        if (hasCommit && !commits.isEmpty() && !isOfOldTopic && from <= seen.begin)
-            read = std::max<qint64>(0, seen.committed - seen.begin);
-        else if (hasCommit && seen.committed > seen.begin)
-            visit.isReadingKnown = false;
+        if (isOfOldTopic) {
+            commits = {};
+            m_oldEnds.remove(record.group);
+        }
+        read = hasCommit ? noteFirstCommit(record.group, progress, seen, visit) : 0;
         commits = {};
     } else if (hasCommit && (seen.position() < progress.position || wasShareReset)) {
         const qint64 before = std::max(from, progress.position);
@@ -322,13 +424,16 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         const qint64 deleted = step.markers + step.expired;
         jump(Jump::Kind::Expired, from + step.markers, step.expired);
         jump(Jump::Kind::Skip, from + deleted, step.skipped);
-        if (step.skipped > 0 || (deleted > 0 && step.read == 0))
+        if (step.read > 0 && !extendStall(record, progress, seen, visit.beforeMs))
+            visit.isReadingKnown = false;
+        if (step.skipped > 0 || step.mayHoldExpired || (deleted > 0 && step.read == 0))
             commits = {};
         else
             leaveOut(commits, deleted);
         read = step.read;
         visit.isReadingKnown = visit.isReadingKnown && from + deleted + step.skipped + read == seen.committed;
         visit.hasAdvanced = true;
+        progress.hasEpoch = progress.hasEpoch && step.read == 0;
     }
     if (!hasCommit)
         commits.note(nowMs, commits.isEmpty() ? seen.end : std::min(commits.last(), seen.end));
@@ -339,16 +444,8 @@ void Recorder::noteCommit(GroupRecord& record, timeline::Progress& progress, con
         read = m_sparseBacklogs.messagesRead(record.group, seen, read);
     if (read > 0)
         progress.reading.note(nowMs, progress.reading.last() + read);
-
-    const qint64 waiting = std::min(seen.lag, seen.end - (hasCommit ? seen.committed : commits.last()));
-    if (waiting <= (seen.lagCertainty.isExact() ? 0 : kMarkersMax) && seen.openTransactionAt < 0)
-        progress.clearMs = nowMs;
-    progress.hasCommit = hasCommit;
-    progress.position = seen.position();
-    progress.lag = seen.lag;
-    progress.unreadSinceMs = seen.unreadAtLeast ? 0 : std::max<qint64>(0, seen.unreadSinceMs);
-    progress.deletedUnread = seen.deletedUnread;
-    progress.transactionAt = seen.openTransactionAt;
+    progress.hasEpoch = progress.hasEpoch || seen.leaderEpoch >= 0;
+    noteBacklog(progress, seen, nowMs);
 }
 
 void Recorder::noteRun(GroupRecord& record, const Visit& visit) const {
@@ -373,13 +470,13 @@ void Recorder::noteRun(GroupRecord& record, const Visit& visit) const {
 }
 
 void Recorder::countGroup(GroupRecord& record, const Group& group, const Visit& visit) {
-    Trails ends;
+    Logs logs;
     for (const auto& progress : std::as_const(record.partitions))
         if (const auto* log = m_timeline.logOf(progress.partition))
-            ends.append(&log->ends);
-    if (ends.isEmpty())
+            logs.append(log);
+    if (logs.isEmpty())
         return;
-    countWritten(timeline::Timeline::writtenKey(record.group), ends, record.writtenUntilMs);
+    countWritten(timeline::Timeline::writtenKey(record.group), logs, record.writtenUntilMs);
     countReading(record, visit);
     if (visit.isAfterBreak || visit.isUnread || !hasLagToDraw(group))
         return;
@@ -389,8 +486,8 @@ void Recorder::countGroup(GroupRecord& record, const Group& group, const Visit& 
     // group that keeps up is past them after two commits.
     constexpr qint64 kFirstCommitsMs = 12'000, kSurprisingMs = 60'000;
     qint64 firstLookMs = record.fromMs;
-    for (const timeline::Trail* each : std::as_const(ends))
-        firstLookMs = std::max(firstLookMs, each->firstMs()); // Its topic may have been created again.
+    for (const timeline::Log* log : std::as_const(logs))
+        firstLookMs = std::max(firstLookMs, log->ends.firstMs()); // Its topic may have been created again.
     const bool mayBeOldEvents =
         !record.members.isEmpty() && visit.nowMs - firstLookMs < kFirstCommitsMs && behind.value > kSurprisingMs;
     if (behind.certainty.isUpperBound() && !mayBeOldEvents)
@@ -408,8 +505,8 @@ void Recorder::countReading(GroupRecord& record, const Visit& visit) {
     // committed, has had nothing to read, or has been silent for too long.
     const qint64 patienceMs = commitPatienceMs(record);
     qint64 fromMs = record.readUntilMs, toMs = visit.nowMs;
-    Trails all;
-    QMap<QString, Trails> byTopic;
+    Terms all;
+    QMap<QString, Terms> byTopic;
     for (auto& progress : record.partitions) {
         timeline::Trail& reading = progress.reading;
         const bool isWaiting = progress.lag > 0 && progress.clearMs < visit.nowMs;
@@ -423,16 +520,16 @@ void Recorder::countReading(GroupRecord& record, const Visit& visit) {
             reading.points.removeFirst();
         fromMs = std::max(fromMs, reading.firstMs());
         toMs = std::min(toMs, reading.lastMs());
-        all.append(&reading);
-        byTopic[progress.partition.topic].append(&reading);
+        all.append({&reading});
+        byTopic[progress.partition.topic].append({&reading});
     }
     if (toMs <= fromMs)
         return;
     record.readUntilMs = toMs;
     addPieces(m_timeline.readKey(record.group), all, fromMs, toMs);
     if (byTopic.size() > 1)
-        for (const auto& [topic, trails] : byTopic.asKeyValueRange())
-            addPieces(m_timeline.readKey(record.group, topic), trails, fromMs, toMs);
+        for (const auto& [topic, terms] : byTopic.asKeyValueRange())
+            addPieces(m_timeline.readKey(record.group, topic), terms, fromMs, toMs);
 }
 
 void Recorder::takePast(const GroupRecord& past) {
@@ -450,8 +547,10 @@ void Recorder::forgetGoneGroups(const GroupsSnapshot& groups) {
     m_timeline.groups.removeIf([&](const auto& it) {
         const bool isOld = m_timeline.nowMs - it->nowMs > kUnlistedMaxMs;
         const bool isGone = !listed.contains(it.key()) && (groups.completeness.isExact() || isOld);
-        if (isGone)
+        if (isGone) {
             m_sparseBacklogs.forget(it.key());
+            m_oldEnds.remove(it.key());
+        }
         return isGone;
     });
 }

@@ -1,6 +1,7 @@
 // The columns of the topic list, and the data that only they need.
 #include "models/backup/keep_copy.h"
 #include "models/changes/batch_change.h"
+#include "models/series/levelling.h"
 #include "models/series/metrics_store.h"
 #include "models/session/cluster_session.h"
 #include "models/topics/alter_config.h"
@@ -150,7 +151,7 @@ QList<double> TopicsPage::recent(const QString& topic) const {
     const qint64 from = to - kRecentColumns * step;
     QList<double> values(kRecentColumns, models::series::kGap);
     double most = 0;
-    for (const auto& bucket : series->cut(from, to, kRecentColumns)) {
+    for (const auto& bucket : models::series::levelled(series->cut(from, to, kRecentColumns))) {
         if (bucket.isGap())
             continue;
         values[(bucket.startMs - from) / step] = bucket.mean;

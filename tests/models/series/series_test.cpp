@@ -1,3 +1,4 @@
+#include "models/series/levelling.h"
 #include "tests/models/series/recording.h"
 #include "tests/support/test_registry.h"
 
@@ -94,16 +95,24 @@ private slots:
             QCOMPARE(kTiers.at(i).stepMs % kTiers.at(i - 1).stepMs, 0);
     }
 
-    void ratesNeverSpike() {
-        constexpr qint64 second = 1'000'000'000;
-        RateMeter meter;
-        QVERIFY(std::isnan(meter.update(1'000'000, 0)));
-        QCOMPARE(meter.update(1'000'500, second), 500.0);
-        QVERIFY(std::isnan(meter.update(10, 2 * second))); // the topic was made anew
-        QCOMPARE(meter.update(110, 3 * second), 100.0);
-        QVERIFY(std::isnan(meter.update(kGap, 4 * second)));
-        QVERIFY(std::isnan(meter.update(500, 5 * second))); // a reading after a miss starts over
-        QVERIFY(std::isnan(meter.update(600, 5 * second))); // no time went by
+    void aSlowSteadyLineIsLevelAndItsSilenceStaysEmpty() {
+        // A message comes every 20 seconds, except in the third quarter of an hour, which ends with a burst.
+        const auto messagesOf = [](int i) { return i == 539 ? 100 : 0.2 * (i / 180 != 2 && i % 4 == 0); };
+        const auto columns = levelled(cutOf(piecesOf(0, 720, 5000, messagesOf), 0, kHourMs, 720));
+        QCOMPARE(columns.size(), 720);
+        for (int i = 0; i < 720; ++i) {
+            if (i < 357 || i >= 540)
+                QVERIFY2(std::abs(columns[i].mean - 0.05) < 0.004, qPrintable(QString::number(i)));
+            else
+                QCOMPARE(columns[i].mean, i == 539 ? 100.0 : 0.0);
+        }
+    }
+
+    void aFewSingleMessagesAreNotLevelled() {
+        const auto messagesOf = [](int i) { return i % 50 == 7 ? 0.2 : 0; };
+        const auto columns = levelled(cutOf(piecesOf(0, 180, 5000, messagesOf), 0, 15 * kMinuteMs, 180));
+        QCOMPARE(columns[57].mean, 0.2);
+        QCOMPARE(columns[58].mean, 0.0);
     }
 
     void theStoreDropsWhatOverlaps() {

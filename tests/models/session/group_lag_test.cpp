@@ -128,6 +128,42 @@ private slots:
         QCOMPARE(group.lagFigure(), (Figure{0, {}}));
     }
 
+    void aConsumerThatRetriesTheFirstMessageOfAQuietPartitionIsStuck() {
+        for (const bool areMessagesOld : {false, true}) {
+            LagScene scene;
+            scene.ends = areMessagesOld ? std::array<qint64, 2>{5, 5} : std::array<qint64, 2>{0, 0};
+            const auto assignment = std::exchange(scene.assignment, {});
+            scene.poll(10);
+            scene.assignment = assignment;
+            scene.poll(2);
+            scene.ends = {5, areMessagesOld ? 5 : 1};
+            scene.commits[0] = 5;
+            scene.poll(160);
+            QVERIFY(scene.cause() == diagnosis::Cause::Stuck);
+            QCOMPARE_GT(scene.peak(series::Quantity::TimeBehind), 150'000);
+        }
+    }
+
+    void aConsumerThatStartedAtTheEndOwesNoOldMessages() {
+        LagScene scene;
+        scene.ends = {5, 5};
+        const auto assignment = std::exchange(scene.assignment, {});
+        scene.poll(10);
+        scene.assignment = assignment;
+        scene.ends[0] = 6; // This arrives before Samsa has seen the member.
+        scene.poll(2);
+        scene.commits[0] = 6;
+        scene.poll(200);
+        QVERIFY(!isAlarming(scene.cause()));
+    }
+
+    void aGroupThatMayOweEverythingIsNotChartedAsUpToDate() {
+        LagScene scene;
+        scene.ends = {0, 5};
+        scene.poll(30);
+        QCOMPARE(scene.peak(series::Quantity::TimeBehind), -1);
+    }
+
     void aGroupWithoutMembersStillOwesItsUncommittedPartitions() {
         LagScene scene;
         scene.assignment = {};
@@ -403,8 +439,24 @@ private slots:
         LagScene scene;
         scene.ends = {1000, 0};
         scene.commits = {0, -1};
-        const auto group = scene.poll();
-        QCOMPARE(group.timeLagFigure(scene.nowMs), (Figure{3'601'000, {}}));
+        // A consumer that keeps up with a backfill would look the same at first.
+        scene.poll();
+        const Figure first = scene.snapshot.groups.first().timeLagFigure(scene.nowMs);
+        QCOMPARE(first.value, 3'601'000);
+        QVERIFY(first.certainty.kind == Certainty::Kind::AtMost);
+        const auto group = scene.poll(60);
+        QCOMPARE(group.timeLagFigure(scene.nowMs), (Figure{3'661'000, {}}));
+    }
+
+    void aMessageWithAnOldTimestampHasWaitedOnlySinceItArrived() {
+        LagScene scene;
+        scene.ends = scene.commits = {10, 0};
+        scene.poll(30);
+        scene.ends[0] = 15;
+        const auto group = scene.poll(10);
+        QCOMPARE(group.timeLagFigure(scene.nowMs), (Figure{10'000, {}}));
+        QCOMPARE(group.partitions.first().unreadTimestampMs, LagScene::kStartMs - 3'600'000);
+        QCOMPARE_LE(scene.peak(series::Quantity::TimeBehind), 10'001);
     }
 
     void aStaleLagInTimeDoesNotGrow() {

@@ -1,6 +1,7 @@
 // What the recorder makes of awkward answers. The simulated week covers the ordinary ones.
 #include "models/series/history.h"
 #include "models/session/clock_watch.h"
+#include "models/session/current_rate.h"
 #include "models/session/recorder.h"
 #include "models/timeline/timeline_store.h"
 #include "tests/support/test_registry.h"
@@ -22,7 +23,7 @@ struct Rig {
         recorder.noteEnd(partition, topicId, end, moment);
         session::TopicsSnapshot topics;
         topics.topics.emplaceBack().name = partition.topic;
-        topics.topics[0].partitions = {{0, 1, {1}, {1}, begin, end}};
+        topics.topics[0].partitions = {{0, 1, {1}, {1}, begin, end, bytes}};
         topics.rowOfName.insert(partition.topic, 0);
         recorder.noteTopics(topics, moment.timeMs);
         recorder.measure({}, topics, moment.timeMs);
@@ -80,11 +81,24 @@ struct Rig {
         return all;
     }
 
+    [[nodiscard]] double rate() const {
+        return session::currentRate(recorder.timeline().logOf(partition)->ends, recorder.timeline().resumedMs);
+    }
+    /// One message arrives every 20 seconds, and is read at once.
+    void trickle(int seconds) {
+        for (int second = 0; second < seconds; ++second) {
+            nowMs += 1000;
+            committed = end += nowMs % 20'000 == 0 ? 1 : 0;
+            poll();
+        }
+    }
+
     session::Recorder recorder;
     series::MetricsStore store;
     client::TopicPartition partition{u"orders"_s, 0};
     QString topicId = u"first"_s;
     qint64 nowMs = 1'800'000'000'000, begin = 0, end = 0, committed = 0;
+    qint64 bytes = -1;
     qint64 markers = 0; ///< Offsets after the commit that are known to be no messages.
     int epoch = -1;
     bool hasMember = true, hasProtocol = true;
@@ -230,6 +244,85 @@ private slots:
         }
     }
 
+    void aConsumerThatCrashesBetweenTwoPollsSkipsNothing() {
+        for (const bool namesEpochs : {false, true}) {
+            Rig rig;
+            rig.epoch = namesEpochs ? 3 : -1;
+            rig.poll();
+            rig.run(60, 100);
+            rig.hasMember = false;
+            rig.epoch = -1;
+            rig.run(40, 0);
+            rig.committed += 300;
+            rig.run(40, 0);
+            // Only the commit of a group whose consumers name epochs is certainly a tool's.
+            QCOMPARE(rig.jumps(), namesEpochs ? (Jumps{{Jump::Kind::Skip, 300}}) : Jumps());
+        }
+    }
+
+    void readingAfterAStallIsNotDrawnIntoIt() {
+        for (const int secondsBefore : {0, 60}) { // Without the first, the time between its commits is not known.
+            Rig rig;
+            rig.poll();
+            rig.run(secondsBefore, 100);
+            rig.run(300, 0);
+            const qint64 wentOnMs = rig.nowMs;
+            rig.run(120, 1000);
+            QCOMPARE(series::totalOf(rig.pieces(Quantity::ReadPerSecond), wentOnMs - 290'000, wentOnMs).amount, 0.0);
+            QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 1001);
+            QVERIFY(secondsBefore == 0 || rig.total(Quantity::ReadPerSecond) == rig.committed);
+        }
+    }
+
+    void aSlowTopicHasASteadyRateUntilItStops() {
+        Rig rig;
+        rig.trickle(60);
+        for (int second = 0; second < 900; ++second) {
+            rig.trickle(1);
+            QCOMPARE(rig.rate(), 0.05);
+        }
+        rig.nowMs += 35'000; // Samsa is restarted.
+        ++rig.end;
+        rig.trickle(1);
+        QVERIFY(rig.rate() > 0.04 && rig.rate() < 0.06);
+        for (int second = 0; second < 70; ++second) {
+            rig.nowMs += 1000;
+            rig.poll();
+        }
+        QCOMPARE(rig.rate(), 0.0);
+    }
+
+    void aTopicThatGrewDuringALongBreakIsNotCalledIdleAtOnce() {
+        Rig rig;
+        rig.trickle(100);
+        rig.nowMs += 3'600'000;
+        rig.end += 180;
+        rig.trickle(10);
+        QVERIFY(std::isnan(rig.rate()));
+        rig.trickle(60);
+        QVERIFY(rig.rate() > 0.04 && rig.rate() < 0.06);
+    }
+
+    void bytesFollowTheMessagesHoweverSizesAreRead() {
+        Rig rig;
+        rig.end = 1000;
+        rig.bytes = 12'000;
+        rig.poll();
+        for (const int seconds : {15, 15, 1, 15, 2, 15, 15, 15}) {
+            rig.run(seconds - 1, 0);
+            rig.bytes = 12 * (rig.end + 100);
+            rig.run(1, 0);
+        }
+        QCOMPARE(qRound(rig.peak(Quantity::BytesPerSecond)), 1200);
+        QCOMPARE(rig.total(Quantity::BytesPerSecond), 12 * (rig.end - 1000));
+        for (int i = 0; i < 8; ++i) { // The messages become ten times as large.
+            rig.run(14, 0);
+            rig.bytes += 120LL * 1500;
+            rig.run(1, 0);
+        }
+        QCOMPARE(qRound(rig.pieces(Quantity::BytesPerSecond).last().value()), 12'000);
+    }
+
     void aShortJobIsReadingOnceItHasARhythm() {
         Rig rig;
         rig.hasMember = false;
@@ -306,6 +399,19 @@ private slots:
         rig.begin = rig.committed + 520;
         rig.committed = rig.begin + 20;
         rig.run(60, 10);
+        QCOMPARE(rig.jumps(), (Jumps{{Jump::Kind::Expired, 520}}));
+        QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 20);
+    }
+
+    void aJumpCountsAlthoughRetentionHasMovedOnSince() {
+        Rig rig;
+        rig.poll();
+        rig.run(100, 10);
+        rig.begin = rig.committed + 520;
+        rig.run(4, 0);
+        rig.committed = rig.begin + 50;
+        rig.begin += 400;
+        rig.run(1, 0);
         QCOMPARE(rig.jumps(), (Jumps{{Jump::Kind::Expired, 520}}));
         QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 20);
     }
