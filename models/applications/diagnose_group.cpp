@@ -198,6 +198,16 @@ Result<operations::Section> keysSection(const operations::Context& context, cons
     return record.section;
 }
 
+/// Whether the age of the oldest unread message is all that a minute of watching would tell. A group that commits
+/// nothing takes longer than that to judge, unless it has lost its members or something holds it up.
+bool isAgeAllThereIs(const Diagnosis& found, const diagnosis::History& history) {
+    constexpr qint64 kObstaclesSeenMs = 20'000;
+    const auto isHeldUp = [](const auto& each) { return each.transactionAt >= 0 || each.log.leader.downSinceMs > 0; };
+    return found.watchedMs >= kObstaclesSeenMs && found.first().figures.contains(u"oldestUnreadMs") &&
+           history.runs.isEmpty() && history.departed.isEmpty() && history.rebalancingSinceMs == 0 &&
+           (!history.members.isEmpty() || !history.hasProtocol) && std::ranges::none_of(history.partitions, isHeldUp);
+}
+
 Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments, operations::Context& context) {
     // The longer one stays below the minute after which assistants commonly give up on a tool.
     constexpr qint64 kWatchMinMs = 10'000, kWatchMaxMs = 55'000;
@@ -226,7 +236,7 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
         const Diagnosis found = diagnose(history, topic);
         const bool isFine = found.cause() == Cause::None || found.cause() == Cause::Harmless;
         return isAlarming(found.cause()) || (found.cause() == Cause::None && found.lag.value <= 0) ||
-               (isFine && found.watchedMs >= kWatchMaxMs);
+               (isFine && found.watchedMs >= kWatchMaxMs) || isAgeAllThereIs(found, history);
     };
     auto* observer = TRY(context.backend<session::Observer>());
     const auto history = TRY(diagnosis::watchGroup(*observer, context.cluster().config, group, extend, isEnough));

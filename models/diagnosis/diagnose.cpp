@@ -119,9 +119,11 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
     case Remainder::Unseen:
         return {Cause::Unknown, Text::tr("The lag of %1 is not known.").arg(names), history.problem};
     case Remainder::Uncommitted:
-        return {Cause::Unknown, Text::tr("Nothing is committed in %1.").arg(names),
+        return {Cause::Unknown,
+                Text::tr("Nothing is committed in %1.").arg(names),
                 Text::tr("Samsa sees progress only through commits. The consumers may have started at the end, or may "
-                         "store their offsets elsewhere.")};
+                         "store their offsets elsewhere."),
+                {{u"reason"_s, u"uncommitted"_s}}};
     case Remainder::Silent: {
         QString evidence = Text::tr("Nothing has been committed in %1 for %2.")
                                .arg(client::partitionName(first.partition), spanText(stillMs(history, first)));
@@ -278,6 +280,30 @@ void conclude(Examination& examination, const QList<Reader>& readers) {
                                  Text::tr("The unread messages have only just arrived.")}};
 }
 
+/// Where Samsa knows little of the group's past, the age of its oldest unread message says the most.
+void nameOldestUnread(Examination& examination) {
+    constexpr qint64 kOlderThanWatchMs = 60'000, kTwoCommitsMs = 10'000;
+    const History& history = examination.history;
+    Finding& finding = examination.findings.first();
+    const bool isUnknown = finding.cause == Cause::Unknown;
+    const qint64 watchedMs = history.nowMs - watchedFromMs(history);
+    // A consumer that keeps up with old events passes them at its next commit.
+    if (isUnknown ? !history.members.isEmpty() && watchedMs < kTwoCommitsMs
+                  : !isAlarming(finding.cause) || finding.sinceMs > 0)
+        return;
+    qint64 oldestMs = 0;
+    for (const auto* each : examination.waiting(examination.reported(examination.all())))
+        if (each->hasCommit && each->unreadSinceMs > 0 && (isUnknown || finding.partitions.contains(each->partition)))
+            oldestMs = std::max(oldestMs, history.nowMs - each->unreadSinceMs);
+    if (oldestMs < watchedMs + kOlderThanWatchMs)
+        return;
+    QString lead = Text::tr("The oldest unread message is %1 old.").arg(roundSpanText(oldestMs));
+    finding.figures.insert(u"oldestUnreadMs"_s, oldestMs);
+    if (isUnknown)
+        std::swap(lead, finding.sentence);
+    finding.evidence = (lead + u' ' + finding.evidence).trimmed();
+}
+
 QList<MemberLag> lagByMember(const Examination& examination) {
     if (examination.history.isShare)
         return {};
@@ -317,7 +343,11 @@ Figure lagFigureOf(const History& history, const Partitions& partitions) {
 void measureGroup(const Examination& examination, const QList<Reader>& readers, Diagnosis& diagnosis) {
     const History& history = examination.history;
     const Partitions all = examination.reported(examination.all());
-    const qint64 fromMs = std::max(watchedFromMs(history), history.nowMs - 30'000);
+    constexpr qint64 kRecentMs = 30'000, kOfSlowTopicsMs = 5 * 60'000;
+    constexpr double kSlowPerSecond = 0.5;
+    const bool isSlow = writeRate(all, history.nowMs - kOfSlowTopicsMs, history.nowMs) < kSlowPerSecond &&
+                        writeRate(all, history.nowMs - kRecentMs, history.nowMs) < kSlowPerSecond;
+    const qint64 fromMs = std::max(watchedFromMs(history), history.nowMs - (isSlow ? kOfSlowTopicsMs : kRecentMs));
     if (history.nowMs - fromMs < 3000 || history.lag.certainty.kind >= Certainty::Kind::Stale)
         return;
     diagnosis.writtenPerSecond = writeRate(all, fromMs, history.nowMs);
@@ -379,6 +409,7 @@ Diagnosis diagnose(const History& history, const QString& topic) {
     std::ranges::stable_partition(examination.findings,
                                   [&](const Finding& each) { return !isLeftOver(history, each); });
     conclude(examination, readers);
+    nameOldestUnread(examination);
     nameRecentJumps(examination);
     findExpired(examination);
 

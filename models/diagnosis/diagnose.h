@@ -13,7 +13,7 @@ namespace models::diagnosis {
 /// With a topic, only what concerns that topic is reported.
 Diagnosis diagnose(const History& history, const QString& topic = {});
 
-/// Puts an open problem of expired messages first, if the group's history does not show that loss: the offsets that
+/// Adds an open problem of expired messages, as far as the group's history does not show that loss: the offsets that
 /// were passed may be gone, like the group itself.
 void addRecordedLoss(Diagnosis& diagnosis, const problems::Problem& loss);
 

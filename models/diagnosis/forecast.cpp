@@ -54,7 +54,11 @@ std::optional<qint64> expiryMs(const History& history, const PartitionHistory& p
     if (retention.ms >= 0) {
         if (partition.unreadSinceMs == 0)
             return std::nullopt;
-        consider(static_cast<double>(retention.ms - (history.nowMs - partition.unreadSinceMs)) / 1000, unread);
+        // Retention goes by timestamps, so messages that arrive with old ones expire sooner.
+        const qint64 datedMs = partition.unreadTimestampMs > 0
+                                   ? std::min(partition.unreadTimestampMs, partition.unreadSinceMs)
+                                   : partition.unreadSinceMs;
+        consider(static_cast<double>(retention.ms - (history.nowMs - datedMs)) / 1000, unread);
     }
     if (retention.bytes >= 0) {
         if (partition.log.bytesPerOffset <= 0 || history.nowMs - partition.log.ends.firstMs() < 5000)
@@ -66,28 +70,51 @@ std::optional<qint64> expiryMs(const History& history, const PartitionHistory& p
     return earliestMs;
 }
 
-/// When Kafka forgets the offsets of a group without members. Its next consumer then starts at auto.offset.reset,
-/// which by default passes over everything that waits.
-std::optional<Estimate> forecastForgetting(const Examination& examination) {
-    constexpr qint64 kDefaultRetentionMs = 7 * 86'400'000LL;
-    const History& history = examination.history;
-    if (!history.members.isEmpty() || history.isShare ||
-        std::ranges::count(examination.findings, Cause::NoMembers, &Finding::cause) == 0)
-        return std::nullopt;
-    // The time runs from when the last member left, or from the last commit of consumers that do not join.
-    qint64 idleFromMs = history.departed.isEmpty() ? history.fromMs : history.departed.last().leftMs;
+/// Between which times a group without members was last active. Kafka keeps its offsets from then on.
+std::pair<qint64, qint64> lastActiveMs(const History& history, const Partitions& behind) {
+    qint64 latestMs = history.departed.isEmpty() ? history.fromMs : history.departed.last().leftMs;
     if (!history.hasProtocol && !history.runs.isEmpty())
-        idleFromMs = history.runs.last().toMs;
-    const bool wasSeen = idleFromMs != history.fromMs && idleFromMs != history.resumedMs;
+        latestMs = history.runs.last().toMs;
+    if (latestMs != history.fromMs && latestMs != history.resumedMs)
+        return {latestMs, latestMs};
+    // It was still active at about the time when its oldest unread message was written, or later.
+    qint64 earliestMs = latestMs;
+    for (const auto* each : behind)
+        if (each->hasCommit && each->unreadSinceMs > 0)
+            earliestMs = std::min(earliestMs, each->unreadSinceMs);
+    return {earliestMs, latestMs};
+}
+
+/// When Kafka forgets the offsets of a group without members, if that may come before messages expire in `messagesMs`,
+/// which is -1 for never. Its next consumer then starts at auto.offset.reset, which by default passes over everything
+/// that waits.
+std::optional<Estimate> forecastForgetting(const Examination& examination, const Partitions& behind,
+                                           qint64 messagesMs) {
+    constexpr qint64 kDefaultRetentionMs = 7 * 86'400'000LL, kSameMomentMs = 1000;
+    const History& history = examination.history;
+    const auto isPausing = [&](const auto* each) { return examination.verdictOf(each).cause == Cause::Harmless; };
+    if (!history.members.isEmpty() || history.isShare || history.commitsWithoutMembers(history.nowMs) ||
+        std::ranges::all_of(behind, isPausing))
+        return std::nullopt;
     const bool isKnown = history.offsetsRetentionMs > 0;
-    const qint64 leftMs = idleFromMs + (isKnown ? history.offsetsRetentionMs : kDefaultRetentionMs) - history.nowMs;
+    const qint64 keptMs = isKnown ? history.offsetsRetentionMs : kDefaultRetentionMs;
+    const auto [firstMs, lastMs] = lastActiveMs(history, behind);
+    const qint64 earliestMs = std::max<qint64>(0, firstMs + keptMs - history.nowMs);
+    const qint64 latestMs = lastMs + keptMs - history.nowMs;
+    if ((messagesMs >= 0 && messagesMs + kSameMomentMs < earliestMs) || (latestMs <= 0 && !isKnown))
+        return std::nullopt;
     const QString detail = isKnown ? Text::tr("Kafka then forgets the group's offsets.")
                                    : Text::tr("By default, Kafka then forgets the group's offsets.");
-    if (leftMs <= 0)
-        return isKnown ? std::optional(Estimate{Estimate::Kind::Within, 0, -1, Text::tr("At any moment"), detail})
-                       : std::nullopt;
-    return Estimate{Estimate::Kind::Within, wasSeen ? leftMs : 0, leftMs,
-                    (wasSeen ? Text::tr("in about %1") : Text::tr("within %1")).arg(roundSpanText(leftMs)), detail};
+    if (latestMs <= 0)
+        return Estimate{Estimate::Kind::Within, 0, -1, Text::tr("At any moment"), detail};
+    const bool wasSeen = lastMs != history.fromMs && lastMs != history.resumedMs;
+    // The bound must not hide messages that expire well before it.
+    if (!wasSeen && messagesMs >= 0 && messagesMs < latestMs * 9 / 10 && earliestMs == 0)
+        return std::nullopt;
+    QString text = (wasSeen ? Text::tr("in about %1") : Text::tr("within %1")).arg(roundSpanText(latestMs));
+    if (earliestMs > 0 && roundSpanText(earliestMs) != roundSpanText(latestMs))
+        text = Text::tr("in %1 to %2").arg(roundSpanText(earliestMs), roundSpanText(latestMs));
+    return Estimate{Estimate::Kind::Within, earliestMs, latestMs, text, detail};
 }
 
 bool isUnlimited(const PartitionHistory* partition) {
@@ -194,11 +221,15 @@ Estimate forecastExpiry(const Examination& examination, const QList<Reader>& rea
         return {Estimate::Kind::Within, 0, -1, Text::tr("At any moment"),
                 Text::tr("Unread messages in %1 are past the retention limit.")
                     .arg(client::partitionName(first->partition))};
+    const auto forgetting = forecastForgetting(examination, behind, earliestMs);
+    if (forgetting && (!isUnknown || history.offsetsRetentionMs > 0)) {
+        if (isUnknown && forgetting->latestMs > 0) // Messages may expire at any time before that.
+            return {Estimate::Kind::Within, 0, forgetting->latestMs,
+                    Text::tr("within %1").arg(roundSpanText(forgetting->latestMs)), forgetting->detail};
+        return *forgetting;
+    }
     if (isUnknown)
         return unknownEstimate({});
-    if (const auto forgetting = forecastForgetting(examination);
-        forgetting && (first == nullptr || forgetting->latestMs < earliestMs))
-        return *forgetting;
     // The partitions in which the group keeps up may have limits, so the detail names those that have none.
     if (!behind.isEmpty() && std::ranges::all_of(behind, isUnlimited))
         return {.kind = Estimate::Kind::Never,

@@ -66,11 +66,24 @@ bool needsDiagnosis(const Hearing& hearing, const GroupRecord& record) {
     });
 }
 
+/// Whether a member has been silent for about as long as it takes to count as stuck.
+bool isAboutToStall(const GroupRecord& record) {
+    constexpr qint64 kFromMs = 50'000, kUntilMs = 110'000;
+    return std::ranges::any_of(record.partitions, [&record](const Progress& progress) {
+        const qint64 waitedMs = record.nowMs - standingSinceMs(progress);
+        return !progress.memberId.isEmpty() && hasWaitingMessages(record, progress) && waitedMs >= kFromMs &&
+               waitedMs <= kUntilMs;
+    });
+}
+
 /// The longer a group has stayed the same, and the more groups need watching, the more rarely it is diagnosed.
 qint64 diagnosisIntervalMs(const GroupRecord& record, bool hasProblem, qsizetype watchedGroups) {
     constexpr qint64 kLeastMs = 5000, kWithProblemMs = 10'000, kCrowdedMs = 30'000, kMostMs = 60'000;
     constexpr qint64 kMsForEachGroup = 100;
     constexpr qint64 kPartOfSameness = 20;
+    constexpr qint64 kBeforeStallMs = 3000;
+    if (!hasProblem && isAboutToStall(record))
+        return std::clamp<qint64>(watchedGroups * kMsForEachGroup / 10, kBeforeStallMs, kCrowdedMs);
     qint64 changedMs = std::max(record.membersChangedMs, record.disturbedMs);
     for (const Progress& progress : record.partitions) {
         const bool isWaiting = hasWaitingMessages(record, progress);

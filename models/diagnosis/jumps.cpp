@@ -2,7 +2,7 @@
 // either.
 #include "models/diagnosis/examination.h"
 
-#include "models/client/admin_types.h"
+#include "models/client/partition_names.h"
 #include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/text.h"
 #include "models/problems/problem.h"
@@ -55,6 +55,47 @@ NextStep retentionStep(const QString& topic) {
             {u"topic"_s, u"describe"_s, topic}};
 }
 
+bool isTooSlow(const Finding& finding) {
+    return finding.cause >= Cause::SlowMember && finding.cause <= Cause::TooSlow;
+}
+
+/// Sets the count of a loss, and its sentence. `progress` is the finding about how the group reads.
+void countLoss(Finding& loss, const Finding& progress, qint64 lost, Certainty::Kind certainty) {
+    loss.figures = {{u"lost"_s, lost}, {u"isLowerBound"_s, certainty == Certainty::Kind::AtLeast}};
+    if (certainty == Certainty::Kind::AtLeast)
+        loss.sentence =
+            Text::tr("At least %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
+    else if (certainty == Certainty::Kind::AtMost)
+        loss.sentence =
+            Text::tr("Up to %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
+    else
+        loss.sentence = Text::tr("%Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
+    if (isTooSlow(progress))
+        loss.sentence.prepend(Text::tr("The group is too slow, and is losing messages.") + u' ');
+}
+
+/// Puts the loss first. Nothing after it may call the group's state harmless.
+void putLossFirst(QList<Finding>& findings, Finding loss) {
+    for (Finding& each : findings)
+        if (each.cause == Cause::Harmless)
+            each.next = {};
+    // A longer retention only postpones the losses of a group that is too slow.
+    if (findings.first().cause == Cause::TooSlow)
+        loss.next = findings.first().next;
+    findings.prepend(std::move(loss));
+}
+
+/// Whether the group may have lost more, before Samsa watched it or during a break.
+bool mayHaveLostMore(const History& history, const Partitions& affected, const QList<Jump>& jumps) {
+    if (jumps.isEmpty())
+        return false;
+    const qint64 watchedMs = watchedFromMs(history);
+    return std::ranges::any_of(affected, [&](const auto* each) {
+        return jumps.last().timeMs - watchedMs < kJumpShownMs &&
+               (each->clearMs < watchedMs || jumps.last().timeMs <= watchedMs);
+    });
+}
+
 } // namespace
 
 qint64 lastMoveByHandMs(const History& history) {
@@ -83,40 +124,44 @@ void findExpired(Examination& examination) {
     if (affected.isEmpty())
         return;
     const QString names = Examination::namesOf(affected);
-    // Offsets include transaction markers and the gaps of compaction. What expired during a break cannot be counted.
-    const bool spansBreak = history.resumedMs > history.fromMs && !jumps.isEmpty() &&
-                            jumps.last().timeMs - history.resumedMs < kJumpShownMs;
-    const QString sentence =
-        spansBreak ? Text::tr("At least %Ln message(s) were deleted before the group read them.", nullptr, plural(lost))
-                   : Text::tr("Up to %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
     examination.add(
         {.cause = Cause::Expired,
-         .sentence = sentence,
          .evidence = jumps.isEmpty()
                          ? Text::tr("In %1, the committed offset is before the oldest remaining message.").arg(names)
                          : Text::tr("The group has jumped over deleted messages in %1, most recently at %2.")
                                .arg(names, momentText(jumps.first().timeMs, history.nowMs)),
-         .figures = {{u"lost"_s, lost}},
          .next = retentionStep(affected.first()->partition.topic),
          .sinceMs = jumps.isEmpty() ? 0 : jumps.last().timeMs},
         affected);
-    std::ranges::rotate(examination.findings, std::prev(examination.findings.end()));
+    Finding loss = examination.findings.takeLast();
+    // Offsets include transaction markers and the gaps of compaction, and then so does the lag.
+    const bool hasGaps = history.lag.certainty.kind == Certainty::Kind::AtMost;
+    const Certainty::Kind ofOffsets = hasGaps ? Certainty::Kind::AtMost : Certainty::Kind::Exact;
+    countLoss(loss, examination.findings.first(), lost,
+              mayHaveLostMore(history, affected, jumps) ? Certainty::Kind::AtLeast : ofOffsets);
+    putLossFirst(examination.findings, std::move(loss));
 }
 
 void addRecordedLoss(Diagnosis& diagnosis, const problems::Problem& loss) {
     const auto isOfOtherTopic = [&](const auto& each) { return each.topic != diagnosis.topic; };
-    if (diagnosis.cause() == Cause::Expired || loss.partitions.isEmpty() ||
+    if (loss.partitions.isEmpty() ||
         (!diagnosis.topic.isEmpty() && std::ranges::any_of(loss.partitions, isOfOtherTopic)))
         return;
     const auto lost = static_cast<qint64>(loss.amount);
-    QStringList names;
-    for (const auto& each : loss.partitions)
-        names.append(client::partitionName(each));
-    diagnosis.findings.prepend(
+    if (diagnosis.cause() == Cause::Expired) { // The record remembers more jumps than the timeline does.
+        Finding& found = diagnosis.findings.first();
+        const bool isLowerBound = loss.beganEarlier || found.figures.value(u"isLowerBound").toBool();
+        if (lost > found.figures.value(u"lost").toInteger())
+            countLoss(found, diagnosis.progress(), lost,
+                      isLowerBound ? Certainty::Kind::AtLeast : Certainty::Kind::Exact);
+        return;
+    }
+    putLossFirst(
+        diagnosis.findings,
         {.cause = Cause::Expired,
          .sentence = Text::tr("Samsa saw %Ln message(s) expire before the group read them.", nullptr, plural(lost)),
          .evidence = Text::tr("The start of the log passed the group's offset in %1, most recently at %2.")
-                         .arg(someNames(names), momentText(loss.seenMs, diagnosis.takenMs)),
+                         .arg(client::partitionsText(loss.partitions), momentText(loss.seenMs, diagnosis.takenMs)),
          .figures = {{u"lost"_s, lost}},
          .next = retentionStep(loss.partitions.first().topic),
          .sinceMs = loss.beganEarlier ? 0 : loss.startMs,

@@ -1,5 +1,6 @@
 #include "models/diagnosis/reader.h"
 
+#include "models/diagnosis/overtaking.h"
 #include "models/diagnosis/pacing.h"
 #include "models/diagnosis/waves.h"
 
@@ -317,6 +318,11 @@ Reader measureReader(const History& history, const Member* member, Partitions pa
     Reader reader = readerOf(std::move(partitions));
     reader.member = member;
     reader.trend = trendOf(history, reader);
+    if (Reader overtaken = reader; const auto trend = trendOfOvertaken(history, overtaken)) {
+        reader = std::move(overtaken);
+        reader.trend = *trend;
+        reader.hasWaves = false;
+    }
     return reader;
 }
 

@@ -15,6 +15,8 @@ namespace {
 constexpr qint64 kPassedOverMinMs = 30'000;
 /// Without any commit to compare with.
 constexpr qint64 kUnexplainedSilenceMs = 150'000;
+/// The same for a group that had nothing to read. Kafka Connect, which has the slowest default, commits each minute.
+constexpr qint64 kFirstCommitDueMs = 70'000;
 /// Beyond this, neither a timer nor another partition is a likely excuse.
 constexpr qint64 kBeyondDoubtMs = 15 * 60'000;
 
@@ -68,6 +70,14 @@ bool isQuieter(const Reader& reader, const PartitionHistory& partition) {
     return std::ranges::all_of(reader.partitions, [&](const auto* each) {
         const double step = each->commits.at(last.timeMs) - each->commits.at(last.beforeMs);
         return step == 0 || step > static_cast<double>(partition.lag);
+    });
+}
+
+/// Whether Samsa has watched the reader have nothing to read, before the messages came that are waiting now.
+bool wasIdleBefore(const Reader& reader) {
+    constexpr qint64 kIdleMs = 60'000;
+    return std::ranges::all_of(reader.partitions, [](const auto* each) {
+        return each->clearMs - std::max(each->commits.stillSinceMs(), each->ownerSinceMs) >= kIdleMs;
     });
 }
 
@@ -224,7 +234,7 @@ qint64 stuckAfterMs(const Reader& reader, const QList<Reader>& readers) {
     qint64 intervalMs = std::max(reader.usualWaitMs, collectedMs(reader));
     for (const auto& peer : readers)
         intervalMs = std::max({intervalMs, peer.usualWaitMs, collectedMs(peer)});
-    return std::max(kUnexplainedSilenceMs, intervalMs * 5 / 2);
+    return std::max(wasIdleBefore(reader) ? kFirstCommitDueMs : kUnexplainedSilenceMs, intervalMs * 5 / 2);
 }
 
 void findStuckShareGroup(Examination& examination, const QList<Reader>& readers) {

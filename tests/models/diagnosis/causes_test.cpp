@@ -310,6 +310,14 @@ const Plot kCalms[] = {
          s.setRates(0.03);
          s.watch(900);
      }},
+    {"it was idle, and commits once a minute", "calm",
+     [](Scene& s) {
+         s.addPartitions({0, 0});
+         s.addMembers({100}, 60'000);
+         s.watch(200);
+         s.setRates(1);
+         s.watch(300);
+     }},
     {"it commits every two minutes", "calm",
      [](Scene& s) {
          startUsual(s, {100, 100}, 120'000);

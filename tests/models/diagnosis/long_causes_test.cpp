@@ -341,7 +341,61 @@ const Plot kWaves[] = {
      }},
 };
 
+/// Producers write two messages a second, and the topic keeps them for three minutes.
+void startOvertaken(Scene& scene) {
+    scene.addPartitions({2});
+    scene.addMembers({0.5});
+    scene.retentionMs = 180'000;
+}
+
+void staysTooSlowAndLosing(Scene& scene, int seconds) {
+    for (int passed = 0; passed < seconds; passed += 10) {
+        const Diagnosis& found = scene.watch(10);
+        QCOMPARE(scene.causes(), (QStringList{u"expired"_s, u"too-slow"_s}));
+        QVERIFY(found.headline().contains(u"too slow, and is losing messages"));
+        QCOMPARE(found.catchUp.kind, Estimate::Kind::Never);
+        QVERIFY2(std::abs(found.readPerSecond - 0.5) < 0.25, qPrintable(QString::number(found.readPerSecond)));
+    }
+}
+
 const Plot kJumps[] = {
+    {"retention overtakes a slow consumer again and again", "expired too-slow",
+     [](Scene& s) {
+         startOvertaken(s);
+         s.watch(400);
+         staysTooSlowAndLosing(s, 2400);
+         // What it read between its last commit and a deletion cannot be told from what it lost.
+         const qint64 counted = s.last.first().figures[u"lost"].toInteger();
+         QVERIFY2(counted >= s.lost && counted <= s.lost * 11 / 10, qPrintable(s.last.headline()));
+     }},
+    {"retention goes on overtaking it while Samsa sleeps", "expired too-slow",
+     [](Scene& s) {
+         startOvertaken(s);
+         s.watch(600);
+         s.prelude(200);
+         for (int i = 0; i < 30; ++i)
+             QVERIFY(s.watch(1).progress().cause != Cause::Harmless && s.last.readPerSecond < 1);
+         staysTooSlowAndLosing(s, 600);
+         QVERIFY(s.last.headline().contains(u"At least"));
+     }},
+    {"retention has been overtaking it since before Samsa watched", "expired too-slow",
+     [](Scene& s) {
+         startOvertaken(s);
+         s.prelude(610);
+         s.watch(90);
+         staysTooSlowAndLosing(s, 300);
+         QVERIFY(s.last.headline().contains(u"At least"));
+     }},
+    {"a consumer that was overtaken becomes faster", "expired",
+     [](Scene& s) {
+         startOvertaken(s);
+         s.watch(610);
+         s.consumers[0].speed = 5;
+         QCOMPARE(s.watch(60).progress().cause, Cause::Harmless);
+         QVERIFY(s.last.progress().next.text.isEmpty());
+         s.watch(200);
+         s.forgetVerdicts();
+     }},
     {"retention overtakes a slow consumer, which resumes at the end", "expired",
      [](Scene& s) {
          s.addPartitions({20});

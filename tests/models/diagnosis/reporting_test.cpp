@@ -120,6 +120,51 @@ private slots:
         QVERIFY(scene.inquirer.takeInquiry(scene.recorder.timeline(), u"billing"_s).offsetsRetention);
     }
 
+    void offsetsMayExpireFirstAlthoughNobodySawTheGroupStop() {
+        constexpr qint64 kHourMs = 3'600'000;
+        for (const bool hasProtocol : {true, false}) {
+            Scene scene;
+            scene.hasProtocol = hasProtocol;
+            scene.addPartitions({0});
+            scene.write(0, 10);
+            scene.nowMs += 3 * kHourMs;
+            scene.replies.retention.insert(u"orders"_s, {true, 8 * kHourMs, -1});
+            scene.replies.offsetsRetentionMs = 7 * kHourMs;
+            QCOMPARE(scene.watch(30).expiry.text, u"in 4 h to 7 h"_s);
+            QVERIFY(scene.last.expiry.detail.contains(u"forgets"));
+        }
+    }
+
+    void withoutAPastTheOldestUnreadMessageLeads() {
+        Scene scene;
+        scene.addPartitions({0});
+        scene.addMembers({0});
+        scene.write(0, 10);
+        scene.nowMs += 2 * 3'600'000LL;
+        QCOMPARE(scene.watch(15).headline(), u"The oldest unread message is 2 h old."_s);
+        QCOMPARE(scene.watch(150).cause(), Cause::Stuck);
+        QVERIFY(scene.last.first().evidence.startsWith(u"The oldest unread message is 2 h old."));
+    }
+
+    void aSlowTopicHasARateBetweenItsMessages() {
+        Scene scene;
+        scene.addPartitions({0});
+        scene.addMembers({100});
+        for (int i = 0; i < 10; ++i) {
+            scene.write(0, 1);
+            scene.watch(50);
+        }
+        QCOMPARE(qRound(100 * scene.last.writtenPerSecond), 2);
+    }
+
+    void aTopicIsNamedOnceForAllItsPartitions() {
+        Scene scene;
+        scene.addPartitions(QList<double>(6, 10));
+        scene.addMembers({0});
+        scene.partitions[3].rate = 0;
+        QCOMPARE(scene.watch(170).headline(), u"The group is stuck in orders (partitions 0\u20132, 4, 5)."_s);
+    }
+
     void givesOneCauseOneActionAndRoundNumbers() {
         Scene scene;
         scene.addPartitions({10, 10, 10});

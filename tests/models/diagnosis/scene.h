@@ -114,6 +114,9 @@ struct Scene {
     QList<Consumer> consumers;
     QString state = u"Stable"_s, type = u"consumer"_s;
     bool hasProtocol = true, isCoordinatorDown = false, isStatic = false;
+    qint64 retentionMs = -1; ///< Older messages are deleted every `cleanupMs`.
+    qint64 cleanupMs = 60'000;
+    qint64 lost = 0;     ///< The messages that the consumers have found deleted.
     int coordinator = 2; ///< Broker 2 leads __consumer_offsets.
     Replies replies = {.quotas = QList<client::Quota>()};
     qint64 nowMs = kStartMs, nextPollMs = 0;
@@ -129,6 +132,9 @@ private:
         nowMs += kTickMs;
         for (int i = 0; i < partitions.size(); ++i)
             write(i, static_cast<qint64>(partitions[i].rate * kTickMs / 1000 + random.generateDouble()));
+        if (retentionMs >= 0 && nowMs % cleanupMs == 0)
+            for (auto& log : partitions)
+                log.begin = std::ranges::lower_bound(log.writtenMs, nowMs - retentionMs) - log.writtenMs.begin();
         for (auto& consumer : consumers) {
             if (!consumer.runs)
                 continue;
@@ -148,6 +154,8 @@ private:
     bool readOne(Consumer& consumer) {
         for (qsizetype tried = 0; tried <= consumer.partitions.size(); ++tried) {
             Partition& log = partitions[consumer.partitions[consumer.current]];
+            lost += std::max<qint64>(0, log.begin - log.position);
+            log.position = std::max(log.position, log.begin);
             const bool isBad = log.position == log.poison && log.position < log.end;
             if (isBad && consumer.blocks)
                 return false;

@@ -1,6 +1,10 @@
 // What the snapshots of a large cluster say while most of it is not asked about, in virtual time.
 #include "models/session/cluster_view.h"
 
+#include "models/diagnosis/diagnose.h"
+#include "models/diagnosis/inquirer.h"
+#include "models/diagnosis/judge.h"
+
 #include "tests/support/test_registry.h"
 
 #include <QTest>
@@ -143,6 +147,25 @@ private slots:
             ++cluster.ends[id];
         cluster.run(6);
         QCOMPARE(cluster.groups.totalLag().value, 100 * RestingCluster::kPartitions);
+    }
+    void everyQuietGroupsStallIsRecordedWithinTwoMinutes() {
+        RestingCluster cluster;
+        problems::ProblemLog log;
+        diagnosis::ProgressJudge judge;
+        const timeline::Timeline& timeline = cluster.view.recorder().timeline();
+        const auto diagnose = [&](const QString& id) {
+            return std::make_shared<const diagnosis::Diagnosis>(
+                diagnosis::diagnose(diagnosis::Inquirer().historyOf(timeline, id, cluster.groups.find(id))));
+        };
+        cluster.run(36);
+        // The groups have their turns in different rounds, and none has been seen to commit.
+        for (qint64 passedMs = 0; passedMs < 110'000; passedMs += RestingCluster::kRoundMs) {
+            for (const auto& id : cluster.commits.keys())
+                cluster.ends[id] += 5;
+            cluster.run(1);
+            judge.judge({timeline, log, cluster.nowMs}, cluster.groups, diagnose);
+        }
+        QCOMPARE(log.open().size(), cluster.commits.size());
     }
     void whatIsOverdueTurnsStaleUntilItIsAnswered_data() {
         QTest::addColumn<bool>("isLeader");
