@@ -1,4 +1,5 @@
 // What a chart takes from its PastView: the scene that it draws, its present values, and the rows of its table.
+#include "models/series/levelling.h"
 #include "ui/charts/chart_scene.h"
 #include "ui/charts/chart_table.h"
 #include "ui/charts/time_chart.h"
@@ -47,6 +48,15 @@ QStringList doubtsOfLines(const ChartScene& scene, qint64 nowMs) {
     return doubts;
 }
 
+/// The present rate of a counter that has too few messages in the last seconds to tell one.
+double slowRate(const models::series::PastView& past, const models::series::SeriesKey& key, double messageAmount,
+                qint64 nowMs) {
+    constexpr qint64 kSpanMs = 10 * models::series::kMinuteMs;
+    constexpr int kColumns = 120;
+    const auto buckets = models::series::levelled(past.ownCut(key, nowMs - kSpanMs, nowMs, kColumns), messageAmount);
+    return buckets.isEmpty() ? models::series::kGap : buckets.last().mean;
+}
+
 } // namespace
 
 LineCoverage TimeChart::coverageOf(const ChartLine& line, const QVector<ChartPoint>& points, const Stretch& time,
@@ -89,7 +99,10 @@ ChartScene TimeChart::cutScene(const Stretch& time, int columns) const {
     scene.hasTimeAxis = m_stacking != Stacking::Upper;
     QList<QVector<ChartPoint>> points;
     for (const auto& line : m_lines) {
-        points.append(pointsOf(m_past->cut(line.key, time.fromMs, time.toMs, columns), std::max(nowMs, time.toMs)));
+        const double messageAmount = m_showsTraces ? 0 : models::series::messageAmountOf(*m_store, line.key);
+        const auto buckets =
+            models::series::levelled(m_past->cut(line.key, time.fromMs, time.toMs, columns), messageAmount);
+        points.append(pointsOf(buckets, std::max(nowMs, time.toMs)));
         scene.lines.append({points.last(), colourOf(line.name), line.isFilled});
         scene.names.append(shortNameOf(line));
         scene.coverage.append(coverageOf(line, points.last(), time, columns));
@@ -167,8 +180,11 @@ TimeChart::PresentValue TimeChart::presentValueOf(const ChartLine& line) const {
     if (models::series::isLevel(line.key.quantity))
         return {newest};
     // The rate of the last second jumps around the line, which joins the means of columns.
-    const double mean =
-        watchedMean(*m_past, line.key, {nowMs - std::clamp(m_scene->stepMs, kMeanMsMin, kCurrentMs), nowMs});
+    const qint64 meanMs = std::clamp(m_scene->stepMs, kMeanMsMin, kCurrentMs);
+    const double mean = watchedMean(*m_past, line.key, {nowMs - meanMs, nowMs});
+    const double messageAmount = models::series::messageAmountOf(*m_store, line.key);
+    if (mean * static_cast<double>(meanMs) / 1000 < models::series::kMessagesForRate * messageAmount)
+        return {slowRate(*m_past, line.key, messageAmount, nowMs)};
     return {std::isnan(mean) ? newest : mean};
 }
 

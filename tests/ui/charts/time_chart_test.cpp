@@ -253,6 +253,18 @@ private slots:
         QVERIFY(chart.colourOf(QStringLiteral("orders")) != shipments);
     }
 
+    void aSlowTopicShowsItsRateBetweenTwoMessages() {
+        MetricsStore store;
+        for (int i = 0; i < 600; ++i)
+            store.add({{topic(u"orders"_qs),
+                        {kNow - (600 - i) * 1000LL, kNow - (599 - i) * 1000LL, i % 20 == 1 ? 1.0 : 0.0}}});
+        TimeAxis axis;
+        axis.tick(kNow);
+        TimeChart chart({}, Unit::MessagesPerSecond, &store, &axis);
+        chart.setLines({{u"orders"_qs, topic(u"orders"_qs)}});
+        QVERIFY2(chart.summary().contains(u"orders now 0.05/s"), qPrintable(chart.summary()));
+    }
+
     void aTopicHasItsColorAtEveryStart() {
         const auto colorAmong = [this](const QStringList& names) {
             TimeChart chart({}, Unit::MessagesPerSecond, &m_store, &m_axis);
