@@ -189,34 +189,9 @@ void partitionEvents(const PartitionChanges& changes, const BrokersSnapshot& aft
     }
 }
 
-void topicEvents(const TopicsSnapshot& before, const TopicsSnapshot& after, qint64 nowMs, QList<Event>& events) {
-    for (const auto& topic : after.topics) {
-        const auto* old = before.find(topic.name);
-        if (topic.partitions.isEmpty())
-            continue; // created this moment, or in error: its partitions come with the next look
-        const auto partitions = static_cast<int>(topic.partitions.size());
-        if (old == nullptr || old->partitions.isEmpty() || (!old->id.isEmpty() && !topic.id.isEmpty() && old->id != topic.id)) {
-            events.append(make(nowMs, EventKind::TopicCreated, 0, EventsText::tr("topic created"),
-                               EventsText::tr("%1, %2, %3")
-                                   .arg(topic.name, EventsText::tr("%n partition(s)", nullptr, partitions),
-                                        EventsText::tr("%n replica(s)", nullptr, topic.replicationFactor)),
-                               -1, topic.name));
-        } else if (partitions > old->partitions.size()) {
-            events.append(make(
-                nowMs, EventKind::PartitionsAdded, 0, EventsText::tr("partitions added"),
-                EventsText::tr("%1 now has %2, up from %3").arg(topic.name).arg(partitions).arg(old->partitions.size()),
-                -1, topic.name));
-        }
-    }
-}
-
 QString titleOfMany(EventKind kind, int count) {
     const QString number = format::count(count);
     switch (kind) {
-    case EventKind::TopicCreated:
-        return EventsText::tr("%1 topics created").arg(number);
-    case EventKind::TopicDeleted:
-        return EventsText::tr("%1 topics deleted").arg(number);
     case EventKind::TopicHidden:
         return EventsText::tr("%1 topics no longer visible").arg(number);
     case EventKind::TopicVisible:
@@ -225,8 +200,6 @@ QString titleOfMany(EventKind kind, int count) {
         return EventsText::tr("%1 groups no longer visible").arg(number);
     case EventKind::GroupVisible:
         return EventsText::tr("%1 groups visible again").arg(number);
-    case EventKind::PartitionsAdded:
-        return EventsText::tr("partitions added to %1 topics").arg(number);
     case EventKind::GroupAppeared:
         return EventsText::tr("%1 groups appeared").arg(number);
     case EventKind::GroupGone:
@@ -288,7 +261,6 @@ QList<Event> eventsBetween(const BrokersSnapshot* brokersBefore, const BrokersSn
                 changes.compare(topic.name, old->partitions[partition.id], partition);
     }
     partitionEvents(changes, brokersAfter, nowMs, events);
-    topicEvents(*topicsBefore, topicsAfter, nowMs, events);
     return events;
 }
 

@@ -434,7 +434,7 @@ void PollThread::publish(std::shared_ptr<ClusterSession::Round> round) {
         m_view.visibilityOf(client::ResourceKind::Group).setListed(std::move(ids));
     }
     for (const auto kind : {client::ResourceKind::Topic, client::ResourceKind::Group})
-        m_view.visibilityOf(kind).reword(round->events);
+        m_view.visibilityOf(kind).reportReturned(round->events, QDateTime::currentMSecsSinceEpoch());
     round->events = gathered(round->events);
     if (round->topics || round->groups)
         round->recording = m_view.recorder().take();

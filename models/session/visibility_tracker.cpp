@@ -21,8 +21,8 @@ Event vanishedEvent(bool isTopic, const QString& name, Fate fate, qint64 nowMs) 
     (isTopic ? event.topic : event.group) = name;
     switch (fate) {
     case Fate::Deleted:
-        event.kind = isTopic ? EventKind::TopicDeleted : EventKind::GroupGone;
-        event.title = isTopic ? VisibilityText::tr("topic deleted") : VisibilityText::tr("group removed");
+        event.kind = EventKind::GroupGone;
+        event.title = VisibilityText::tr("group removed");
         return event;
     case Fate::Hidden:
         event.severity = 1;
@@ -90,7 +90,7 @@ QList<Event> VisibilityTracker::takeCheck(const QStringList& checked, const Resu
         if (m_listed.contains(name))
             continue;
         const Fate fate = !denied ? Fate::Unexplained : denied->contains(name) ? Fate::Hidden : Fate::Deleted;
-        if (m_vanished.remove(name))
+        if (m_vanished.remove(name) && !(m_isTopic && fate == Fate::Deleted)) // models/inventory records that.
             events.append(vanishedEvent(m_isTopic, name, fate, nowMs));
         if (m_mentioned.remove(name) && fate != Fate::Hidden)
             m_strays.insert(name);
@@ -104,13 +104,18 @@ QList<Event> VisibilityTracker::takeCheck(const QStringList& checked, const Resu
     return events;
 }
 
-void VisibilityTracker::reword(QList<Event>& events) {
-    for (auto& event : events) {
-        const QString& name = m_isTopic ? event.topic : event.group;
-        if (event.kind != (m_isTopic ? EventKind::TopicCreated : EventKind::GroupAppeared) || !m_returned.remove(name))
-            continue;
+void VisibilityTracker::reportReturned(QList<Event>& events, qint64 nowMs) {
+    events.removeIf([this](const Event& event) {
+        return event.kind == EventKind::GroupAppeared && !m_isTopic && m_returned.contains(event.group);
+    });
+    for (const auto& name : sortedNames(std::exchange(m_returned, {}))) {
+        Event event;
+        event.wallMs = nowMs;
         event.kind = m_isTopic ? EventKind::TopicVisible : EventKind::GroupVisible;
         event.title = m_isTopic ? VisibilityText::tr("topic visible again") : VisibilityText::tr("group visible again");
+        event.detail = name;
+        (m_isTopic ? event.topic : event.group) = name;
+        events.append(event);
     }
 }
 

@@ -26,8 +26,8 @@ public:
     [[nodiscard]] QStringList namesToCheck() const;
     /// Takes the names among `checked` to which access was denied, and returns an event for each that had vanished.
     QList<Event> takeCheck(const QStringList& checked, const Result<QSet<QString>>& denied, qint64 nowMs);
-    /// Turns "created" into "visible again" for names that were only hidden.
-    void reword(QList<Event>& events);
+    /// Adds "visible again" for names that were only hidden. For a group, that replaces "appeared".
+    void reportReturned(QList<Event>& events, qint64 nowMs);
 
     [[nodiscard]] QStringList hidden() const; ///< Sorted.
     /// Whether some names may yet turn out to be hidden.

@@ -4,6 +4,7 @@
 #include "models/deadletters/waiting_counts.h"
 #include "models/diagnosis/diagnoser.h"
 #include "models/diagnosis/judge.h"
+#include "models/watch/change_watch.h"
 #include "models/watch/checks.h"
 #include "models/watch/judges.h"
 #include "models/watch/problem_events.h"
@@ -24,7 +25,8 @@ struct Watcher::Private {
         , sources(std::move(given))
         , alerts(sources.alerts)
         , diagnoser(diagnosis::Diagnoser::of(watched))
-        , checks(watched, sources, [this, owner] { takeAnswer(owner); }) {}
+        , checks(watched, sources, [this, owner] { takeAnswer(owner); })
+        , changes(watched, sources.database) {}
 
     [[nodiscard]] CheckResults results() const { return sources.checks ? sources.checks() : checks.results(); }
     [[nodiscard]] std::optional<localcluster::LocalCluster> localCluster() const {
@@ -71,8 +73,10 @@ struct Watcher::Private {
         // Brokers that Samsa itself has paused are no fault.
         if (local && local->pause != localcluster::Pause::None)
             return;
-        if (!sources.checks)
+        if (!sources.checks) {
             checks.poll();
+            changes.poll();
+        }
         const CheckResults checked = results();
         const Round round{*session, *session->problems(), checked, local && local->up ? local : std::nullopt, nowMs};
         judgeBrokers(round);
@@ -112,6 +116,7 @@ struct Watcher::Private {
     QPointer<alerts::Monitor> alerts;
     diagnosis::Diagnoser* diagnoser;
     Checks checks;
+    ChangeWatch changes;
     diagnosis::ProgressJudge progressJudge;
     diagnosis::LossJudge lossJudge;
     diagnosis::SilenceJudge silenceJudge;
@@ -193,6 +198,7 @@ void Watcher::judge() {
 
 void Watcher::checkSoon() {
     m_private->checks.hurry();
+    m_private->changes.hurry();
     judge();
 }
 

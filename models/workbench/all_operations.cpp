@@ -90,6 +90,9 @@ void registerOperations(operations::Registry& registry);
 namespace models::state {
 void registerOperations(operations::Registry& registry);
 }
+namespace models::inventory {
+void registerOperations(operations::Registry& registry);
+}
 namespace models::backup {
 void registerOperations(operations::Registry& registry);
 }
@@ -122,6 +125,7 @@ const operations::Registry& allOperations() {
         kubernetes::registerOperations(made);
         discovery::registerOperations(made);
         state::registerOperations(made);
+        inventory::registerOperations(made);
         backup::registerOperations(made);
         alerts::registerOperations(made);
         connections::registerOperations(made);

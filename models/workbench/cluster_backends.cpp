@@ -19,6 +19,7 @@
 #include "models/providers/provider_admin.h"
 #include "models/registry/subject_client.h"
 #include "models/secrets/secret_client.h"
+#include "models/series/history.h"
 #include "models/session/observer.h"
 #include "models/state/bulk_topics.h"
 #include "models/wire/admin_client.h"
@@ -86,6 +87,7 @@ void provideProfile(operations::Backends& backends, const Profile& profile) {
     (void)deadletters::loadOwnHeaders(); // Naming the headers again says what is wrong with their file.
     backends.provide<store::Database>(profile.database);
     backends.provide<audit::AuditLog>(profile.audit);
+    backends.provide<series::History>([] { return sharedHistory(); });
     backends.provide<secrets::SecretClient>(profile.secrets);
     backends.provide<localcluster::LocalControl>([control = profile.localControl] { return control; });
     backends.provide<localcluster::ResetRule>([] {

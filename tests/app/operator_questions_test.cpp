@@ -189,7 +189,8 @@ private slots:
             UNTIL(cluster().topics());
             create(u"fresh"_s);
             user.press(u"All events"_s);
-            user.row("All events", uR"(topic created\|fresh)"_s); // also when another client did it
+            user.row("All events",
+                     uR"(Topic created\|The topic fresh was created)"_s); // also when another client did it
             user.open(u"History"_s);
             user.pick("Time", u"Last hour"_s);
             user.row("Changes", uR"(Create topic\|fresh\|.*kafka-topics.sh)"_s);

@@ -259,7 +259,7 @@ private slots:
         cluster.metadata.topics.append(orders);
         cluster.publishMetadata();
         auto back = eventsBetween(nullptr, cluster.brokers, &before, cluster.topics, 1);
-        tracker.reword(back);
+        tracker.reportReturned(back, 1);
         QCOMPARE(back.value(0).title, u"topic visible again"_s);
         QVERIFY(cluster.health.level == HealthLevel::Good);
     }

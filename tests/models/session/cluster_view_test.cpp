@@ -195,22 +195,37 @@ private slots:
         const auto before = view.topics(0);
         metadata.topics[0].name = QStringLiteral("payments");
         view.setMetadata(metadata, 0);
-        QCOMPARE(kinds(eventsBetween(&brokers, view.brokers(0), &before, view.topics(0), 1)),
-                 (QStringList{QStringLiteral("TopicCreated")}));
+        QVERIFY(eventsBetween(&brokers, view.brokers(0), &before, view.topics(0), 1).isEmpty());
         QCOMPARE(view.visibilityOf(client::ResourceKind::Topic).namesToCheck(), QStringList{QStringLiteral("orders")});
     }
 
-    void tenThousandTopicsAreOneLine() {
-        TopicsSnapshot before, after;
-        for (int i = 0; i < 10'000; ++i) {
-            Topic topic;
-            topic.name = QStringLiteral("topic-%1").arg(i, 5, 10, QChar(u'0'));
-            topic.partitions.append(Partition{});
-            after.topics.append(topic);
-        }
-        const auto events = gathered(eventsBetween(nullptr, {}, &before, after, 1));
-        QCOMPARE(kinds(events), QStringList{QStringLiteral("TopicCreated")});
-        QVERIFY(events.first().detail.contains(QStringLiteral("topic-00001")) && events.first().topic.isEmpty());
+    void eventsAndChangesAreInTimeOrder() {
+        const auto at = [](qint64 ms, EventKind kind) {
+            Event event;
+            event.id = 1;
+            event.wallMs = ms;
+            event.kind = kind;
+            return event;
+        };
+        EventLog log;
+        log.add(at(5000, EventKind::BrokerBack));
+        log.add(at(1000, EventKind::ProblemBegan)); // It is logged when it has lasted long enough.
+        EventTableModel model(&log);
+        model.setChanges({at(3000, EventKind::ClusterChanged)});
+        QTRY_COMPARE(model.rowCount(), 3);
+        QList<qint64> sortKeys;
+        for (int row = 0; row < model.rowCount(); ++row)
+            sortKeys.append(model.index(row, EventTableModel::TimeColumn).data(SortRole).toLongLong());
+        QCOMPARE(sortKeys, (QList<qint64>{5000, 3000, 1000}));
+    }
+
+    void tenThousandGroupsAreOneLine() {
+        GroupsSnapshot before, after;
+        for (int i = 0; i < 10'000; ++i)
+            after.groups.emplaceBack().id = QStringLiteral("group-%1").arg(i, 5, 10, QChar(u'0'));
+        const auto events = gathered(groupEventsBetween(&before, after, 1));
+        QCOMPARE(kinds(events), QStringList{QStringLiteral("GroupAppeared")});
+        QVERIFY(events.first().detail.contains(QStringLiteral("group-00001")) && events.first().group.isEmpty());
         // And a burst of events costs the list one look, not one for each.
         EventLog log;
         EventTableModel model(&log);

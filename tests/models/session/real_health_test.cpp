@@ -147,7 +147,7 @@ private slots:
 
         Administrator administrator(cluster);
         QVERIFY(administrator.deleteTopic("scratch"));
-        QTRY_VERIFY_WITH_TIMEOUT(titlesOf(session).contains(u"topic deleted"_s), kHealthWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(session.topics()->find(u"scratch"_s) == nullptr, kHealthWaitMs);
         QTRY_VERIFY_WITH_TIMEOUT(session.health().level == HealthLevel::Good, kHealthWaitMs);
         QVERIFY(session.topics()->find(u"scratch"_s) == nullptr); // Asking about it has not created it again.
 
@@ -159,7 +159,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(session.brokers()->visibility.hiddenGroups, QStringList{u"billing"_s}, kHealthWaitMs);
         const auto titles = titlesOf(session);
         QVERIFY(titles.contains(u"topic no longer visible"_s) && titles.contains(u"group no longer visible"_s));
-        QCOMPARE(titles.count(u"topic deleted"_s), 1);
+        QCOMPARE(titles.count(u"topic no longer visible"_s), 1); // The deleted topic does not count as hidden.
         QCOMPARE(titles.count(u"group removed"_s), 0);
         QTRY_VERIFY_WITH_TIMEOUT(session.health().level == HealthLevel::Unknown, kHealthWaitMs);
         QVERIFY(session.hasLimitedAccess());
