@@ -4,7 +4,9 @@
 #include "models/base/moment.h"
 #include "models/client/admin_types.h"
 #include "models/diagnosis/diagnose.h"
+#include "models/diagnosis/recent_changes.h"
 #include "models/diagnosis/watch.h"
+#include "models/inventory/change_finder.h"
 #include "models/masking/saved_masks.h"
 #include "models/messages/lag_evidence.h"
 #include "models/operations/operation.h"
@@ -208,6 +210,12 @@ bool isAgeAllThereIs(const Diagnosis& found, const diagnosis::History& history) 
            (!history.members.isEmpty() || !history.hasProtocol) && std::ranges::none_of(history.partitions, isHeldUp);
 }
 
+/// The diagnosis stands without them, so a failure leaves the list empty.
+QList<timeline::ClusterChange> changesAround(const operations::Context& context, const diagnosis::History& history) {
+    const inventory::Look look{.troubleSinceMs = history.nowMs, .settingsOf = scopeOf(history).topics.values()};
+    return inventory::lookOnce(context, look).value_or(inventory::Changes()).records;
+}
+
 Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments, operations::Context& context) {
     // The longer one stays below the minute after which assistants commonly give up on a tool.
     constexpr qint64 kWatchMinMs = 10'000, kWatchMaxMs = 55'000;
@@ -239,11 +247,13 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
                (isFine && found.watchedMs >= kWatchMaxMs) || isAgeAllThereIs(found, history);
     };
     auto* observer = TRY(context.backend<session::Observer>());
-    const auto history = TRY(diagnosis::watchGroup(*observer, context.cluster().config, group, extend, isEnough));
+    auto history = TRY(diagnosis::watchGroup(*observer, context.cluster().config, group, extend, isEnough));
     if (lacksTopic(history))
         return fail(ErrorCode::NotFound, Text::tr("diagnose group %1").arg(group),
                     Text::tr("the group does not read the topic %1").arg(topic));
 
+    if (isAlarming(diagnose(history, topic).cause()))
+        history.changes = changesAround(context, history);
     Diagnosis found = diagnose(history, topic);
     operations::Answer answer;
     for (auto& finding : found.findings) {

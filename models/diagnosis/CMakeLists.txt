@@ -1,8 +1,8 @@
 samsa_qt_library(models_diagnosis
   SOURCES crash_loop.cpp diagnose.cpp diagnoser.cpp diagnoser.h diagnosis.cpp examination.cpp forecast.cpp group_status.cpp history.cpp
           inquirer.cpp inquiry.cpp judge_losses.cpp judge_progress.cpp
-          judge_silence.cpp jumps.cpp obstacles.cpp overtaking.cpp pacing.cpp reader.cpp rhythm.cpp standstill.cpp surge.cpp
+          judge_silence.cpp jumps.cpp obstacles.cpp overtaking.cpp pacing.cpp reader.cpp recent_changes.cpp rhythm.cpp standstill.cpp surge.cpp
           throttling.cpp throughput.cpp troughs.cpp watch.cpp waves.cpp
-  LINKS models_base models_client models_session Qt6::Core
+  LINKS models_base models_client models_inventory models_session Qt6::Core
   PRIVATE_LINKS models_maintenance models_operations models_past models_wire)
 samsa_warm(models_diagnosis)

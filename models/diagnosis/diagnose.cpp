@@ -4,6 +4,7 @@
 #include "models/diagnosis/examination.h"
 #include "models/diagnosis/left_over.h"
 #include "models/diagnosis/pacing.h"
+#include "models/diagnosis/recent_changes.h"
 #include "models/diagnosis/text.h"
 
 #include <QMap>
@@ -431,6 +432,7 @@ Diagnosis diagnose(const History& history, const QString& topic) {
             verdict.text = each->lag < 0 ? Text::tr("deleted") : keepingUp;
     }
     std::ranges::sort(diagnosis.partitions, std::less(), &PartitionVerdict::partition);
+    nameRecentChanges(diagnosis, history);
     return diagnosis;
 }
 

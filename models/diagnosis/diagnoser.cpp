@@ -3,6 +3,7 @@
 #include "models/base/task.h"
 #include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/inquirer.h"
+#include "models/diagnosis/recent_changes.h"
 #include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
 #include "models/wire/wire_client.h"
@@ -22,6 +23,7 @@ struct Diagnoser::Private {
         qint64 changedMs = 0;
         qint64 takenMs = 0;
         bool hadLag = false;
+        session::ClusterSession::Changes changes;
     };
 
     [[nodiscard]] const timeline::Timeline& seen() const { return *session->timeline(); }
@@ -83,10 +85,13 @@ struct Diagnoser::Private {
         History history = inquirer.historyOf(seen(), group, listed);
         if (listed == nullptr && session->groups() && !session->groups()->pending && session->hasLimitedAccess())
             history.problem = whyGroupMayBeHidden();
+        history.changes = *session->changes();
         auto made = std::make_shared<Diagnosis>(diagnosis::diagnose(history, topic));
-        if (const auto* loss = session->problems()->find(problems::Problem::Kind::Expired, group))
+        if (const auto* loss = session->problems()->find(problems::Problem::Kind::Expired, group)) {
             addRecordedLoss(*made, *loss);
-        summaries.insert({group, topic}, {made, changedMs(group), seen().nowMs, hasLag(group)});
+            nameRecentChanges(*made, history);
+        }
+        summaries.insert({group, topic}, {made, changedMs(group), seen().nowMs, hasLag(group), session->changes()});
         return made;
     }
 
@@ -125,7 +130,7 @@ std::shared_ptr<const Diagnosis> Diagnoser::freshSummary(const QString& group) {
 std::shared_ptr<const Diagnosis> Diagnoser::summary(const QString& group, const QString& topic) {
     const auto known = m_private->summaries.value({group, topic});
     const bool isFresh = known.diagnosis && known.changedMs == m_private->changedMs(group) &&
-                         known.hadLag == m_private->hasLag(group) &&
+                         known.hadLag == m_private->hasLag(group) && known.changes == m_private->session->changes() &&
                          std::abs(m_private->seen().nowMs - known.takenMs) < m_private->summaryFreshMs();
     return isFresh ? known.diagnosis : m_private->diagnoseNow(group, topic);
 }

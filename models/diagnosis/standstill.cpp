@@ -4,6 +4,7 @@
 
 #include "models/client/admin_types.h"
 #include "models/diagnosis/diagnose.h"
+#include "models/diagnosis/recent_changes.h"
 #include "models/diagnosis/text.h"
 
 namespace models::diagnosis {
@@ -160,10 +161,7 @@ Finding* addStuck(Examination& examination, const Partitions& partitions, const 
 void addWaiting(Examination& examination, const Partitions& partitions, const QString& sentence,
                 const QString& evidence) {
     if (Finding* finding = addStuck(examination, partitions, sentence, evidence))
-        finding->evidence +=
-            u' ' +
-            Text::tr(
-                "The consumer may be waiting for something else, such as a database, or may be blocked on a message.");
+        finding->evidence += u' ' + guessAtWaiting();
 }
 
 void findStuckPartitions(Examination& examination, const QList<Reader>& readers) {
