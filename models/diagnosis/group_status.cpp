@@ -12,7 +12,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 GroupStatus statusOfProblem(const problems::Problem& problem, qint64 nowMs) {
-    const bool isRecovering = problem.recoveringSinceMs > 0;
+    // The time between two deletions is no recovery, and lost messages do not come back.
+    const bool isRecovering = problem.recoveringSinceMs > 0 && problem.kind != problems::Problem::Kind::Expired;
     const QString label = labelOf(problem);
     return {nameOf(problem.kind), isRecovering ? Text::tr("recovering") : label.left(1).toLower() + label.mid(1),
             problem.isSevere && !isRecovering ? GroupStatus::Level::Error : GroupStatus::Level::Warning,

@@ -211,6 +211,43 @@ private slots:
         QCOMPARE(cluster.records(), u"silent a ended");
     }
 
+    void aTopicThatWasBusyBeforeSamsaWatchedIsSilentToo() {
+        JudgedCluster cluster;
+        auto& topic = cluster.readers[m_name];
+        cluster.sleep(900);
+        cluster.run(480);
+        topic.written = 0;
+        cluster.run(340);
+        QCOMPARE(cluster.records(), u"silent a");
+        QCOMPARE(qRound(cluster.openProblem().amount), 10);
+    }
+
+    void aGroupThatKeepsLosingMessagesNeverRecovers() {
+        JudgedCluster cluster;
+        auto& reader = cluster.readers[m_name] = {.written = 20, .speed = 5};
+        const auto deleteOld = [&reader](int seconds) {
+            if (seconds % 60 == 0)
+                reader.begin = std::max<qint64>(0, reader.end - 3600);
+        };
+        cluster.run(600, deleteOld);
+        cluster.run(120, [&](int seconds) {
+            deleteOld(seconds);
+            if (seconds == 60) { // Retention overtakes it twice while Samsa sleeps.
+                cluster.sleep(60);
+                deleteOld(0);
+                cluster.sleep(60);
+                deleteOld(0);
+            }
+        });
+        cluster.run(1800, [&](int seconds) {
+            deleteOld(seconds);
+            const Problem* behind = cluster.session.problems()->find(Problem::Kind::Behind, m_name);
+            QVERIFY(behind != nullptr && behind->recoveringSinceMs == 0);
+            QCOMPARE(behind->cause, u"too-slow");
+        });
+        QCOMPARE(cluster.session.problems()->ended(0, cluster.nowMs).size(), 0);
+    }
+
     void batchesAndLoadsAreNotSilent() {
         JudgedCluster cluster;
         auto& batches = cluster.readers[u"batches"_s];
