@@ -115,12 +115,10 @@ struct ProblemLog::Private {
     void write(const QList<Problem>& problems) const {
         if (!history || isReading || problems.isEmpty())
             return;
-        const auto job = [cluster = cluster, problems,
-                          changes = kindChanges](store::Connection& connection) -> Result<void*> {
-            TRY(writeProblems(connection, cluster, problems, changes));
-            return nullptr;
+        const auto job = [cluster = cluster, problems, changes = kindChanges](store::Connection& connection) {
+            return writeProblems(connection, cluster, problems, changes);
         };
-        history->database()->run<void*>(job);
+        history->write(cluster, job);
     }
 
     void saveOpen() {
@@ -245,11 +243,9 @@ struct ProblemLog::Private {
             return;
         backdate(past, *fragment);
         if (history)
-            history->database()->run<void*>(
-                [cluster = cluster, id = fragment->id](store::Connection& connection) -> Result<void*> {
-                    TRY(deleteProblem(connection, cluster, id));
-                    return nullptr;
-                });
+            history->write(cluster, [cluster = cluster, id = fragment->id](store::Connection& connection) {
+                return deleteProblem(connection, cluster, id);
+            });
         ended.erase(fragment);
     }
 
@@ -371,6 +367,10 @@ void ProblemLog::attach(const std::shared_ptr<series::History>& history, const Q
             m_private->merge(problems, changes);
     };
     task::then(history->database()->run<Saved>(read), this, take);
+}
+
+void ProblemLog::save() {
+    m_private->saveOpen();
 }
 
 bool ProblemLog::isReading() const {

@@ -21,6 +21,8 @@ public:
 
     /// Reads the problems that earlier runs saved for this cluster, and saves every change from now on.
     void attach(const std::shared_ptr<series::History>& history, const QString& cluster);
+    /// Saves the figures of the open problems, which are otherwise saved only now and then.
+    void save();
     /// Whether the saved problems are on their way. Until they arrive, a new problem may turn out to be an old one, so
     /// `began` is held back.
     [[nodiscard]] bool isReading() const;

@@ -148,6 +148,8 @@ void SecretService::forget(SecretStorage place, const QString& owner) {
 /// One owner's secrets in the file as it is now, not as it was when it was opened: another window may have written
 /// since.
 void SecretService::rereadVault(QObject* context, const std::function<void()>& done) {
+    if (m_state == VaultState::None && readVaultFile(m_path)) // Another program has created it.
+        setState(VaultState::Locked);
     if (m_state != VaultState::Open) {
         done();
         return;

@@ -55,7 +55,8 @@ public:
     /// stays as it was, as after any other error.
     void changeVaultPassword(const QString& now, const QString& next, QObject* context, Deliver deliver);
     void lockVault();
-    /// Learns what other programs have written to an open vault, and then calls `done`. It does not report failures.
+    /// Learns what other programs have written to an open vault, or that they have created one, and then calls `done`.
+    /// It does not report failures.
     void rereadVault(QObject* context, const std::function<void()>& done);
 
 signals:

@@ -131,6 +131,7 @@ void ClusterSession::setWritesHistory(bool writes) {
     if (!writes) {
         m_recorder->flush();
         saveTimeline();
+        m_problems->save();
     }
     history->setReadOnly(m_config.key, !writes);
     if (!writes || !m_recorder->isClaimed())
