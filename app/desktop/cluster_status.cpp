@@ -1,8 +1,8 @@
 #include "app/desktop/cluster_status.h"
 
 #include "models/base/format.h"
-#include "ui/overview/page_specs.h"
-#include "ui/overview/problem_watch.h"
+#include "models/watch/watcher.h"
+#include "ui/overview/problems.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/sidebar_health.h"
 #include "ui/shell/unreachable.h"
@@ -130,8 +130,8 @@ QList<ui::shell::SidebarSection> sidebarSections(Services& services, const ui::s
             row.isConnected = session != nullptr && session->state() == SessionState::Connected;
             if (session != nullptr && session->isProtected())
                 row.lockIcon = session->isReadOnly() ? u"lock"_s : u"unlock"_s;
-            if (const auto* watch = row.off ? nullptr : ui::overview::problemWatch(services, row.key))
-                ui::overview::showProblems(row, watch->attention());
+            if (const auto* watcher = row.off ? nullptr : services.watcher(row.key))
+                ui::overview::showProblems(row, ui::overview::attentionOf(row.key, watcher->attention()));
             for (const auto* entry : entries)
                 if (const auto* page = pages.listedPageOf(*entry, row.key))
                     row.places.append(sidebarEntry(pages, *entry, {row.key, page->kind, {}, {}}));

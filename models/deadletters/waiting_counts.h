@@ -1,5 +1,5 @@
 #pragma once
-// The last count of a cluster's dead letters that have not been sent again. The overview's ProblemWatch counts them,
+// The last count of a cluster's dead letters that have not been sent again. The cluster's Watcher counts them,
 // and other pages read the count here, so that all show the same number. Interface thread.
 
 #include "models/base/certainty.h"

@@ -149,7 +149,7 @@ AttentionCard::AttentionCard(QWidget* parent)
     body()->setSpacing(4);
     body()->addLayout(top);
     body()->addLayout(m_grid);
-    setAttention(assess({}), 0);
+    setAttention({.unchecked = {tr("the whole cluster")}, .isChecking = true}, 0);
 }
 
 void AttentionCard::addRow() {

@@ -10,6 +10,7 @@
 #include "models/problems/problem_log.h"
 #include "models/series/metrics_store.h"
 #include "models/session/cluster_session.h"
+#include "models/watch/watcher.h"
 #include "ui/changes/change_flow.h"
 #include "ui/charts/chart_commands.h"
 #include "ui/charts/period_choice.h"
@@ -19,7 +20,6 @@
 #include "ui/overview/events_card.h"
 #include "ui/overview/happened_card.h"
 #include "ui/overview/log_dialog.h"
-#include "ui/overview/problem_watch.h"
 #include "ui/overview/sentences.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/unreachable.h"
@@ -75,12 +75,12 @@ QString withTilde(const QString& path) {
 } // namespace
 
 OverviewPage::OverviewPage(shell::PageContext& context, models::session::ClusterSession* session,
-                           models::changes::ChangeService* changes, ProblemWatch* problems,
+                           models::changes::ChangeService* changes, models::watch::Watcher* watcher,
                            models::localcluster::LocalClusterService* local, const QString& localName, QWidget* parent)
     : Page(context, parent)
     , m_session(session)
     , m_changes(changes)
-    , m_problems(problems)
+    , m_watcher(watcher)
     , m_throttles(changes != nullptr ? changes->findChild<models::maintenance::ThrottleCleaner*>() : nullptr)
     , m_local(localName.isEmpty() ? nullptr : local)
     , m_localName(localName)
@@ -167,7 +167,7 @@ void OverviewPage::followCluster() {
     });
     connect(m_session, &ClusterSession::stateChanged, this, &OverviewPage::refreshSoon);
     connect(m_session, &ClusterSession::readOnlyChanged, this, &OverviewPage::refreshSoon);
-    connect(m_problems, &ProblemWatch::changed, this, &OverviewPage::refreshSoon);
+    connect(m_watcher, &models::watch::Watcher::changed, this, &OverviewPage::refreshSoon);
     if (m_throttles != nullptr)
         connect(m_throttles, &models::maintenance::ThrottleCleaner::pendingChanged, this, &OverviewPage::refreshSoon);
     if (m_local == nullptr)
@@ -361,7 +361,6 @@ void OverviewPage::fitPeriod() {
 void OverviewPage::tick() {
     if (!m_sinceRefresh.hasExpired(kRefreshEveryMs))
         return advanceAxis();
-    m_problems->poll();
     refresh();
 }
 
@@ -407,7 +406,7 @@ void OverviewPage::refreshCards(qint64 nowMs) {
         m_attention->setNames(m_names);
         m_happened->setNames(m_names);
     }
-    m_attention->setAttention(m_problems->attention(), nowMs);
+    m_attention->setAttention(attentionOf(m_session->key(), m_watcher->attention()), nowMs);
     const auto refusal = m_changes && m_local ? m_changes->refusal({.localCluster = true}) : std::nullopt;
     m_brokers->setBrokers(m_facts, nowMs, refusal ? shell::whatFailed(*refusal) : QString());
     const bool hasRate = m_session->topics() && m_session->state() == SessionState::Connected;
@@ -461,8 +460,9 @@ void OverviewPage::follow(const shell::Location& problem) {
     static const QHash<QString, BrokerCommand> kCommands{{QStringLiteral("start"), BrokerCommand::Start},
                                                          {QStringLiteral("resume"), BrokerCommand::Resume},
                                                          {QStringLiteral("log"), BrokerCommand::Log}};
-    if (const auto command = kCommands.constFind(problem.view.value(kProblemCommand)); command != kCommands.cend())
-        return carryOut(problem.view.value(kProblemBroker).toInt(), *command);
+    if (const auto command = kCommands.constFind(problem.view.value(models::problems::kButtonCommand));
+        command != kCommands.cend())
+        return carryOut(problem.view.value(models::problems::kButtonBroker).toInt(), *command);
     shell::Location place = problem;
     // A group's page finds the period of its incident by itself.
     if (place.kind == u"activity" && m_place.view.contains(u"period"_s))

@@ -35,20 +35,23 @@ namespace ui::widgets {
 class StateStack;
 }
 
+namespace models::watch {
+class Watcher;
+}
+
 namespace ui::overview {
 
 class AttentionCard;
 class ChartRow;
 class EventsCard;
 class HappenedCard;
-class ProblemWatch;
 
 class OverviewPage : public shell::Page {
     Q_OBJECT
 public:
     /// `local` is null and `localName` empty for a remote cluster. All must outlive the page.
     OverviewPage(shell::PageContext& context, models::session::ClusterSession* session,
-                 models::changes::ChangeService* changes, ProblemWatch* problems,
+                 models::changes::ChangeService* changes, models::watch::Watcher* watcher,
                  models::localcluster::LocalClusterService* local, const QString& localName, QWidget* parent = nullptr);
 
     void open(const shell::Location& place) override;
@@ -88,7 +91,7 @@ private:
 
     models::session::ClusterSession* m_session;
     models::changes::ChangeService* m_changes;
-    ProblemWatch* m_problems;
+    models::watch::Watcher* m_watcher;
     models::maintenance::ThrottleCleaner* m_throttles; ///< Null if the cluster has none.
     models::localcluster::LocalClusterService* m_local;
     QString m_localName;

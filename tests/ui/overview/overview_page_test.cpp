@@ -2,6 +2,7 @@
 #include "models/changes/change_service.h"
 #include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
+#include "models/watch/watcher.h"
 #include "models/workbench/session_target.h"
 #include "tests/support/fake_page_context.h"
 #include "tests/support/played_group.h"
@@ -13,7 +14,6 @@
 #include "ui/overview/events_card.h"
 #include "ui/overview/leadership_strip.h"
 #include "ui/overview/overview_page.h"
-#include "ui/overview/problem_watch.h"
 #include "ui/theme/style.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/doubt.h"
@@ -49,8 +49,8 @@ class OverviewPageTest : public QObject {
         models::session::BrokersSnapshot brokers;
         models::session::ClusterSession session{{.key = u"shop"_qs, .name = u"shop"_qs, .client = {}}};
         models::changes::ChangeService changes{models::workbench::targetOf(&session), nullptr};
-        ProblemWatch problems{&session, &changes, {}};
-        OverviewPage page{context, &session, &changes, &problems, nullptr, {}};
+        models::watch::Watcher watcher{&session};
+        OverviewPage page{context, &session, &changes, &watcher, nullptr, {}};
     };
 
     static ui::widgets::Button* button(QWidget& card, const QString& text) {
@@ -256,8 +256,8 @@ private slots:
         config.client.bootstrapServers = QStringLiteral("127.0.0.1:1");
         models::session::ClusterSession session(config);
         models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
-        ProblemWatch problems(&session, &changes, {});
-        OverviewPage page(context, &session, &changes, &problems, nullptr, {});
+        models::watch::Watcher watcher(&session);
+        OverviewPage page(context, &session, &changes, &watcher, nullptr, {});
         models::session::BrokersSnapshot brokers;
         models::session::Broker broker;
         broker.id = 1;
@@ -287,8 +287,8 @@ private slots:
         config.client.bootstrapServers = QStringLiteral("kafka-1:9092,kafka-1:9093,kafka-2:9092");
         models::session::ClusterSession session(config);
         models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
-        ProblemWatch problems(&session, &changes, {});
-        OverviewPage page(context, &session, &changes, &problems, nullptr, {});
+        models::watch::Watcher watcher(&session);
+        OverviewPage page(context, &session, &changes, &watcher, nullptr, {});
         page.resize(1140, 760);
         page.open({QStringLiteral("7"), QStringLiteral("overview"), {}, {{QStringLiteral("events"), QStringLiteral("quorum")}}});
         QVERIFY2(context.registry.problems().isEmpty(), qPrintable(context.registry.problems().join(u'\n')));

@@ -1,23 +1,21 @@
 // Dead letters on a real broker, from the topic to the problem.
-#include "models/changes/change_service.h"
 #include "models/deadletters/resend_storage.h"
 #include "models/deadletters/waiting_counts.h"
 #include "models/problems/problem_log.h"
 #include "models/replay/message_fetch.h"
 #include "models/session/cluster_session.h"
+#include "models/watch/watcher.h"
 #include "models/wire/admin_client.h"
-#include "models/workbench/session_target.h"
 #include "tests/support/failed_messages.h"
 #include "tests/support/process_cluster.h"
 #include "tests/support/test_registry.h"
-#include "ui/overview/problem_watch.h"
 
 #include <QTemporaryDir>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 
-class ProblemWatchTest : public QObject {
+class WatchedLettersTest : public QObject {
     Q_OBJECT
 private slots:
     void countsTheDeadLettersThatWereNotSentAgain() {
@@ -39,22 +37,23 @@ private slots:
         config.key = config.name = u"here"_s;
         config.client.bootstrapServers = QString::fromStdString(cluster.bootstrap());
         models::session::ClusterSession session(config);
-        models::changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
-        ui::overview::ProblemWatch watch(&session, &changes, {.database = database});
+        const models::watch::Watcher watch(&session, {.database = database});
+        QVERIFY(watch.attention().unchecked.contains(u"dead letters"));
         session.connectToCluster();
         QTRY_VERIFY_WITH_TIMEOUT(session.topics() && session.topics()->messages == 1004, kWaitMs);
-        QVERIFY(watch.attention().unchecked.contains(u"dead letters")); // Nobody has polled yet.
 
         const auto badges = [&watch] {
-            watch.poll();
             QStringList all;
             for (const auto& problem : watch.attention().problems)
-                all.append(problem.place.name + u": "_s + problem.badge);
+                if (!problem.badge.isEmpty()) // A topic without letters keeps its row while its problem ends.
+                    all.append(problem.button.place.name + u": "_s + problem.badge);
+            all.sort();
             return all.join(u'|').remove(u',');
         };
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 1001 failed|orders: 3 failed"_s, kWaitMs);
-        QCOMPARE(watch.attention().problems[0].names, {u"big-dlq"_s});
-        QCOMPARE(watch.attention().problems[1].names, QStringList({u"orders"_s, u"billing"_s}));
+        QCOMPARE(watch.attention().problems[0].names, QStringList({u"orders.DLT"_s, u"orders"_s, u"billing"_s}));
+        QCOMPARE(watch.attention().problems[1].names, {u"big-dlq"_s});
+        QTRY_VERIFY_WITH_TIMEOUT(watch.fullestDisk().percent.value >= 0, kWaitMs);
 
         const auto metadata = models::wire::AdminClient(config.client).metadata();
         QVERIFY(metadata);
@@ -73,10 +72,11 @@ private slots:
                 QVERIFY(noteSent(topic, offset));
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed|orders: 1 failed"_s, kWaitMs);
         QCOMPARE(models::deadletters::WaitingCounts::of(&session).value(u"orders.DLT"_s).value, 1);
-        constexpr auto kLetters = ui::overview::Record::Kind::DeadLetters;
+        constexpr auto kLetters = models::problems::Problem::Kind::DeadLetters;
         QVERIFY(session.problems()->find(kLetters, u"orders.DLT"_s) != nullptr);
         QVERIFY(noteSent(u"orders.DLT"_s, 2));
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed"_s, kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(session.problems()->findEnded(kLetters, u"orders.DLT"_s) != nullptr, kWaitMs);
         QCOMPARE(session.problems()->findEnded(kLetters, u"orders.DLT"_s)->amount, 3.0);
 
         QVERIFY(failed.send("empty.DLT", "without failure headers", "{}", {}));
@@ -84,11 +84,12 @@ private slots:
 
         // A large topic is read once somebody has sent from it, so its count can reach zero.
         QVERIFY(failed.send("repeated-dlq", "r", "{}", Failed::spring("repeated", 0, 1, "java.lang.Error"), 1001));
-        QTRY_VERIFY_WITH_TIMEOUT(badges().contains(u"repeated-dlq: \u2264 1001 failed"), kWaitMs);
+        const auto repeated = [&] { return models::deadletters::WaitingCounts::of(&session).value(u"repeated-dlq"_s); };
+        QTRY_COMPARE_WITH_TIMEOUT(repeated().value, 1001, kWaitMs);
         QVERIFY(noteSent(u"repeated-dlq"_s, 0));
-        QTRY_VERIFY_WITH_TIMEOUT(!badges().contains(u"repeated-dlq"), kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(repeated().value, 0, kWaitMs);
     }
 };
 
-SAMSA_TEST(ProblemWatchTest)
-#include "problem_watch_test.moc"
+SAMSA_TEST(WatchedLettersTest)
+#include "dead_letters_test.moc"
