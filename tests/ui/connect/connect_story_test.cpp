@@ -128,7 +128,7 @@ private slots:
         worker.setSinkOffset(u"story-sink"_s, topic, 0, 3);
         worker.failTask(u"story-sink"_s, 0, FakeConnect::jsonTrace());
         window.main().go({window.key, u"overview"_s, {}, {}});
-        EVENTUALLY(window.shows(u"The connector story-sink has failed."_s));
+        EVENTUALLY(window.shows(u"Connector story-sink has failed."_s));
         window.go(u"story-sink"_s);
         STEP(diagnoseAndSkip(window, topic));
         QCOMPARE(worker.sinkOffset(u"story-sink"_s, topic, 0), 4);
