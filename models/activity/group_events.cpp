@@ -119,8 +119,6 @@ GroupEvent eventOfProblem(const Problem& problem) {
         const bool isCut = problem.beganEarlier || problem.endedEarlier;
         const QString lasted =
             diagnosis::spanText((problem.endedEarlier ? problem.seenMs : problem.endMs) - problem.startMs);
-        if (problem.isReconstructed)
-            event.detail = (event.detail + u' ' + Text::tr("This is based on message timestamps.")).trimmed();
         event.title = (isCut ? Text::tr("%1 for at least %2") : Text::tr("%1 for %2")).arg(event.label, lasted);
     }
     return event;

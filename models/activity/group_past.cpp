@@ -31,15 +31,30 @@ void appendDoubt(QList<Doubt>& doubts, const Doubt& doubt) {
 }
 
 /// Sorted by name. A topic that has been deleted, or is hidden from the login, may have a log without ends.
-QList<PartitionPast> partitionsIn(const past::GroupSpan& span, const past::TopicLogs& topics,
-                                  const QSet<QString>& inexactTopics) {
-    QList<PartitionPast> partitions;
-    for (const auto& [name, commits] : span.commits.asKeyValueRange()) {
-        const auto log = topics.constFind(name.topic);
-        if (log != topics.cend() && name.partition >= 0)
-            partitions.append({*log, name.partition, commits, !inexactTopics.contains(name.topic)});
+std::vector<PartitionEvidence> evidenceIn(const past::GroupSpan& span, const GroupEvidence& evidence) {
+    std::vector<PartitionEvidence> partitions;
+    for (auto name = span.commits.keyBegin(); name != span.commits.keyEnd(); ++name) {
+        const auto log = evidence.topics.constFind(name->topic);
+        const timeline::Log* watched = evidence.watched != nullptr ? evidence.watched->logOf(*name) : nullptr;
+        if (log != evidence.topics.cend() && name->partition >= 0)
+            partitions.push_back({*log, name->partition, span, watched != nullptr ? watched->ends : timeline::Trail()});
     }
     return partitions;
+}
+
+QList<PartitionPast> partitionsIn(const past::GroupSpan& span, const GroupEvidence& evidence,
+                                  const QSet<QString>& inexactTopics) {
+    QList<PartitionPast> partitions;
+    for (const PartitionEvidence& each : evidenceIn(span, evidence))
+        partitions.append({each, evidence.period.stepMs, !inexactTopics.contains(each.log.topic)});
+    return partitions;
+}
+
+bool beginsBehind(const PartitionEvidence& partition, qint64 timeMs) {
+    const QList<past::Commit> commits = partition.commits();
+    const auto next = std::ranges::upper_bound(commits, timeMs, {}, &past::Commit::timeMs);
+    return next != commits.begin() && std::prev(next)->offset >= 0 &&
+           past::endAt(partition.log, partition.partition, timeMs) > std::prev(next)->offset;
 }
 
 /// The lag and the time behind at one boundary. They are -1 where they are not known.
@@ -64,8 +79,8 @@ Levels levelsAt(const QList<PartitionPast>& partitions, qint64 timeMs, qint64 st
         }
         const auto lag = partition.lagAt(timeMs);
         if (!lag)
-            return {.reason =
-                        doubt != nullptr ? doubt->reason : Text::tr("the messages' timestamps do not fit the commits")};
+            return {.reason = doubt != nullptr ? doubt->reason
+                                               : Text::tr("the messages' timestamps do not tell when they arrived")};
         const auto behindMs = partition.behindMsAt(timeMs, stepMs);
         hasCommit = true;
         levels.lag += *lag;
@@ -100,16 +115,17 @@ Reconstruction levelSeries(const QList<qint64>& timesMs, const QList<Levels>& le
 
 class GroupPastBuilder {
 public:
-    GroupPastBuilder(const past::GroupLog& log, const past::TopicLogs& topics, const past::Period& period)
-        : m_log(log)
-        , m_topics(topics)
-        , m_timesMs(period.boundaries())
-        , m_past{.group = log.group, .period = period, .whyUnknown = log.whyUnknown} {
+    explicit GroupPastBuilder(const GroupEvidence& evidence)
+        : m_evidence(evidence)
+        , m_log(evidence.group)
+        , m_topics(evidence.topics)
+        , m_timesMs(evidence.period.boundaries())
+        , m_past{.group = m_log.group, .period = evidence.period, .whyUnknown = m_log.whyUnknown} {
         if (m_past.whyUnknown.isEmpty())
             m_past.whyUnknown = Text::tr("the group's commits of that time have not been read");
-        m_past.mayKnowMoreLater = log.mayKnowMoreLater || std::ranges::any_of(topics, [](const past::TopicLog& topic) {
-                                      return past::mayKnowMoreLater(topic);
-                                  });
+        m_past.mayKnowMoreLater =
+            m_log.mayKnowMoreLater ||
+            std::ranges::any_of(m_topics, [](const past::TopicLog& topic) { return past::mayKnowMoreLater(topic); });
         m_levels.fill({.reason = m_past.whyUnknown}, m_timesMs.size());
     }
 
@@ -127,12 +143,12 @@ public:
     }
 
     /// Spans come oldest first.
-    void addSpan(const past::GroupSpan& span, qint64 fromMs) {
+    void addSpan(const past::GroupSpan& span, qint64 fromMs, qint64 readings) {
         fromMs = std::max(fromMs, span.fromMs);
         const qint64 toMs = std::min(m_past.period.toMs, span.toMs);
         if (toMs <= fromMs)
             return;
-        const QList<PartitionPast> partitions = partitionsIn(span, m_topics, m_inexactTopics);
+        const QList<PartitionPast> partitions = partitionsIn(span, m_evidence, m_inexactTopics);
         for (qsizetype i = 0; i < m_timesMs.size() && !m_log.isShare; ++i) {
             if (m_timesMs[i] < fromMs || m_timesMs[i] > toMs)
                 continue;
@@ -141,7 +157,7 @@ public:
                 levels.reason = Text::tr("Samsa has kept only some of the commits of that time");
         }
 
-        const Replayed replayed = replaySpan(m_log, span, partitions, fromMs, toMs);
+        const Replayed replayed = replaySpan(m_log, span, partitions, fromMs, toMs, readings);
         endOpenProblem(fromMs);
         m_past.replayed.append({replayed.fromMs, toMs});
         m_past.changes += replayed.changes;
@@ -219,6 +235,7 @@ private:
         return series;
     }
 
+    const GroupEvidence& m_evidence;
     const past::GroupLog& m_log;
     const past::TopicLogs& m_topics;
     QList<qint64> m_timesMs;
@@ -232,31 +249,43 @@ private:
 
 } // namespace
 
-QHash<client::TopicPartition, QList<qint64>> standstillsIn(const past::GroupLog& group, const past::TopicLogs& topics,
-                                                           const past::Period& period) {
-    constexpr qsizetype kStandstillsMax = 12; // Each costs a request to each leader, for all partitions together.
-    constexpr int kDoublingsMax = 12;         // They date the messages that were already waiting when the period began.
-    QHash<client::TopicPartition, QList<qint64>> timesMs;
-    for (const past::GroupSpan& span : group.spans)
-        for (const PartitionPast& partition : partitionsIn(span, topics, {})) {
-            auto found =
-                partition.standstillsMs(period.fromMs, std::min(period.toMs, span.toMs)).mid(0, kStandstillsMax);
-            const bool beginsBehind = partition.lagAt(period.fromMs).value_or(0) > 0;
-            for (int doubling = 0; beginsBehind && doubling < kDoublingsMax; ++doubling)
-                found.append(period.fromMs - (period.stepMs << doubling));
-            if (!found.isEmpty())
-                timesMs[partition.name()] += found;
+void addQuestions(const GroupEvidence& evidence, OpenQuestions& questions) {
+    constexpr int kDoublingsMax = 12; // They date the messages that were already waiting when the period began.
+    const past::Period& period = evidence.period;
+    for (const past::GroupSpan& span : evidence.group.spans)
+        for (const PartitionEvidence& each : evidenceIn(span, evidence)) {
+            const client::TopicPartition partition{each.log.topic, each.partition};
+            auto [timesMs, offsets] = pauseQuestions(each, period.fromMs, std::min(period.toMs, span.toMs));
+            for (int doubling = beginsBehind(each, period.fromMs) ? 0 : kDoublingsMax; doubling < kDoublingsMax;)
+                timesMs.append(period.fromMs - (period.stepMs << doubling++));
+            if (!timesMs.isEmpty())
+                questions.lookups[partition] += timesMs;
+            for (const qint64 offset : std::as_const(offsets))
+                questions.samples.append({partition, offset});
         }
-    return timesMs;
 }
 
-GroupPast replayGroup(const past::GroupLog& group, const past::TopicLogs& topics,
-                      const QList<client::TopicPartition>& partitions, const past::Period& period) {
-    GroupPastBuilder builder(group, topics, period);
+GroupPast replayGroup(const GroupEvidence& evidence, const QList<client::TopicPartition>& partitions, qint64 readings) {
+    GroupPastBuilder builder(evidence);
     builder.addWritten(partitions);
-    for (const past::GroupSpan& span : group.spans)
-        builder.addSpan(span, period.fromMs - kLeadInMs);
+    for (const past::GroupSpan& span : evidence.group.spans)
+        builder.addSpan(span, evidence.period.fromMs - kLeadInMs, readings);
     return builder.finish();
+}
+
+timeline::GroupRecord replayMembers(const past::GroupLog& group, qint64 fromMs, qint64 toMs) {
+    constexpr qint64 kReadings = 10'000;
+    if (group.spans.isEmpty())
+        return {};
+    const past::GroupSpan& span = group.spans.last();
+    const past::Period period{std::max(fromMs, span.fromMs), std::min(toMs, span.toMs), series::kMinuteMs};
+    if (period.toMs <= period.fromMs)
+        return {};
+    past::TopicLogs withoutEnds;
+    for (auto name = span.commits.keyBegin(); name != span.commits.keyEnd(); ++name)
+        withoutEnds[name->topic].topic = name->topic;
+    const QList<PartitionPast> partitions = partitionsIn(span, {group, withoutEnds, period}, {});
+    return replaySpan(group, span, partitions, period.fromMs, period.toMs, kReadings).record;
 }
 
 } // namespace models::activity

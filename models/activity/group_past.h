@@ -24,11 +24,29 @@ struct GroupPast {
 /// A replay begins this long before its period, because the first commit only starts the line of reading.
 inline constexpr qint64 kLeadInMs = 2 * series::kMinuteMs;
 
-/// The times, beside the boundaries of the period, at which the ends of partitions tell since when messages waited.
-QHash<client::TopicPartition, QList<qint64>> standstillsIn(const past::GroupLog& group, const past::TopicLogs& topics,
-                                                           const past::Period& period);
-/// `partitions` are those that the group reads, and `topics` has their topics.
-GroupPast replayGroup(const past::GroupLog& group, const past::TopicLogs& topics,
-                      const QList<client::TopicPartition>& partitions, const past::Period& period);
+/// What a replay rests on. The logs must outlive it.
+struct GroupEvidence {
+    const past::GroupLog& group;
+    const past::TopicLogs& topics; ///< Those that the group reads.
+    past::Period period = {};
+    const timeline::Timeline* watched = nullptr; ///< What a session has seen, or null.
+};
+
+/// What the cluster must be asked beyond the ends at the boundaries of the period, to tell since when messages waited.
+struct OpenQuestions {
+    QHash<client::TopicPartition, QList<qint64>> lookups = {};
+    QList<std::pair<client::TopicPartition, qint64>> samples = {};
+};
+/// The answers to one round of questions raise those of the next.
+inline constexpr int kQuestionRounds = 3;
+void addQuestions(const GroupEvidence& evidence, OpenQuestions& questions);
+
+/// A replay of one group reads its partitions about this often in all. With less, it is faster and coarser.
+inline constexpr qint64 kReadingsOfGroup = 200'000;
+/// `partitions` are those that the group reads.
+GroupPast replayGroup(const GroupEvidence& evidence, const QList<client::TopicPartition>& partitions,
+                      qint64 readings = kReadingsOfGroup);
+/// Only the members and the jumps of the log's last span in [fromMs, toMs], which needs no lookup.
+timeline::GroupRecord replayMembers(const past::GroupLog& group, qint64 fromMs, qint64 toMs);
 
 } // namespace models::activity

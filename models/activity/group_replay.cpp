@@ -16,14 +16,14 @@ namespace {
 
 /// The recorder takes a longer time between two readings for a break.
 constexpr qint64 kReadingsApartMaxMs = 25'000;
-/// These count each partition, and bound the time that a replay takes.
-constexpr qint64 kReadingsUsual = 200'000, kReadingsMax = 4'000'000;
+/// It counts each partition, and bounds the time that a replay takes.
+constexpr qint64 kReadingsMax = 4'000'000;
 
 /// Regular readings, which are closer in the last minutes, and one at each moment at which something happened.
 QList<qint64> readingTimes(const past::GroupSpan& span, const QList<PartitionPast>& partitions, qint64 fromMs,
-                           qint64 toMs) {
+                           qint64 toMs, qint64 readings) {
     constexpr qint64 kYoungMs = 10 * series::kMinuteMs, kPauseMinMs = 45'000;
-    const qint64 affordable = std::max<qint64>(1, kReadingsUsual / std::max<qint64>(1, partitions.size()));
+    const qint64 affordable = std::max<qint64>(1, readings / std::max<qint64>(1, partitions.size()));
     const auto stepFor = [affordable](qint64 spanMs, qint64 leastMs) {
         return std::clamp(series::roundedUp(spanMs / affordable, leastMs), leastMs, kReadingsApartMaxMs);
     };
@@ -39,7 +39,7 @@ QList<qint64> readingTimes(const past::GroupSpan& span, const QList<PartitionPas
         const auto& commits = partition.commits();
         for (qsizetype i = 1; i < commits.size(); ++i) {
             const qint64 nextMs = i + 1 < commits.size() ? commits[i + 1].timeMs : toMs;
-            if (commits[i].offset < commits[i - 1].offset)
+            if (commits[i].offset < commits[i - 1].offset || commits[i].timeMs - commits[i - 1].timeMs >= kPauseMinMs)
                 momentsMs << commits[i].timeMs - 1 << commits[i].timeMs;
             else if (nextMs - commits[i].timeMs >= kPauseMinMs)
                 momentsMs << commits[i].timeMs;
@@ -102,6 +102,37 @@ private:
     QHash<client::TopicPartition, QString> m_owners;
 };
 
+void dropBefore(timeline::Trail& trail, qint64 timeMs) {
+    trail.points.erase(trail.points.begin(),
+                       std::ranges::lower_bound(trail.points, timeMs, {}, &timeline::Trail::Point::timeMs));
+}
+
+/// Where the end is not known, the recorder is told that the group has read everything. This takes back what follows
+/// from that, and the steps that may not have been reading.
+void removeGuesses(timeline::Progress& progress, const PartitionPast& partition, qint64 nowMs) {
+    constexpr qint64 kReadingMs = 60'000;
+    const auto& steps = partition.doubtfulSteps();
+    if (const auto later = std::ranges::upper_bound(steps, nowMs, {}, &std::pair<qint64, qint64>::second);
+        later != steps.begin())
+        dropBefore(progress.commits, std::prev(later)->second);
+    // A group that was reading a backlog when the ends became known has not been seen to keep up.
+    const qint64 knownMs = partition.endsKnownSinceMs(nowMs);
+    const past::Commit* commit = partition.commitAt(knownMs);
+    if (progress.clearMs < knownMs && commit != nullptr && knownMs - commit->timeMs < kReadingMs)
+        progress.clearMs = 0;
+}
+
+/// The proven ends in [fromMs, toMs].
+timeline::Trail pastEndsOf(const PartitionPast& partition, qint64 fromMs, qint64 toMs) {
+    constexpr qsizetype kUnthinnedMax = 48;
+    timeline::Trail ends;
+    for (const auto& [timeMs, offset] : partition.provenEnds().points)
+        if (timeMs >= fromMs && timeMs <= toMs)
+            ends.note(timeMs, offset);
+    ends.thin(kUnthinnedMax);
+    return ends;
+}
+
 class Player {
 public:
     Player(const past::GroupLog& log, const past::GroupSpan& span, const QList<PartitionPast>& partitions)
@@ -131,8 +162,13 @@ public:
     void judge(qint64 timeMs) {
         const timeline::Timeline& timeline = m_recorder.timeline();
         m_judge.judge({timeline, m_problems, timeMs}, {.groups = {m_group}}, [&](const QString& group) {
-            auto found = std::make_shared<const diagnosis::Diagnosis>(
-                diagnosis::diagnose(m_inquirer.historyOf(timeline, group, &m_group)));
+            diagnosis::History history = m_inquirer.historyOf(timeline, group, &m_group);
+            for (diagnosis::PartitionHistory& each : history.partitions) {
+                const PartitionPast& partition = pastOf(each.partition);
+                removeGuesses(each, partition, timeMs);
+                dropBefore(each.log.ends, partition.endsKnownSinceMs(timeMs));
+            }
+            auto found = std::make_shared<const diagnosis::Diagnosis>(diagnosis::diagnose(history));
             if (const diagnosis::Finding& finding = found->progress(); finding.cause == diagnosis::Cause::Harmless)
                 m_usualPauseMs = std::max(m_usualPauseMs, finding.figures[u"intervalMs"].toInteger());
             return found;
@@ -150,13 +186,19 @@ public:
         whole.jumps = m_jumps;
         replayed.changes = changesOf(whole);
         replayed.problems = problemsIn(fromMs, toMs);
-        for (auto& progress : replayed.record.partitions)
-            progress.pastEnds = recording.timeline->logOf(progress.partition)->ends;
+        for (auto& progress : replayed.record.partitions) {
+            removeGuesses(progress, pastOf(progress.partition), toMs);
+            progress.pastEnds = pastEndsOf(pastOf(progress.partition), fromMs, toMs);
+        }
         replayed.record.departed.removeIf([](const auto& member) { return member.id == kUnknownMemberId; });
         return replayed;
     }
 
 private:
+    [[nodiscard]] const PartitionPast& pastOf(const client::TopicPartition& partition) const {
+        return *std::ranges::lower_bound(m_partitions, partition, std::less(), &PartitionPast::name);
+    }
+
     /// A partition is left out while its commit is not known. Nothing was committed in it then, so nothing was read.
     void readPartition(const PartitionPast& partition, qint64& end, qint64 timeMs) {
         const past::Commit* commit = partition.commitAt(timeMs);
@@ -181,6 +223,24 @@ private:
         m_group.lag += seen.lag;
     }
 
+    /// The judge looks only now and then, but the commits tell exactly when a standstill ended.
+    void dateEnd(Problem& problem) const {
+        constexpr qint64 kNoticedWithinMs = 3 * series::kMinuteMs;
+        qint64 resumedMs = 0;
+        for (const auto& partition : std::as_const(problem.partitions))
+            resumedMs = std::max(resumedMs, pastOf(partition).resumedMs(problem.startMs, problem.endMs));
+        if (resumedMs > 0 && problem.endMs - resumedMs <= kNoticedWithinMs)
+            problem.seenMs = problem.endMs = resumedMs;
+    }
+
+    /// A lag that was already growing when the ends became known began at an earlier time.
+    [[nodiscard]] bool beganInHole(const Problem& problem) const {
+        constexpr qint64 kFirstReadingsMs = 2 * kReadingsApartMaxMs;
+        return std::ranges::any_of(problem.partitions, [&](const client::TopicPartition& partition) {
+            return pastOf(partition).endsKnownSinceMs(problem.startMs - kFirstReadingsMs) == 0;
+        });
+    }
+
     [[nodiscard]] QList<Problem> problemsIn(qint64 fromMs, qint64 toMs) const {
         QList<Problem> problems = m_problems.ended(fromMs, toMs + 1);
         std::ranges::reverse(problems);
@@ -189,6 +249,10 @@ private:
             problem.isReconstructed = true;
             if (problem.isOpen())
                 problem.endMs = std::exchange(problem.recoveringSinceMs, 0);
+            if (problem.kind == Problem::Kind::Behind)
+                problem.beganEarlier = problem.beganEarlier || beganInHole(problem);
+            else if (problem.kind != Problem::Kind::Rebalancing && !problem.isOpen())
+                dateEnd(problem);
         }
         // The first pauses of a job looked like problems until its rhythm had shown.
         problems.removeIf([this](const Problem& problem) {
@@ -214,14 +278,14 @@ private:
 } // namespace
 
 Replayed replaySpan(const past::GroupLog& log, const past::GroupSpan& span, const QList<PartitionPast>& partitions,
-                    qint64 fromMs, qint64 toMs) {
+                    qint64 fromMs, qint64 toMs, qint64 readings) {
     constexpr qint64 kJudgedApartMaxMs = 60'000;
     const qint64 count = std::max<qint64>(1, partitions.size());
     fromMs = std::max(fromMs, toMs - kReadingsMax / count * kReadingsApartMaxMs);
-    const qint64 judgedApartMs = std::min((toMs - fromMs) * count / (kReadingsUsual / 4), kJudgedApartMaxMs);
+    const qint64 judgedApartMs = std::min((toMs - fromMs) * count / (readings / 4), kJudgedApartMaxMs);
     Player player(log, span, partitions);
     qint64 judgedMs = 0;
-    for (const qint64 timeMs : readingTimes(span, partitions, fromMs, toMs)) {
+    for (const qint64 timeMs : readingTimes(span, partitions, fromMs, toMs, readings)) {
         player.read(timeMs);
         if (timeMs - judgedMs >= judgedApartMs || timeMs == toMs)
             player.judge(judgedMs = timeMs);

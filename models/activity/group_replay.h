@@ -15,8 +15,9 @@ struct Replayed {
     timeline::GroupRecord record = {};
 };
 
-/// [fromMs, toMs] must lie in the span, and `partitions` must be sorted by name.
+/// [fromMs, toMs] must lie in the span, and `partitions` must be sorted by name. `readings` is how often a partition
+/// is usually read in all, which decides the time that it takes.
 Replayed replaySpan(const past::GroupLog& log, const past::GroupSpan& span, const QList<PartitionPast>& partitions,
-                    qint64 fromMs, qint64 toMs);
+                    qint64 fromMs, qint64 toMs, qint64 readings);
 
 } // namespace models::activity

@@ -1,7 +1,8 @@
 // `samsa group timeline`.
+#include "models/activity/past_jobs.h"
 #include "models/activity/period_options.h"
-#include "models/activity/reconstructor.h"
 #include "models/activity/text.h"
+#include "models/session/observer.h"
 
 #include <QDateTime>
 #include <algorithm>
@@ -114,11 +115,11 @@ operations::Section pointsSection(const GroupPast& past, const std::array<PointS
             .plots = {{u"lag"_s, true}, {u"written"_s}, {u"read"_s}}};
 }
 
-/// Problems come from the window's records where the commits are no longer there to tell them.
+/// Problems come from the records of the watching, unless the past tells more of them.
 operations::Section eventsSection(const GroupPast& past, QList<problems::Problem> watched) {
     watched.removeIf([&past](const problems::Problem& problem) {
-        return problem.isOfProgress() && std::ranges::any_of(past.replayed, [&problem](const auto& time) {
-                   return problem.seenMs > time.first && problem.startMs < time.second;
+        return problem.isOfProgress() && std::ranges::any_of(past.problems, [&problem](const auto& each) {
+                   return problem.seenMs >= each.startMs && problem.startMs <= each.seenMs;
                });
     });
     for (problems::Problem& problem : watched) // The window may have been closed since.
@@ -175,18 +176,38 @@ QStringList doubtNotes(const QString& name, const series::Reconstruction& series
     return notes;
 }
 
+/// Without the group's commits, the age of its oldest unread message is all that tells since when it is behind.
+Result<operations::Section> presentSection(operations::Context& context, const GroupPast& past) {
+    const session::Observation seen = TRY(TRY(context.backend<session::Observer>())->observeGroups(past.group));
+    const session::Group* group = seen.groups->find(past.group);
+    const Figure behind = group != nullptr ? group->timeLagFigure(seen.takenMs) : Figure();
+    if (behind.value < 0)
+        return fail(ErrorCode::NotFound, past.group, behind.certainty.reason);
+    const QString summary = behind.value == 0
+                                ? Text::tr("The group has read all messages.")
+                                : Text::tr("The oldest unread message is %1 old.")
+                                      .arg(qualified(format::duration(behind.value / 1000 * 1000), behind.certainty));
+    const PlainTable table{
+        {{u"summary"_s, Text::tr("Now")}, {u"lag"_s, Text::tr("Lag")}, {u"behindMs"_s, {}}},
+        {{past.group,
+          {{summary}, operations::figureCell(group->lagFigure()), {.text = {}, .json = models::toJson(behind)}}}}};
+    return operations::Section{.id = u"now"_s, .title = {}, .table = table, .isRecord = true};
+}
+
 Result<operations::Answer> groupTimeline(const operations::Arguments& arguments, operations::Context& context) {
     const QString group = arguments.text(u"group"_s);
     const past::Period period = TRY(periodOf(arguments, 6 * series::kHourMs, QDateTime::currentMSecsSinceEpoch()));
     past::Budget budget = budgetOf(arguments, past::Budget::ofGroup());
     auto* reconstructor = TRY(context.backend<Reconstructor>());
-    const GroupPast past =
+    GroupPast past =
         TRY(reconstructor->readGroup({.group = group, .period = period, .onsetWithinMs = kWeekMs}, budget));
 
     const QList<SeriesKey> keys{{Quantity::Lag, Scope::Group, group},
                                 {Quantity::MessagesPerSecond, Scope::Group, group},
                                 {Quantity::ReadPerSecond, Scope::Group, group}};
     const auto watched = reconstructor->readWatched(context.cluster().key, keys, period.fromMs, period.toMs);
+    past.problems.removeIf(
+        [&](const auto& problem) { return wasWatchedThroughout(problem, watched.value(keys[1]), period.toMs); });
     const auto sourceOf = [&](const SeriesKey& key) { return PointSource{past.series.value(key), watched.value(key)}; };
     std::array sources{sourceOf(keys[0]), sourceOf(keys[1]), sourceOf(keys[2])};
     const QStringList notesOnReading = doubtNotes(Text::tr("What was read"), sources[2].past);
@@ -194,8 +215,10 @@ Result<operations::Answer> groupTimeline(const operations::Arguments& arguments,
     operations::Answer answer{
         {pointsSection(past, sources), eventsSection(past, reconstructor->readWatchedProblems(context.cluster().key))}};
     answer.sections.first().certainty = certaintyOf(past, keys);
-    answer.notes << Text::tr("Writes are counted by message timestamp, and reading by commits.")
-                 << doubtNotes(Text::tr("The lag"), sources[0].past)
+    if (past.replayed.isEmpty() && !arguments.has(u"until"_s))
+        if (const auto present = presentSection(context, past))
+            answer.sections.prepend(*present);
+    answer.notes << doubtNotes(Text::tr("The lag"), sources[0].past)
                  << doubtNotes(Text::tr("What was written"), sources[1].past) << notesOnReading << notesOn(budget);
     return answer;
 }

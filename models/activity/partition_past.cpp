@@ -1,5 +1,6 @@
 #include "models/activity/partition_past.h"
 
+#include <QVarLengthArray>
 #include <algorithm>
 
 namespace models::activity {
@@ -16,21 +17,26 @@ Trail risingTrail(QList<Trail::Point> points) {
     return trail;
 }
 
+/// Whether the last message before this end is in one of the ranges.
+bool isUndatedEnd(const OffsetRanges& undated, qint64 end) {
+    return std::ranges::any_of(undated, [end](const auto& range) { return range.first < end && end <= range.second; });
+}
+
 /// Compaction removes the messages that a lookup should have found, so only those that it did find prove an end.
-Trail provenEndsOf(const past::TopicLog& log, int partition, const Trail& known) {
+Trail provenEndsOf(const past::TopicLog& log, int partition, const Trail& known, const OffsetRanges& undated) {
     QList<Trail::Point> points =
         log.facts.isCompacted.value_or(false) || log.hasGaps ? QList<Trail::Point>() : known.points;
     for (const auto& lookup : log.partitions.value(partition).lookups)
         if (lookup.timestampMs >= 0)
             points.append({lookup.timestampMs + 1, lookup.offset + 1});
+    points.removeIf([&](const Trail::Point& point) { return isUndatedEnd(undated, point.offset); });
     return risingTrail(points);
 }
 
 /// A standstill may have begun before the oldest end that is known, because retention has deleted its first messages.
 /// It then counts from its last commit, and not from that end.
-Trail leastEndsOf(const past::TopicLog& log, int partition, const Trail& known, const QList<past::Commit>& commits) {
+Trail leastEndsOf(const past::TopicLog& log, int partition, const Trail& proven, const QList<past::Commit>& commits) {
     constexpr qint64 kStandstillMs = 60'000, kMarkersMax = 2;
-    const Trail proven = provenEndsOf(log, partition, known);
     QList<Trail::Point> points = proven.points;
     for (qsizetype i = 0; i < commits.size(); ++i) {
         const past::Commit& commit = commits[i];
@@ -43,15 +49,83 @@ Trail leastEndsOf(const past::TopicLog& log, int partition, const Trail& known, 
     return risingTrail(points);
 }
 
+/// The times in which the end stayed where it was, or was looked up in each step.
+QList<std::pair<qint64, qint64>> knownTimesOf(const Trail& ends, const OffsetRanges& undated, qint64 stepMs) {
+    QList<std::pair<qint64, qint64>> known;
+    for (qsizetype i = 1; i < ends.points.size(); ++i) {
+        const Trail::Point &before = ends.points[i - 1], &after = ends.points[i];
+        const bool isClose = after.offset == before.offset || after.timeMs - before.timeMs <= 2 * stepMs;
+        if (!isClose || isUndatedEnd(undated, before.offset))
+            continue;
+        if (!known.isEmpty() && known.last().second == before.timeMs)
+            known.last().second = after.timeMs;
+        else
+            known.append({std::max<qint64>(1, before.timeMs), after.timeMs});
+    }
+    return known;
+}
+
+/// By how much the commit with this index moved the offset forward.
+qint64 stepOf(const QList<past::Commit>& commits, qsizetype index) {
+    const bool isStep = index > 0 && index < commits.size() && commits[index - 1].offset >= 0;
+    return isStep ? commits[index].offset - commits[index - 1].offset : 0;
+}
+
+/// The median of the steps around this one, or 0 without any.
+qint64 usualStepAround(const QList<past::Commit>& commits, qsizetype index) {
+    constexpr qsizetype kNeighbours = 8;
+    QVarLengthArray<qint64, 2 * kNeighbours> steps;
+    for (qsizetype i = index - kNeighbours; i <= index + kNeighbours; ++i)
+        if (i != index && stepOf(commits, i) > 0)
+            steps.append(stepOf(commits, i));
+    std::ranges::sort(steps);
+    return steps.isEmpty() ? 0 : steps[steps.size() / 2];
+}
+
+/// Whether the group reached the oldest remaining message so late that retention may have overtaken it.
+bool wasNearLogStart(const past::TopicLog& log, int partition, const QList<past::Commit>& commits) {
+    constexpr qint64 kLateMinMs = 60'000;
+    const qint64 begin = log.facts.partitions.value(partition).begin;
+    const qint64 firstMs = log.partitions.value(partition).firstMessageMs;
+    const qint64 lateMs = firstMs + std::max(kLateMinMs, (log.facts.readMs - firstMs) / 2);
+    for (qsizetype i = commits.size() - 1; firstMs >= 0 && i > 0 && commits[i].timeMs >= lateMs; --i)
+        if (commits[i - 1].offset < begin && stepOf(commits, i) > 0)
+            return true;
+    return false;
+}
+
+/// Kafka does not record when it deleted a message, so only the size of a step shows a jump.
+QList<std::pair<qint64, qint64>> doubtfulStepsOf(const past::TopicLog& log, int partition,
+                                                 const QList<past::Commit>& commits) {
+    constexpr qint64 kTimesLarger = 3, kChanceOffsets = 10;
+    const qint64 begin = log.facts.partitions.value(partition).begin;
+    const bool wasNear = wasNearLogStart(log, partition, commits);
+    QList<std::pair<qint64, qint64>> all, large;
+    for (qsizetype i = 1; i < commits.size(); ++i) {
+        if (commits[i - 1].offset >= begin || stepOf(commits, i) <= 0)
+            continue;
+        const qint64 usual = usualStepAround(commits, i);
+        all.append({commits[i - 1].timeMs, commits[i].timeMs});
+        if (stepOf(commits, i) > (wasNear ? usual * 3 / 2 + 1 : kTimesLarger * usual + kChanceOffsets))
+            large.append(all.last());
+    }
+    // If retention deletes something between every two commits, no step stands out.
+    return wasNear && large.isEmpty() ? all : large;
+}
+
 } // namespace
 
-PartitionPast::PartitionPast(const past::TopicLog& log, int partition, QList<past::Commit> commits, bool isExact)
-    : m_log(&log)
-    , m_partition(partition)
-    , m_commits(std::move(commits))
+PartitionPast::PartitionPast(const PartitionEvidence& evidence, qint64 stepMs, bool isExact)
+    : m_log(&evidence.log)
+    , m_partition(evidence.partition)
+    , m_commits(evidence.commits())
     , m_isExact(isExact)
-    , m_ends(past::knownEnds(log, partition))
-    , m_leastEnds(leastEndsOf(log, partition, m_ends, m_commits)) {}
+    , m_undated(undatedOffsets(evidence))
+    , m_ends(past::knownEnds(*m_log, m_partition))
+    , m_provenEnds(provenEndsOf(*m_log, m_partition, m_ends, m_undated))
+    , m_leastEnds(leastEndsOf(*m_log, m_partition, m_provenEnds, m_commits))
+    , m_known(knownTimesOf(m_ends, m_undated, stepMs))
+    , m_doubtfulSteps(doubtfulStepsOf(*m_log, m_partition, m_commits)) {}
 
 const past::Commit* PartitionPast::commitAt(qint64 timeMs) const {
     const auto next = std::ranges::upper_bound(m_commits, timeMs, {}, &past::Commit::timeMs);
@@ -63,6 +137,8 @@ std::optional<qint64> PartitionPast::lagAt(qint64 timeMs) const {
     const past::Commit* commit = commitAt(timeMs);
     const auto end = past::endAt(*m_log, m_partition, timeMs);
     if (commit == nullptr || commit->offset < 0 || !end)
+        return std::nullopt;
+    if (*end > commit->offset && timeMs < m_log->facts.readMs && isUndatedEnd(m_undated, *end))
         return std::nullopt;
     // A group cannot have read what was written much later. The timestamps are wrong, or the topic was recreated.
     const auto later = std::ranges::lower_bound(m_ends.points, timeMs + kClocksApartMs, {}, &Trail::Point::timeMs);
@@ -78,6 +154,8 @@ std::optional<qint64> PartitionPast::behindMsAt(qint64 timeMs, qint64 stepMs) co
     if (!lag || *lag == 0)
         return lag;
     const qint64 unread = commitAt(timeMs)->offset;
+    if (isUndatedEnd(m_undated, unread + 1))
+        return std::nullopt;
     // The trail has the time of each message that a lookup found, as the last point with that offset.
     const auto next = std::ranges::upper_bound(m_ends.points, unread, {}, &Trail::Point::offset);
     if (next == m_ends.points.begin())
@@ -100,44 +178,20 @@ qint64 PartitionPast::cautiousEndAt(qint64 timeMs) const {
     return waitsThroughout ? static_cast<qint64>(m_leastEnds.at(timeMs)) : least;
 }
 
-QList<std::pair<qint64, qint64>> PartitionPast::doubtfulSteps() const {
-    constexpr qsizetype kNeighbours = 4;
-    constexpr qint64 kTimesLarger = 3, kStepMin = 100;
-    const qint64 begin = m_log->facts.partitions.value(m_partition).begin;
-    const auto stepAt = [this](qsizetype i) {
-        const bool isStep = i > 0 && i < m_commits.size() && m_commits[i - 1].offset >= 0;
-        return isStep ? m_commits[i].offset - m_commits[i - 1].offset : 0;
-    };
-    QList<std::pair<qint64, qint64>> steps;
-    for (qsizetype i = 1; i < m_commits.size(); ++i) {
-        if (m_commits[i - 1].offset >= begin || stepAt(i) < kStepMin)
-            continue;
-        qint64 usual = 0;
-        for (qsizetype distance = 1; distance <= kNeighbours; ++distance)
-            usual = std::max({usual, stepAt(i - distance), stepAt(i + distance)});
-        if (stepAt(i) > kTimesLarger * usual)
-            steps.append({m_commits[i - 1].timeMs, m_commits[i].timeMs});
-    }
-    return steps;
+qint64 PartitionPast::endsKnownSinceMs(qint64 timeMs) const {
+    const auto known = std::ranges::lower_bound(m_known, timeMs, {}, &std::pair<qint64, qint64>::second);
+    return known != m_known.end() && known->first <= timeMs ? known->first : 0;
 }
 
-QList<qint64> PartitionPast::standstillsMs(qint64 fromMs, qint64 toMs) const {
-    constexpr qint64 kPauseMinMs = 30'000;
-    QList<std::pair<double, qint64>> found;
-    for (qsizetype i = 0; i < m_commits.size(); ++i) {
-        const past::Commit& commit = m_commits[i];
-        const qint64 untilMs = i + 1 < m_commits.size() ? std::min(toMs, m_commits[i + 1].timeMs) : toMs;
-        if (commit.offset < 0 || untilMs <= fromMs || untilMs - commit.timeMs < kPauseMinMs)
-            continue;
-        if (const double waiting = m_ends.at(untilMs - kPauseMinMs / 2) - static_cast<double>(commit.offset);
-            waiting >= 1)
-            found.append({waiting, commit.timeMs});
+qint64 PartitionPast::resumedMs(qint64 fromMs, qint64 toMs) const {
+    auto commit = std::ranges::upper_bound(m_commits, toMs, {}, &past::Commit::timeMs);
+    while (commit - m_commits.begin() > 1 && (--commit)->timeMs > fromMs) {
+        const past::Commit& before = *std::prev(commit);
+        if (commit->timeMs - before.timeMs >= kCommitPauseMinMs &&
+            cautiousEndAt(commit->timeMs - kCommitPauseMinMs) > before.offset)
+            return commit->timeMs;
     }
-    std::ranges::sort(found, std::greater());
-    QList<qint64> timesMs;
-    for (const auto& [waiting, timeMs] : std::as_const(found))
-        timesMs.append(timeMs);
-    return timesMs;
+    return 0;
 }
 
 } // namespace models::activity

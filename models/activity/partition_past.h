@@ -1,9 +1,8 @@
 #pragma once
 // Inside models/activity: one group's commits in one partition, beside where that partition ended. Ends are known only
-// at the times that were looked up, so the two ways to fill the time between them matter. Pure.
+// at the times that were looked up, and only as far as the messages' timestamps say when they arrived. Pure.
 
-#include "models/past/group_log.h"
-#include "models/past/topic_log.h"
+#include "models/activity/undated_offsets.h"
 
 #include <optional>
 
@@ -11,8 +10,8 @@ namespace models::activity {
 
 class PartitionPast {
 public:
-    /// `commits` are those of one span. `isExact` says that offsets count messages. `log` must outlive this object.
-    PartitionPast(const past::TopicLog& log, int partition, QList<past::Commit> commits, bool isExact);
+    /// `isExact` says that offsets count messages. What `evidence` refers to must outlive this object.
+    PartitionPast(const PartitionEvidence& evidence, qint64 stepMs, bool isExact);
 
     [[nodiscard]] client::TopicPartition name() const { return {m_log->topic, m_partition}; }
     [[nodiscard]] const QList<past::Commit>& commits() const { return m_commits; }
@@ -25,21 +24,30 @@ public:
     /// The age of the oldest unread message. It is empty unless ends are known around that message's time, a step or
     /// a part of its age apart.
     [[nodiscard]] std::optional<qint64> behindMsAt(qint64 timeMs, qint64 stepMs) const;
+
+    /// The ends that lookups have proved. No commit is among them.
+    [[nodiscard]] const timeline::Trail& provenEnds() const { return m_provenEnds; }
     /// An end for the judges. It never lets a message wait that may not have been there, so they find no false problem.
     [[nodiscard]] qint64 cautiousEndAt(qint64 timeMs) const;
-    /// The times between two commits that lie so far apart, over messages which are gone by now, that those may have
-    /// expired unread.
-    [[nodiscard]] QList<std::pair<qint64, qint64>> doubtfulSteps() const;
-    /// When commits paused for long although messages probably came, those with the most messages first.
-    [[nodiscard]] QList<qint64> standstillsMs(qint64 fromMs, qint64 toMs) const;
+    /// Since when lookups have followed the end without a hole. It is 0 if `timeMs` lies in a hole.
+    [[nodiscard]] qint64 endsKnownSinceMs(qint64 timeMs) const;
+
+    /// The times between two commits in which the group may have jumped over messages that retention had deleted.
+    [[nodiscard]] const QList<std::pair<qint64, qint64>>& doubtfulSteps() const { return m_doubtfulSteps; }
+    /// When the last pause ended in which messages waited, if that was within (fromMs, toMs]. Otherwise it is 0.
+    [[nodiscard]] qint64 resumedMs(qint64 fromMs, qint64 toMs) const;
 
 private:
     const past::TopicLog* m_log;
     int m_partition;
     QList<past::Commit> m_commits;
     bool m_isExact;
+    OffsetRanges m_undated;
     timeline::Trail m_ends;
-    timeline::Trail m_leastEnds; ///< From the time of each point on, the end was at least its offset.
+    timeline::Trail m_provenEnds;
+    timeline::Trail m_leastEnds;              ///< From the time of each point on, the end was at least its offset.
+    QList<std::pair<qint64, qint64>> m_known; ///< The times between the holes in the ends, oldest first.
+    QList<std::pair<qint64, qint64>> m_doubtfulSteps;
 };
 
 } // namespace models::activity

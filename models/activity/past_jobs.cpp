@@ -15,9 +15,9 @@ namespace {
 
 constexpr qint64 kLeadUpMs = 15 * kMinuteMs;
 
-/// What the history has of the series, and then what is in memory.
-series::PiecesByKey watchedPieces(const PastJob& job, const QList<series::SeriesKey>& keys) {
-    auto all = job.reconstructor->readWatched(job.cluster, keys, job.period.fromMs, job.period.toMs);
+/// What the history has of the series from `earlierMs` before the period on, and then what is in memory.
+series::PiecesByKey watchedPieces(const PastJob& job, const QList<series::SeriesKey>& keys, qint64 earlierMs = 0) {
+    auto all = job.reconstructor->readWatched(job.cluster, keys, job.period.fromMs - earlierMs, job.period.toMs);
     for (const auto& [key, recent] : job.recent.asKeyValueRange()) {
         Pieces& pieces = all[key];
         if (recent.isEmpty())
@@ -31,7 +31,16 @@ series::PiecesByKey watchedPieces(const PastJob& job, const QList<series::Series
     return all;
 }
 
+GroupPast withoutWatchedProblems(GroupPast past, const Pieces& watched, qint64 watchedSinceMs) {
+    past.problems.removeIf([&](const auto& problem) { return wasWatchedThroughout(problem, watched, watchedSinceMs); });
+    return past;
+}
+
 } // namespace
+
+series::SeriesKey clusterKey() {
+    return {series::Quantity::MessagesPerSecond, series::Scope::Cluster, {}};
+}
 
 series::SeriesKey topicKey(const QString& topic) {
     return {series::Quantity::MessagesPerSecond, series::Scope::Topic, topic};
@@ -62,6 +71,10 @@ QList<past::Period> gapsIn(const Pieces& watched, const past::Period& period, qi
     }
     noteGapFrom(period.fromMs);
     return gaps;
+}
+
+bool wasWatchedThroughout(const problems::Problem& problem, const Pieces& watched, qint64 watchedSinceMs) {
+    return !problem.isOpen() && gapsIn(watched, {problem.startMs, problem.endMs, kMinuteMs}, watchedSinceMs).isEmpty();
 }
 
 Result<TopicActivity> readActivity(PastJob& job, const QString& topic) {
@@ -105,7 +118,8 @@ Result<QList<Filling>> readTopicGaps(PastJob& job, const QStringList& topics) {
 
 Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
     const series::SeriesKey key = timeline::Timeline::writtenKey(gaps.group);
-    QList<past::Period> periods = gapsIn(watchedPieces(job, {key}).value(key), job.period, job.watchedSinceMs);
+    const Pieces watched = watchedPieces(job, {key}, kRhythmShowsMs).value(key);
+    QList<past::Period> periods = gapsIn(watched, job.period, job.watchedSinceMs);
     const qint64 leadUpMs = series::roundedDown(job.watchedSinceMs - kLeadUpMs, job.period.stepMs);
     if (!periods.isEmpty() && periods.first().toMs == job.watchedSinceMs)
         periods.first().fromMs = std::min(periods.first().fromMs, leadUpMs);
@@ -116,12 +130,47 @@ Result<void> readGroupGaps(PastJob& job, const GroupGaps& gaps) {
             .group = gaps.group,
             .period = period,
             .onsetWithinMs = period.toMs == job.watchedSinceMs ? gaps.onsetWithinMs : kRhythmShowsMs,
-            .takePart = [&gaps](const GroupPast& part) { gaps.take(part, false); }};
+            .takePart = [&gaps](const GroupPast& part) { gaps.take(part, false); },
+            .watched = job.watched};
         const GroupPast past = TRY(job.reconstructor->readGroup(question, job.budget));
         job.mayKnowMoreLater = job.mayKnowMoreLater || past.mayKnowMoreLater;
-        gaps.take(past, true);
+        gaps.take(withoutWatchedProblems(past, watched, job.watchedSinceMs), true);
     }
     return {};
+}
+
+Result<qint64> readClusterGaps(PastJob& job, QList<Reconstructor::SeenGroup> groups,
+                               const std::function<void(const GroupPast&)>& take) {
+    if (groups.isEmpty())
+        return job.period.fromMs;
+    qint64 knownSinceMs = job.period.fromMs;
+    // A time that lies ahead comes from a wrong clock.
+    if (const auto [fromMs, toMs] = job.reconstructor->readCoverage(job.cluster);
+        toMs > job.period.fromMs && toMs <= job.watchedSinceMs) {
+        knownSinceMs = fromMs;
+        job.period.fromMs = toMs;
+    }
+    const Pieces watched = watchedPieces(job, {clusterKey()}, kRhythmShowsMs).value(clusterKey());
+    const auto takeUnwatched = [&](const GroupPast& past) {
+        take(withoutWatchedProblems(past, watched, job.watchedSinceMs));
+    };
+    for (const past::Period& gap : gapsIn(watched, job.period, job.watchedSinceMs)) {
+        if (gap.toMs < job.watchedSinceMs) // Only the newest gap can date a present backlog.
+            for (Reconstructor::SeenGroup& group : groups)
+                group.hasBacklog = false;
+        const auto coverage = TRY(job.reconstructor->readGroups(
+            {groups, gap.fromMs - kLeadUpMs, gap.toMs, job.watched, takeUnwatched}, job.budget));
+        job.mayKnowMoreLater = job.mayKnowMoreLater || coverage.mayKnowMoreLater;
+        if (coverage.sinceMs == 0 && gap.toMs == job.watchedSinceMs)
+            return 0;
+        if (coverage.sinceMs == 0 || coverage.sinceMs > gap.fromMs) {
+            knownSinceMs = coverage.sinceMs == 0 ? gap.toMs : coverage.sinceMs;
+            break;
+        }
+    }
+    if (!job.mayKnowMoreLater)
+        job.reconstructor->saveCoverage(job.cluster, knownSinceMs, job.watchedSinceMs);
+    return knownSinceMs;
 }
 
 void recordProblems(QList<problems::Problem>& found, problems::ProblemLog& log, qint64 nowMs) {

@@ -1,5 +1,6 @@
 #include "models/activity/past_request.h"
 
+#include "models/activity/past_handover.h"
 #include "models/activity/past_jobs.h"
 #include "models/base/task.h"
 #include "models/problems/problem_log.h"
@@ -21,9 +22,6 @@ using series::kMinuteMs;
 
 namespace {
 
-/// By then the first readings have shown open transactions, and a group that commits at the usual rate has moved. Both
-/// could otherwise look like a stall, the latter if the cluster's clock differs from this one.
-constexpr qint64 kSettledMs = 9000;
 constexpr std::chrono::seconds kRetryAfter(15);
 
 enum class View { None, Topic, Group, Lines };
@@ -42,8 +40,6 @@ struct Done {
 struct Found {
     QList<std::pair<qint64, qint64>> replayed = {};
     QList<GroupEvent> changes = {};
-    std::shared_ptr<const timeline::GroupRecord> unjoined = {};
-    QList<Problem> unconfirmed = {};
 
     [[nodiscard]] bool covers(qint64 timeMs) const {
         return std::ranges::any_of(replayed,
@@ -104,11 +100,11 @@ struct PastRequest::Private {
             emit owner->changed();
     }
 
-    [[nodiscard]] bool isDone(const series::SeriesKey& key, qint64 watchedSinceMs) const {
+    [[nodiscard]] bool isDone(const series::SeriesKey& key, qint64 sinceMs) const {
         const auto known = done.constFind(key);
         return known != done.cend() && !known->again.hasExpired() &&
                known->resumedMs == session->timeline()->resumedMs && known->period.fromMs <= period.fromMs &&
-               known->period.toMs >= std::min(period.toMs, watchedSinceMs);
+               known->period.toMs >= std::min(period.toMs, sinceMs);
     }
 
     void noteDone(const series::SeriesKey& key, const PastJob& job, const std::optional<Error>& failure) {
@@ -147,14 +143,6 @@ struct PastRequest::Private {
             setState(State::Done);
     }
 
-    /// It is 0 until the group has been seen in this run.
-    [[nodiscard]] qint64 watchedSinceMs(const QString& group) const {
-        const timeline::Timeline& timeline = *session->timeline();
-        const timeline::GroupRecord* record = timeline.groupOf(group);
-        const bool isSeen = record != nullptr && record->fromMs > 0 && record->nowMs >= timeline.resumedMs;
-        return isSeen ? std::max(record->resumedMs, timeline.resumedMs) : 0;
-    }
-
     void startNextJob() {
         constexpr qint64 kTimelineFreshMs = 30'000;
         if (!session || isBusy || isPaused || view == View::None || state == State::Cancelled)
@@ -178,7 +166,7 @@ struct PastRequest::Private {
             return startTopics(dueTopics);
         QStringList dueGroups = groups;
         dueGroups.removeIf([this](const QString& group) {
-            const qint64 sinceMs = watchedSinceMs(group);
+            const qint64 sinceMs = watchedSinceMs(*session->timeline(), group);
             return sinceMs == 0 || isDone(timeline::Timeline::writtenKey(group), sinceMs);
         });
         if (!dueGroups.isEmpty())
@@ -192,6 +180,7 @@ struct PastRequest::Private {
         PastJob job{.reconstructor = reconstructor,
                     .cluster = session->key(),
                     .period = period,
+                    .watched = session->timeline(),
                     .watchedSinceMs = sinceMs,
                     .resumedMs = session->timeline()->resumedMs,
                     .budget = budget};
@@ -258,7 +247,7 @@ struct PastRequest::Private {
     /// The groups that are due share what is left of the budget.
     void startGroup(const QString& group, qsizetype due) {
         const series::SeriesKey key = timeline::Timeline::writtenKey(group);
-        PastJob started = jobFor({key}, watchedSinceMs(group));
+        PastJob started = jobFor({key}, watchedSinceMs(*session->timeline(), group));
         started.budget.limit.bytes = budget.spent.bytes + budget.left().bytes / due;
         started.budget.hasRunOut = false;
         const Problem* open = session->problems()->find(Problem::Kind::Stalled, group);
@@ -298,24 +287,9 @@ struct PastRequest::Private {
         group.changes += part.changes;
         group.replayed.removeIf([&part](const auto& time) { return part.replayed.contains(time); });
         group.replayed += part.replayed;
-        if (part.period.toMs >= session->timeline()->resumedMs)
-            group.unjoined = std::make_shared<const timeline::GroupRecord>(part.record);
-        if (isLast)
-            group.unconfirmed += part.problems;
-        settle();
+        handover.add(part, isLast, *session->timeline());
+        handover.settle(*session);
         emit owner->changed();
-    }
-
-    /// Hands on the records and problems that had to wait for the session to see the present.
-    void settle() {
-        for (const auto& [id, group] : found.asKeyValueRange()) {
-            const timeline::GroupRecord* record = session->timeline()->groupOf(id);
-            if (record == nullptr)
-                continue;
-            if (group.unjoined && record->nowMs - watchedSinceMs(id) >= kSettledMs)
-                session->takePast(std::exchange(group.unjoined, nullptr));
-            recordProblems(group.unconfirmed, *session->problems(), record->nowMs);
-        }
     }
 
     PastRequest* owner = nullptr;
@@ -339,6 +313,7 @@ struct PastRequest::Private {
 
     QHash<series::SeriesKey, Done> done;
     QHash<QString, Found> found;
+    PastHandover handover;
     std::shared_ptr<const TopicActivity> activity;
     past::Period activityPeriod; ///< What was wanted when `activity` was read.
     QElapsedTimer activityAge;
@@ -356,7 +331,7 @@ PastRequest::PastRequest(session::ClusterSession* session, QObject* parent)
     if (session == nullptr)
         return;
     connect(session, &session::ClusterSession::groupsChanged, this, [this] {
-        m_private->settle();
+        m_private->handover.settle(*m_private->session);
         m_private->startNextJob();
     });
     // Another page may fill the same series with other steps while this one is hidden.

@@ -55,12 +55,10 @@ past::Budget budgetOf(const operations::Arguments& arguments, past::Budget budge
 }
 
 QStringList notesOn(const past::Budget& budget) {
-    QStringList notes{Text::tr("This took %1 of at most %2 requests, and %3 of at most %4.")
-                          .arg(format::count(budget.spent.requests), format::count(budget.limit.requests),
-                               format::bytes(budget.spent.bytes), format::bytes(budget.limit.bytes))};
+    QStringList notes;
     if (budget.hasRunOut)
-        notes.append(Text::tr("The oldest part was left unread to stay within that limit. Ask for a shorter period or "
-                              "a longer step."));
+        notes.append(Text::tr("The oldest part was left unread to spare the cluster. Ask for a shorter period or a "
+                              "longer step."));
     if (budget.hasLeftTieredStorage)
         notes.append(Text::tr("What is only in tiered storage was left unread. Add --tiered to read it."));
     return notes;

@@ -1,11 +1,15 @@
 #include "models/activity/reconstructor.h"
 
+#include "models/activity/earlier_traffic.h"
+#include "models/past/group_span.h"
 #include "models/past/saved_past.h"
 #include "models/problems/problem_store.h"
 #include "models/series/history.h"
 
+#include <QCache>
 #include <QDateTime>
 #include <algorithm>
+#include <atomic>
 #include <mutex>
 
 namespace models::activity {
@@ -21,10 +25,12 @@ namespace {
 /// A group's past is read in these growing parts, which all end where its period does.
 constexpr std::array<qint64, 5> kPartsMs{15 * kMinuteMs, kHourMs, 6 * kHourMs, kDayMs, 7 * kDayMs};
 
+constexpr qsizetype kFollowedMax = 100;
+
 /// The boundaries of the period, and closer ones before its end, where a diagnosis measures rates.
 QList<qint64> lookupTimesOf(const past::Period& period) {
     QList<qint64> timesMs = period.boundaries();
-    for (const qint64 seconds : {10, 20, 30, 45, 60, 90, 120, 180, 240})
+    for (const qint64 seconds : {10, 20, 30, 45, 60, 90, 120, 180, 240, 360, 480, 600, 900})
         if (seconds * 1000 < 3 * period.stepMs)
             timesMs.append(period.toMs - seconds * 1000);
     return timesMs;
@@ -44,6 +50,58 @@ bool needsEarlierPart(const GroupPast& past, qint64 fromMs) {
         const bool mayBeJob = problem.kind == Problem::Kind::Stopped && past.period.toMs - fromMs < kRhythmShowsMs;
         return mayBeJob || (problem.isOpen() && problem.beganEarlier);
     });
+}
+
+/// Whether a commit or a member has changed since that time.
+bool wasActive(const past::GroupLog& log, qint64 fromMs, qint64 toMs) {
+    return std::ranges::any_of(log.spans, [=](const past::GroupSpan& span) {
+        return span.fromMs < toMs && past::lastEntryMs(span) > std::max(fromMs, span.fromMs);
+    });
+}
+
+/// Since when the log has every record up to `toMs`, or 0.
+qint64 wholeSinceMs(const past::GroupLog& log, qint64 toMs) {
+    const auto span = std::ranges::lower_bound(log.spans, toMs, {}, &past::GroupSpan::toMs);
+    return span != log.spans.end() && span->fromMs < toMs ? std::max<qint64>(1, span->fromMs) : 0;
+}
+
+/// One group that is being read.
+struct GroupUnderway {
+    past::GroupLog log;
+    QList<client::TopicPartition> partitions = {};
+    QStringList topics = {};
+
+    /// Adds the partitions in which the log has a commit during the period, and their topics.
+    void addPartitions(qint64 fromMs, qint64 toMs) {
+        for (const past::GroupSpan& span : std::as_const(log.spans))
+            for (const auto& [partition, commits] : span.commits.asKeyValueRange())
+                if (span.toMs > fromMs && span.fromMs < toMs && hasOffsetSince(commits, fromMs))
+                    partitions.append(partition);
+        std::sort(partitions.begin(), partitions.end());
+        partitions.erase(std::unique(partitions.begin(), partitions.end()), partitions.end());
+        for (const auto& partition : std::as_const(partitions))
+            topics.append(partition.topic);
+        topics.removeDuplicates();
+    }
+};
+
+QStringList topicsOfAll(const QList<GroupUnderway>& groups) {
+    QStringList names;
+    for (const GroupUnderway& group : groups)
+        names += group.topics;
+    names.removeDuplicates();
+    return names;
+}
+
+/// Each lookup costs the broker a read from its disk, so the more partitions there are, the longer are the steps.
+past::Period periodForAll(const QList<GroupUnderway>& groups, qint64 fromMs, qint64 toMs) {
+    constexpr qint64 kLookupsMax = 50'000, kStepsMin = 12, kStepsMax = 144;
+    QSet<client::TopicPartition> partitions;
+    for (const GroupUnderway& group : groups)
+        for (const auto& partition : group.partitions)
+            partitions.insert(partition);
+    const qint64 steps = std::clamp<qint64>(kLookupsMax / (partitions.size() + 1), kStepsMin, kStepsMax);
+    return past::Period::rounded(fromMs, toMs, static_cast<int>(steps));
 }
 
 } // namespace
@@ -98,49 +156,134 @@ struct Reconstructor::Private {
         return logs;
     }
 
-    /// One group that is being read.
-    struct Reading {
-        past::GroupLog log;
-        QList<client::TopicPartition> partitions;
-        QStringList topics = {};
-    };
-
-    Result<GroupPast> readPart(Reading& reading, const past::Period& period, past::Budget& budget) {
-        // The commits come first, but must leave enough of the budget for the ends.
-        const qint64 reserve = std::min(budget.left().bytes / 4, past::Budget::ofTopic().limit.bytes);
-        budget.limit.bytes -= reserve;
-        const auto read = groups->read(reading.log, period.fromMs - kLeadInMs, period.toMs, budget);
-        budget.limit.bytes += reserve;
-        TRY(read);
-        for (const past::GroupSpan& span : std::as_const(reading.log.spans))
-            for (const auto& [partition, commits] : span.commits.asKeyValueRange())
-                if (span.toMs > period.fromMs && span.fromMs < period.toMs && hasOffsetSince(commits, period.fromMs))
-                    reading.partitions.append(partition);
-        std::sort(reading.partitions.begin(), reading.partitions.end());
-        reading.partitions.erase(std::unique(reading.partitions.begin(), reading.partitions.end()),
-                                 reading.partitions.end());
-        for (const auto& partition : std::as_const(reading.partitions))
-            reading.topics.append(partition.topic);
-        reading.topics.removeDuplicates();
-
-        TRY(describe(reading.topics, period.toMs, budget));
-        TRY(past::lookUpEnds(*offsets, topics, reading.topics, lookupTimesOf(period), budget));
-        TRY(past::lookUpEnds(*offsets, topics, standstillsIn(reading.log, logsOf(reading.topics), period), budget));
-        return replayGroup(reading.log, logsOf(reading.topics), reading.partitions, period);
+    void saveGroup(const past::GroupLog& log) const {
+        saved->save(SavedPast::Kind::Group, log.group, toBytes(log), QDateTime::currentMSecsSinceEpoch());
     }
 
-    Result<GroupPast> readParts(Reading& reading, const GroupQuestion& question, past::Budget& budget) {
+    [[nodiscard]] past::GroupLog loadGroup(const QString& group) const {
+        past::GroupLog log = past::groupLogFromBytes(saved->load(SavedPast::Kind::Group, group));
+        log.group = group;
+        return log;
+    }
+
+    /// Asks what replays of these groups need to know about their topics.
+    Result<void> readEnds(const QList<GroupUnderway>& all, const past::Period& period,
+                          const timeline::Timeline* watched, past::Budget& budget) {
+        const QStringList names = topicsOfAll(all);
+        TRY(describe(names, period.toMs, budget));
+        TRY(past::lookUpEnds(*offsets, topics, names, lookupTimesOf(period), budget));
+        for (int round = 0; round < kQuestionRounds; ++round) {
+            OpenQuestions questions;
+            for (const GroupUnderway& group : all)
+                addQuestions({group.log, logsOf(group.topics), period, watched}, questions);
+            TRY(past::lookUpEnds(*offsets, topics, questions.lookups, budget));
+            TRY(past::sampleOffsets(*offsets, topics, questions.samples, budget));
+        }
+        return {};
+    }
+
+    /// The commits come first, but must leave enough of the budget for the ends.
+    static Result<void> readCommits(past::Budget& budget, const std::function<Result<void>()>& read) {
+        const qint64 reserve = std::min(budget.left().bytes / 4, past::Budget::ofTopic().limit.bytes);
+        budget.limit.bytes -= reserve;
+        auto done = read();
+        budget.limit.bytes += reserve;
+        return done;
+    }
+
+    Result<GroupPast> readPart(GroupUnderway& reading, const past::Period& period, const timeline::Timeline* watched,
+                               past::Budget& budget) {
+        TRY(readCommits(budget,
+                        [&] { return groups->read(reading.log, period.fromMs - kLeadInMs, period.toMs, budget); }));
+        reading.addPartitions(period.fromMs, period.toMs);
+        TRY(readEnds({reading}, period, watched, budget));
+        return replayGroup({reading.log, logsOf(reading.topics), period, watched}, reading.partitions);
+    }
+
+    /// Returns the logs in the order of the groups. Those that had anything to tell are saved.
+    Result<QList<past::GroupLog>> readLogs(const GroupsQuestion& question, past::Budget& budget) const {
+        QList<past::GroupLog> logs;
+        QHash<QString, wire::PresentGroup> present;
+        for (const SeenGroup& group : question.groups) {
+            logs.append(loadGroup(group.present.description.id));
+            present.insert(logs.last().group, group.present);
+        }
+        const QList<past::GroupLog> before = logs;
+        const auto done = readCommits(
+            budget, [&] { return groups->readAll(logs, present, question.fromMs - kLeadInMs, question.toMs, budget); });
+        for (qsizetype i = 0; i < logs.size(); ++i)
+            if (logs[i].spans != before[i].spans && wasActive(logs[i], question.fromMs, question.toMs))
+                saveGroup(logs[i]);
+        TRY(done);
+        return logs;
+    }
+
+    /// Returns the groups whose problems cannot be told without an earlier time. The others go to `question.take`.
+    Result<QSet<QString>> replayAll(const QList<GroupUnderway>& all, const GroupsQuestion& question, Coverage& coverage,
+                                    past::Budget& budget) {
+        constexpr qint64 kReadingsOfAll = 1'000'000, kReadingsMin = 5000;
+        if (all.isEmpty())
+            return {};
+        const past::Period period = periodForAll(all, question.fromMs, question.toMs);
+        const qint64 requestsBefore = budget.spent.requests;
+        TRY(readEnds(all, period, question.watched.get(), budget));
+        saveTopics(topicsOfAll(all), budget.spent.requests - requestsBefore);
+        const qint64 readings =
+            std::clamp<qint64>(kReadingsOfAll / question.groups.size(), kReadingsMin, kReadingsOfGroup);
+        QSet<QString> untold;
+        for (const GroupUnderway& group : all) {
+            if (isCancelled)
+                return fail(ErrorCode::Cancelled, {}, {});
+            const GroupPast past = replayGroup({group.log, logsOf(group.topics), period, question.watched.get()},
+                                               group.partitions, readings);
+            coverage.mayKnowMoreLater = coverage.mayKnowMoreLater || past.mayKnowMoreLater;
+            if (question.toMs - question.fromMs < kRhythmShowsMs && needsEarlierPart(past, question.fromMs))
+                untold.insert(past.group);
+            else
+                question.take(past);
+        }
+        return untold;
+    }
+
+    Result<Coverage> readGroups(GroupsQuestion question, past::Budget& budget) {
+        std::ranges::stable_partition(question.groups, &SeenGroup::isInTrouble);
+        const QList<past::GroupLog> logs = TRY(readLogs(question, budget));
+        Coverage coverage{question.fromMs};
+        QList<GroupUnderway> troubled, others;
+        for (qsizetype i = 0; i < logs.size(); ++i) {
+            const qint64 sinceMs = wholeSinceMs(logs[i], question.toMs);
+            coverage.sinceMs = sinceMs == 0 || coverage.sinceMs == 0 ? 0 : std::max(coverage.sinceMs, sinceMs);
+            coverage.mayKnowMoreLater = coverage.mayKnowMoreLater || logs[i].mayKnowMoreLater;
+            const SeenGroup& group = question.groups.at(i);
+            if (!wasActive(logs[i], question.fromMs, question.toMs) && (sinceMs == 0 || !group.hasBacklog))
+                continue;
+            auto& list = group.isInTrouble ? troubled : others;
+            list.append({logs[i]});
+            list.last().addPartitions(question.fromMs, question.toMs);
+        }
+        QSet<QString> untold = TRY(replayAll(troubled, question, coverage, budget));
+        untold += TRY(replayAll(others, question, coverage, budget));
+        if (untold.isEmpty())
+            return coverage;
+        question.groups.removeIf([&](const SeenGroup& each) { return !untold.contains(each.present.description.id); });
+        question.fromMs = question.toMs - kRhythmShowsMs;
+        coverage.mayKnowMoreLater = TRY(readGroups(question, budget)).mayKnowMoreLater || coverage.mayKnowMoreLater;
+        return coverage;
+    }
+
+    Result<GroupPast> readParts(GroupUnderway& reading, const GroupQuestion& question, past::Budget& budget) {
         const past::Period& period = question.period;
+        const timeline::Timeline* watched = question.watched.get();
         for (const qint64 partMs : kPartsMs) {
             const qint64 steps = (period.toMs - partMs - period.fromMs) / period.stepMs;
             if (!question.takePart || 2 * partMs > period.toMs - period.fromMs)
                 break;
             const auto part =
-                readPart(reading, {period.fromMs + steps * period.stepMs, period.toMs, period.stepMs}, budget);
+                readPart(reading, {period.fromMs + steps * period.stepMs, period.toMs, period.stepMs}, watched, budget);
             if (part || part.error().code != ErrorCode::NotFound) // A deleted group may have an older trace.
                 question.takePart(TRY(part));
         }
-        GroupPast result = TRY(readPart(reading, period, budget));
+        GroupPast result = TRY(readPart(reading, period, watched, budget));
         qint64 fromMs = period.fromMs;
         for (const qint64 partMs : kPartsMs) {
             if (period.toMs - partMs >= fromMs - kLeadInMs)
@@ -151,7 +294,7 @@ struct Reconstructor::Private {
                 question.takePart(result);
             constexpr int kStepsOfEarlierPart = 72;
             const auto longer = past::Period::rounded(period.toMs - partMs, period.toMs, kStepsOfEarlierPart);
-            const GroupPast earlier = TRY(readPart(reading, longer, budget));
+            const GroupPast earlier = TRY(readPart(reading, longer, watched, budget));
             fromMs = longer.fromMs;
             result.replayed = earlier.replayed;
             result.changes = earlier.changes;
@@ -164,12 +307,14 @@ struct Reconstructor::Private {
     std::shared_ptr<past::OffsetReader> offsets;
     std::shared_ptr<past::GroupReader> groups;
     std::shared_ptr<series::History> history;
+    std::atomic<bool> isCancelled = false;
     std::mutex mutex; ///< Guards the members below.
     std::optional<SavedPast> saved;
     past::TopicLogs topics;
     QSet<QString> savedTopics;
     qint64 requestsUnsaved = 0;
-    past::GroupLog lastGroup; ///< It saves requests where nothing is kept on disk.
+    past::GroupLog lastGroup;                               ///< It saves requests where nothing is kept on disk.
+    QCache<QString, past::GroupLog> followed{kFollowedMax}; ///< For readMembers(). They change too often to be saved.
 };
 
 Reconstructor::Reconstructor(const client::ClientConfig& config, std::shared_ptr<series::History> history)
@@ -203,7 +348,7 @@ Result<GroupPast> Reconstructor::readGroup(const GroupQuestion& question, past::
     const QByteArray kept = m_private->saved->load(SavedPast::Kind::Group, question.group);
     const bool isAtHand = kept.isEmpty() && m_private->lastGroup.group == question.group;
     const auto partitions = TRY(m_private->groups->partitionsOf(question.group, budget));
-    Private::Reading reading{isAtHand ? m_private->lastGroup : past::groupLogFromBytes(kept), partitions};
+    GroupUnderway reading{isAtHand ? m_private->lastGroup : past::groupLogFromBytes(kept), partitions};
     reading.log.group = question.group;
     const auto spansBefore = reading.log.spans;
     const qint64 requestsBefore = budget.spent.requests;
@@ -211,11 +356,36 @@ Result<GroupPast> Reconstructor::readGroup(const GroupQuestion& question, past::
     auto result = m_private->readParts(reading, question, budget);
     // What was read is kept even after a failure, because Kafka may have compacted it away by the next try.
     if (reading.log.spans != spansBefore)
-        m_private->saved->save(SavedPast::Kind::Group, question.group, toBytes(reading.log),
-                               QDateTime::currentMSecsSinceEpoch());
+        m_private->saveGroup(reading.log);
     m_private->saveTopics(reading.topics, budget.spent.requests - requestsBefore);
     m_private->lastGroup = reading.log;
     return result;
+}
+
+Result<Reconstructor::Coverage> Reconstructor::readGroups(const GroupsQuestion& question, past::Budget& budget) {
+    const std::lock_guard lock(m_private->mutex);
+    TRY(m_private->prepare(budget));
+    return m_private->readGroups(question, budget);
+}
+
+Result<timeline::GroupRecord> Reconstructor::readMembers(const wire::PresentGroup& group, qint64 fromMs, qint64 toMs,
+                                                         past::Budget& budget) {
+    const std::lock_guard lock(m_private->mutex);
+    TRY(m_private->prepare(budget));
+    const QString& id = group.description.id;
+    const past::GroupLog* kept = m_private->followed.object(id);
+    QList<past::GroupLog> logs{kept != nullptr ? *kept : m_private->loadGroup(id)};
+    TRY(m_private->groups->readAll(logs, {{id, group}}, fromMs, toMs, budget));
+    past::GroupLog& log = logs.first();
+    past::forgetBefore(log.spans, fromMs);
+    m_private->followed.insert(id, new past::GroupLog(log));
+    return replayMembers(log, fromMs, toMs);
+}
+
+Result<timeline::PastEnds> Reconstructor::readTraffic(const QStringList& topics, qint64 fromMs, qint64 toMs,
+                                                      past::Budget& budget) {
+    const std::lock_guard lock(m_private->mutex);
+    return activity::readTraffic(*m_private->offsets, topics, fromMs, toMs, budget);
 }
 
 series::PiecesByKey Reconstructor::readWatched(const QString& cluster, const QList<series::SeriesKey>& keys,
@@ -236,11 +406,27 @@ QList<Problem> Reconstructor::readWatchedProblems(const QString& cluster) {
     return m_private->history->database()->run<QList<Problem>>(read).result().value_or(QList<Problem>());
 }
 
+std::pair<qint64, qint64> Reconstructor::readCoverage(const QString& cluster) {
+    const std::lock_guard lock(m_private->mutex);
+    if (past::Budget uncounted = past::Budget::ofTopic(); !m_private->prepare(uncounted))
+        return {};
+    const QByteArrayList timesMs = m_private->saved->load(SavedPast::Kind::Coverage, cluster).split(' ');
+    return {timesMs.value(0).toLongLong(), timesMs.value(1).toLongLong()};
+}
+
+void Reconstructor::saveCoverage(const QString& cluster, qint64 fromMs, qint64 toMs) {
+    const std::lock_guard lock(m_private->mutex);
+    if (m_private->saved && m_private->history && !m_private->history->isReadOnly(cluster))
+        m_private->saved->save(SavedPast::Kind::Coverage, cluster,
+                               QByteArray::number(fromMs) + ' ' + QByteArray::number(toMs), toMs);
+}
+
 const std::shared_ptr<series::History>& Reconstructor::history() const {
     return m_private->history;
 }
 
 void Reconstructor::cancel() {
+    m_private->isCancelled = true;
     m_private->offsets->cancel();
     m_private->groups->cancel();
 }

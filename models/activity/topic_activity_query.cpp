@@ -104,11 +104,9 @@ Result<operations::Answer> showTopicActivity(const operations::Arguments& argume
     const bool isWhole = !activity.sum(0, activity.steps.size()).hasUnknownSteps;
     budget.hasRunOut = budget.hasRunOut && !isWhole;
     budget.hasLeftTieredStorage = budget.hasLeftTieredStorage && !isWhole;
-    return operations::Answer{
-        .sections = {activitySummaryOf(activity), activityPointsOf(activity)},
-        .notes = notesOnSteps(activity) +
-                 QStringList{Text::tr("The steps are counted from offsets, by message timestamp.")} + notesOn(budget),
-        .detail = activity};
+    return operations::Answer{.sections = {activitySummaryOf(activity), activityPointsOf(activity)},
+                              .notes = notesOnSteps(activity) + notesOn(budget),
+                              .detail = activity};
 }
 
 } // namespace

@@ -103,8 +103,7 @@ History Inquirer::historyOf(const timeline::Timeline& timeline, const QString& i
         partition.reading = {};
         if (const auto* log = timeline.logOf(progress.partition))
             partition.log = {*log};
-        if (const Trail pastEnds = std::exchange(partition.pastEnds, {}); pastEnds.lastMs() > record->resumedMs)
-            partition.log.ends = timeline::joinedTrail(pastEnds, partition.log.ends, pastEnds.lastMs());
+        partition.log.ends = timeline::withGapsFilled(partition.log.ends, std::exchange(partition.pastEnds, {}));
         partition.log.retention = m_retention.value(progress.partition.topic);
         if (const auto asked = m_partitions.constFind(progress.partition); asked != m_partitions.cend()) {
             partition.log.transaction = asked->transaction;

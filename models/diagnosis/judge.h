@@ -6,7 +6,7 @@
 #include "models/diagnosis/diagnosis.h"
 #include "models/problems/problem_log.h"
 #include "models/session/snapshots.h"
-#include "models/timeline/timeline.h"
+#include "models/timeline/past_join.h"
 
 #include <functional>
 
@@ -38,6 +38,7 @@ private:
         qint64 differsSinceMs = 0; ///< Since when the diagnosis has named another cause than the record.
         bool isOfLeftOver = false; ///< The record is of a topic that the members were seen not to read.
         bool isUndecided = false;
+        qint64 knownFromMs = 0; ///< Where the record began then. A reconstructed past moves that back.
     };
     static void conclude(Look& look, const Hearing& hearing, const timeline::GroupRecord& record,
                          const Diagnosis& diagnosis);
@@ -78,6 +79,8 @@ private:
 class SilenceJudge {
 public:
     void judge(const Hearing& hearing, const session::TopicsSnapshot& topics);
+    /// From now on, these topics are also judged by their traffic in the times that Samsa did not watch.
+    void takePast(const timeline::PastEnds& ends);
 
 private:
     /// What a topic's past says about the silence after one message.
@@ -86,9 +89,11 @@ private:
         qint64 patienceMs = -1; ///< It is -1 if the topic was not steadily busy.
         double perSecond = 0;
     };
-    static Expectation expectationOf(const Hearing& hearing, const QString& topic, qint64 lastMessageMs);
+    static Expectation expectationOf(const Hearing& hearing, const QString& topic, const timeline::TopicRecord& record,
+                                     qint64 lastMessageMs);
     void judgeTopic(const Hearing& hearing, const QString& topic, const timeline::TopicRecord& record);
 
+    timeline::PastEnds m_pastEnds;
     QHash<QString, Expectation> m_expectations;
     QHash<QString, qint64> m_unwritableMs; ///< When each topic last had a partition that refused writes.
     qint64 m_judgedMs = 0;

@@ -313,8 +313,10 @@ void ProgressJudge::judge(const Hearing& hearing, const session::GroupsSnapshot&
             continue;
         Look& look = looks[group.id] = m_looks.value(group.id);
         const qint64 ageMs = hearing.nowMs - look.atMs;
-        if (isAfterBreak || ageMs < 0 || ageMs >= diagnosisIntervalMs(*record, hasProblem, m_looks.size()))
+        if (isAfterBreak || look.knownFromMs != record->resumedMs || ageMs < 0 ||
+            ageMs >= diagnosisIntervalMs(*record, hasProblem, m_looks.size()))
             conclude(look, hearing, *record, *diagnose(group.id));
+        look.knownFromMs = record->resumedMs;
         if (look.problem)
             hearing.problems.report(*look.problem, hearing.nowMs);
         else if (look.isFine && isInSight(hearing, *record))

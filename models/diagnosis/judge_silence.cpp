@@ -93,27 +93,31 @@ qint64 longestPrecedentMs(const QList<Rise>& rises, qint64 firstSeenMs, qint64 l
     return longestMs;
 }
 
+timeline::TopicRecord withPastEnds(timeline::TopicRecord record, const QList<timeline::Trail>& past) {
+    for (qsizetype i = 0; i < std::min(past.size(), record.partitions.size()); ++i)
+        record.partitions[i].ends = timeline::withGapsFilled(record.partitions.at(i).ends, past[i]);
+    return record;
+}
+
 } // namespace
 
 SilenceJudge::Expectation SilenceJudge::expectationOf(const Hearing& hearing, const QString& topic,
-                                                      qint64 lastMessageMs) {
+                                                      const timeline::TopicRecord& record, qint64 lastMessageMs) {
     constexpr double kBusyPerSecond = 0.2;
     constexpr qint64 kTimesThePause = 3;
     constexpr qint64 kRememberedMs = 8 * 86'400'000LL; // A weekend's lull comes again after seven days.
-    const timeline::TopicRecord record = hearing.timeline.topics.value(topic);
     const QList<Rise> rises = risesOf(record);
-    qint64 firstSeenMs = 0, watchedFromMs = lastMessageMs, earlier = 0;
+    qint64 watchedFromMs = lastMessageMs, earlier = 0;
     for (const timeline::Log& log : record.partitions) {
         if (log.ends.isEmpty())
             continue;
-        firstSeenMs = std::max(firstSeenMs, log.ends.firstMs());
         watchedFromMs = std::min(watchedFromMs, log.ends.firstMs());
         earlier += log.ends.points.first().offset;
     }
     const double perSecond = steadyRateOf(rises, lastMessageMs, watchedFromMs, earlier);
     if (perSecond < kBusyPerSecond)
         return {lastMessageMs};
-    qint64 pauseMs = longestPrecedentMs(rises, firstSeenMs, lastMessageMs);
+    qint64 pauseMs = longestPrecedentMs(rises, watchedFromMs, lastMessageMs);
     for (const Problem& earlier : hearing.problems.ended(lastMessageMs - kRememberedMs, lastMessageMs)) {
         const qint64 endMs = earlier.endedEarlier ? earlier.seenMs : earlier.endMs;
         if (earlier.kind == Problem::Kind::Silent && earlier.subject == topic &&
@@ -147,7 +151,7 @@ void SilenceJudge::judgeTopic(const Hearing& hearing, const QString& topic, cons
         return;
     Expectation& expected = m_expectations[topic];
     if (expected.lastMessageMs != lastMessageMs)
-        expected = expectationOf(hearing, topic, lastMessageMs);
+        expected = expectationOf(hearing, topic, record, lastMessageMs);
     if (expected.patienceMs < 0 || silentMs < expected.patienceMs)
         return;
     const qint64 sinceResumingMs = lastMessageMs - hearing.timeline.resumedMs;
@@ -165,6 +169,7 @@ void SilenceJudge::judge(const Hearing& hearing, const session::TopicsSnapshot& 
         return;
     m_judgedMs = hearing.nowMs;
     const auto isGone = [&topics](const auto& it) { return topics.find(it.key()) == nullptr; };
+    m_pastEnds.removeIf(isGone);
     m_expectations.removeIf(isGone);
     m_unwritableMs.removeIf(isGone);
     for (const session::Topic& topic : topics.topics) {
@@ -174,8 +179,13 @@ void SilenceJudge::judge(const Hearing& hearing, const session::TopicsSnapshot& 
         if (topic.error || topic.offline + topic.leaderSilent + topic.underMinIsr > 0)
             m_unwritableMs.insert(topic.name, hearing.nowMs);
         else
-            judgeTopic(hearing, topic.name, *record);
+            judgeTopic(hearing, topic.name, withPastEnds(*record, m_pastEnds.value(topic.name)));
     }
+}
+
+void SilenceJudge::takePast(const timeline::PastEnds& ends) {
+    m_pastEnds.insert(ends);
+    m_expectations.removeIf([&ends](const auto& it) { return ends.contains(it.key()); });
 }
 
 } // namespace models::diagnosis

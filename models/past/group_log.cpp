@@ -106,12 +106,7 @@ QByteArray bytesOfLast(const GroupLog& log, qint64 keptMs, bool thins) {
     auto spans = log.spans;
     qint64 thinnedToMs = log.thinnedToMs;
     if (!spans.isEmpty()) {
-        const qint64 oldestMs = spans.last().toMs - keptMs;
-        spans.removeIf([oldestMs](const GroupSpan& span) { return span.toMs <= oldestMs; });
-        if (spans.first().fromMs < oldestMs) {
-            beginAt(spans.first(), oldestMs);
-            spans.first().fromOffset = -1;
-        }
+        forgetBefore(spans, spans.last().toMs - keptMs);
         if (const qint64 untilMs = spans.last().toMs - kAllCommitsKeptMs; thins && spans.first().fromMs < untilMs)
             thinnedToMs = std::max(thinnedToMs, untilMs);
     }

@@ -3,6 +3,7 @@
 #include "models/past/group_span.h"
 #include "models/past/offsets_walk.h"
 #include "models/past/passing_error.h"
+#include "models/past/shared_walk.h"
 #include "models/past/span_end.h"
 #include "models/past/text.h"
 
@@ -65,6 +66,21 @@ bool hasTrace(const GroupLog& log) {
         log.spans, [](const GroupSpan& span) { return !span.commits.isEmpty() || !span.members.isEmpty(); });
 }
 
+/// The logs in each partition of __consumer_offsets. The partitions have the order of their first logs.
+QList<QList<GroupLog*>> logsByPartition(QList<GroupLog>& logs, qsizetype partitionCount) {
+    QList<QList<GroupLog*>> sorted;
+    QHash<int, qsizetype> places;
+    for (GroupLog& log : logs) {
+        const int partition = offsetsPartitionOf(log.group, partitionCount);
+        if (!places.contains(partition)) {
+            places.insert(partition, sorted.size());
+            sorted.emplaceBack();
+        }
+        sorted[places[partition]].append(&log);
+    }
+    return sorted;
+}
+
 class OffsetsTopicReader final : public GroupReader {
 public:
     explicit OffsetsTopicReader(std::shared_ptr<wire::OffsetsTopic> topic)
@@ -103,6 +119,33 @@ public:
         }
         if (log.isShare && log.whyUnknown.isEmpty())
             log.whyUnknown = Text::tr("Kafka does not keep a share group's progress in __consumer_offsets");
+        return {};
+    }
+
+    Result<void> readAll(QList<GroupLog>& logs, const QHash<QString, wire::PresentGroup>& present, qint64 fromMs,
+                         qint64 toMs, Budget& budget) override {
+        constexpr qint64 kShares = 2; // Most partitions need less than their share, and the first ones matter most.
+        const auto walk = std::make_shared<SharedWalk>(m_topic, present, budget.spent);
+        OffsetsTopicReader reader(walk);
+        reader.m_whyClosed = m_whyClosed;
+        reader.m_topicNames = m_topicNames;
+        const auto layout = m_whyClosed.isEmpty() ? walk->layout() : wire::OffsetsTopicLayout();
+        auto partitions = logsByPartition(logs, std::max<qsizetype>(1, layout ? layout->leaders.size() : 0));
+        for (; !partitions.isEmpty(); partitions.removeFirst()) {
+            walk->beginPartition();
+            const qint64 shareBytes = budget.left().bytes * kShares / (partitions.size() + kShares - 1);
+            for (GroupLog* log : std::as_const(partitions.first())) {
+                if (m_isCancelled)
+                    return fail(ErrorCode::Cancelled, {}, Text::tr("cancelled"));
+                // With the same limit, each group goes as far back as the first one did.
+                Budget own{{budget.left().requests, std::min(shareBytes, walk->keptBytes() + budget.left().bytes)}};
+                if (auto done = reader.read(*log, fromMs, toMs, own); !done && done.error().code != ErrorCode::NotFound)
+                    return done;
+                budget.hasRunOut = budget.hasRunOut || own.hasRunOut;
+            }
+        }
+        m_whyClosed = reader.m_whyClosed;
+        m_topicNames = reader.m_topicNames;
         return {};
     }
 

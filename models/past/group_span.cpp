@@ -154,6 +154,14 @@ void beginAt(GroupSpan& span, qint64 fromMs) {
     span.rebalancesMs.removeIf([fromMs](qint64 timeMs) { return timeMs <= fromMs; });
 }
 
+void forgetBefore(QList<GroupSpan>& spans, qint64 timeMs) {
+    spans.removeIf([timeMs](const GroupSpan& span) { return span.toMs <= timeMs; });
+    if (!spans.isEmpty() && spans.first().fromMs < timeMs) {
+        beginAt(spans.first(), timeMs);
+        spans.first().fromOffset = -1;
+    }
+}
+
 void insertSpan(QList<GroupSpan>& spans, GroupSpan span) {
     qsizetype index = std::ranges::lower_bound(spans, span.fromMs, {}, &GroupSpan::fromMs) - spans.begin();
     if (index < spans.size() && spans[index].fromMs == span.toMs)

@@ -40,6 +40,8 @@ bool isStartKnown(const GroupSpan& span);
 qint64 lastEntryMs(const GroupSpan& span);
 /// Leaves of the entries up to `fromMs` only those that give the state at that time.
 void beginAt(GroupSpan& span, qint64 fromMs);
+/// Drops the spans that end by that time, and shortens one that begins before it.
+void forgetBefore(QList<GroupSpan>& spans, qint64 timeMs);
 /// Adds a span that overlaps no other, and merges it with those that it meets.
 void insertSpan(QList<GroupSpan>& spans, GroupSpan span);
 

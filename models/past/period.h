@@ -41,6 +41,8 @@ struct Budget {
     static Budget ofGroup() { return {{.requests = 3000, .bytes = 128'000'000}}; }
     /// For all lines of the overview together.
     static Budget ofOverview() { return {{.requests = 3000, .bytes = 32'000'000}}; }
+    /// For a gap in all groups together, whose problems need no exact counts.
+    static Budget ofCluster() { return {.limit = {.requests = 6000, .bytes = 64'000'000}, .checksCounts = false}; }
 
     [[nodiscard]] Cost left() const {
         return {std::max<qint64>(0, limit.requests - spent.requests), std::max<qint64>(0, limit.bytes - spent.bytes)};

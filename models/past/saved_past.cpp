@@ -6,6 +6,8 @@ namespace models::past {
 namespace {
 
 QString storedKind(SavedPast::Kind kind) {
+    if (kind == SavedPast::Kind::Coverage)
+        return QStringLiteral("coverage");
     return kind == SavedPast::Kind::Topic ? QStringLiteral("topic") : QStringLiteral("group");
 }
 

@@ -16,7 +16,11 @@ inline constexpr qsizetype kStoredLogBytesMax = 6'000'000;
 
 class SavedPast {
 public:
-    enum class Kind { Topic, Group };
+    enum class Kind {
+        Topic,
+        Group,
+        Coverage, ///< The time for which all groups have been read. Its name is the session's key.
+    };
 
     /// Nothing is kept without a database, or for a cluster without an ID.
     SavedPast(std::shared_ptr<store::Database> database, QString clusterId);

@@ -80,24 +80,66 @@ qint64 roughHalfOf(qint64 messages) {
 /// A message that is stamped ahead of the clock hides all that follow it.
 void markFutureMessages(TopicLog& log, int partition) {
     PartitionLog& kept = log.partitions[partition];
+    kept.misleadingFromMs.removeIf([](const auto& it) { return it.value() == 0; });
     for (const Lookup& lookup : std::as_const(kept.lookups))
         if (lookup.timestampMs > log.facts.readMs + kClockSkewMs &&
             lookup.offset + 1 < log.facts.partitions[partition].end)
             kept.misleadingFromMs.insert(lookup.offset, 0);
 }
 
-/// The messages after a run say whether the one that ends it was stamped ahead of them.
-void judgeRun(PartitionLog& log, const EmptyRun& run) {
+/// The timestamps of sampled messages that follow the message at the end of a run, but are older than it.
+QList<qint64> olderFollowersMs(const PartitionLog& log, const EmptyRun& run) {
     constexpr qint64 kJitterMs = 2000;
     const auto& [offset, timestampMs] = run.next;
     const auto& findings = log.findings;
-    for (auto each = findings.upperBound(offset); each != findings.end() && each.key() < offset + run.spike; ++each) {
-        if (each->oldestMs < 0 || timestampMs - each->oldestMs <= kJitterMs)
+    QList<qint64> timesMs;
+    for (auto each = findings.upperBound(offset); each != findings.end() && each.key() < offset + run.spike; ++each)
+        if (each->oldestMs >= 0 && timestampMs - each->oldestMs > kJitterMs)
+            timesMs.append(each->oldestMs);
+    return timesMs;
+}
+
+/// Whether the partition had reached this time before the run began. A message with that timestamp is then an old one
+/// that was sent again, and says nothing about the message before it.
+bool isFromBeforeRun(const TopicLog& log, int partition, const EmptyRun& run, qint64 timestampMs) {
+    if (const auto lookup = lookupAt(log, partition, timestampMs))
+        return lookup->offset < run.next.offset;
+    return timestampMs <= log.partitions[partition].firstMessageMs &&
+           log.facts.partitions[partition].begin < run.next.offset;
+}
+
+/// The messages after a run say whether the one that ends it was stamped ahead of them.
+void judgeRun(TopicLog& log, int partition, const EmptyRun& run) {
+    PartitionLog& kept = log.partitions[partition];
+    const auto& [offset, timestampMs] = run.next;
+    const QList<qint64> followersMs = olderFollowersMs(kept, run);
+    if (!followersMs.isEmpty() && kept.misleadingFromMs.value(offset) > 0)
+        kept.misleadingFromMs.remove(offset);
+    for (const qint64 oldestMs : followersMs) {
+        if (isFromBeforeRun(log, partition, run, oldestMs))
             continue;
         // Messages that were not sampled may be older still.
-        const qint64 fromMs = each->oldestMs - std::min(each->oldestMs, timestampMs - each->oldestMs);
-        log.misleadingFromMs.insert(offset, std::min(fromMs, log.misleadingFromMs.value(offset, fromMs)));
+        const qint64 fromMs = std::max<qint64>(1, oldestMs - (timestampMs - oldestMs));
+        kept.misleadingFromMs.insert(offset, std::min(fromMs, kept.misleadingFromMs.value(offset, fromMs)));
     }
+}
+
+Result<void> judgeRuns(OffsetReader& reader, TopicLogs& logs, const QMap<TopicPartition, QList<EmptyRun>>& runs,
+                       Budget& budget) {
+    QMap<TopicPartition, QList<qint64>> timesMs;
+    for (const auto& [partition, all] : runs.asKeyValueRange()) {
+        const TopicLog& log = logs[partition.topic];
+        for (const auto& run : all)
+            for (const qint64 timeMs : olderFollowersMs(log.partitions[partition.partition], run))
+                if (timeMs >= retainedFromMs(log, partition.partition) &&
+                    !isInTieredStorage(log.facts.partitions[partition.partition], timeMs))
+                    timesMs[partition].append(timeMs);
+    }
+    TRY(lookUpTimes(reader, logs, timesMs, budget));
+    for (const auto& [partition, all] : runs.asKeyValueRange())
+        for (const auto& run : all)
+            judgeRun(logs[partition.topic], partition.partition, run);
+    return {};
 }
 
 /// Chooses the samples of one call, the most telling first.
@@ -243,7 +285,29 @@ void keepSample(TopicLog& log, const SamplePosition& position, const Sample& sam
     log.isTransactional = log.isTransactional || sample.isTransactional;
 }
 
+Result<void> takeSamples(OffsetReader& reader, TopicLogs& logs, const QList<SamplePosition>& positions,
+                         Budget& budget) {
+    if (positions.isEmpty())
+        return {};
+    const auto samples = TRY(reader.sample(positions, budget));
+    for (const auto& position : positions)
+        logs[position.first.topic].sampleError.reset();
+    for (qsizetype i = 0; i < positions.size(); ++i)
+        keepSample(logs[positions[i].first.topic], positions[i], samples[i]);
+    return {};
+}
+
 } // namespace
+
+Result<void> sampleOffsets(OffsetReader& reader, TopicLogs& logs, const QList<SamplePosition>& offsets,
+                           Budget& budget) {
+    SampleChoice choice(logs, budget);
+    for (const auto& [partition, offset] : offsets)
+        if (const auto log = logs.constFind(partition.topic);
+            log != logs.cend() && !log->error && partition.partition < log->partitions.size())
+            choice.want(partition, offset);
+    return takeSamples(reader, logs, choice.positions(), budget);
+}
 
 Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs, const QHash<TopicPartition, QList<qint64>>& timesMs,
                        Budget& budget) {
@@ -273,17 +337,8 @@ Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs, const QHash<TopicP
         return std::ranges::count_if(topics, [&logs](const QString& topic) { return mayBeCompacted(logs[topic]); });
     };
     const auto compactedBefore = compactedTopics();
-    const auto& positions = choice.positions();
-    if (!positions.isEmpty()) {
-        const auto samples = TRY(reader.sample(positions, budget));
-        for (const auto& position : positions)
-            logs[position.first.topic].sampleError.reset();
-        for (qsizetype i = 0; i < positions.size(); ++i)
-            keepSample(logs[positions[i].first.topic], positions[i], samples[i]);
-    }
-    for (const auto& [partition, all] : runs.asKeyValueRange())
-        for (const auto& run : all)
-            judgeRun(logs[partition.topic].partitions[partition.partition], run);
+    TRY(takeSamples(reader, logs, choice.positions(), budget));
+    TRY(judgeRuns(reader, logs, runs, budget));
     // A gap that the settings did not announce calls for further samples.
     return compactedTopics() > compactedBefore ? checkEnds(reader, logs, timesMs, budget) : Result<void>();
 }

@@ -50,8 +50,10 @@ public:
 
 private:
     [[nodiscard]] QString whyUnknown(qint64 timeMs) const {
-        if (timeMs < m_log.facts.readMs && lookupAt(m_log, m_partition, timeMs))
-            return Text::tr("a message with a future timestamp hides when the following ones were written");
+        if (const auto lookup = lookupAt(m_log, m_partition, timeMs); lookup && timeMs < m_log.facts.readMs)
+            return lookup->timestampMs > m_log.facts.readMs
+                       ? Text::tr("a message with a future timestamp hides when the following ones were written")
+                       : Text::tr("the timestamps are out of order");
         if (m_log.error)
             return reasonOf(*m_log.error);
         const bool isDated = m_kept.datedBegin == m_facts.begin || m_facts.begin == m_facts.end;

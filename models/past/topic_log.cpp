@@ -74,6 +74,9 @@ QList<OffsetQuery> updatePartition(TopicLog& log, int number, const TopicFacts& 
 
     if (facts.begin != kept.datedBegin)
         kept.firstMessageMs = -1;
+    const qint64 newestMs = kept.lookups.isEmpty() ? 0 : kept.lookups.lastKey();
+    if (newestMs > before.readMs + kClockSkewMs && newestMs <= log.facts.readMs + kClockSkewMs)
+        kept.datedEnd = -1; // The newest message is no longer ahead of the clock.
     if (facts.end != kept.datedEnd)
         kept.lastMessageMs = -1;
     if (facts.begin == facts.end) {
@@ -165,8 +168,10 @@ Result<void> lookUpSome(OffsetReader& reader, TopicLogs& logs, const QMap<TopicP
     return {};
 }
 
-Result<void> lookUpAll(OffsetReader& reader, TopicLogs& logs, const QMap<TopicPartition, QList<qint64>>& timesMs,
-                       Budget& budget) {
+} // namespace
+
+Result<void> lookUpTimes(OffsetReader& reader, TopicLogs& logs, const QMap<TopicPartition, QList<qint64>>& timesMs,
+                         Budget& budget) {
     // An answer also holds for all later times up to its message, so a few probes spare a quiet topic most lookups.
     constexpr qsizetype kChunk = 72, kProbeStride = 8;
     qsizetype longest = 0;
@@ -179,8 +184,6 @@ Result<void> lookUpAll(OffsetReader& reader, TopicLogs& logs, const QMap<TopicPa
     }
     return {};
 }
-
-} // namespace
 
 Result<void> refreshTopics(OffsetReader& reader, TopicLogs& logs, const QStringList& topics, Budget& budget) {
     const auto described = TRY(describeAndCompare(reader, logs, topics, budget));
@@ -247,7 +250,7 @@ Result<void> lookUpEnds(OffsetReader& reader, TopicLogs& logs, const QHash<Topic
     // A part of the budget is held back, because lookups that were not checked give no exact count.
     const Cost limit = budget.limit;
     budget.limit = {limit.requests - budget.left().requests / 10, limit.bytes - budget.left().bytes / 4};
-    const auto lookedUp = lookUpAll(reader, logs, askable, budget);
+    const auto lookedUp = lookUpTimes(reader, logs, askable, budget);
     budget.limit = limit;
     TRY(lookedUp);
     return checkEnds(reader, logs, sorted, budget);

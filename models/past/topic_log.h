@@ -35,7 +35,8 @@ struct PartitionLog {
     qint64 provisionalMs = -1;           ///< The lookup at the present, which the next one replaces.
     QMap<qint64, Finding> findings = {}; ///< By the offset that was sampled.
     /// The offsets of messages that are stamped ahead of those after them, and from when lookups that find them
-    /// mislead.
+    /// mislead. That time is 0 for a message that is ahead of this computer's clock. Such an entry is not stored, and
+    /// each check makes it anew, because the clock may be wrong.
     QMap<qint64, qint64> misleadingFromMs = {};
     std::optional<Error> error = {}; ///< Why a lookup has failed since the last refresh.
     bool mayBeRewound = false;       ///< The next refresh checks that the lookups still hold. It is true after loading.
@@ -67,6 +68,9 @@ Result<void> lookUpEnds(OffsetReader& reader, TopicLogs& logs, const QStringList
 /// The same with times of its own for each partition.
 Result<void> lookUpEnds(OffsetReader& reader, TopicLogs& logs,
                         const QHash<client::TopicPartition, QList<qint64>>& timesMs, Budget& budget);
+/// Adds the findings at these offsets of refreshed topics, unless the logs have them.
+Result<void> sampleOffsets(OffsetReader& reader, TopicLogs& logs,
+                           const QList<std::pair<client::TopicPartition, qint64>>& offsets, Budget& budget);
 
 /// `watched` is the topic's series. If it has messages from before the topic's first one, the topic was recreated, and
 /// the time before that message is not known to have been empty.

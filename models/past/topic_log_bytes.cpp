@@ -21,7 +21,9 @@ void writePartitionLog(QDataStream& out, const PartitionFacts& facts, const Part
     out << static_cast<qint32>(log.findings.size());
     for (const auto& [offset, finding] : log.findings.asKeyValueRange())
         out << offset << finding.isDue << finding.hasOffset << finding.oldestMs << finding.disorderMs;
-    out << log.misleadingFromMs;
+    auto misleadingFromMs = log.misleadingFromMs;
+    misleadingFromMs.removeIf([](const auto& it) { return it.value() == 0; });
+    out << misleadingFromMs;
 }
 
 /// Adds a stored difference. Returns false if it is negative or too large.

@@ -21,6 +21,9 @@ void thinLookups(PartitionLog& log, qint64 nowMs, qsizetype lookupsMax);
 /// Describes the topics, and empties the logs of those that were recreated, truncated or rewound.
 Result<QHash<QString, Result<TopicFacts>>> describeAndCompare(OffsetReader& reader, TopicLogs& logs,
                                                               const QStringList& topics, Budget& budget);
+/// Asks for those of these times of each partition that the logs do not imply. It checks nothing.
+Result<void> lookUpTimes(OffsetReader& reader, TopicLogs& logs,
+                         const QMap<client::TopicPartition, QList<qint64>>& timesMs, Budget& budget);
 /// Looks for doubts about the steps between these times, which are sorted, and samples where that settles them.
 Result<void> checkEnds(OffsetReader& reader, TopicLogs& logs,
                        const QHash<client::TopicPartition, QList<qint64>>& timesMs, Budget& budget);

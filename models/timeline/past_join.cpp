@@ -82,6 +82,21 @@ void joinRuns(GroupRecord& watched, const GroupRecord& past, const Seam& seam) {
     watched.runs = runs;
 }
 
+/// The points of `earlier` that lie before `seamMs` and do not contradict `later`, and then the rest of `later`.
+Trail joinedTrail(const Trail& earlier, const Trail& later, qint64 seamMs) {
+    const auto rest = std::ranges::lower_bound(later.points, seamMs, {}, &Trail::Point::timeMs);
+    if (rest == later.points.end() || earlier.isEmpty())
+        return later;
+    Trail joined;
+    for (const auto& point : earlier.points)
+        if (point.timeMs < rest->timeMs && point.offset <= rest->offset)
+            joined.note(point.timeMs, point.offset);
+    for (const auto& point : std::ranges::subrange(rest, later.points.end()))
+        joined.note(point.timeMs, point.offset);
+    joined.observedFromMs = later.observedFromMs > seamMs ? later.observedFromMs : earlier.observedFromMs;
+    return joined;
+}
+
 void joinProgress(Progress& watched, const Progress& past, const Seam& seam) {
     watched.pastEnds = past.pastEnds;
     if (watched.memberId == past.memberId)
@@ -98,28 +113,80 @@ void joinProgress(Progress& watched, const Progress& past, const Seam& seam) {
     watched.clearMs = isOfShorterPast ? past.clearMs : std::max(watched.clearMs, past.clearMs);
 }
 
+/// Polls miss a member that stays for less than a round, and the coordinator does not record one whose rebalance fails.
+/// So both lists count.
+void addMissedMembers(GroupRecord& watched, const GroupRecord& past) {
+    constexpr qsizetype kDeparturesMax = 100;
+    constexpr qint64 kNoticedWithinMs = 10'000;
+    QList<Member> departed = past.departed;
+    departed.removeIf([&](const Member& each) { return memberIn(watched.members, each.id) != nullptr; });
+    for (Member& member : departed) {
+        if (const Member* seen = memberIn(watched.departed, member.id); seen != nullptr && member.joinedMs == 0)
+            member.joinedMs = seen->joinedMs;
+        watched.membersChangedMs = std::max(watched.membersChangedMs, member.leftMs);
+        watched.rebalancesMs.removeIf([&](qint64 timeMs) {
+            return std::min(std::abs(timeMs - member.joinedMs), std::abs(timeMs - member.leftMs)) <= kNoticedWithinMs;
+        });
+    }
+    watched.departed.removeIf(
+        [&](const Member& each) { return each.leftMs > past.resumedMs && memberIn(departed, each.id) != nullptr; });
+    watched.departed += departed;
+    std::ranges::stable_sort(watched.departed, {}, &Member::leftMs);
+    watched.departed = watched.departed.last(std::min(watched.departed.size(), kDeparturesMax));
+}
+
+/// The commit of a member that no poll saw looks like a tool's. A trail starts again after each jump, so a step that
+/// lies within the past's trail was none.
+void takeBackSkips(GroupRecord& watched, const GroupRecord& past) {
+    const auto isMistaken = [&, all = watched.jumps](const Jump& jump) {
+        const Progress* progress = past.find(jump.partition);
+        if (jump.kind != Jump::Kind::Skip || progress == nullptr || progress->commits.isEmpty() ||
+            progress->commits.points.first().offset > jump.from || progress->commits.last() < jump.to ||
+            jump.timeMs < progress->commits.firstMs())
+            return false;
+        // A consumer that has lost messages may continue at the end, which only the watching can tell.
+        return std::ranges::none_of(all, [&jump](const Jump& each) {
+            return each.kind == Jump::Kind::Expired && each.partition == jump.partition && each.timeMs == jump.timeMs;
+        });
+    };
+    watched.jumps.removeIf(isMistaken);
+}
+
 } // namespace
 
-Trail joinedTrail(const Trail& earlier, const Trail& later, qint64 seamMs) {
-    const auto rest = std::ranges::lower_bound(later.points, seamMs, {}, &Trail::Point::timeMs);
-    if (rest == later.points.end() || earlier.isEmpty())
-        return later;
-    Trail joined;
-    for (const auto& point : earlier.points)
-        if (point.timeMs < rest->timeMs && point.offset <= rest->offset)
-            joined.note(point.timeMs, point.offset);
-    for (const auto& point : std::ranges::subrange(rest, later.points.end()))
-        joined.note(point.timeMs, point.offset);
-    joined.observedFromMs = later.observedFromMs > seamMs ? later.observedFromMs : earlier.observedFromMs;
-    return joined;
+Trail withGapsFilled(const Trail& watched, const Trail& past) {
+    constexpr qint64 kGapMinMs = 60'000;
+    if (watched.isEmpty() || past.isEmpty())
+        return watched;
+    Trail filled{.observedFromMs = watched.observedFromMs};
+    auto point = past.points.begin();
+    for (const Trail::Point& next : watched.points) {
+        const bool isGap = filled.isEmpty() || next.timeMs - filled.lastMs() > kGapMinMs;
+        for (; point != past.points.end() && point->timeMs < next.timeMs; ++point) {
+            if (!isGap || point->timeMs <= filled.lastMs() || point->offset < filled.last() ||
+                point->offset > next.offset)
+                continue;
+            filled.note(point->timeMs, point->offset);
+            filled.observedFromMs = std::max(filled.observedFromMs, point->timeMs);
+        }
+        filled.note(next.timeMs, next.offset);
+    }
+    return filled;
 }
 
 void joinPast(GroupRecord& watched, const GroupRecord& past) {
     constexpr qint64 kApartMaxMs = 15'000;
     const bool meets = past.nowMs >= watched.resumedMs - kApartMaxMs && past.nowMs <= watched.nowMs;
-    if (past.fromMs == 0 || watched.fromMs == 0 || past.resumedMs >= watched.resumedMs || !meets)
+    if (past.fromMs == 0 || watched.fromMs == 0 || !meets)
         return;
     const Seam seam{past.resumedMs, std::max(past.nowMs, watched.resumedMs)};
+    if (past.resumedMs >= watched.resumedMs) {
+        addMissedMembers(watched, past);
+        takeBackSkips(watched, past);
+        if (watched.members.isEmpty() && !past.departed.isEmpty())
+            seam.splice(watched.memberlessMs, past.memberlessMs, std::identity());
+        return;
+    }
     joinMembers(watched, past, seam);
     joinJumps(watched, past, seam);
     joinRuns(watched, past, seam);

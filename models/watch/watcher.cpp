@@ -1,5 +1,6 @@
 #include "models/watch/watcher.h"
 
+#include "models/activity/gap_filler.h"
 #include "models/alerts/monitor.h"
 #include "models/deadletters/waiting_counts.h"
 #include "models/diagnosis/diagnoser.h"
@@ -25,6 +26,7 @@ struct Watcher::Private {
         , sources(std::move(given))
         , alerts(sources.alerts)
         , diagnoser(diagnosis::Diagnoser::of(watched))
+        , gaps(watched, sources.past)
         , checks(watched, sources, [this, owner] { takeAnswer(owner); })
         , changes(watched, sources.database) {}
 
@@ -58,6 +60,7 @@ struct Watcher::Private {
         }
         if (topics)
             silenceJudge.judge(hearing, *topics);
+        gaps.advance();
     }
 
     /// After a sleep or without a connection, the timeline and the snapshots tell of the past.
@@ -115,6 +118,7 @@ struct Watcher::Private {
     const Sources sources;
     QPointer<alerts::Monitor> alerts;
     diagnosis::Diagnoser* diagnoser;
+    activity::GapFiller gaps;
     Checks checks;
     ChangeWatch changes;
     diagnosis::ProgressJudge progressJudge;
@@ -133,6 +137,9 @@ Watcher::Watcher(session::ClusterSession* session, Sources sources)
     QObject::connect(session, &session::ClusterSession::observed, this,
                      [this](qint64 nowMs) { m_private->runRound(this, nowMs, true); });
     QObject::connect(session, &session::ClusterSession::stateChanged, this, &Watcher::checkSoon);
+    QObject::connect(&m_private->gaps, &activity::GapFiller::changed, this, &Watcher::changed);
+    QObject::connect(&m_private->gaps, &activity::GapFiller::trafficRead, this,
+                     [this](const timeline::PastEnds& ends) { m_private->silenceJudge.takePast(ends); });
     const ProblemLog* log = session->problems();
     // Whoever changes the rules evaluates them next, and must find the log up to date.
     QObject::connect(log, &ProblemLog::subscriptionsChanged, this, [this] {
@@ -190,6 +197,14 @@ FullestDisk Watcher::fullestDisk() const {
     if (const auto disks = m_private->results().disks; disks && !disks->isEmpty())
         return fullestOf(*disks);
     return {.percent = {-1, Certainty::unknown(whyNotConnected(*m_private->session).value_or(awaitedAnswer()).reason)}};
+}
+
+bool Watcher::hasReadPast() const {
+    return m_private->gaps.hasLooked();
+}
+
+qint64 Watcher::groupsKnownSinceMs() const {
+    return m_private->gaps.knownSinceMs();
 }
 
 void Watcher::judge() {

@@ -7,6 +7,9 @@
 
 #include <QObject>
 
+namespace models::activity {
+class Reconstructor;
+}
 namespace models::alerts {
 class Monitor;
 }
@@ -41,6 +44,8 @@ struct Sources {
     std::function<qint64()> clock = {};
     /// Replaces the background checks of connectors, dead letters, backups, disks and certificates.
     std::function<CheckResults()> checks = {};
+    /// Replaces the connection over which the past is read.
+    std::function<std::shared_ptr<activity::Reconstructor>()> past = {};
 };
 
 struct FullestDisk {
@@ -63,6 +68,11 @@ public:
     /// Its cost depends on the number of open problems and unchecked groups, and not on the size of the cluster.
     [[nodiscard]] Attention attention() const;
     [[nodiscard]] FullestDisk fullestDisk() const;
+    /// Whether the time before this run or the last break has been read and judged, as far as the cluster tells it. It
+    /// becomes true by the end of a round, and never without a connection.
+    [[nodiscard]] bool hasReadPast() const;
+    /// Since when the log has the problems of all groups, watched or not. It is 0 while the last break is unknown.
+    [[nodiscard]] qint64 groupsKnownSinceMs() const;
 
     /// Runs a round of the judges and the alerts now. That also happens every second, and whenever the session has
     /// news.

@@ -23,6 +23,9 @@
 namespace models::wire {
 namespace {
 
+/// A batch with a higher offset is damaged.
+constexpr qint64 kRecordOffsetMax = qint64{1} << 62;
+
 /// Turns the records of a fetch into values.
 class GroupRecordScan {
 public:
@@ -254,13 +257,12 @@ void GroupRecords::prepend(GroupRecords older) {
 }
 
 qint64 scanGroupRecords(std::string_view batches, const GroupRecordFilter& filter, qint64 end, GroupRecords& found) {
-    constexpr qint64 kOffsetMax = qint64{1} << 62;
     GroupRecordScan scan(filter, found);
     protocol::BatchWalker walker(broker::asBytes(batches));
     qint64 usedBytes = 0;
     while (found.to < end) {
         const auto batch = walker.next();
-        const bool isDamaged = batch ? batch->baseOffset() < 0 || batch->baseOffset() > kOffsetMax
+        const bool isDamaged = batch ? batch->baseOffset() < 0 || batch->baseOffset() > kRecordOffsetMax
                                      : walker.error() && walker.error()->code != broker::ErrorCode::OutOfRange;
         if (isDamaged)
             scan.skipUnreadable(end);
@@ -272,6 +274,18 @@ qint64 scanGroupRecords(std::string_view batches, const GroupRecordFilter& filte
         scan.take(*batch, end);
     }
     return usedBytes;
+}
+
+QList<BatchEnd> batchEndsIn(std::string_view batches) {
+    QList<BatchEnd> ends;
+    protocol::BatchWalker walker(broker::asBytes(batches));
+    while (const auto batch = walker.next()) {
+        if (batch->baseOffset() < 0 || batch->baseOffset() > kRecordOffsetMax ||
+            (!ends.isEmpty() && batch->nextOffset() < ends.last().nextOffset))
+            break;
+        ends.append({batch->nextOffset(), static_cast<qint64>(walker.position())});
+    }
+    return ends;
 }
 
 } // namespace models::wire

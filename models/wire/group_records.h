@@ -58,4 +58,12 @@ struct GroupRecordFilter {
 /// skipped by the start of their keys. Returns the size of the batches that were used.
 qint64 scanGroupRecords(std::string_view batches, const GroupRecordFilter& filter, qint64 end, GroupRecords& found);
 
+/// Where a batch ends in its partition, and in the bytes of a fetch.
+struct BatchEnd {
+    qint64 nextOffset = 0;
+    qint64 position = 0;
+};
+/// Leaves out a batch that was cut or is damaged, and those after it.
+QList<BatchEnd> batchEndsIn(std::string_view batches);
+
 } // namespace models::wire

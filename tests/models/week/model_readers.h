@@ -110,6 +110,13 @@ public:
         return {};
     }
 
+    models::Result<void> readAll(QList<models::past::GroupLog>& logs, const QHash<QString, models::wire::PresentGroup>&,
+                                 qint64 fromMs, qint64 toMs, models::past::Budget& budget) override {
+        for (auto& log : logs)
+            TRY(read(log, fromMs, toMs, budget));
+        return {};
+    }
+
     models::Result<QList<models::client::TopicPartition>> partitionsOf(const QString& id,
                                                                        models::past::Budget&) override {
         return memberOf(id, *m_model.groups.constFind(id), 0).assignment;
