@@ -148,7 +148,8 @@ Problem measureCertificate(const QString& broker, const wire::CertificateExpiry&
 
 /// Many managed services hide their disks, so missing answers about disks and certificates matter only to rules.
 Unchecked withoutAnswer(const Round& round, bool isAsked) {
-    Unchecked unchecked = isAsked ? awaitedAnswer() : whyNotConnected(round.session).value_or(awaitedAnswer());
+    Unchecked unchecked =
+        isAsked ? awaitedAnswer() : whyNotConnected(round.session, round.nowMs).value_or(awaitedAnswer());
     unchecked.mattersOnlyToRules = true;
     return unchecked;
 }
@@ -157,7 +158,7 @@ Unchecked withoutAnswer(const Round& round, bool isAsked) {
 
 void judgeBrokers(const Round& round) {
     constexpr auto kKind = Problem::Kind::BrokerDown;
-    const auto notConnected = whyNotConnected(round.session);
+    const auto notConnected = whyNotConnected(round.session, round.nowMs);
     const bool isListed = !notConnected && round.session.brokers();
     const session::ClusterHealth health = round.session.health();
     FailingBrokers failing;
@@ -183,7 +184,7 @@ void judgeBrokers(const Round& round) {
 
 void judgeDisks(const Round& round) {
     constexpr auto kKind = Problem::Kind::Disk;
-    if (!round.checks.disks || whyNotConnected(round.session))
+    if (!round.checks.disks || whyNotConnected(round.session, round.nowMs))
         return round.log.setUnchecked(kKind, {withoutAnswer(round, false)});
     const bool hasRule = !round.log.subscriptionsTo(kKind).isEmpty();
     const auto limits = limitsOf(round, kKind);
@@ -236,7 +237,7 @@ void judgeCertificates(const Round& round) {
         }
     }
     // Without a connection, only the bootstrap servers have been asked.
-    if (const auto why = whyNotConnected(round.session); why && !brokers->isEmpty())
+    if (const auto why = whyNotConnected(round.session, round.nowMs); why && !brokers->isEmpty())
         unchecked.append(uncheckedBroker(brokers->first().first, why->reason));
     const auto limits = limitsOf(round, kKind);
     for (Problem& measured : earliest) {

@@ -20,7 +20,7 @@ void judgeConnection(const Round& round) {
     const session::ClusterSession& session = round.session;
     const bool isLost = (session.state() == SessionState::Stale || session.state() == SessionState::Failed) &&
                         session.stateError().code != ErrorCode::Locked;
-    if (const auto why = whyNotConnected(session); why && !isLost)
+    if (const auto why = whyNotConnected(session, round.nowMs); why && !isLost)
         return round.log.setUnchecked(kKind, {*why});
     round.log.setUnchecked(kKind, {});
     if (!isLost)
@@ -104,7 +104,7 @@ void judgePartitions(const Round& round, const session::ClusterHealth& health, P
 void judgeCluster(const Round& round) {
     using enum Problem::Kind;
     judgeConnection(round);
-    if (const auto why = whyNotConnected(round.session)) {
+    if (const auto why = whyNotConnected(round.session, round.nowMs)) {
         for (const Problem::Kind kind : {NoQuorum, Offline, UnderMinIsr, UnderReplicated})
             round.log.setUnchecked(kind, {*why});
         return;

@@ -15,7 +15,7 @@ namespace {
 
 /// Why nothing can be said about any group.
 std::optional<Unchecked> whyGroupsAreUnseen(const Round& round) {
-    if (const auto why = whyNotConnected(round.session))
+    if (const auto why = whyNotConnected(round.session, round.nowMs))
         return why;
     return round.session.groups() ? std::nullopt : std::optional(awaitedAnswer());
 }
@@ -142,7 +142,7 @@ void noteUnjudgedGroups(const Round& round, const diagnosis::ProgressJudge& prog
 void noteUnjudgedTopics(const Round& round) {
     constexpr auto kKind = Problem::Kind::Silent;
     constexpr qint64 kFirstLookMs = 3 * 60'000LL;
-    if (const auto why = whyNotConnected(round.session); why || !round.session.topics())
+    if (const auto why = whyNotConnected(round.session, round.nowMs); why || !round.session.topics())
         return round.log.setUnchecked(kKind, {why.value_or(awaitedAnswer())});
     const auto rules = round.log.subscriptionsTo(kKind);
     if (rules.isEmpty()) // Pages name the partitions that cannot be read, and need no list of their topics.

@@ -64,7 +64,7 @@ qint64 ageHoursOf(const store::BackupNote& note, qint64 nowMs) {
 void judgeConnectors(const Round& round) {
     constexpr auto kKind = Problem::Kind::ConnectorFailed;
     if (!round.checks.connectors) {
-        const auto why = whyNotConnected(round.session);
+        const auto why = whyNotConnected(round.session, round.nowMs);
         const Unchecked awaited{.reason = Text::tr("Kafka Connect has not answered yet"), .isAwaited = true};
         return round.log.setUnchecked(kKind, {mayAskServices(round.session) ? awaited : why.value_or(awaited)});
     }
@@ -96,7 +96,8 @@ void judgeConnectors(const Round& round) {
 
 void judgeDeadLetters(const Round& round) {
     constexpr auto kKind = Problem::Kind::DeadLetters;
-    if (const auto why = whyNotConnected(round.session); why || !round.checks.letters || !round.session.topics())
+    if (const auto why = whyNotConnected(round.session, round.nowMs);
+        why || !round.checks.letters || !round.session.topics())
         return round.log.setUnchecked(kKind, {why.value_or(awaitedAnswer())});
     QList<Unchecked> unchecked = unmatchedRules(round, kKind);
     QSet<QString> notEmpty;

@@ -22,9 +22,12 @@ bool matchesAnySubject(const Subscription& rule, const session::ClusterSession& 
 
 } // namespace
 
-std::optional<Unchecked> whyNotConnected(const session::ClusterSession& session) {
+std::optional<Unchecked> whyNotConnected(const session::ClusterSession& session, qint64 nowMs) {
+    // When the computer wakes, the session still counts as connected, but its snapshots are from before the sleep.
+    constexpr qint64 kAnswerFreshMs = 90'000;
+    const bool hasSlept = session.lastAnswerMs() > 0 && nowMs - session.lastAnswerMs() > kAnswerFreshMs;
     if (session.state() == SessionState::Connected)
-        return std::nullopt;
+        return hasSlept ? std::optional(awaitedAnswer()) : std::nullopt;
     if (session.state() == SessionState::Idle || session.stateError().code == ErrorCode::Locked)
         return Unchecked{.reason = Text::tr("Samsa is not connected to the cluster")};
     if (session.state() == SessionState::Connecting)

@@ -45,8 +45,8 @@ FullestDisk fullestOf(const PerBroker<wire::DiskUsage>& brokers);
 
 // What the judges share.
 
-/// Why the session's snapshots prove nothing now. It returns nothing while the session is connected.
-std::optional<problems::Unchecked> whyNotConnected(const session::ClusterSession& session);
+/// Why the session's snapshots prove nothing now. It returns nothing while the cluster answers.
+std::optional<problems::Unchecked> whyNotConnected(const session::ClusterSession& session, qint64 nowMs);
 /// The first answer has yet to arrive.
 problems::Unchecked awaitedAnswer();
 /// Whether Samsa has only just begun to watch the cluster again. What is there now began at some time during the break.

@@ -196,7 +196,8 @@ Attention Watcher::attention() const {
 FullestDisk Watcher::fullestDisk() const {
     if (const auto disks = m_private->results().disks; disks && !disks->isEmpty())
         return fullestOf(*disks);
-    return {.percent = {-1, Certainty::unknown(whyNotConnected(*m_private->session).value_or(awaitedAnswer()).reason)}};
+    return {.percent = {-1, Certainty::unknown(
+                                whyNotConnected(*m_private->session, nowMs()).value_or(awaitedAnswer()).reason)}};
 }
 
 bool Watcher::hasReadPast() const {

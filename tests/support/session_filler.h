@@ -23,6 +23,7 @@ struct SessionFiller {
         tests::recordSnapshots(recorder, groups, topics, nowMs);
         showRecorded(session, std::move(brokers), std::move(topics), std::move(groups), recorder.take(), nowMs);
     }
+    static void setLastAnswer(ClusterSession& session, qint64 nowMs) { session.m_lastAnswerMs = nowMs; }
     static bool hasReadPast(const ClusterSession& session) { return session.m_past == ClusterSession::Past::Read; }
     /// The same for snapshots that the caller has recorded.
     static void showRecorded(ClusterSession& session, BrokersSnapshot brokers, TopicsSnapshot topics,

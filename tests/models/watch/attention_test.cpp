@@ -203,6 +203,18 @@ private slots:
         QCOMPARE(cluster.attention().unchecked.join(u'|'), u"brokers|partitions|consumer groups|topics|dead letters"_s);
     }
 
+    void snapshotsFromBeforeASleepConfirmNothing() {
+        Cluster cluster;
+        cluster.topics.underReplicated = 1;
+        cluster.run();
+        const qint64 seenMs = cluster.nowMs;
+        models::session::SessionFiller::setLastAnswer(cluster.session, seenMs);
+        cluster.nowMs += 3'600'000;
+        cluster.watcher.judge();
+        QCOMPARE(cluster.log().open().value(0).seenMs, seenMs);
+        QVERIFY(cluster.attention().isChecking);
+    }
+
     void deadLettersSayOnlyWhatWasRead() {
         Cluster cluster;
         cluster.checks.letters = {{{u"orders.DLT"_s, u"orders"_s, {12, {}}, u"orders"_s, u"billing"_s, 5000},
