@@ -166,7 +166,7 @@ QList<GroupEvent> eventsOf(const QString& group, const QList<GroupEvent>& change
                            qint64 fromMs, qint64 toMs) {
     QList<GroupEvent> events = changes;
     for (const Problem& problem : problems)
-        if (problem.isOfGroup() && problem.subject == group)
+        if (problem.isOfGroup() && problem.kind != Problem::Kind::Lag && problem.subject == group)
             events.append(eventOfProblem(problem));
     events.removeIf([&](const GroupEvent& event) {
         return event.timeMs >= toMs || (event.untilMs != 0 && event.untilMs < fromMs);
