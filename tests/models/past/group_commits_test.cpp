@@ -32,6 +32,31 @@ private slots:
         QCOMPARE(log.whyUnknown, QString());
     }
 
+    void oneWalkServesAllGroupsOfAPartition() {
+        QList<past::GroupLog> logs;
+        QHash<QString, wire::PresentGroup> present;
+        for (int number = 0; number < 20; ++number) {
+            const QString group = u"group-%1"_s.arg(number);
+            topic->write(110 + number, {Model::commit(0, number, 4, group.toStdString())});
+            logs.append({.group = group});
+            present.insert(group, {});
+        }
+        topic->writeNeighbour(150, 3 << 20);
+        topic->groupError = Error{ErrorCode::Invalid, {}, {}}; // No coordinator may be asked.
+        QList<past::GroupLog> first = logs.first(1);
+        past::Budget ofFirst = budget;
+        QVERIFY(reader->readAll(first, present, 100, 200, ofFirst));
+        const int fetchesOfFirst = std::exchange(topic->fetchCount, 0);
+
+        QVERIFY(reader->readAll(logs, present, 100, 200, budget));
+        QCOMPARE(topic->fetchCount, fetchesOfFirst);
+        QVERIFY(budget.spent == ofFirst.spent);
+        for (int number = 0; number < logs.size(); ++number) {
+            log = logs[number];
+            QCOMPARE(commits(), u"start=-1 %1=%2"_s.arg(110 + number).arg(number));
+        }
+    }
+
     void aTransactionCountsAtItsCommitMarker() {
         topic->write(110, {Model::commit(0, 1)}, 7);
         topic->write(115, {Model::commit(1, 50)}, 8);

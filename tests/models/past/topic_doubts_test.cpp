@@ -120,6 +120,26 @@ private slots:
         }
     }
 
+    void aResendAfterAPauseBlamesNoFutureTimestamp() {
+        TopicReading reading(8);
+        reading.write(0, 2);
+        reading.cluster.write(reading.name, 0, {at(6) + 5});
+        reading.cluster.write(reading.name, 0, tests::ModelOffsets::every(60'000, at(1), at(2)));
+        QCOMPARE(reading.read(), u"10 10 0 0 0 0 ~11 0"_s);
+    }
+
+    void aVerdictOfAWrongClockIsNotKept() {
+        TopicReading reading(6);
+        reading.write(0, 2);
+        reading.write(4, 6);
+        reading.cluster.nowMs = reading.period.toMs = at(3);
+        QVERIFY(reading.read().endsWith(u'?'));
+        reading.reopen();
+        reading.cluster.nowMs = reading.period.toMs = at(6);
+        QCOMPARE(reading.read(), u"10 10 0 0 10 10"_s);
+        QCOMPARE(reading.log().partitions[0].lastMessageMs, reading.partition().timestamps.last());
+    }
+
     void disorderAndTransactionsAreApproximate() {
         TopicReading disordered(3), transactional(3);
         for (const qint64 timeMs : tests::ModelOffsets::every(10'000, at(0), at(3)))
