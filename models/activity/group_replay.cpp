@@ -142,6 +142,7 @@ public:
         m_group.id = log.group;
         m_group.type = log.isShare ? u"share"_s : QString();
         m_group.hasProtocol = log.hasProtocol;
+        m_recorder.expectEveryMember();
     }
 
     void read(qint64 timeMs) {

@@ -106,4 +106,11 @@ std::optional<Trend> trendOfOvertaken(const History& history, Reader& reader) {
     return Trend::Growing;
 }
 
+bool wasOvertakenBefore(const History& history, const Reader& reader, qint64 timeMs) {
+    return std::ranges::any_of(reader.partitions, [&](const auto* each) {
+        const Losses losses = lossesIn(history, *each);
+        return isStillAtLogStart(*each, losses) && losses.firstMs < timeMs;
+    });
+}
+
 } // namespace models::diagnosis

@@ -12,4 +12,7 @@ namespace models::diagnosis {
 /// rates and times. Returns nothing for any other reader.
 std::optional<Trend> trendOfOvertaken(const History& history, Reader& reader);
 
+/// Whether the reader was already losing messages at that time, and has not caught up since.
+bool wasOvertakenBefore(const History& history, const Reader& reader, qint64 timeMs);
+
 } // namespace models::diagnosis

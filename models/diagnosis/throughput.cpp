@@ -3,6 +3,7 @@
 #include "models/diagnosis/examination.h"
 
 #include "models/client/admin_types.h"
+#include "models/diagnosis/overtaking.h"
 #include "models/diagnosis/surge.h"
 #include "models/diagnosis/text.h"
 
@@ -299,6 +300,18 @@ double earlierReadRate(const Partitions& partitions, qint64 untilMs) {
                : readRate(partitions, commits.first().timeMs, commits.last().timeMs);
 }
 
+/// The rise of one wave among many is no surge, and a rise does not explain readers that were losing messages before
+/// it.
+std::optional<Surge> surgeBehind(const Examination& examination, const Readers& growing) {
+    if (std::ranges::any_of(growing, &Reader::hasWaves))
+        return std::nullopt;
+    const auto surge = findSurge(loadOf(examination, growing), examination.history.nowMs);
+    const auto wasLosing = [&](const Reader* each) {
+        return wasOvertakenBefore(examination.history, *each, surge->sinceMs);
+    };
+    return surge && std::ranges::all_of(growing, wasLosing) ? std::nullopt : surge;
+}
+
 void addSurge(Examination& examination, const Readers& behind, const QList<Reader>& readers, const Surge& surge) {
     const Partitions shown =
         examination.explain(laggingOf(examination, behind), Cause::Surge, Text::tr("falling behind"), surge.sinceMs);
@@ -414,9 +427,7 @@ void findBottlenecks(Examination& examination, const QList<Reader>& readers) {
         return;
 
     overloaded += overloadedAnyway;
-    // The rise of one wave among many is no surge.
-    const bool hasWaves = std::ranges::any_of(growing, &Reader::hasWaves);
-    const auto surge = hasWaves ? std::nullopt : findSurge(loadOf(examination, growing), examination.history.nowMs);
+    const auto surge = surgeBehind(examination, growing);
     const bool wasEnough =
         surge && !overloaded.isEmpty() &&
         sumOf(overloaded, &Reader::read) >= 0.9 * sumOf(overloaded, &Reader::written) * surge->before / surge->now;

@@ -97,7 +97,26 @@ Trail joinedTrail(const Trail& earlier, const Trail& later, qint64 seamMs) {
     return joined;
 }
 
-void joinProgress(Progress& watched, const Progress& past, const Seam& seam) {
+/// The watched commits have been raised by what expired later, so that their steps are reading. The past's must follow.
+Trail raisedByLaterLosses(const Progress& past, const QList<Jump>& jumps, qint64 seamMs) {
+    qint64 lost = 0;
+    for (const Jump& jump : jumps)
+        if (jump.kind == Jump::Kind::Expired && jump.partition == past.partition && jump.timeMs > seamMs)
+            lost += jump.to - jump.from;
+    Trail raised = past.commits;
+    for (auto& point : raised.points)
+        point.offset += lost;
+    return raised;
+}
+
+/// Whether the past shows that the member of a partition without a commit has to read messages that Samsa found there.
+bool owesEarlierMessages(const Progress& watched, const Progress& past) {
+    return !past.hasCommit && !past.memberId.isEmpty() && past.memberId == watched.memberId &&
+           !past.commits.isEmpty() && past.commits.last() < watched.commits.last() && !past.pastEnds.isEmpty() &&
+           past.pastEnds.firstMs() <= past.commits.firstMs();
+}
+
+void joinProgress(Progress& watched, const Progress& past, const QList<Jump>& jumps, const Seam& seam) {
     watched.pastEnds = past.pastEnds;
     if (watched.memberId == past.memberId)
         seam.take(watched.ownerSinceMs, past.ownerSinceMs);
@@ -108,7 +127,14 @@ void joinProgress(Progress& watched, const Progress& past, const Seam& seam) {
     }
     if (watched.hasCommit != past.hasCommit || watched.commits.isEmpty() || watched.commits.firstMs() > seam.seamMs)
         return;
-    watched.commits = joinedTrail(past.commits, watched.commits, seam.seamMs);
+    if (owesEarlierMessages(watched, past)) {
+        const qint64 lastMs = watched.commits.lastMs();
+        watched.commits = past.commits;
+        watched.commits.note(lastMs, past.commits.last());
+        watched.clearMs = past.clearMs;
+        return;
+    }
+    watched.commits = joinedTrail(raisedByLaterLosses(past, jumps, seam.seamMs), watched.commits, seam.seamMs);
     const bool isOfShorterPast = watched.clearMs > seam.startMs && watched.clearMs < seam.seamMs;
     watched.clearMs = isOfShorterPast ? past.clearMs : std::max(watched.clearMs, past.clearMs);
 }
@@ -192,7 +218,7 @@ void joinPast(GroupRecord& watched, const GroupRecord& past) {
     joinRuns(watched, past, seam);
     for (Progress& progress : watched.partitions)
         if (const Progress* before = past.find(progress.partition))
-            joinProgress(progress, *before, seam);
+            joinProgress(progress, *before, watched.jumps, seam);
     seam.take(watched.disturbedMs, past.disturbedMs);
     watched.fromMs = std::min(watched.fromMs, past.fromMs);
     watched.resumedMs = past.resumedMs;

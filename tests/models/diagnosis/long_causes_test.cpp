@@ -351,7 +351,7 @@ void startOvertaken(Scene& scene) {
 void staysTooSlowAndLosing(Scene& scene, int seconds) {
     for (int passed = 0; passed < seconds; passed += 10) {
         const Diagnosis& found = scene.watch(10);
-        QCOMPARE(scene.causes(), (QStringList{u"expired"_s, u"too-slow"_s}));
+        QCOMPARE(scene.causes().join(u' '), u"expired too-slow"_s);
         QVERIFY(found.headline().contains(u"too slow, and is losing messages"));
         QCOMPARE(found.catchUp.kind, Estimate::Kind::Never);
         QVERIFY2(std::abs(found.readPerSecond - 0.5) < 0.25, qPrintable(QString::number(found.readPerSecond)));
@@ -385,6 +385,13 @@ const Plot kJumps[] = {
          s.watch(90);
          staysTooSlowAndLosing(s, 300);
          QVERIFY(s.last.headline().contains(u"At least"));
+     }},
+    {"producers write more while retention overtakes it", "expired too-slow",
+     [](Scene& s) {
+         startOvertaken(s);
+         s.watch(900);
+         s.setRates(6);
+         staysTooSlowAndLosing(s, 300);
      }},
     {"a consumer that was overtaken becomes faster", "expired",
      [](Scene& s) {

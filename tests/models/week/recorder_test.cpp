@@ -268,7 +268,10 @@ private slots:
             rig.run(300, 0);
             const qint64 wentOnMs = rig.nowMs;
             rig.run(120, 1000);
-            QCOMPARE(series::totalOf(rig.pieces(Quantity::ReadPerSecond), wentOnMs - 290'000, wentOnMs).amount, 0.0);
+            // A piece is about five seconds long, so the first may begin a moment early.
+            const auto inStall =
+                series::totalOf(rig.pieces(Quantity::ReadPerSecond), wentOnMs - 290'000, wentOnMs - 1000);
+            QCOMPARE(inStall.amount, 0.0);
             QVERIFY(rig.peak(Quantity::ReadPerSecond) <= 1001);
             QVERIFY(secondsBefore == 0 || rig.total(Quantity::ReadPerSecond) == rig.committed);
         }
@@ -425,6 +428,40 @@ private slots:
         rig.run(10, 10);
         const auto& commits = rig.recorder.timeline().groupOf(u"billing"_s)->partitions.first().commits;
         QCOMPARE(commits.at(rig.nowMs) - commits.at(rig.nowMs - 60'000), 60 * 10 + 20);
+    }
+
+    void aLossMakesNoStepWhereThePastJoins() {
+        Rig earlier;
+        earlier.poll();
+        earlier.run(100, 10);
+        Rig rig;
+        std::tie(rig.nowMs, rig.end, rig.committed) = std::tie(earlier.nowMs, earlier.end, earlier.committed);
+        rig.poll();
+        rig.run(30, 10);
+        rig.begin = rig.committed + 520;
+        rig.committed = rig.begin;
+        rig.run(30, 10);
+        rig.recorder.takePast(*earlier.recorder.timeline().groupOf(u"billing"_s));
+        const auto& commits = rig.recorder.timeline().groupOf(u"billing"_s)->partitions.first().commits;
+        QCOMPARE(commits.last() - commits.points.first().offset, 160 * 10);
+    }
+
+    void thePastTellsWhatAMemberWithoutACommitOwes() {
+        Rig earlier;
+        earlier.committed = -1;
+        earlier.poll();
+        earlier.end = 5;
+        earlier.nowMs += 20'000;
+        earlier.poll();
+        timeline::GroupRecord past = *earlier.recorder.timeline().groupOf(u"billing"_s);
+        past.partitions.first().pastEnds = earlier.recorder.timeline().logOf(earlier.partition)->ends;
+        Rig rig;
+        std::tie(rig.nowMs, rig.end, rig.committed) = std::tie(earlier.nowMs, earlier.end, earlier.committed);
+        rig.poll();
+        rig.recorder.takePast(past);
+        rig.nowMs += 1000;
+        rig.poll();
+        QCOMPARE(rig.recorder.timeline().groupOf(u"billing"_s)->partitions.first().clearMs, earlier.nowMs - 20'000);
     }
 
     void theTimelineOutlivesTheProgram() {
