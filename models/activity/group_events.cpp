@@ -5,6 +5,8 @@
 #include "models/base/format.h"
 #include "models/client/admin_types.h"
 #include "models/diagnosis/text.h"
+#include "models/inventory/change_words.h"
+#include "models/inventory/group_changes.h"
 
 #include <algorithm>
 
@@ -159,6 +161,25 @@ QList<GroupEvent> changesOf(const timeline::GroupState& group) {
             event.detail = Text::tr("That happened at an earlier time, when Samsa was not watching.");
     }
     std::ranges::stable_sort(events, {}, &GroupEvent::timeMs);
+    return events;
+}
+
+QList<GroupEvent> changesOf(const inventory::GroupScope& group, const QList<timeline::ClusterChange>& changes) {
+    QList<GroupEvent> events;
+    for (const auto& whole : changes) {
+        const auto change = concerning(group, whole);
+        if (!change)
+            continue;
+        events.append({.kind = GroupEvent::Kind::ClusterChanged,
+                       .timeMs = change->toMs,
+                       .untilMs = change->toMs,
+                       .beganEarlier = !change->wasWatched,
+                       .label = inventory::captionOf(*change),
+                       .title = inventory::sentenceOf(*change),
+                       .detail = inventory::originOf(*change, change->toMs),
+                       .clause = inventory::clauseOf(*change),
+                       .changeId = change->id});
+    }
     return events;
 }
 

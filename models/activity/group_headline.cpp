@@ -45,7 +45,7 @@ std::optional<GroupEvent> changeBefore(const QList<GroupEvent>& events, qint64 s
     constexpr qint64 kJustBeforeMs = 15 * 60'000, kNoticedLateMs = 50'000;
     std::optional<GroupEvent> found;
     for (const GroupEvent& event : events) {
-        if (!event.isChange() || event.beganEarlier || event.untilMs < sinceMs - kJustBeforeMs)
+        if (!event.isChange() || event.changeId != 0 || event.beganEarlier || event.untilMs < sinceMs - kJustBeforeMs)
             continue;
         const bool isLate = !found && event.kind == GroupEvent::Kind::MembersChanged;
         if (event.timeMs <= sinceMs + (isLate ? kNoticedLateMs : 0))
@@ -77,6 +77,13 @@ Headline headlineOf(const diagnosis::Diagnosis& diagnosis, const QList<GroupEven
     }
     const QString time = minuteText(headline.sinceMs, diagnosis.takenMs);
     headline.text = leadOf(finding, headline.beganEarlier ? Text::tr("at least %1").arg(time) : time);
+    // Of the changes to the cluster, only the one that fits the diagnosis is named.
+    if (const auto named = std::ranges::find(events, finding.changeId, &GroupEvent::changeId);
+        finding.changeId != 0 && named != events.end()) {
+        headline.before = *named;
+        headline.text = Text::tr("%1, after %2").arg(headline.text, named->clause);
+        return headline;
+    }
     if (!headline.beganEarlier)
         headline.before = changeBefore(events, headline.sinceMs);
     if (!headline.before)

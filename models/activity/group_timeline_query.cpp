@@ -2,6 +2,8 @@
 #include "models/activity/past_jobs.h"
 #include "models/activity/period_options.h"
 #include "models/activity/text.h"
+#include "models/inventory/change_finder.h"
+#include "models/inventory/group_changes.h"
 #include "models/session/observer.h"
 
 #include <QDateTime>
@@ -116,7 +118,8 @@ operations::Section pointsSection(const GroupPast& past, const std::array<PointS
 }
 
 /// Problems come from the records of the watching, unless the past tells more of them.
-operations::Section eventsSection(const GroupPast& past, QList<problems::Problem> watched) {
+operations::Section eventsSection(const GroupPast& past, QList<problems::Problem> watched,
+                                  const QList<timeline::ClusterChange>& recorded) {
     watched.removeIf([&past](const problems::Problem& problem) {
         return problem.isOfProgress() && std::ranges::any_of(past.problems, [&problem](const auto& each) {
                    return problem.seenMs >= each.startMs && problem.startMs <= each.seenMs;
@@ -134,8 +137,8 @@ operations::Section eventsSection(const GroupPast& past, QList<problems::Problem
                       {.id = u"until"_s, .title = Text::tr("Until"), .shownAtFirst = false},
                       {.id = u"beganEarlier"_s, .title = Text::tr("Began earlier"), .shownAtFirst = false}}};
     const past::Period& period = past.period;
-    for (const GroupEvent& event :
-         eventsOf(past.group, past.changes, watched + past.problems, period.fromMs, period.toMs))
+    const auto changes = past.changes + changesOf(inventory::scopeOf(past.record), recorded);
+    for (const GroupEvent& event : eventsOf(past.group, changes, watched + past.problems, period.fromMs, period.toMs))
         table.rows.append({QString::number(table.rows.size()),
                            {operations::timeCell(event.timeMs),
                             {nameOf(event.kind)},
@@ -213,7 +216,9 @@ Result<operations::Answer> groupTimeline(const operations::Arguments& arguments,
     const QStringList notesOnReading = doubtNotes(Text::tr("What was read"), sources[2].past);
     addLastCommits(sources[2].past, past);
     operations::Answer answer{
-        {pointsSection(past, sources), eventsSection(past, reconstructor->readWatchedProblems(context.cluster().key))}};
+        {pointsSection(past, sources),
+         eventsSection(past, reconstructor->readWatchedProblems(context.cluster().key),
+                       inventory::recordedChanges(context).value_or(QList<timeline::ClusterChange>()))}};
     answer.sections.first().certainty = certaintyOf(past, keys);
     if (past.replayed.isEmpty() && !arguments.has(u"until"_s))
         if (const auto present = presentSection(context, past))

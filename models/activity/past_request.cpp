@@ -3,6 +3,7 @@
 #include "models/activity/past_handover.h"
 #include "models/activity/past_jobs.h"
 #include "models/base/task.h"
+#include "models/inventory/group_changes.h"
 #include "models/problems/problem_log.h"
 #include "models/series/metrics_store.h"
 #include "models/session/cluster_session.h"
@@ -413,6 +414,8 @@ QList<GroupEvent> PastRequest::events(const QString& group, qint64 fromMs, qint6
     const timeline::GroupRecord* record = session->timeline()->groupOf(group);
     QList<GroupEvent> changes = record != nullptr ? changesOf(*record) : QList<GroupEvent>();
     changes.removeIf([&found](const GroupEvent& event) { return found.covers(event.timeMs); });
+    if (record != nullptr)
+        changes += changesOf(inventory::scopeOf(*record), *session->changes());
     const problems::ProblemLog& problems = *session->problems();
     return eventsOf(group, found.changes + changes, problems.ended(fromMs, toMs) + problems.open(), fromMs, toMs);
 }

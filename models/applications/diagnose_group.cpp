@@ -272,7 +272,8 @@ Result<operations::Answer> diagnoseGroup(const operations::Arguments& arguments,
     if (!found.otherCauses().isEmpty())
         answer.sections.prepend(otherCausesSection(found));
     const auto problems = topic.isEmpty() ? past.past().problems : QList<problems::Problem>();
-    const auto events = activity::eventsOf(group, activity::changesOf(history), problems, 0, history.nowMs + 1);
+    const auto changes = activity::changesOf(history) + activity::changesOf(scopeOf(history), history.changes);
+    const auto events = activity::eventsOf(group, changes, problems, 0, std::numeric_limits<qint64>::max());
     const activity::Headline headline = activity::headlineOf(found, events);
     answer.sections.prepend(diagnosisSection(found, headline, resumedMs > 0 ? history.nowMs - resumedMs : 0));
     if ((headline.beganEarlier || found.cause() == Cause::Unknown) && !past.isReading() &&

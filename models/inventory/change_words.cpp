@@ -192,6 +192,10 @@ QString whenOf(const ClusterChange& change, qint64 nowMs) {
     return Text::tr("between %1 and %2").arg(timeText(change.fromMs), timeText(change.toMs));
 }
 
+QString originOf(const ClusterChange& change, qint64 nowMs) {
+    return Text::tr("The change was made %1 %2.", "by whom, and when").arg(authorOf(change), whenOf(change, nowMs));
+}
+
 QStringList undoCommandOf(const ClusterChange& change) {
     if (!change.canUndo)
         return {};

@@ -24,6 +24,8 @@ QStringList namesOf(const timeline::ClusterChange& change);
 QString authorOf(const timeline::ClusterChange& change);
 /// "at 09:58:12", or "between 09:58:10 and 09:58:35". A time on another day than `nowMs` has its date.
 QString whenOf(const timeline::ClusterChange& change, qint64 nowMs);
+/// "The change was made by Samsa at 09:58:12."
+QString originOf(const timeline::ClusterChange& change, qint64 nowMs);
 /// The words after "samsa" that undo it, without the cluster. They are empty if it cannot be undone.
 QStringList undoCommandOf(const timeline::ClusterChange& change);
 

@@ -112,6 +112,13 @@ GroupScope scopeOf(const timeline::GroupState& group, const QSet<QString>& topic
     return scope;
 }
 
+GroupScope scopeOf(const timeline::GroupRecord& group) {
+    QSet<QString> topics;
+    for (const auto& progress : group.partitions)
+        topics.insert(progress.partition.topic);
+    return scopeOf(group, topics);
+}
+
 std::optional<ClusterChange> concerning(const GroupScope& group, const ClusterChange& change) {
     return withItems(change, [&](const Item& item) { return concerns(group, change.kind, item); });
 }

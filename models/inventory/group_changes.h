@@ -7,8 +7,9 @@
 #include <QSet>
 
 namespace models::timeline {
+struct GroupRecord;
 struct GroupState;
-}
+} // namespace models::timeline
 
 namespace models::inventory {
 
@@ -18,6 +19,7 @@ struct GroupScope {
     QSet<QString> clientIds = {}; ///< Of its members, and of those that have left.
 };
 GroupScope scopeOf(const timeline::GroupState& group, const QSet<QString>& topics);
+GroupScope scopeOf(const timeline::GroupRecord& group);
 
 enum class Effect {
     None,

@@ -204,7 +204,7 @@ void declareUndoChange(operations::Registry& registry) {
                                   .help = Text::tr("The change's ID, from samsa state changes."),
                                   .positional = true,
                                   .required = true}},
-                  .examples = {{u"1"_s}},
+                  .examples = {{u"42"_s}},
                   .change = [](const operations::Arguments& arguments, Context&) -> Result<Change> {
                       return Change(UndoChange{arguments.integer(u"id"_s)});
                   }});

@@ -1,6 +1,7 @@
 #include "ui/overview/events_card.h"
 
 #include "models/base/format.h"
+#include "models/inventory/change_words.h"
 #include "models/session/cluster_session.h"
 #include "ui/charts/chart_points.h"
 #include "ui/charts/time_axis.h"
@@ -34,11 +35,25 @@ theme::Tone toneOf(const QModelIndex& index) {
     return area == EventArea::Elections || area == EventArea::Quorum ? theme::Tone::Info : theme::Tone::Neutral;
 }
 
+models::session::Event eventOfChange(const models::timeline::ClusterChange& change) {
+    using Kind = models::timeline::ClusterChange::Kind;
+    models::session::Event event;
+    event.id = change.id;
+    event.wallMs = change.toMs;
+    event.kind = models::session::EventKind::ClusterChanged;
+    event.title = models::inventory::captionOf(change);
+    event.detail = models::inventory::sentenceOf(change);
+    if (change.items.size() == 1 && change.kind <= Kind::TopicSetting && change.kind != Kind::TopicDeleted)
+        event.topic = change.items.first().subject;
+    return event;
+}
+
 } // namespace
 
 EventsCard::EventsCard(models::session::ClusterSession* session, const LeadershipHistory* history,
                        charts::TimeAxis* axis, QWidget* parent)
     : Card(tr("All events"), {}, parent)
+    , m_session(session)
     , m_history(history)
     , m_axis(axis)
     , m_strip(new LeadershipStrip(history, axis, this))
@@ -126,7 +141,16 @@ void EventsCard::retitle() {
                                         charts::momentLabel(m_axis->toMs(), m_axis->nowMs())));
 }
 
+void EventsCard::showChanges() {
+    if (std::exchange(m_changes, m_session->changes()) == m_session->changes())
+        return;
+    QList<models::session::Event> events;
+    std::ranges::transform(*m_changes, std::back_inserter(events), eventOfChange);
+    m_model->setChanges(events);
+}
+
 void EventsCard::refresh() {
+    showChanges();
     retitle();
     m_strip->refresh();
 }

@@ -3,6 +3,7 @@
 // when.
 
 #include "models/session/event_log.h"
+#include "models/timeline/cluster_change.h"
 #include "ui/overview/leadership_history.h"
 #include "ui/widgets/card.h"
 
@@ -41,6 +42,9 @@ signals:
 private:
     void applyFilter();
     void retitle();
+    void showChanges();
+    const models::session::ClusterSession* m_session;
+    std::shared_ptr<const QList<models::timeline::ClusterChange>> m_changes; ///< Those that the table has.
     const LeadershipHistory* m_history;
     charts::TimeAxis* m_axis;
     LeadershipStrip* m_strip;

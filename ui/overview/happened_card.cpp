@@ -1,6 +1,7 @@
 #include "ui/overview/happened_card.h"
 
 #include "models/base/time_zone.h"
+#include "models/inventory/change_words.h"
 #include "models/problems/problem_log.h"
 #include "models/series/past_view.h"
 #include "ui/charts/time_axis.h"
@@ -8,6 +9,7 @@
 #include "ui/overview/sentences.h"
 #include "ui/widgets/accessible.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/doubt.h"
 #include "ui/widgets/many.h"
 
 #include <QEvent>
@@ -15,6 +17,8 @@
 
 namespace ui::overview {
 
+using models::problems::Problem;
+using models::timeline::ClusterChange;
 using widgets::PlainLabel;
 
 namespace {
@@ -23,19 +27,30 @@ namespace {
 constexpr int kWatchedColumns = 500;
 
 /// The columns of the grid. Those between them are gaps.
-enum HappenedColumn { KindColumn = 1, WhatColumn = 3, WhenColumn = 5, HappenedColumnCount = 7 };
+enum HappenedColumn { KindColumn = 1, WhatColumn = 3, UndoColumn = 5, WhenColumn = 7, HappenedColumnCount = 9 };
 
-/// "13:12–13:18". A time that Samsa did not see is marked as a bound.
-QString timesText(const models::problems::Problem& problem, qint64 nowMs) {
-    const QString start = timeText(problem.startMs, nowMs);
-    const QString end = timeText(problem.endMs, problem.startMs);
-    if (problem.beganEarlier && problem.endedEarlier)
-        return HappenedCard::tr("before %1 to before %2").arg(start, end);
-    if (problem.beganEarlier)
-        return HappenedCard::tr("before %1 to %2").arg(start, end);
-    if (problem.endedEarlier)
-        return HappenedCard::tr("%1 to before %2").arg(start, end);
-    return start == end ? start : QStringLiteral("%1\u2013%2").arg(start, end);
+/// "13:12–13:18", or one time if both lie in the same minute.
+QString timesText(qint64 fromMs, qint64 toMs, qint64 nowMs) {
+    const QString start = timeText(fromMs, nowMs);
+    if (start == timeText(toMs, nowMs))
+        return start;
+    return QStringLiteral("%1\u2013%2").arg(start, timeText(toMs, fromMs));
+}
+
+qint64 sortTimeOf(const Problem& problem) {
+    return problem.startMs;
+}
+
+qint64 sortTimeOf(const ClusterChange& change) {
+    return change.toMs;
+}
+
+ProblemLane::Bar barOf(const Problem& problem) {
+    return {{problem.startMs, problem.endMs}, lastedText(problem.startMs, problem.endMs)};
+}
+
+ProblemLane::Bar barOf(const ClusterChange& change) {
+    return {{change.fromMs, change.toMs}, models::inventory::authorOf(change), true};
 }
 
 } // namespace
@@ -48,11 +63,12 @@ HappenedCard::HappenedCard(const models::problems::ProblemLog* log, const models
     , m_past(new models::series::PastView(store, this))
     , m_table(new QWidget(this))
     , m_grid(new QGridLayout)
-    , m_lane(new ProblemLane(m_table)) {
+    , m_lane(new ProblemLane(m_table))
+    , m_empty(new widgets::DoubtedLabel(this, theme::Face::Text, theme::Ink::Secondary)) {
     widgets::setAccessibleRole(this, QAccessible::Grouping);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Minimum);
     auto* more = widgets::localAction(this, {}, [this] {
-        m_rowsMax = m_ended.size() > m_rowsMax ? m_rowsMax + kRowsMore : kRowsAtFirst;
+        m_rowsMax = m_entries.size() > m_rowsMax ? m_rowsMax + kRowsMore : kRowsAtFirst;
         refreshRows();
     });
     m_more = (new widgets::Button(more, theme::ButtonKind::Quiet, this))->small();
@@ -60,8 +76,11 @@ HappenedCard::HappenedCard(const models::problems::ProblemLog* log, const models
     head()->addWidget((new widgets::Button(allEvents, theme::ButtonKind::Quiet, this))->small());
     head()->setContentsMargins(13, 0, 7, 0);
     m_grid->setSpacing(0);
-    for (const auto& [column, gapBefore] :
-         {std::pair(KindColumn, 13), {WhatColumn, theme::kPad}, {WhenColumn, theme::kPad}, {HappenedColumnCount, 13}})
+    for (const auto& [column, gapBefore] : {std::pair(KindColumn, 13),
+                                            {WhatColumn, theme::kPad},
+                                            {UndoColumn, theme::kGap},
+                                            {WhenColumn, theme::kGap},
+                                            {HappenedColumnCount, 13}})
         m_grid->setColumnMinimumWidth(column - 1, gapBefore);
     m_grid->setColumnMinimumWidth(KindColumn, kLabelWidthMin);
     m_grid->setColumnStretch(WhatColumn, 1);
@@ -72,32 +91,45 @@ HappenedCard::HappenedCard(const models::problems::ProblemLog* log, const models
     body()->setContentsMargins(1, 6, 1, 6);
     body()->setSpacing(5);
     body()->addWidget(m_table);
+    auto* indented = new QHBoxLayout;
+    indented->setContentsMargins(13, 0, 13, 0);
+    indented->addWidget(m_empty);
+    body()->addLayout(indented);
     connect(m_past, &models::series::PastView::loaded, this, &HappenedCard::refresh);
     refreshRows();
 }
 
 void HappenedCard::refresh() {
     using models::series::Quantity;
-    const Period period{m_axis->fromMs(), m_axis->toMs(), m_axis->nowMs(), m_axis->isLive()};
+    const Stretch period{m_axis->fromMs(), m_axis->toMs()};
     const models::series::SeriesKey traffic{Quantity::MessagesPerSecond, models::series::Scope::Cluster, {}};
     m_past->want({traffic}, period.fromMs, period.toMs, kWatchedColumns);
     if (!m_past->isLoading()) // Otherwise the time that is still on disk would look unwatched.
         m_watched = watchedStretches(m_past->ownCut(traffic, period.fromMs, period.toMs, kWatchedColumns));
-    const auto ended = m_log->ended(period.fromMs, period.toMs);
+    const auto entries = entriesIn(period);
     const qint64 todayMs = models::zone::at(models::zone::today(), QTime(0, 0)).toMSecsSinceEpoch();
-    if (ended != m_ended || todayMs != m_todayMs) {
-        m_ended = ended;
+    if (entries != m_entries || todayMs != m_todayMs) {
+        m_entries = entries;
         m_todayMs = todayMs;
         refreshRows();
     }
-    if (!m_past->isLoading() && !m_log->isReading()) {
-        const auto wasOpen = [&period](const auto& problem) { return problem.startMs < period.toMs; };
-        const bool hasPast =
-            !m_reconstructed.isEmpty() || std::ranges::any_of(ended, &models::problems::Problem::isReconstructed);
-        setNote(happenedSentence(period, m_watched, widgets::many(ended.size()),
-                                 std::ranges::any_of(m_log->open(), wasOpen), hasPast));
-    }
+    if (!m_past->isLoading() && !m_log->isReading())
+        m_empty->set(tr("No earlier problems."), doubtAboutPeriod(period, m_watched, m_reconstructed));
     refreshLane();
+}
+
+QList<HappenedCard::Entry> HappenedCard::entriesIn(const Stretch& period) const {
+    QList<Entry> entries;
+    for (const Problem& problem : m_log->ended(period.fromMs, period.toMs))
+        entries.append(problem);
+    if (m_changes)
+        for (const ClusterChange& change : *m_changes)
+            if (change.toMs >= period.fromMs && (change.fromMs < period.toMs || m_axis->isLive()))
+                entries.append(change);
+    std::ranges::stable_sort(entries, std::greater(), [](const Entry& entry) {
+        return std::visit([](const auto& each) { return sortTimeOf(each); }, entry);
+    });
+    return entries;
 }
 
 void HappenedCard::setNames(const ClusterNames& names) {
@@ -118,8 +150,14 @@ bool HappenedCard::eventFilter(QObject* watched, QEvent* event) {
 }
 
 void HappenedCard::addRow() {
+    auto* undo = widgets::localAction(this, tr("Undo\u2026"), [this, index = m_rows.size()] {
+        const Entry entry = m_entries.value(index);
+        if (const auto* change = std::get_if<ClusterChange>(&entry))
+            emit undoWanted(*change);
+    });
     const Row row{widgets::hairline(m_table), new PlainLabel({}, m_table), new SentenceLabel(m_table),
-                  new PlainLabel({}, m_table, theme::Face::Text, theme::Ink::Secondary)};
+                  (new widgets::Button(undo, theme::ButtonKind::Normal, m_table))->small(),
+                  new widgets::DoubtedLabel(m_table, theme::Face::Text, theme::Ink::Secondary)};
     row.label->setElide(Qt::ElideNone);
     row.times->setElide(Qt::ElideNone);
     row.times->setAlignment(Qt::AlignTrailing | Qt::AlignVCenter);
@@ -127,31 +165,49 @@ void HappenedCard::addRow() {
     m_grid->addWidget(row.line, top, 0, 1, HappenedColumnCount);
     m_grid->addWidget(row.label, top + 1, KindColumn);
     m_grid->addWidget(row.sentence, top + 1, WhatColumn);
+    m_grid->addWidget(row.undo, top + 1, UndoColumn);
     m_grid->addWidget(row.times, top + 1, WhenColumn);
     m_rows.append(row);
 }
 
+void HappenedCard::fill(const Row& row, const Problem& problem) {
+    row.label->setText(labelOf(problem));
+    row.sentence->set(sentenceOf(problem), namesOf(problem), m_names);
+    row.undo->hide();
+    row.times->set(timesText(problem.startMs, problem.endMs, m_todayMs), doubtAboutTimes(problem));
+    row.times->setToolTip({});
+}
+
+void HappenedCard::fill(const Row& row, const ClusterChange& change) {
+    namespace inventory = models::inventory;
+    const QString sentence = inventory::sentenceOf(change);
+    row.label->setText(inventory::labelOf(change));
+    row.sentence->set(sentence, inventory::namesOf(change), m_names);
+    row.undo->setVisible(change.canUndo);
+    row.undo->setAccessibleDescription(sentence);
+    row.times->set(timesText(change.fromMs, change.toMs, m_todayMs), doubtAboutTimes(change, m_todayMs));
+    row.times->setToolTip(inventory::originOf(change, m_todayMs));
+}
+
 void HappenedCard::refreshRows() {
-    const qsizetype shown = std::min(m_ended.size(), m_rowsMax);
+    const qsizetype shown = std::min(m_entries.size(), m_rowsMax);
     while (m_rows.size() < shown)
         addRow();
     for (qsizetype i = 0; i < m_rows.size(); ++i) {
         const Row& row = m_rows[i];
         for (auto* part : std::initializer_list<QWidget*>{row.line, row.label, row.sentence, row.times})
             part->setVisible(i < shown);
-        if (i >= shown)
-            continue;
-        const auto& problem = m_ended[i];
-        row.label->setText(labelOf(problem));
         row.label->setMinimumHeight(theme::of(this).rowHeight() - 1);
-        row.sentence->set(sentenceOf(problem), namesOf(problem), m_names);
-        row.times->setText(timesText(problem, m_todayMs));
-        row.times->setToolTip(problem.isReconstructed ? tr("Reconstructed from timestamps and commits") : QString());
+        if (i < shown)
+            std::visit([&](const auto& each) { fill(row, each); }, std::as_const(m_entries)[i]);
+        else
+            row.undo->hide();
     }
     m_table->setVisible(shown > 0);
-    const int more = widgets::many(std::min(m_ended.size() - shown, kRowsMore));
+    m_empty->setVisible(shown == 0);
+    const int more = widgets::many(std::min(m_entries.size() - shown, kRowsMore));
     m_more->action()->setText(more > 0 ? tr("Show %1 more").arg(more) : tr("Show fewer"));
-    m_more->setVisible(m_ended.size() > kRowsAtFirst);
+    m_more->setVisible(m_entries.size() > kRowsAtFirst);
 }
 
 void HappenedCard::refreshLane() {
@@ -168,9 +224,11 @@ void HappenedCard::refreshLane() {
     m_lane->setGeometry(isMirrored ? 0 : m_table->width() - laneWidth, 0, laneWidth, m_table->height());
     const int laneLeft = x() + m_table->x() + m_lane->x();
     ProblemLane::Content content{m_axis->fromMs(), m_axis->toMs(), m_plot.left() - laneLeft, m_plot.width()};
-    for (qsizetype i = 0; i < std::min(m_ended.size(), m_rowsMax); ++i) {
+    for (qsizetype i = 0; i < std::min(m_entries.size(), m_rowsMax); ++i) {
         const QRect row = m_rows[i].line->geometry().united(m_rows[i].label->geometry());
-        content.bars.append({{m_ended[i].startMs, m_ended[i].endMs}, row.top(), row.height()});
+        auto& bar = content.bars.emplaceBack(std::visit([](const auto& each) { return barOf(each); }, m_entries.at(i)));
+        bar.rowTop = row.top();
+        bar.rowHeight = row.height();
     }
     content.watched = m_watched;
     content.reconstructed = charts::without(m_reconstructed, m_watched);

@@ -1,10 +1,12 @@
 #pragma once
-// "What happened": the problems that ended in the period of the page, each with a bar below the chart of lag.
+// "What happened": the problems that ended in the period of the page, and the changes to the cluster. Each has a bar or
+// a diamond below the chart of lag.
 
-#include "models/problems/problem.h"
 #include "ui/overview/sentence_label.h"
 #include "ui/overview/watched_time.h"
 #include "ui/widgets/card.h"
+
+#include <variant>
 
 class QGridLayout;
 
@@ -20,7 +22,8 @@ class TimeAxis;
 }
 namespace ui::widgets {
 class Button;
-}
+class DoubtedLabel;
+} // namespace ui::widgets
 
 namespace ui::overview {
 
@@ -37,6 +40,9 @@ public:
     void refresh();
     /// The times in which problems of some groups were found afterwards. Call refresh() after it.
     void setReconstructed(const QList<Stretch>& reconstructed) { m_reconstructed = reconstructed; }
+    using Changes = std::shared_ptr<const QList<models::timeline::ClusterChange>>;
+    /// Call refresh() after it.
+    void setChanges(const Changes& changes) { m_changes = changes; }
     void setNames(const ClusterNames& names);
     /// Puts the lane below a chart's plot, which is given in the coordinates of the card's parent. There is no lane
     /// if the plot takes more than half of the card's width.
@@ -45,24 +51,34 @@ public:
     static constexpr qsizetype kRowsAtFirst = 5;
     static constexpr qsizetype kRowsMore = 20; ///< Each click on the button shows this many more.
 
+signals:
+    void undoWanted(const models::timeline::ClusterChange& change);
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    /// A problem or a change. It is worded only if it is shown.
+    using Entry = std::variant<models::problems::Problem, models::timeline::ClusterChange>;
     struct Row {
         QWidget* line;
         widgets::PlainLabel* label;
         SentenceLabel* sentence;
-        widgets::PlainLabel* times;
+        widgets::Button* undo;
+        widgets::DoubtedLabel* times;
     };
+    [[nodiscard]] QList<Entry> entriesIn(const Stretch& period) const;
     void addRow();
+    void fill(const Row& row, const models::problems::Problem& problem);
+    void fill(const Row& row, const models::timeline::ClusterChange& change);
     void refreshRows();
     void refreshLane();
 
     const models::problems::ProblemLog* m_log;
     const charts::TimeAxis* m_axis;
     models::series::PastView* m_past;
-    QList<models::problems::Problem> m_ended;
+    Changes m_changes;
+    QList<Entry> m_entries; ///< The newest come first.
     QList<Stretch> m_watched;
     QList<Stretch> m_reconstructed;
     qint64 m_todayMs = 0; ///< The rows are worded again when the day or the time zone changes.
@@ -72,6 +88,7 @@ private:
     QWidget* m_table;
     QGridLayout* m_grid;
     ProblemLane* m_lane;
+    widgets::DoubtedLabel* m_empty;
     widgets::Button* m_more;
     QList<Row> m_rows;
 };

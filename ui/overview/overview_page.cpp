@@ -3,6 +3,7 @@
 #include "embedded-broker/platform/desktop.h"
 #include "models/base/format.h"
 #include "models/changes/change_service.h"
+#include "models/inventory/undo_change.h"
 #include "models/localcluster/broker_action.h"
 #include "models/localcluster/local_cluster_service.h"
 #include "models/localcluster/taken_port.h"
@@ -141,6 +142,13 @@ void OverviewPage::followCards() {
     connect(m_attention, &AttentionCard::muteWanted, m_session->problems(), &models::problems::ProblemLog::mute);
     connect(m_brokers, &BrokersCard::requested, this, &OverviewPage::carryOut);
     connect(m_brokers, &BrokersCard::selectionChanged, this, &OverviewPage::refreshActions);
+    connect(m_happened, &HappenedCard::undoWanted, this, [this](const models::timeline::ClusterChange& change) {
+        if (!change.isOwn())
+            return m_flow->start(models::inventory::UndoChange{change.id});
+        models::audit::AuditEntry entry; // The flow reads the entry again.
+        entry.id = change.auditId;
+        m_flow->undo(entry);
+    });
     connect(m_events, &EventsCard::filterChanged, this, [this] {
         m_place.view[u"events"_s] = m_events->filter();
         emit locationChanged();
@@ -418,6 +426,7 @@ void OverviewPage::refreshPast() {
     m_charts->refresh();
     m_happened->alignWith(m_charts->lagPlotRect().translated(m_charts->pos()));
     m_happened->setReconstructed(m_charts->reconstructedForGroups());
+    m_happened->setChanges(m_session->changes());
     m_happened->refresh();
     if (!m_events->isHidden())
         m_events->refresh();

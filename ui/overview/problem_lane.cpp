@@ -2,7 +2,6 @@
 
 #include "models/base/time_zone.h"
 #include "ui/charts/chart_scene.h"
-#include "ui/overview/sentences.h"
 #include "ui/theme/style.h"
 #include "ui/theme/text_line.h"
 
@@ -14,7 +13,21 @@ namespace {
 
 constexpr int kLaneBarHeight = 8;
 constexpr int kLaneBarWidthMin = 3;
+constexpr int kLaneDiamondRadius = 5;
 constexpr int kLaneTickDistanceMin = 64; ///< As in the charts, so that both have the same ticks.
+
+/// Returns the room that the diamond and its line take.
+QRect paintChangeSign(QPainter* painter, const theme::Theme& t, int left, const QPoint& center) {
+    constexpr int radius = kLaneDiamondRadius;
+    painter->fillRect(QRect(QPoint(left, center.y() - 1), center), t.line2);
+    painter->save();
+    painter->setRenderHint(QPainter::Antialiasing);
+    painter->setPen(Qt::NoPen);
+    painter->setBrush(t.ink2);
+    painter->drawPolygon(QPolygon({{0, -radius}, {radius, 0}, {0, radius}, {-radius, 0}}).translated(center));
+    painter->restore();
+    return {QPoint(std::min(left, center.x() - radius), center.y() - radius), center + QPoint(radius, radius)};
+}
 
 } // namespace
 
@@ -82,10 +95,12 @@ void ProblemLane::paintBar(QPainter* painter, const Bar& bar) const {
     painter->fillRect(QRect(0, bar.rowTop, width(), 1), t.line);
     const int middle = bar.rowTop + (bar.rowHeight + 1) / 2;
     const int left = xOf(bar.time.fromMs);
-    const QRect box(left, middle - kLaneBarHeight / 2, std::max(kLaneBarWidthMin, xOf(bar.time.toMs) - left),
-                    kLaneBarHeight);
-    theme::drawBox(painter, box, t.line2, {}, 2);
-    const QString text = lastedText(bar.time.fromMs, bar.time.toMs);
+    QRect box(left, middle - kLaneBarHeight / 2, std::max(kLaneBarWidthMin, xOf(bar.time.toMs) - left), kLaneBarHeight);
+    if (bar.isChange)
+        box = paintChangeSign(painter, t, left, {xOf(bar.time.toMs), middle});
+    else
+        theme::drawBox(painter, box, t.line2, {}, 2);
+    const QString& text = bar.text;
     const QFont font = t.font(theme::Face::Small);
     const int textHeight = QFontMetrics(font).height();
     QRect words(box.right() + 4, middle - textHeight / 2, theme::textWidth(font, text) + 4, textHeight);

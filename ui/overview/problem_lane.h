@@ -1,6 +1,6 @@
 #pragma once
-// Bars for the rows of "What happened", drawn on the time axis of the chart above. Below them, a line is solid where
-// Samsa watched, and dotted where it reconstructed. The rows say the same in words.
+// Bars and diamonds for the rows of "What happened", drawn on the time axis of the chart above. Below them, a line is
+// solid where Samsa watched, and dotted where it reconstructed. The rows say the same in words.
 
 #include "ui/overview/watched_time.h"
 
@@ -13,6 +13,8 @@ class ProblemLane : public QWidget {
 public:
     struct Bar {
         Stretch time;
+        QString text;          ///< It stands beside the bar.
+        bool isChange = false; ///< It is a diamond at the end of its time, with a line back to the start.
         int rowTop = 0;
         int rowHeight = 0;
         bool operator==(const Bar&) const = default;

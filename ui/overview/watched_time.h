@@ -1,7 +1,9 @@
 #pragma once
-// When Samsa watched a cluster, and what "What happened" may therefore say about a period. Pure.
+// When Samsa watched a cluster, and which doubts "What happened" therefore has. Pure.
 
+#include "models/problems/problem.h"
 #include "models/series/series.h"
+#include "models/timeline/cluster_change.h"
 #include "ui/charts/chart_points.h"
 
 #include <QString>
@@ -10,17 +12,12 @@ namespace ui::overview {
 
 using charts::Stretch;
 
-struct Period {
-    qint64 fromMs = 0;
-    qint64 toMs = 0;
-    qint64 nowMs = 0;
-    bool isLive = true; ///< It ends now.
-};
-
 /// Joins the columns that have a value. Oldest first.
 QList<Stretch> watchedStretches(const QList<models::series::Bucket>& columns);
-/// "No problems in the last 6 hours." It says so if Samsa did not watch all of the period.
-QString happenedSentence(const Period& period, const QList<Stretch>& watched, int endedCount, bool hasOpenProblems,
-                         bool hasReconstructedGroups = false);
+/// Why "No earlier problems." may be untrue of the period, or nothing if all of it is known.
+QString doubtAboutPeriod(const Stretch& period, const QList<Stretch>& watched, const QList<Stretch>& reconstructed);
+/// Why the times of a problem or a change are uncertain, or nothing if they are not.
+QString doubtAboutTimes(const models::problems::Problem& problem);
+QString doubtAboutTimes(const models::timeline::ClusterChange& change, qint64 nowMs);
 
 } // namespace ui::overview

@@ -205,6 +205,27 @@ class EveryOperationTest : public QObject {
         replay::ReplayStore runs(store::Database::open(store::databasePath()).value());
         QVERIFY(runs.begin(order, order.id, true));
     }
+    /// Records a change with the ID of the example. A Samsa with another folder plays the other client.
+    static void prepareChangeOfAnotherClient() {
+        const auto look = [] { return run({u"state"_s, u"changes"_s}).out; };
+        look();
+        const auto history = store::Database::open(store::historyPath(), store::historyMigrations()).value();
+        const auto skipIds = [](store::Connection& connection) -> Result<void*> {
+            TRY(connection.execute("DELETE FROM sqlite_sequence"));
+            TRY(connection.execute("INSERT INTO sqlite_sequence VALUES('cluster_change', 41)"));
+            return nullptr;
+        };
+        QVERIFY(history->run<void*>(skipIds).result());
+        const QTemporaryDir otherHome;
+        auto environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(u"SAMSA_HOME"_s, otherHome.path());
+        const QString line =
+            u"topic set orders max.message.bytes=2MiB --yes -F clusters/dev/security/admin.properties -b "_s +
+            devConfig().bootstrapServers;
+        const auto changed = tests::run(QStringLiteral(SAMSA_TEST_PROGRAM), line.split(u' '), {}, environment);
+        VERIFY_EXIT(changed, 0);
+        QTRY_VERIFY_WITH_TIMEOUT(look().contains("state undo 42"), kPatienceMs);
+    }
     /// Prepares the examples of queries and changes about other systems. Returns whether later examples could notice.
     static bool preparePipelines(const Operation& operation) {
         if (operation.noun() == u"provider" && operation.id != u"provider limits")
@@ -248,6 +269,8 @@ class EveryOperationTest : public QObject {
             must(u"group reset billing --topic orders:0 --to-offset 12"_s);
         } else if (operation.noun() == u"run") {
             prepareUnfinishedRun();
+        } else if (id == u"state undo") {
+            prepareChangeOfAnotherClient();
         } else if (id == u"mask remove") {
             must(u"mask add orders value.email"_s);
         } else if (id == u"webhook remove") {

@@ -1,5 +1,6 @@
 // What a diagnosis says beside its cause: figures, forecasts, one topic, and the chart.
 #include "models/diagnosis/diagnoser.h"
+#include "models/inventory/inventory.h"
 #include "tests/models/diagnosis/scene.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
@@ -22,6 +23,38 @@ private slots:
         const QJsonObject summary = summaryJson(scene.watch(170));
         QCOMPARE(summary[u"causes"].toVariant().toStringList(), QStringList{u"stuck"_s});
         QVERIFY(summary[u"evidence"].toString().contains(u"may also commit less often"));
+    }
+
+    void aChangeJustBeforeReplacesTheGuess() {
+        using models::timeline::ClusterChange;
+        Scene scene;
+        scene.addPartitions({10, 10});
+        scene.addMembers({100});
+        scene.watch(120);
+        const qint64 blockedMs = scene.nowMs;
+        scene.consumers[0].speed = 0;
+        QCOMPARE(scene.watch(170).cause(), Cause::Stuck);
+        const auto findingAfter = [&scene](ClusterChange::Kind kind, const QString& topic, qint64 timeMs) {
+            const QString acl = models::inventory::keyOf({.name = topic, .principal = u"User:billing"_s});
+            History history = scene.history();
+            history.changes = {{.id = 7,
+                                .kind = kind,
+                                .items = {{.subject = acl, .fromMs = timeMs - 20'000, .toMs = timeMs}},
+                                .fromMs = timeMs - 20'000,
+                                .toMs = timeMs,
+                                .canUndo = true}};
+            return diagnose(history).first();
+        };
+        const auto removed = ClusterChange::Kind::AclRemoved;
+        const Finding named = findingAfter(removed, u"orders"_s, blockedMs + 5000);
+        QVERIFY2(named.evidence.contains(u"An ACL was removed: Allow User:billing Read on Topic orders."),
+                 qPrintable(named.evidence));
+        QVERIFY(!named.evidence.contains(u"database"));
+        QCOMPARE(named.next.command.join(u' '), u"state undo 7"_s);
+        QCOMPARE(findingAfter(removed, u"payments"_s, blockedMs).changeId, 0);
+        QCOMPARE(findingAfter(ClusterChange::Kind::AclAdded, u"orders"_s, blockedMs).changeId, 0);
+        QCOMPARE(findingAfter(removed, u"orders"_s, scene.nowMs).changeId, 0);
+        QCOMPARE(findingAfter(removed, u"orders"_s, blockedMs - 90'000).changeId, 0); // The group read on after it.
     }
 
     void aTopicHearsOnlyOfItsOwnPartitions() {

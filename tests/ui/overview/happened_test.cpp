@@ -7,8 +7,10 @@
 #include "ui/overview/problem_lane.h"
 #include "ui/overview/sentences.h"
 #include "ui/widgets/button.h"
+#include "ui/widgets/doubt.h"
 
 #include <QDateTime>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -19,11 +21,6 @@ class HappenedTest : public QObject {
     static constexpr qint64 kNow = 1'800'000'000'000;
     static constexpr qint64 kHour = 3'600'000;
 
-    /// A test program has no plural forms.
-    static QString said(const QList<Stretch>& watched, int endedCount = 0, bool hasOpenProblems = false) {
-        return ui::overview::happenedSentence({kNow - 6 * kHour, kNow, kNow}, watched, endedCount, hasOpenProblems)
-            .replace(u"(s)"_s, u"s"_s);
-    }
     static QStringList texts(const QWidget& card) {
         QStringList all;
         for (const auto* label : card.findChildren<QLabel*>())
@@ -33,28 +30,66 @@ class HappenedTest : public QObject {
     }
 
 private slots:
-    void noProblemsIsSaidOnlyOfWatchedTime() {
-        const Stretch whole{kNow - 7 * kHour, kNow - 2000};
+    void aPeriodIsInDoubtUnlessAllOfItIsKnown() {
+        const auto doubt = [](const QList<Stretch>& watched, const QList<Stretch>& reconstructed = {}) {
+            return ui::overview::doubtAboutPeriod({kNow - 6 * kHour, kNow}, watched, reconstructed);
+        };
         const Stretch lastHour{kNow - kHour, kNow};
-        const QString start = ui::overview::timeText(lastHour.fromMs, kNow);
-        QCOMPARE(said({whole}), u"No problems in the last 6 hours."_s);
-        QCOMPARE(said({whole}, 0, true), u"No problem ended in this period."_s);
-        QCOMPARE(said({}), u"Samsa has not watched the cluster in this period."_s);
-        QCOMPARE(said({lastHour}), u"No problems since Samsa started watching at %1."_s.arg(start));
-        QCOMPARE(said({{kNow - 6 * kHour, kNow - 5 * kHour}, lastHour}),
-                 u"Samsa watched for only 2 h of this period, and saw no problem end."_s);
-        QCOMPARE(said({whole}, 5), u"5 problems came and went in this period."_s);
-        QVERIFY(said({lastHour}, 5).endsWith(u"Samsa has been watching since %1."_s.arg(start)));
+        QCOMPARE(doubt({{kNow - 7 * kHour, kNow - 2000}}), QString());
+        QCOMPARE(doubt({lastHour}, {{kNow - 6 * kHour, kNow - kHour}}), QString());
+        QCOMPARE(doubt({}), u"Samsa knows nothing about this period."_s);
+        QCOMPARE(doubt({{kNow - 6 * kHour, kNow - 5 * kHour}, lastHour}),
+                 u"Samsa knows nothing about 4 h of this period."_s);
     }
 
-    void aReconstructedTimeIsKnownOnlyForSomeGroups() {
-        const auto saidWithPast = [](const Stretch& watched) {
-            return ui::overview::happenedSentence({kNow - 6 * kHour, kNow, kNow}, {watched}, 1, false, true);
-        };
-        const QString young = saidWithPast({kNow - kHour, kNow});
-        QVERIFY(young.contains(u"Samsa has been watching since") &&
-                young.contains(u"only for the groups in the chart"));
-        QVERIFY(!saidWithPast({kNow - 7 * kHour, kNow}).contains(u"only"));
+    void listsChangesAmongTheProblems() {
+        using models::timeline::ClusterChange;
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        models::problems::ProblemLog log;
+        const models::series::MetricsStore store;
+        ui::charts::TimeAxis axis;
+        axis.setDefaultSpan(6 * kHour);
+        QAction allEvents(u"All events"_s);
+        ui::overview::HappenedCard card(&log, &store, &axis, &allEvents);
+        card.resize(1200, 300);
+        card.show();
+        card.refresh();
+        QTRY_VERIFY(texts(card).contains(u"No earlier problems."_s));
+
+        const auto stalled = models::problems::Problem::Kind::Stalled;
+        log.report({.kind = stalled, .subject = u"billing"_s}, now - 2 * kHour);
+        log.reportGone(stalled, u"billing"_s, now - 2 * kHour + 60'000);
+        const ClusterChange shortened{.id = 7,
+                                      .items = {{u"orders"_s, u"retention.ms"_s, u"604800000"_s, u"3600000"_s}},
+                                      .fromMs = now - kHour,
+                                      .toMs = now - kHour + 25'000,
+                                      .canUndo = true};
+        const ClusterChange recreated{.kind = ClusterChange::Kind::TopicRecreated,
+                                      .items = {{u"refunds"_s}},
+                                      .fromMs = now - 50 * kHour,
+                                      .toMs = now - 3 * kHour,
+                                      .wasWatched = false};
+        ClusterChange old = recreated;
+        old.toMs = now - 7 * kHour;
+        card.setChanges(std::make_shared<QList<ClusterChange>>(QList{shortened, recreated, old}));
+        card.refresh();
+        const QStringList sentences = texts(card).filter(QRegularExpression(uR"(\.$)"_s));
+        QCOMPARE(sentences.size(), 3);
+        QVERIFY2(sentences[0].startsWith(u"retention.ms of orders went from 7 day"), qPrintable(sentences[0]));
+        QVERIFY(sentences[1].contains(u"billing"));
+        QCOMPARE(sentences[2], u"The topic refunds was deleted and created again."_s);
+
+        auto doubts = card.findChildren<ui::widgets::Doubt*>();
+        doubts.removeIf([](const QWidget* each) { return !each->isVisible(); });
+        QCOMPARE(doubts.size(), 1);
+        auto buttons = card.findChildren<ui::widgets::Button*>();
+        buttons.removeIf([](const auto* each) { return !each->isVisible() || !each->text().startsWith(u"Undo"); });
+        QCOMPARE(buttons.size(), 1);
+        qint64 wanted = 0;
+        connect(&card, &ui::overview::HappenedCard::undoWanted, this,
+                [&wanted](const ClusterChange& change) { wanted = change.id; });
+        buttons.first()->click();
+        QCOMPARE(wanted, 7);
     }
 
     void aGapSplitsTheWatchedTime() {
