@@ -71,6 +71,8 @@ constexpr Habit kHabits[]{
                                   "--to-group=>--from-group --to-file=>--from-file"},
     {"group offset-delete", "group reset", kDeletedOffsets},
     {"group lag", "group describe"},
+    {"alert silence --end", "alert unmute"},
+    {"alert silence", "alert mute"},
     {"cluster health|status *", "broker health -c"},
     {"cluster health|status", "broker health"},
     {"cluster info|metadata|describe *", "broker list -c"},

@@ -34,7 +34,7 @@ Syntax watchSyntax() {
         .add("--limit ALERT=LIMIT...", "Change a limit: disk=90 (percent), certificate=30 (days), under-replicated=10.")
         .many();
     syntax.add("--for [ALERT=]DURATION...", "How long a problem must last: 2min, offline=10s.").many();
-    syntax.add("--silence [ALERT=]DURATION...", "Post nothing for this long: 1h, disk=2d.").many();
+    syntax.add("--mute [ALERT=]DURATION...", "Mute problems for this long: 1h, disk=2d.").alias("--silence").many();
     syntax.add("--webhook-file FILE",
                "A file that holds the webhook's URL. The default is the URL in $SAMSA_WEBHOOK_URL.");
     syntax.add("--webhook-format json|slack|teams", "The format to post. The default depends on the URL's host.");
@@ -51,7 +51,7 @@ Syntax watchSyntax() {
     syntax.add("--no-alerts", "Check no alerts, and only serve metrics.").needs("metrics");
     syntax.add("--test-webhook", "Post a test message and exit.");
     syntax.add("--once", "Print the status of each alert and exit, with code 3 unless all are ok. It posts nothing.")
-        .excludes("for,silence,webhook-file,webhook-headers-file,heartbeat,state-interval,metrics,test-webhook");
+        .excludes("for,mute,webhook-file,webhook-headers-file,heartbeat,state-interval,metrics,test-webhook");
     return withCommonOptions(syntax, false);
 }
 

@@ -43,12 +43,8 @@ void followConnectionsWithoutWindow(Services& services, QObject* context) {
 } // namespace
 
 ui::shell::Location placeOfAlert(const QString& key, const alerts::Event& event) {
-    const auto& rule = event.rule;
-    if (!rule.group.isEmpty())
-        return {key, u"groups"_s, rule.group, {}};
-    if (!rule.topic.isEmpty())
-        return {key, u"partitions"_s, rule.topic, {}};
-    return {key, u"alerts"_s, rule.id(), {}};
+    const problems::Place place = event.place();
+    return {key, place.page, place.name, place.view};
 }
 
 void BackgroundWatch::openWindow(const QString& link) {
@@ -65,9 +61,8 @@ std::optional<QString> BackgroundWatch::run(Services& services) {
     };
     QObject::connect(&services, &Services::alertReported, &notifier,
                      [&](const QString& key, const alerts::Event& event) {
-                         if (event.delivery != alerts::Delivery::Silenced)
-                             notifier.tell(key + u'/' + event.rule.id(), event.title(), event.text,
-                                           event.status != alerts::Status::Resolved, opener(placeOfAlert(key, event)));
+                         notifier.tell(key + u'/' + event.alertKey(), event.title(), event.text,
+                                       event.status != alerts::Status::Resolved, opener(placeOfAlert(key, event)));
                      });
     QObject::connect(&services, &Services::alertsBlocked, &notifier, [&](const QString& key, const QString& problem) {
         notifier.tell(key, tr("Alerts need your attention"), problem, true, opener({key, u"alerts"_s, {}, {}}));

@@ -246,11 +246,9 @@ void Window::arrive(const QString& name) {
 }
 
 void Window::notifyAlert(const QString& key, const alerts::Event& event) {
-    const QString id = key + u'/' + event.rule.id();
+    const QString id = key + u'/' + event.alertKey();
     if (const QString outdated = m_firingNotices.take(id); !outdated.isEmpty())
         m_main->withdrawNotice(outdated);
-    if (event.delivery == alerts::Delivery::Silenced)
-        return;
     const Location place = placeOfAlert(key, event);
     const auto show = [this, place] {
         m_main->openLink(place);

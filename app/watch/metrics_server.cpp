@@ -2,7 +2,7 @@
 
 #include "app/common/http_listener.h"
 #include "embedded-broker/platform/port_owner.h"
-#include "models/alerts/monitor.h"
+#include "models/alerts/state_report.h"
 #include "models/session/cluster_session.h"
 
 #include <QDateTime>
@@ -87,15 +87,8 @@ Observation observationOf(const alerts::Monitor& monitor) {
     if (seen.groups)
         for (const auto& group : seen.groups->groups)
             seen.groupStatuses.insert(group.id, diagnosis::statusOf(cluster, group));
-    const auto add = [&seen](const alerts::WatchedRule& watched) {
-        const auto& rule = watched.alert.rule();
-        seen.alerts.append({nameOf(rule.kind), nameOf(watched.status()), rule.group, rule.pattern, rule.topic});
-    };
-    for (const auto& watched : monitor.rules()) {
-        add(watched);
-        for (const auto& match : watched.matches)
-            add(match);
-    }
+    for (const alerts::AlertState& each : alertStatesOf(monitor))
+        seen.alerts.append({each.alert, each.status, each.group, each.pattern, each.topic});
     return seen;
 }
 

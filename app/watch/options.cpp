@@ -3,8 +3,8 @@
 #include "app/watch/exposition.h"
 #include "models/base/moment.h"
 #include "models/connect/connect_settings.h"
-#include "models/wire/health_probe.h"
 
+#include <QDateTime>
 #include <QFile>
 #include <QRegularExpression>
 
@@ -28,21 +28,20 @@ std::pair<QString, QString> nameAndValue(const QString& text) {
     return {text.left(std::max<qsizetype>(at, 0)), text.mid(at + 1)};
 }
 
-/// "disk", "lag:billing", "lag:etl-*"
-QString typedName(const Rule& rule) {
-    return rule.isPattern() ? u"%1:%2"_s.arg(nameOf(rule.kind), rule.pattern) : rule.id();
-}
-
-Result<void> addRuleFor(QList<Rule>& rules, const Rule& unnamed, const QString& subject) {
-    const std::string option = "--" + nameOf(unnamed.kind).toStdString();
-    if (subject.isEmpty())
-        return badOption(option, watchesTopics(unnamed.kind)
-                                     ? u"expected a topic or a pattern, such as orders or 'prod.*'"_s
-                                     : u"expected a group or a pattern, such as billing or 'etl-*'"_s);
-    const Rule rule = unnamed.withTypedSubject(subject);
-    if (std::ranges::count(rules, rule.id(), &Rule::id) > 0)
+/// Adds the rule of an option such as --stalled GROUP. If the limit defines the problem, the argument is NAME=LIMIT.
+Result<void> addRuleFor(QList<Rule>& rules, const problems::KindSpec& spec, const QString& argument) {
+    const std::string option = "--" + nameOf(spec.kind).toStdString();
+    const bool needsLimit = spec.limit.role == problems::LimitSpec::Role::Defines;
+    const auto [subject, limit] = needsLimit ? nameAndValue(argument) : std::pair(argument, QString());
+    const auto rule = needsLimit ? withLimit(defaultRule(spec.kind, subject), limit) : defaultRule(spec.kind, subject);
+    if (subject.isEmpty() || !rule)
+        return badOption(option, needsLimit ? u"expected GROUP=LIMIT, such as billing=10000 or billing=5min"_s
+                                            : u"expected a %1 or a pattern, such as billing or 'etl-*'"_s.arg(
+                                                  subjectWordOf(spec.kind)));
+    rules.removeIf([&rule](const Rule& each) { return each.isRecommended && each.id() == rule->id(); });
+    if (std::ranges::count(rules, rule->id(), &Rule::id) > 0)
         return badOption(option, u"'%1' is given twice"_s.arg(subject));
-    rules.append(rule);
+    rules.append(*rule);
     return {};
 }
 
@@ -53,12 +52,11 @@ Result<void> applyToRules(const std::string& option, const QStringList& argument
         const auto [name, value] = nameAndValue(argument);
         bool found = false;
         for (auto& rule : rules) {
-            if (!name.isEmpty() && name != typedName(rule) && name != nameOf(rule.kind))
+            if (!name.isEmpty() && name != rule.id() && name != nameOf(rule.kind))
                 continue;
             found = true;
             if (const auto applied = apply(rule, value); !applied)
-                return badOption(option,
-                                 u"'%1' is not valid for %2. %3"_s.arg(value, typedName(rule), applied.error().why));
+                return badOption(option, u"'%1' is not valid for %2. %3"_s.arg(value, rule.id(), applied.error().why));
         }
         if (!found)
             return badOption(option, u"'%1' is not among the alerts being watched"_s.arg(name));
@@ -67,42 +65,31 @@ Result<void> applyToRules(const std::string& option, const QStringList& argument
 }
 
 Result<QList<Rule>> chosenRules(const Arguments& given, const client::ClientConfig& config) {
+    const auto isGiven = [&given](const problems::KindSpec& spec) { return given.has(nameOf(spec.kind)); };
     if (given.has(u"no-alerts"_s)) {
-        const auto isGiven = [&given](Kind kind) { return hasSubject(kind) && given.has(nameOf(kind)); };
-        if (given.has(u"only"_s) || std::ranges::any_of(kKinds, isGiven))
-            return badOption(
-                "--no-alerts",
-                u"it cannot be combined with --only, --lag, --stalled, --stopped, --expired or --silent"_s);
+        if (given.has(u"only"_s) || std::ranges::any_of(problems::allKinds(), isGiven))
+            return badOption("--no-alerts", u"it cannot be combined with options that choose alerts"_s);
         return {};
     }
-    const bool hasConnect = !connect::connectClustersOf(config).isEmpty();
-    auto rules = given.has(u"only"_s) ? QList<Rule>() : recommendedRules(wire::usesTls(config), hasConnect);
+    auto rules = given.has(u"only"_s) ? QList<Rule>() : recommendedRules(config);
     for (const auto& name : given.texts(u"only"_s)) {
-        const auto kind = kindNamed(name);
+        const auto kind = problems::problemKindOf(name);
         if (!kind)
             return badOption("--only", u"there is no alert named '%1'; see samsa watch --help"_s.arg(name));
-        if (kind == Kind::FailedTasks && !hasConnect)
+        const problems::KindSpec& spec = problems::specOf(*kind);
+        if (spec.recommended == problems::KindSpec::Recommended::WithConnect &&
+            connect::connectClustersOf(config).isEmpty())
             return badOption(
-                "--only", u"failed-tasks needs a Connect cluster: add one to the connection, or use --connect URL"_s);
-        if (!hasSubject(*kind))
-            rules.append(defaultRule(*kind));
-        else if (kind == Kind::Lag && !given.has(u"lag"_s))
-            return badOption("--only", u"lag needs --lag GROUP=LIMIT"_s);
-        else if (kind == Kind::Silent && !given.has(u"silent"_s))
-            return badOption("--only", u"silent needs --silent TOPIC; '*' means all topics"_s);
-        else if (!given.has(nameOf(*kind)))
-            return badOption("--only", u"%1 needs --%1 GROUP; '*' means all groups"_s.arg(name));
+                "--only", u"%1 needs a Connect cluster: add one to the connection, or use --connect URL"_s.arg(name));
+        if (isGiven(spec))
+            continue;
+        if (spec.takesPattern() && spec.limit.role == problems::LimitSpec::Role::Defines)
+            return badOption("--only", u"%1 needs --%1 GROUP=LIMIT"_s.arg(name));
+        rules.append(defaultRule(*kind));
     }
-    for (const auto& argument : given.texts(u"lag"_s)) {
-        const auto [group, limit] = nameAndValue(argument);
-        auto rule = withThreshold(defaultRule(Kind::Lag), limit);
-        if (group.isEmpty() || !rule)
-            return badOption("--lag", u"expected GROUP=LIMIT, such as billing=10000 or billing=5min"_s);
-        TRY(addRuleFor(rules, *rule, group));
-    }
-    for (const Kind kind : {Kind::Stalled, Kind::Stopped, Kind::Expired, Kind::Silent}) {
-        for (const auto& subject : given.texts(nameOf(kind)))
-            TRY(addRuleFor(rules, defaultRule(kind), subject));
+    for (const problems::KindSpec& spec : problems::allKinds()) {
+        for (const auto& argument : given.texts(nameOf(spec.kind)))
+            TRY(addRuleFor(rules, spec, argument));
     }
     return rules;
 }
@@ -203,21 +190,22 @@ Result<void> chooseRules(Settings& settings, const Arguments& given, const Clust
     settings.rules = TRY(chosenRules(given, settings.client));
 
     const auto setLimit = [](Rule& rule, const QString& text) -> Result<void> {
-        rule = TRY(withThreshold(rule, text));
+        rule = TRY(withLimit(rule, text));
+        rule.isRecommended = false;
         return {};
     };
     const auto setDuration = [](Rule& rule, const QString& text) -> Result<void> {
         rule.forMs = TRY(parseDuration(text));
         return {};
     };
-    const auto setSilence = [&settings](Rule& rule, const QString& text) -> Result<void> {
-        settings.silenceMs[rule.id()] = TRY(parseDuration(text));
+    const auto setMute = [](Rule& rule, const QString& text) -> Result<void> {
+        rule.mutedUntilMs = QDateTime::currentMSecsSinceEpoch() + TRY(parseDuration(text));
         return {};
     };
     TRY(applyToRules("--limit", given.texts(u"limit"_s), settings.rules, setLimit));
     TRY(applyToRules("--for", given.has(u"once"_s) ? QStringList{u"0"_s} : given.texts(u"for"_s), settings.rules,
                      setDuration));
-    TRY(applyToRules("--silence", given.texts(u"silence"_s), settings.rules, setSilence));
+    TRY(applyToRules("--mute", given.texts(u"mute"_s), settings.rules, setMute));
     return {};
 }
 

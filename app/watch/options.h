@@ -21,7 +21,6 @@ struct Settings {
     QString name;
     models::client::ClientConfig client;
     QList<models::alerts::Rule> rules;
-    QMap<QString, qint64> silenceMs; ///< by rule id
     std::optional<models::alerts::Webhook> webhook;
     qint64 stateIntervalMs = 0; ///< 0 = the state is not printed
     std::optional<MetricsSettings> metrics;

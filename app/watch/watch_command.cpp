@@ -8,7 +8,6 @@
 #include "app/watch/metrics_server.h"
 #include "embedded-broker/platform/descriptor.h"
 #include "models/alerts/monitor.h"
-#include "models/alerts/problem_reading.h"
 #include "models/alerts/state_report.h"
 #include "models/series/metrics_store.h"
 #include "models/session/cluster_session.h"
@@ -45,9 +44,7 @@ bool printEvent(const Event& event) {
 }
 
 bool printStatus(const Monitor& monitor, const WatchedRule& watched) {
-    auto& cluster = monitor.clusterSession();
-    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    return printEvent(withFindings(watched.toEvent(cluster.name(), watched.status(), nowMs), cluster));
+    return std::ranges::all_of(monitor.statusEvents(watched, QDateTime::currentMSecsSinceEpoch()), printEvent);
 }
 
 bool printState(const Monitor& monitor) {
@@ -95,9 +92,8 @@ int checkOnce(Monitor& monitor, const Arguments& given) {
     const QDeadlineTimer firstReadings(kFirstReadingTimeout);
     const QDeadlineTimer firstVerdicts(kFirstVerdictTimeout);
     const auto isAwaited = [&](const WatchedRule& watched) {
-        const Kind kind = watched.alert.rule().kind;
-        const bool needsVerdict = (kind == Kind::Stalled || kind == Kind::Stopped) && session.groups();
-        return watched.reading.awaited && !(needsVerdict ? firstVerdicts : firstReadings).hasExpired();
+        const bool needsVerdict = watched.rule.spec().isStandstill && session.groups();
+        return watched.isAwaited() && !(needsVerdict ? firstVerdicts : firstReadings).hasExpired();
     };
     QEventLoop loop;
     QObject::connect(&monitor, &Monitor::evaluated, &loop, [&] {
@@ -106,22 +102,19 @@ int checkOnce(Monitor& monitor, const Arguments& given) {
             loop.quit();
     });
     loop.exec();
-    // Like certificates without TLS, a quorum that the cluster does not describe is checked only on request.
-    if (const auto& brokers = session.brokers(); !given.has(u"only"_s) && brokers && !brokers->pending &&
-                                                 brokers->quorum.state == session::QuorumState::NotVisible) {
-        common::printToStderr(u"the quorum is not checked because %1"_s.arg(brokers->quorum.reason));
-        monitor.removeRule(nameOf(Kind::Quorum));
-    }
+    bool isFine = true;
     for (const auto& watched : monitor.rules()) {
-        for (const auto& match : watched.matches)
-            if (match.status() != Status::Ok && !printStatus(monitor, match))
-                return kFailure;
+        if (watched.isResting()) {
+            common::printToStderr(u"%1 is not checked because %2"_s.arg(watched.rule.id(), watched.unchecked->reason));
+            continue;
+        }
         if (!printStatus(monitor, watched))
             return kFailure;
+        isFine = isFine && (watched.status() == Status::Ok || watched.status() == Status::Muted);
     }
     if (given.has(u"state"_s) && !printState(monitor))
         return kFailure;
-    return monitor.count(Status::Ok) == monitor.rules().size() ? kOk : kNotOk;
+    return isFine ? kOk : kNotOk;
 }
 
 int watchUntilStopped(Monitor& monitor, qint64 stateIntervalMs) {
@@ -138,15 +131,16 @@ int watchUntilStopped(Monitor& monitor, qint64 stateIntervalMs) {
     });
     QObject::connect(&monitor, &Monitor::evaluated, &loop, [&] {
         for (const auto& watched : monitor.rules()) {
-            if (watched.reading.awaited && !firstReadings.hasExpired())
+            if (watched.isAwaited() && !firstReadings.hasExpired())
                 continue;
-            if (unprinted.removeOne(watched.alert.rule().id()) && !printStatus(monitor, watched))
+            if (unprinted.removeOne(watched.rule.id()) && !printStatus(monitor, watched))
                 loop.exit(1);
         }
     });
     QTimer stateTimer;
     QObject::connect(&stateTimer, &QTimer::timeout, &loop, [&] {
-        monitor.evaluate(); // so that the alerts and the figures describe the same moment
+        // The alerts and the figures must describe the same moment.
+        models::watch::Watcher::of(&monitor.clusterSession())->judge();
         if (!printState(monitor))
             loop.exit(1);
     });
@@ -212,11 +206,8 @@ Result<int> run(const Arguments& given, const ClusterAddress& address) {
         return failed(cluster.stateError(), ErrorCode::Unreachable);
     Monitor monitor(&cluster, nullptr);
     const models::watch::Watcher watcher(&cluster, {.alerts = &monitor});
-    for (const auto& rule : settings->rules) {
+    for (const auto& rule : settings->rules)
         monitor.set(rule);
-        if (const qint64 ms = settings->silenceMs.value(rule.id()); ms > 0)
-            monitor.silence(rule.id(), QDateTime::currentMSecsSinceEpoch() + ms);
-    }
     if (given.has(u"once"_s))
         return checkOnce(monitor, given);
     monitor.webhookSender().setWebhook(settings->webhook);

@@ -9,14 +9,14 @@
 namespace models::alerts {
 
 struct AlterRules {
-    QList<Rule> set = {}; ///< A rule that exists keeps its silence, and still resolves if it is firing.
+    QList<Rule> set = {}; ///< A rule that exists stays muted if it is, and its alerts still resolve.
     QList<Rule> remove = {};
     SAMSA_CHANGE(AlterRules);
 };
 
-struct SilenceRules {
-    QList<std::pair<Rule, qint64>> untilMs = {}; ///< 0 ends a rule's silence.
-    SAMSA_CHANGE(SilenceRules);
+struct MuteRules {
+    QList<Rule> rules = {}; ///< Only their names and `mutedUntilMs` count. A time of 0 unmutes a rule.
+    SAMSA_CHANGE(MuteRules);
 };
 
 struct SetWebhook {

@@ -23,74 +23,59 @@ Result<void> writeAlerts(const operations::Context& context, const AlertWrite& w
         .result();
 }
 
-const WatchedRule* findRule(const StoredAlerts& stored, const Rule& rule) {
-    for (const auto& watched : stored.rules)
-        if (watched.alert.rule().id() == rule.id())
-            return &watched;
-    return nullptr;
+Result<QList<Rule>> storedRules(const operations::Context& context) {
+    return TRY(storedAlerts(context)).rulesFor(context.cluster().config);
+}
+
+const Rule* findRule(const QList<Rule>& rules, const Rule& rule) {
+    const auto found = std::ranges::find(rules, rule.id(), &Rule::id);
+    return found == rules.end() ? nullptr : &*found;
 }
 
 QList<operations::Parameter> ruleParameters(bool required) {
     QStringList kinds;
-    for (const auto kind : kKinds)
-        kinds.append(nameOf(kind));
-    return {
-        {.name = u"alert"_s,
-         .help = Text::tr("The kind of alert."),
-         .positional = true,
-         .required = required,
-         .choices = kinds},
-        {.name = u"group"_s,
-         .help = Text::tr("The group of a lag, stalled, stopped or expired alert. In its name, * matches any text."),
-         .completion = operations::Parameter::Names::Groups},
-        {.name = u"topic"_s,
-         .help = Text::tr("The topic of a silent alert. In its name, * matches any text."),
-         .completion = operations::Parameter::Names::Topics}};
+    QMap<QString, QStringList> kindsOfOption;
+    for (const problems::KindSpec& spec : problems::allKinds()) {
+        kinds.append(nameOf(spec.kind));
+        kindsOfOption[subjectWordOf(spec.kind)].append(kinds.last());
+    }
+    return {{.name = u"alert"_s,
+             .help = Text::tr("The kind of problem."),
+             .positional = true,
+             .required = required,
+             .choices = kinds},
+            {.name = u"group"_s,
+             .help = Text::tr("The group, for %1. In its name, * matches any text.")
+                         .arg(kindsOfOption.value(u"group"_s).join(u", "_s)),
+             .completion = operations::Parameter::Names::Groups},
+            {.name = u"topic"_s,
+             .help = Text::tr("The topic, for %1. In its name, * matches any text.")
+                         .arg(kindsOfOption.value(u"topic"_s).join(u", "_s)),
+             .completion = operations::Parameter::Names::Topics}};
 }
 
 Result<Rule> namedRule(const operations::Arguments& arguments) {
-    const auto kind = kindNamed(arguments.text(u"alert"_s));
+    const auto kind = problems::problemKindOf(arguments.text(u"alert"_s));
     if (!kind)
-        return fail(ErrorCode::Invalid, u"ALERT"_s, Text::tr("name an alert, such as brokers-down or lag"));
+        return fail(ErrorCode::Invalid, u"ALERT"_s, Text::tr("name the kind of problem; --help lists them"));
+    const QString option = subjectWordOf(*kind);
     const QString group = arguments.text(u"group"_s);
-    if (watchesGroups(*kind) == group.isEmpty())
+    if ((option == u"group") == group.isEmpty())
         return fail(ErrorCode::Invalid, u"--group"_s,
                     group.isEmpty() ? Text::tr("this alert needs a group, or '*' for all groups")
-                                    : Text::tr("only lag, stalled, stopped and expired alerts watch a group"));
+                                    : Text::tr("this alert does not watch a group"));
     const QString topic = arguments.text(u"topic"_s);
-    if (watchesTopics(*kind) == topic.isEmpty())
+    if ((option == u"topic") == topic.isEmpty())
         return fail(ErrorCode::Invalid, u"--topic"_s,
                     topic.isEmpty() ? Text::tr("this alert needs a topic, or '*' for all topics")
-                                    : Text::tr("only the silent alert watches a topic"));
-    return defaultRule(*kind).withTypedSubject(watchesTopics(*kind) ? topic : group);
+                                    : Text::tr("this alert does not watch a topic"));
+    return defaultRule(*kind, group.isEmpty() ? topic : group);
 }
 
 QStringList ruleWords(const Rule& rule) {
-    if (!hasSubject(rule.kind))
+    if (rule.pattern.isEmpty())
         return {nameOf(rule.kind)};
-    const QString option = watchesTopics(rule.kind) ? u"--topic="_s : u"--group="_s;
-    return {nameOf(rule.kind), option + (rule.isPattern() ? rule.pattern : rule.subject())};
-}
-
-QJsonObject ruleToJson(const Rule& rule) {
-    QJsonObject json{{u"alert"_s, nameOf(rule.kind)}, {u"group"_s, rule.group},         {u"pattern"_s, rule.pattern},
-                     {u"unit"_s, unitOf(rule)},       {u"threshold"_s, rule.threshold}, {u"forMs"_s, rule.forMs}};
-    if (watchesTopics(rule.kind))
-        json.insert(u"topic"_s, rule.topic);
-    return json;
-}
-
-Result<Rule> ruleFromJson(const QJsonObject& json) {
-    const auto kind = kindNamed(json[u"alert"].toString());
-    if (!kind)
-        return fail(ErrorCode::Corrupt, {}, Text::tr("the stored change names an unknown alert"));
-    return Rule{json[u"group"].toString(),
-                json[u"unit"].toString() == u"seconds" ? Rule::Measure::Seconds : Rule::Measure::Messages,
-                json[u"threshold"].toInteger(),
-                json[u"forMs"].toInteger(),
-                *kind,
-                json[u"pattern"].toString(),
-                json[u"topic"].toString()};
+    return {nameOf(rule.kind), u"--%1=%2"_s.arg(subjectWordOf(rule.kind), rule.pattern)};
 }
 
 } // namespace models::alerts

@@ -12,19 +12,18 @@ using AlertWrite = std::function<Result<void>(store::Connection&, const QString&
 
 /// Invalid for a cluster that is neither saved nor local, because no window would ever check its rules.
 Result<StoredAlerts> storedAlerts(const operations::Context& context);
+/// The cluster's rules, with those that it has by default. It fails as storedAlerts() does.
+Result<QList<Rule>> storedRules(const operations::Context& context);
 /// Runs `write` in one transaction.
 Result<void> writeAlerts(const operations::Context& context, const AlertWrite& write);
 /// Returns null if there is no rule with the same ID.
-const WatchedRule* findRule(const StoredAlerts& stored, const Rule& rule);
+const Rule* findRule(const QList<Rule>& rules, const Rule& rule);
 
 /// The positional parameter "alert", --group and --topic.
 QList<operations::Parameter> ruleParameters(bool required);
-/// The default rule of the kind and subject that the arguments name.
+/// The default rule of the kind and pattern that the arguments name.
 Result<Rule> namedRule(const operations::Arguments& arguments);
 /// The words that name the rule in a command.
 QStringList ruleWords(const Rule& rule);
-
-QJsonObject ruleToJson(const Rule& rule);
-Result<Rule> ruleFromJson(const QJsonObject& json);
 
 } // namespace models::alerts

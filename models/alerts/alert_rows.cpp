@@ -1,11 +1,83 @@
 #include "models/alerts/alert_rows.h"
 
-#include "models/alerts/alert_wording.h"
+#include "models/alerts/stored_event.h"
 
 namespace models::alerts {
 
 using namespace Qt::StringLiterals;
 using secrets::SecretStorage;
+
+namespace {
+
+/// Reads the kind and the pattern in the row's first two columns. A kind of a newer Samsa gives nothing.
+std::optional<Rule> ruleNamedIn(const store::Row& row) {
+    const auto kind = problems::problemKindOf(row[0].toString());
+    return kind ? std::optional(defaultRule(*kind, row[1].toString())) : std::nullopt;
+}
+
+Result<void> readRuleRows(store::Connection& connection, const QString& key, StoredAlerts& stored) {
+    const auto rows = TRY(connection.query("SELECT kind, pattern, unit, threshold, for_ms, muted_until_ms, recommended "
+                                           "FROM alert_rule WHERE cluster_key=? ORDER BY kind, pattern",
+                                           {key}));
+    for (const auto& row : rows) {
+        if (const auto named = ruleNamedIn(row))
+            stored.rows.append({named->kind, named->pattern, storedUnit(named->kind, row[2].toString()),
+                                row[3].toLongLong(), row[4].toLongLong(), row[5].toLongLong(), row[6].toBool()});
+    }
+    const auto removed = TRY(connection.query("SELECT kind, pattern FROM alert_removed WHERE cluster_key=?", {key}));
+    for (const auto& row : removed) {
+        if (const auto named = ruleNamedIn(row))
+            stored.removedIds.append(named->id());
+    }
+    stored.isProduction = !TRY(connection.query("SELECT 1 FROM connection WHERE id=? AND production", {key})).isEmpty();
+    return {};
+}
+
+Result<QList<Announcement>> readAnnouncements(store::Connection& connection, const QString& key) {
+    const auto rows = TRY(connection.query("SELECT kind, pattern, subject, status, problem_id, start_ms, time_ms "
+                                           "FROM alert_announced WHERE cluster_key=? ORDER BY time_ms, subject",
+                                           {key}));
+    QList<Announcement> announcements;
+    for (const auto& row : rows) {
+        if (const auto rule = ruleNamedIn(row))
+            announcements.append({*rule, row[2].toString(), static_cast<Status>(row[3].toInt()), row[4].toLongLong(),
+                                  row[5].toLongLong(), row[6].toLongLong()});
+    }
+    return announcements;
+}
+
+Result<QList<Event>> readEvents(store::Connection& connection, const QString& key) {
+    const auto rows =
+        TRY(connection.query("SELECT kind, pattern, subject, id, time_ms, status, detail, delivery, error, "
+                             "data FROM alert_event WHERE cluster_key=? ORDER BY position DESC",
+                             {key}));
+    QList<Event> events;
+    for (const auto& row : rows) {
+        if (const auto rule = ruleNamedIn(row))
+            events.append(withStoredData({.id = row[3].toString(),
+                                          .timeMs = row[4].toLongLong(),
+                                          .rule = *rule,
+                                          .subject = row[2].toString(),
+                                          .status = static_cast<Status>(row[5].toInt()),
+                                          .text = row[6].toString(),
+                                          .delivery = static_cast<Delivery>(row[7].toInt()),
+                                          .deliveryError = row[8].toString()},
+                                         row[9].toString()));
+    }
+    return events;
+}
+
+} // namespace
+
+QList<Rule> StoredAlerts::rulesFor(const client::ClientConfig& config) const {
+    QList<Rule> rules = rows;
+    for (const Rule& rule : isProduction ? recommendedRules(config) : QList<Rule>()) {
+        if (!removedIds.contains(rule.id()) && std::ranges::count(rows, rule.id(), &Rule::id) == 0)
+            rules.append(rule);
+    }
+    std::ranges::sort(rules, {}, &Rule::id);
+    return rules;
+}
 
 QString webhookOwner(const QString& clusterKey) {
     return u"webhook:"_s + clusterKey;
@@ -13,47 +85,9 @@ QString webhookOwner(const QString& clusterKey) {
 
 Result<StoredAlerts> readAlerts(store::Connection& connection, const QString& key) {
     StoredAlerts stored;
-    const auto rules = TRY(connection.query("SELECT kind, group_id, unit, threshold, for_ms, firing_since_ms, "
-                                            "silenced_until_ms, notified, pattern FROM alert_rule WHERE cluster_key=? "
-                                            "ORDER BY kind, pattern, group_id",
-                                            {key}));
-    for (const auto& row : rules) {
-        const auto kind = kindNamed(row[0].toString());
-        if (!kind)
-            continue;
-        const auto measure = row[2].toString() == u"seconds" ? Rule::Measure::Seconds : Rule::Measure::Messages;
-        const Rule saved{{}, measure, row[3].toLongLong(), row[4].toLongLong(), *kind, row[8].toString()};
-        Alert alert(saved.withSubject(row[1].toString())); // The column group_id also holds topics.
-        if (row[5].isValid())
-            alert.resumeFiring(row[5].toLongLong());
-        const WatchedRule watched{alert, row[6].toLongLong(), static_cast<Status>(row[7].toInt())};
-        const auto& rule = alert.rule();
-        if (rule.pattern.isEmpty() || rule.isPattern()) {
-            stored.rules.append(watched);
-        } else if (!stored.rules.isEmpty()) { // a pattern comes right before its groups
-            auto& parent = stored.rules.last();
-            if (parent.alert.rule().kind == rule.kind && parent.alert.rule().pattern == rule.pattern)
-                parent.matches.insert(rule.subject(), watched);
-        }
-    }
-    for (auto& watched : stored.rules) // the pattern may have been edited after its groups were saved
-        watched.setRule(Rule(watched.alert.rule()));
-    const auto events =
-        TRY(connection.query("SELECT id, time_ms, kind, group_id, status, detail, delivery, error, pattern "
-                             "FROM alert_event WHERE cluster_key=? ORDER BY position DESC",
-                             {key}));
-    for (const auto& row : events)
-        if (const auto kind = kindNamed(row[2].toString()))
-            stored.events.append(
-                {row[0].toString(),
-                 row[1].toLongLong(),
-                 {},
-                 Rule{.group = {}, .kind = *kind, .pattern = row[8].toString()}.withSubject(row[3].toString()),
-                 static_cast<Status>(row[4].toInt()),
-                 std::nullopt,
-                 rewordedAlert(row[5].toString()),
-                 static_cast<Delivery>(row[6].toInt()),
-                 row[7].toString()});
+    TRY(readRuleRows(connection, key, stored));
+    stored.announcements = TRY(readAnnouncements(connection, key));
+    stored.events = TRY(readEvents(connection, key));
     const auto webhooks = TRY(connection.query(
         "SELECT format, storage, heartbeat_ms, saved_ms FROM alert_webhook WHERE cluster_key=?", {key}));
     for (const auto& row : webhooks) {
@@ -67,20 +101,48 @@ Result<StoredAlerts> readAlerts(store::Connection& connection, const QString& ke
     return stored;
 }
 
-Result<void> writeRule(store::Connection& connection, const QString& key, const WatchedRule& watched) {
-    const auto& rule = watched.alert.rule();
-    return connection.execute(
-        "INSERT OR REPLACE INTO alert_rule(cluster_key, kind, group_id, unit, threshold, for_ms, firing_since_ms, "
-        "silenced_until_ms, notified, pattern) VALUES(?,?,?,?,?,?,?,?,?,?)",
-        {key, nameOf(rule.kind), rule.subject(), unitOf(rule), rule.threshold, rule.forMs,
-         watched.alert.isFiring() ? QVariant(watched.alert.sinceMs()) : QVariant(), watched.silencedUntilMs,
-         static_cast<int>(watched.notified), rule.pattern});
+Result<void> writeRule(store::Connection& connection, const QString& key, const Rule& rule) {
+    return connection.execute("INSERT OR REPLACE INTO alert_rule(cluster_key, kind, pattern, unit, threshold, for_ms, "
+                              "muted_until_ms, recommended) VALUES(?,?,?,?,?,?,?,?)",
+                              {key, nameOf(rule.kind), rule.pattern, nameOf(rule.unit), rule.limit, rule.forMs,
+                               rule.mutedUntilMs, rule.isRecommended});
 }
 
 Result<void> deleteRule(store::Connection& connection, const QString& key, const Rule& rule) {
+    const QList<QVariant> name{key, nameOf(rule.kind), rule.pattern};
+    TRY(connection.execute("DELETE FROM alert_rule WHERE cluster_key=? AND kind=? AND pattern=?", name));
+    return connection.execute("INSERT OR IGNORE INTO alert_removed(cluster_key, kind, pattern) VALUES(?,?,?)", name);
+}
+
+Result<void> writeAnnouncements(store::Connection& connection, const QString& key, const QList<Announcement>& all) {
+    TRY(connection.execute("DELETE FROM alert_announced WHERE cluster_key=?", {key}));
+    QList<QList<QVariant>> rows;
+    for (const Announcement& each : all)
+        rows.append({key, nameOf(each.rule.kind), each.rule.pattern, each.subject, static_cast<int>(each.status),
+                     each.problemId, each.startMs, each.timeMs});
+    return connection.executeEach("INSERT OR REPLACE INTO alert_announced(cluster_key, kind, pattern, subject, status, "
+                                  "problem_id, start_ms, time_ms) VALUES(?,?,?,?,?,?,?,?)",
+                                  rows);
+}
+
+Result<void> writeEvents(store::Connection& connection, const QString& key, const QList<Event>& events) {
+    QList<QList<QVariant>> rows;
+    for (const Event& event : events)
+        rows.append({key, event.id, event.timeMs, nameOf(event.rule.kind), event.rule.pattern, event.subject,
+                     static_cast<int>(event.status), event.text, static_cast<int>(event.delivery),
+                     storedDataOf(event)});
+    TRY(connection.executeEach("INSERT INTO alert_event(cluster_key, id, time_ms, kind, pattern, subject, status, "
+                               "detail, delivery, error, data) VALUES(?,?,?,?,?,?,?,?,?,'',?)",
+                               rows));
     return connection.execute(
-        "DELETE FROM alert_rule WHERE cluster_key=? AND kind=? AND pattern=? AND (? OR group_id=?)",
-        {key, nameOf(rule.kind), rule.pattern, rule.isPattern() ? 1 : 0, rule.subject()});
+        "DELETE FROM alert_event WHERE position IN "
+        "(SELECT position FROM alert_event WHERE cluster_key=? ORDER BY position DESC LIMIT -1 OFFSET ?)",
+        {key, kHistoryEventsMax});
+}
+
+Result<void> writeDelivery(store::Connection& connection, const QString& key, const Event& event) {
+    return connection.execute("UPDATE alert_event SET delivery=?, error=? WHERE cluster_key=? AND id=?",
+                              {static_cast<int>(event.delivery), event.deliveryError, key, event.id});
 }
 
 Result<void> writeWebhook(store::Connection& connection, const QString& key, const std::optional<WebhookEntry>& entry) {
@@ -96,7 +158,9 @@ Result<void> writeWebhook(store::Connection& connection, const QString& key, con
 
 Result<void> deleteAlerts(store::Connection& connection, const QString& key) {
     TRY(connection.execute("DELETE FROM alert_rule WHERE cluster_key=?", {key}));
+    TRY(connection.execute("DELETE FROM alert_removed WHERE cluster_key=?", {key}));
     TRY(connection.execute("DELETE FROM alert_event WHERE cluster_key=?", {key}));
+    TRY(writeAnnouncements(connection, key, {}));
     return writeWebhook(connection, key, std::nullopt);
 }
 

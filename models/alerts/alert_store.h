@@ -7,39 +7,36 @@
 
 namespace models::alerts {
 
-inline constexpr int kHistoryEventsMax = 500;
-
 class AlertStore : public QObject {
     Q_OBJECT
 public:
+    using Write = std::function<Result<void>(store::Connection&, const QString& key)>;
+
     /// Without a database nothing is kept.
     AlertStore(std::shared_ptr<store::Database> database, QString clusterKey);
 
+    [[nodiscard]] bool hasDatabase() const { return m_database != nullptr; }
     /// loaded() follows from the event loop, after a failure too.
     void load();
-    /// Reads again what a command may have changed. reloaded() follows, unless that fails.
+    /// Reads again what another process may have changed. reloaded() follows, unless that fails or loaded() is
+    /// still to come.
     void reload();
-    /// A pattern's groups are saved one by one, and only while they are firing or their resolution is unreported.
-    void saveRule(const WatchedRule& watched);
-    void removeRule(const Rule& rule);
-    void addEvent(const Event& event);
-    void saveDelivery(const Event& event);
-    void clearEvents();
-    void saveWebhook(const std::optional<WebhookEntry>& entry);
+    /// Runs `work` in one transaction.
+    void write(const Write& work);
 
 signals:
+    /// Both include every write that was made before they are emitted.
     void loaded(const models::alerts::StoredAlerts& stored);
     void reloaded(const models::alerts::StoredAlerts& stored);
     void failed(const models::Error& error);
 
 private:
-    using Write = std::function<Result<void>(store::Connection&, const QString& key)>;
-    void write(const Write& work);
-    /// The cluster's key is the first parameter, and `values` follow it.
-    void execute(const char* sql, const QList<QVariant>& values = {});
+    void read(bool isFirst);
+
     std::shared_ptr<store::Database> m_database;
     QString m_clusterKey;
-    quint64 m_writes = 0;
+    quint64 m_requests = 0; ///< It counts writes and reloads, so that an outdated answer is recognized.
+    bool m_isReading = false;
 };
 
 } // namespace models::alerts

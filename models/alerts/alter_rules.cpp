@@ -4,13 +4,20 @@
 #include "models/alerts/alert_operations.h"
 #include "models/alerts/text.h"
 #include "models/base/moment.h"
-#include "models/connect/connect_settings.h"
 
 #include <QJsonArray>
 
 namespace models::alerts {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+bool hasSameCondition(const Rule& one, const Rule& other) {
+    return one.unit == other.unit && one.limit == other.limit && one.forMs == other.forMs;
+}
+
+} // namespace
 
 operations::ChangeType AlterRules::type() {
     return {.kinds = {{u"AlterAlertRules"_s, Text::tr("Change alert rules")}}, .needs = kAlertNeeds};
@@ -38,8 +45,8 @@ QList<QStringList> AlterRules::commands() const {
     QList<QStringList> all;
     for (const auto& rule : set) {
         auto words = QStringList{u"alert"_s, u"set"_s} + ruleWords(rule);
-        if (hasLimit(rule.kind))
-            words << u"--limit"_s << typedThreshold(rule).remove(u' ');
+        if (rule.spec().hasLimit())
+            words << u"--limit"_s << typedLimit(rule).remove(u' ');
         all.append(words << u"--for"_s << typedDuration(rule.forMs).remove(u' '));
     }
     for (const auto& rule : remove)
@@ -48,7 +55,7 @@ QList<QStringList> AlterRules::commands() const {
 }
 
 Result<operations::Plan> AlterRules::plan(operations::Context& context) const {
-    const auto stored = TRY(storedAlerts(context));
+    const auto stored = TRY(storedRules(context));
     const QString& cluster = context.cluster().name;
     operations::Plan plan;
     plan.title = Text::tr("Change the alert rules of %1").arg(cluster);
@@ -60,11 +67,11 @@ Result<operations::Plan> AlterRules::plan(operations::Context& context) const {
             if (found == nullptr && removes)
                 return fail(ErrorCode::NotFound, titleOf(rule),
                             Text::tr("there is no such rule; see samsa alert list"));
-            if (found != nullptr && !removes && found->alert.rule() == rule)
+            if (found != nullptr && !removes && hasSameCondition(*found, rule))
                 continue;
-            const Rule before = found != nullptr ? found->alert.rule() : rule;
+            const Rule before = found != nullptr ? *found : rule;
             (found != nullptr ? undo.set : undo.remove).append(before);
-            facts.append(found != nullptr ? u"%1 %2 %3"_s.arg(before.id(), typedThreshold(before)).arg(before.forMs)
+            facts.append(found != nullptr ? u"%1 %2 %3"_s.arg(before.id(), typedLimit(before)).arg(before.forMs)
                                           : rule.id());
             plan.lines.append({titleOf(rule), found != nullptr ? conditionOf(before) : QString(),
                                removes ? QString() : conditionOf(rule)});
@@ -76,7 +83,7 @@ Result<operations::Plan> AlterRules::plan(operations::Context& context) const {
     plan.headline = Text::tr("%n alert rule(s) will change.", nullptr, static_cast<int>(plan.lines.size()));
     plan.target = plan.lines.size() == 1 ? plan.lines.first().what
                                          : Text::tr("%n rule(s)", nullptr, static_cast<int>(plan.lines.size()));
-    plan.consequences = {Text::tr("Samsa checks these rules while its window is open. The cluster is not changed.")};
+    plan.consequences = {Text::tr("The cluster is not changed.")};
     plan.expectation = operations::fingerprint(facts);
     plan.undo = undo;
     plan.undoText = Text::tr("Undo restores the previous rules.");
@@ -86,11 +93,10 @@ Result<operations::Plan> AlterRules::plan(operations::Context& context) const {
 Result<QString> AlterRules::apply(const client::ApprovedPlan&, operations::Context& context) const {
     TRY(writeAlerts(context, [this](store::Connection& connection, const QString& key) -> Result<void> {
         const auto stored = TRY(readAlerts(connection, key));
-        for (const auto& rule : set) {
-            const auto* found = findRule(stored, rule);
-            auto watched = found != nullptr ? *found : WatchedRule();
-            watched.setRule(rule);
-            TRY(writeRule(connection, key, watched));
+        for (Rule rule : set) {
+            const auto* found = findRule(stored.rows, rule);
+            rule.mutedUntilMs = found != nullptr ? found->mutedUntilMs : 0;
+            TRY(writeRule(connection, key, rule));
         }
         for (const auto& rule : remove)
             TRY(deleteRule(connection, key, rule));
@@ -100,31 +106,41 @@ Result<QString> AlterRules::apply(const client::ApprovedPlan&, operations::Conte
 }
 
 Result<operations::Verified> AlterRules::verify(const operations::Plan&, operations::Context& context) const {
-    const auto stored = TRY(storedAlerts(context));
+    const auto stored = TRY(storedRules(context));
     const auto isStored = [&stored](const Rule& rule) { return findRule(stored, rule) != nullptr; };
-    return operations::Verified{Text::tr("it has %n rule(s)", nullptr, static_cast<int>(stored.rules.size())),
+    return operations::Verified{Text::tr("it has %n rule(s)", nullptr, static_cast<int>(stored.size())),
                                 std::ranges::all_of(set, isStored) && std::ranges::none_of(remove, isStored)};
 }
 
 namespace {
 
+QString limitHelp() {
+    QStringList units;
+    for (const problems::KindSpec& spec : problems::allKinds()) {
+        if (!spec.hasLimit())
+            continue;
+        const QString text = spec.limit.mayBeSeconds ? Text::tr("%1 in %2 or as a time") : Text::tr("%1 in %2");
+        units.append(text.arg(nameOf(spec.kind), nameOf(spec.limit.unit)));
+    }
+    return Text::tr("The limit: %1.").arg(units.join(u", "_s));
+}
+
 Result<operations::Change> ruleToSet(const operations::Arguments& arguments, const operations::Context& context) {
     Rule rule = TRY(namedRule(arguments));
-    const auto stored = TRY(storedAlerts(context));
+    const auto stored = TRY(storedRules(context));
     if (const auto* found = findRule(stored, rule))
-        rule = found->alert.rule();
+        rule = *found;
+    rule.isRecommended = false;
     if (arguments.has(u"limit"_s))
-        rule = TRY(withThreshold(rule, arguments.text(u"limit"_s)));
+        rule = TRY(withLimit(rule, arguments.text(u"limit"_s)));
     if (arguments.has(u"for"_s))
         rule.forMs = TRY(parseDuration(arguments.text(u"for"_s)));
     return operations::Change(AlterRules{.set = {rule}});
 }
 
 Result<operations::Change> missingRules(const operations::Arguments&, const operations::Context& context) {
-    const auto stored = TRY(storedAlerts(context));
-    const QString protocol = context.cluster().config.properties.value(u"security.protocol"_s);
-    auto rules = recommendedRules(protocol.endsWith(u"ssl", Qt::CaseInsensitive),
-                                  !connect::connectClustersOf(context.cluster().config).isEmpty());
+    const auto stored = TRY(storedRules(context));
+    auto rules = recommendedRules(context.cluster().config);
     rules.removeIf([&stored](const Rule& rule) { return findRule(stored, rule) != nullptr; });
     return operations::Change(AlterRules{.set = rules});
 }
@@ -139,11 +155,7 @@ Result<operations::Change> ruleToRemove(const operations::Arguments& arguments, 
 void declareAlterRules(operations::Registry& registry) {
     registry.addChange<AlterRules>();
     auto settings = ruleParameters(true);
-    settings.append(
-        {.name = u"limit"_s,
-         .help = Text::tr(
-             "A count, a percentage of a disk, the days left of a certificate, the hours of a backup, or a lag in "
-             "messages or as a time such as 5min.")});
+    settings.append({.name = u"limit"_s, .help = limitHelp()});
     settings.append({.name = u"for"_s, .help = Text::tr("How long the problem must last, such as 2min.")});
     registry.add(
         {.id = u"alert set"_s,

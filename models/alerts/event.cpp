@@ -25,13 +25,26 @@ QString oneLine(const QString& text, qsizetype lengthMax) {
 
 } // namespace
 
+QString Event::alertTitle() const {
+    Rule named = rule;
+    if (rule.spec().takesPattern() && !subject.isEmpty())
+        named.pattern = subject;
+    return oneLine(titleOf(named), 300);
+}
+
 QString Event::title() const {
     const QString where = oneLine(cluster, 100);
     if (status == Status::Test)
         return Text::tr("Test of the alerts for %1").arg(where);
     if (status == Status::Heartbeat)
         return Text::tr("Heartbeat: Samsa is watching %1").arg(where);
-    return Text::tr("%1: %2 on %3", "status, alert, cluster").arg(titleOf(status), oneLine(titleOf(rule), 300), where);
+    return Text::tr("%1: %2 on %3", "status, alert, cluster").arg(titleOf(status), alertTitle(), where);
+}
+
+problems::Place Event::place() const {
+    if (status == Status::Unknown)
+        return {u"alerts"_s, rule.id()};
+    return buttonOf(problem.value_or(problems::Problem{.kind = rule.kind, .subject = subject})).place;
 }
 
 QString Event::explanation() const {
@@ -42,14 +55,18 @@ QString Event::explanation() const {
     return oneLine(parts.join(u' '), 590);
 }
 
-Event makeEvent(const QString& cluster, const Rule& rule, Status status, std::optional<qint64> value,
-                const QString& text, qint64 nowMs) {
-    return {
-        QUuid::createUuid().toString(QUuid::WithoutBraces), nowMs, cluster, rule, status, value, oneLine(text, 500)};
+Event makeEvent(const QString& cluster, const Rule& rule, Status status, const QString& text, qint64 nowMs) {
+    return {.id = QUuid::createUuid().toString(QUuid::WithoutBraces),
+            .timeMs = nowMs,
+            .cluster = cluster,
+            .rule = rule,
+            .subject = rule.hasWildcard() ? QString() : rule.pattern,
+            .status = status,
+            .text = oneLine(text, 500)};
 }
 
 Event testEvent(const QString& cluster) {
-    return makeEvent(cluster, {}, Status::Test, std::nullopt, Text::tr("Samsa can deliver alerts to this webhook"),
+    return makeEvent(cluster, {}, Status::Test, Text::tr("Samsa can deliver alerts to this webhook"),
                      QDateTime::currentMSecsSinceEpoch());
 }
 
@@ -63,6 +80,8 @@ QString nameOf(Status status) {
         return u"ok"_s;
     case Status::Pending:
         return u"pending"_s;
+    case Status::Muted:
+        return u"muted"_s;
     case Status::Test:
         return u"test"_s;
     case Status::Heartbeat:
@@ -83,6 +102,8 @@ QString titleOf(Status status) {
         return Text::tr("OK");
     case Status::Pending:
         return Text::tr("Pending");
+    case Status::Muted:
+        return Text::tr("Muted");
     case Status::Test:
         return Text::tr("Test");
     case Status::Heartbeat:

@@ -3,27 +3,22 @@
 namespace models::alerts {
 
 History::History(AlertStore& store)
-    : m_store(store) {
-    connect(&store, &AlertStore::loaded, this, &History::restore);
+    : m_store(store) {}
+
+void History::restore(const QList<Event>& stored) {
+    if (std::exchange(m_events, stored) != stored)
+        emit changed();
 }
 
-void History::restore(const StoredAlerts& stored) {
-    for (auto event : stored.events) {
-        // Not sent now: it may be days old.
-        if (event.delivery == Delivery::Queued || event.delivery == Delivery::Retrying) {
-            event.delivery = Delivery::Failed;
-            event.deliveryError = tr("Samsa closed before it was sent");
-        }
-        m_events.append(event);
-    }
-    emit changed();
-}
-
-void History::add(const Event& event) {
-    m_events.prepend(event);
+void History::add(const QList<Event>& events, const QList<Announcement>& announcements) {
+    for (const Event& event : events)
+        m_events.prepend(event);
     if (m_events.size() > kHistoryEventsMax)
         m_events.resize(kHistoryEventsMax);
-    m_store.addEvent(event);
+    m_store.write([events, announcements](store::Connection& connection, const QString& key) -> Result<void> {
+        TRY(writeEvents(connection, key, events));
+        return writeAnnouncements(connection, key, announcements);
+    });
     emit changed();
 }
 
@@ -33,13 +28,8 @@ void History::setDelivery(const QString& eventId, Delivery delivery, const QStri
         return;
     event->delivery = delivery;
     event->deliveryError = error;
-    m_store.saveDelivery(*event);
-    emit changed();
-}
-
-void History::clear() {
-    m_events.clear();
-    m_store.clearEvents();
+    m_store.write(
+        [event = *event](auto& connection, const QString& key) { return writeDelivery(connection, key, event); });
     emit changed();
 }
 

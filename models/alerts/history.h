@@ -10,17 +10,18 @@ class History : public QObject {
 public:
     explicit History(AlertStore& store);
 
-    /// Newest first.
+    /// The newest comes first.
     [[nodiscard]] const QList<Event>& events() const { return m_events; }
-    void add(const Event& event);
+    /// Replaces the events in memory.
+    void restore(const QList<Event>& stored);
+    /// Saves the events in one transaction with the announcements that are open after them.
+    void add(const QList<Event>& events, const QList<Announcement>& announcements);
     void setDelivery(const QString& eventId, Delivery delivery, const QString& error);
-    void clear();
 
 signals:
     void changed();
 
 private:
-    void restore(const StoredAlerts& stored);
     AlertStore& m_store;
     QList<Event> m_events;
 };

@@ -9,12 +9,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-PlainCell groupCell(const Rule& rule) {
-    return watchesGroups(rule.kind) ? PlainCell{rule.isPattern() ? rule.pattern : rule.group} : operations::nullCell();
-}
-
-PlainCell topicCell(const Rule& rule) {
-    return watchesTopics(rule.kind) ? PlainCell{rule.isPattern() ? rule.pattern : rule.topic} : operations::nullCell();
+/// `name` in the column of the rule's kind of subject, and null in the other one.
+PlainCell subjectCell(const Rule& rule, QStringView column, const QString& name) {
+    return subjectWordOf(rule.kind) == column ? PlainCell{name} : operations::nullCell();
 }
 
 PlainCell formatCell(PayloadFormat format) {
@@ -29,20 +26,20 @@ Result<operations::Answer> listRules(const operations::Arguments&, const operati
                       {u"threshold"_s, Text::tr("Limit"), true},
                       {u"unit"_s, Text::tr("Unit")},
                       {u"for"_s, Text::tr("For"), true},
-                      {u"silencedUntil"_s, Text::tr("Silenced until")},
+                      {u"mutedUntil"_s, Text::tr("Muted until")},
                       {u"topic"_s, Text::tr("Topic")}}};
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
-    for (const auto& watched : stored.rules) {
-        const auto& rule = watched.alert.rule();
+    for (const Rule& rule : stored.rulesFor(context.cluster().config)) {
+        const bool hasLimit = rule.spec().hasLimit();
         rules.rows.append(
             {rule.id(),
              {{nameOf(rule.kind)},
-              groupCell(rule),
-              hasLimit(rule.kind) ? countCell(rule.threshold) : operations::nullCell(),
-              hasLimit(rule.kind) ? PlainCell{unitOf(rule)} : operations::nullCell(),
+              subjectCell(rule, u"group", rule.pattern),
+              hasLimit ? countCell(rule.limit) : operations::nullCell(),
+              hasLimit ? PlainCell{nameOf(rule.unit)} : operations::nullCell(),
               {typedDuration(rule.forMs), static_cast<double>(rule.forMs)},
-              watched.silencedUntilMs > nowMs ? operations::timeCell(watched.silencedUntilMs) : operations::nullCell(),
-              topicCell(rule)}});
+              rule.mutedUntilMs > nowMs ? operations::timeCell(rule.mutedUntilMs) : operations::nullCell(),
+              subjectCell(rule, u"topic", rule.pattern)}});
     }
     PlainTable webhooks{{{u"format"_s, Text::tr("Format")}, {u"heartbeat"_s, Text::tr("Heartbeat"), true}}};
     if (const auto& webhook = stored.webhook)
@@ -55,14 +52,12 @@ Result<operations::Answer> listRules(const operations::Arguments&, const operati
          {.id = u"webhooks"_s,
           .title = Text::tr("Webhook"),
           .table = webhooks,
-          .emptyText = Text::tr("There is no webhook.")}},
-        {Text::tr("These rules are checked only while the window is open. To check the cluster now, run samsa watch "
-                  "--once.")}};
+          .emptyText = Text::tr("There is no webhook.")}}};
 }
 
 Result<operations::Answer> listEvents(const operations::Arguments&, const operations::Context& context) {
     const auto stored = TRY(storedAlerts(context));
-    const QStringList deliveries{u"no-webhook"_s, u"silenced"_s, u"queued"_s, u"retrying"_s, u"sent"_s, u"failed"_s};
+    const QStringList deliveries{u"no-webhook"_s, u"muted"_s, u"queued"_s, u"retrying"_s, u"sent"_s, u"failed"_s};
     PlainTable events{{{u"time"_s, Text::tr("Time")},
                        {u"alert"_s, Text::tr("Alert")},
                        {u"group"_s, Text::tr("Group")},
@@ -70,20 +65,21 @@ Result<operations::Answer> listEvents(const operations::Arguments&, const operat
                        {u"detail"_s, Text::tr("Detail")},
                        {u"delivery"_s, Text::tr("Delivery")},
                        {u"topic"_s, Text::tr("Topic")}}};
-    for (const auto& event : stored.events)
+    for (const auto& event : stored.events) {
+        const QString& name = event.subject.isEmpty() ? event.rule.pattern : event.subject;
         events.rows.append({event.id,
                             {operations::timeCell(event.timeMs),
                              {nameOf(event.rule.kind)},
-                             groupCell(event.rule),
+                             subjectCell(event.rule, u"group", name),
                              {nameOf(event.status)},
                              {event.text},
                              {deliveries.value(static_cast<int>(event.delivery))},
-                             topicCell(event.rule)}});
+                             subjectCell(event.rule, u"topic", name)}});
+    }
     return operations::Answer{{{.id = u"events"_s,
                                 .title = Text::tr("Events"),
                                 .table = events,
-                                .emptyText = Text::tr("No events were recorded.")}},
-                              {Text::tr("Events are recorded only while the window is open.")}};
+                                .emptyText = Text::tr("No events were recorded.")}}};
 }
 
 } // namespace
@@ -95,7 +91,7 @@ void declareListAlerts(operations::Registry& registry) {
                   .examples = {{}},
                   .query = listRules});
     registry.add({.id = u"alert history"_s,
-                  .title = Text::tr("List the alerts that the window has reported"),
+                  .title = Text::tr("List the alerts that were reported"),
                   .needs = kAlertNeeds,
                   .examples = {{}},
                   .query = listEvents});

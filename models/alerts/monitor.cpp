@@ -1,26 +1,38 @@
 #include "models/alerts/monitor.h"
 
-#include "models/alerts/problem_reading.h"
+#include "models/alerts/matching.h"
 #include "models/alerts/text.h"
+#include "models/diagnosis/diagnose.h"
 #include "models/diagnosis/diagnoser.h"
+#include "models/problems/problem_json.h"
+#include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
 
-#include <QDateTime>
+#include <ranges>
 
 namespace models::alerts {
 
 namespace {
 
-/// One broker that stays down, or one task that stays failed, must not hide the next one.
-bool notePeak(WatchedRule& watched) {
-    const Kind kind = watched.alert.rule().kind;
-    if (!watched.alert.isFiring() || (kind != Kind::BrokersDown && kind != Kind::FailedTasks)) {
-        watched.peak.reset();
-        return false;
+/// The figure of the record. Where there is none, 1 says that the problem is there, and 0 that it is not.
+Figure figureOf(const News& news) {
+    const bool isOver = news.status == Status::Resolved || news.status == Status::Ok;
+    const bool isOpen = news.problem && news.problem->isOpen();
+    if (isOpen && news.rule.spec().hasLimit())
+        return news.rule.subscription().figureOf(*news.problem);
+    if (isOpen && !isOver)
+        return {1, {}};
+    const bool isCount = news.rule.spec().limit.role != problems::LimitSpec::Role::Defines;
+    return isOver && isCount ? Figure{0, {}} : Figure();
+}
+
+QList<Status> statusesOf(const QMap<QString, WatchedRule>& rules) {
+    QList<Status> statuses;
+    for (const WatchedRule& watched : rules) {
+        if (!watched.isResting())
+            statuses.append(watched.status());
     }
-    const bool rose = watched.peak && watched.reading.value > watched.peak;
-    watched.peak = std::max(watched.peak, watched.reading.value);
-    return rose;
+    return statuses;
 }
 
 } // namespace
@@ -28,148 +40,161 @@ bool notePeak(WatchedRule& watched) {
 Monitor::Monitor(session::ClusterSession* session, std::shared_ptr<store::Database> database, QObject* parent)
     : QObject(parent)
     , m_session(session)
-    , m_nowMs(&QDateTime::currentMSecsSinceEpoch)
     , m_store(std::move(database), session->key()) {
-    m_tick.setInterval(1000);
-    connect(&m_tick, &QTimer::timeout, this, &Monitor::evaluate);
-    connect(session, &session::ClusterSession::groupsChanged, this, &Monitor::evaluate);
-    connect(session, &session::ClusterSession::stateChanged, this, &Monitor::evaluate);
     connect(&m_sender, &WebhookSender::attempted, &m_history, &History::setDelivery);
     connect(&m_store, &AlertStore::failed, this, &Monitor::failed);
-    connect(&m_store, &AlertStore::loaded, this, &Monitor::restore);
-    connect(&m_store, &AlertStore::reloaded, this, &Monitor::followStore);
+    connect(&m_store, &AlertStore::loaded, this, [this](const StoredAlerts& stored) {
+        if (stored.webhook && !m_sender.webhook()) // Events wait until its URL has been fetched.
+            m_sender.setWebhook(Webhook{stored.webhook->format, {}});
+        take(stored);
+    });
+    connect(&m_store, &AlertStore::reloaded, this, &Monitor::take);
     m_store.load();
 }
 
-void Monitor::restore(const StoredAlerts& stored) {
-    for (const auto& watched : stored.rules)
-        if (const QString id = watched.alert.rule().id(); !m_rules.contains(id)) // one set meanwhile is newer
-            m_rules.insert(id, watched);
-    if (stored.webhook && !m_sender.webhook()) // events wait until its URL has been fetched
-        m_sender.setWebhook(Webhook{stored.webhook->format, {}});
-    m_loaded = true;
-    evaluate();
-    emit changed();
+void Monitor::take(const StoredAlerts& stored) {
+    if (m_store.hasDatabase()) {
+        m_saved = stored.rulesFor(m_session->config().client);
+        if (m_charge == Charge::Elsewhere || m_charge == Charge::Reading) {
+            m_announcements.restore(stored.announcements);
+            m_history.restore(stored.events);
+        }
+    }
+    if (m_charge == Charge::Reading)
+        m_charge = Charge::Resuming;
+    const bool wasLoaded = std::exchange(m_isLoaded, true);
+    if (!applyRules() && !wasLoaded)
+        emit changed();
 }
 
-void Monitor::followStore(const StoredAlerts& stored) {
+bool Monitor::applyRules() {
     QMap<QString, WatchedRule> rules;
-    bool differs = stored.rules.size() != m_rules.size();
-    for (const auto& saved : stored.rules) {
-        const auto& rule = saved.alert.rule();
-        differs = differs || !m_rules.contains(rule.id());
-        auto& watched = *rules.insert(rule.id(), m_rules.value(rule.id(), saved));
-        const qint64 silencedUntilMs = saved.silencedUntilMs > m_nowMs() ? saved.silencedUntilMs : 0;
-        differs = differs || watched.alert.rule() != rule || watched.silencedUntilMs != silencedUntilMs;
-        if (watched.alert.rule() != rule)
-            watched.setRule(rule);
-        watched.silencedUntilMs = silencedUntilMs;
+    QList<problems::Subscription> subscriptions;
+    bool differs = false;
+    for (const Rule& rule : m_adjust ? m_adjust(m_saved) : m_saved) {
+        WatchedRule& watched = *rules.insert(rule.id(), m_rules.value(rule.id()));
+        differs = differs || !m_rules.contains(rule.id()) || watched.rule != rule;
+        watched.rule = rule;
     }
-    if (!differs)
-        return;
+    if (!differs && rules.size() == m_rules.size())
+        return false;
     m_rules = rules;
-    evaluate();
+    for (const WatchedRule& watched : std::as_const(rules))
+        subscriptions.append(watched.rule.subscription());
+    m_session->problems()->setSubscriptions(subscriptions);
     emit changed();
+    return true;
 }
 
 int Monitor::count(Status status) const {
-    return static_cast<int>(std::ranges::count(m_rules, status, &WatchedRule::status));
+    return static_cast<int>(statusesOf(m_rules).count(status));
 }
 
 void Monitor::set(const Rule& rule) {
-    auto& watched = m_rules[rule.id()];
-    watched.setRule(rule);
-    m_store.saveRule(watched);
-    evaluate();
-    emit changed();
+    m_saved.removeIf([&rule](const Rule& each) { return each.id() == rule.id(); });
+    m_saved.append(rule);
+    m_store.write([rule](auto& connection, const QString& key) { return writeRule(connection, key, rule); });
+    applyRules();
 }
 
 void Monitor::removeRule(const QString& id) {
-    if (!m_rules.contains(id))
+    const auto found = std::ranges::find(m_saved, id, &Rule::id);
+    if (found == m_saved.end())
         return;
-    m_store.removeRule(m_rules.take(id).alert.rule());
-    evaluate();
-    emit changed();
+    m_store.write([rule = *found](auto& connection, const QString& key) { return deleteRule(connection, key, rule); });
+    m_saved.erase(found);
+    applyRules();
 }
 
-void Monitor::silence(const QString& id, qint64 untilMs) {
-    const auto watched = m_rules.find(id);
-    if (watched == m_rules.end())
-        return;
-    watched->silencedUntilMs = untilMs;
-    m_store.saveRule(*watched);
-    evaluate();
-    emit changed();
+void Monitor::setAdjustment(Adjustment adjust) {
+    m_adjust = std::move(adjust);
+    applyRules();
 }
 
 void Monitor::clear() {
-    for (const auto& id : m_rules.keys())
-        removeRule(id);
-    m_history.clear();
+    m_saved.clear();
+    m_announcements.restore({});
+    m_history.restore({});
+    m_store.write(deleteAlerts);
+    applyRules();
 }
 
-std::optional<Status> Monitor::advance(WatchedRule& watched, qint64 nowMs) const {
-    const auto value = watched.reading.value;
-    if (watched.silencedUntilMs <= nowMs)
-        watched.silencedUntilMs = 0;
-    if (value || m_session->state() != session::SessionState::Connected)
-        watched.unknownSinceMs = 0;
-    else if (watched.unknownSinceMs == 0)
-        watched.unknownSinceMs = nowMs;
+void Monitor::setInCharge(bool isInCharge) {
+    if (isInCharge == this->isInCharge())
+        return;
+    m_charge = isInCharge ? Charge::Reading : Charge::Elsewhere;
+    if (!isInCharge)
+        m_sender.dropWaiting();
+    else if (m_store.hasDatabase())
+        m_store.reload();
+    else
+        m_charge = Charge::Announcing;
+}
 
-    // A pattern reports only that it cannot be checked, and its groups report only that they fire and resolve.
-    const auto& rule = watched.alert.rule();
-    const bool isMatch = !rule.pattern.isEmpty() && !rule.isPattern();
-    auto effect = Alert::Effect::None;
-    if (!followsProblems(rule.kind) && !rule.isPattern()) {
-        effect = watched.alert.step(nowMs, value);
-    } else if (!rule.isPattern()) {
-        const qint64 lastedMs = watched.reading.lastedMs;
-        effect = watched.alert.follow(nowMs, value, lastedMs >= 0 && isAnnouncedAsOtherKind(rule) ? -1 : lastedMs);
+void Monitor::resumeDelivery(qint64 nowMs) {
+    constexpr qint64 kUndeliveredMaxMs = 24 * 3'600'000LL;
+    const QList<Event> events = m_history.events();
+    for (Event event : events | std::views::reverse) {
+        if (event.delivery != Delivery::Queued && event.delivery != Delivery::Retrying)
+            continue;
+        event.cluster = m_session->name();
+        if (m_sender.webhook() && nowMs - event.timeMs < kUndeliveredMaxMs)
+            m_sender.send(event);
+        else
+            m_history.setDelivery(event.id, Delivery::Failed, Text::tr("Samsa closed before it was sent"));
     }
-    if (notePeak(watched) || effect == Alert::Effect::Fired)
-        return Status::Firing;
-    if (effect == Alert::Effect::Recovered)
-        return Status::Resolved;
-
-    // What people were last told may be out of date after a silence, or after a time without values.
-    const auto status = watched.status();
-    if (watched.silencedUntilMs > 0 || status == watched.notified)
-        return std::nullopt;
-    if (status == Status::Ok)
-        return Status::Resolved;
-    if (watched.alert.isFiring() && !watched.reading.awaited && (!value || !rule.isClearedBy(*value)))
-        return Status::Firing;
-    if (status == Status::Unknown && !isMatch && watched.unknownSinceMs > 0 &&
-        nowMs - watched.unknownSinceMs >= kUnknownMsMax)
-        return Status::Unknown;
-    return std::nullopt;
 }
 
-bool Monitor::isAnnouncedAsOtherKind(const Rule& rule) const {
-    if (rule.kind != Kind::Stalled && rule.kind != Kind::Stopped)
-        return false;
-    const Kind otherKind = rule.kind == Kind::Stalled ? Kind::Stopped : Kind::Stalled;
-    const auto hasAnnounced = [&](const WatchedRule& each) {
-        return each.alert.rule().kind == otherKind && each.alert.rule().group == rule.group && each.alert.isFiring() &&
-               each.notified == Status::Firing;
-    };
-    return std::any_of(m_rules.cbegin(), m_rules.cend(), [&](const WatchedRule& each) {
-        const auto match = each.matches.constFind(rule.group);
-        return hasAnnounced(match == each.matches.cend() ? each : *match);
-    });
-}
-
-Event Monitor::record(WatchedRule& watched, Status status, qint64 nowMs) {
-    auto event = withFindings(watched.toEvent(m_session->name(), status, nowMs), *m_session);
-    if (watched.silencedUntilMs > 0 || (status == Status::Resolved && watched.notified == Status::Ok)) {
-        event.delivery = Delivery::Silenced;
-    } else {
-        event.delivery = m_sender.webhook() ? Delivery::Queued : Delivery::NoWebhook;
-        watched.notified = watched.status();
+QList<News> Monitor::followRecords(qint64 nowMs) {
+    const problems::ProblemLog& log = *m_session->problems();
+    const bool announces = m_charge == Charge::Announcing && !log.isReading();
+    QList<News> news;
+    if (announces) {
+        QList<Rule> existing = m_saved;
+        for (const WatchedRule& watched : std::as_const(m_rules)) {
+            existing.append(watched.rule);
+            news += m_announcements.end(watched.rule, log, nowMs);
+        }
+        news += m_announcements.endRemoved(existing, log);
     }
-    m_store.saveRule(watched);
+    const bool isConnected = m_session->state() == session::SessionState::Connected;
+    for (WatchedRule& watched : m_rules) {
+        watched.alerts = alertsOf(watched.rule, {*m_session, m_announcements, nowMs, m_firstRoundMs});
+        watched.unchecked = log.whyUnchecked(watched.rule.subscription());
+        if (!announces)
+            continue;
+        if (const auto unknown = m_announcements.noteUnknown(watched, isConnected, nowMs))
+            news.append(*unknown);
+        news += m_announcements.begin(watched, nowMs);
+    }
+    return news;
+}
+
+Event Monitor::eventOf(const News& news, qint64 nowMs) const {
+    const QString text = news.text.isEmpty() && news.problem ? sentenceOf(*news.problem) : news.text;
+    Event event = makeEvent(m_session->name(), news.rule, news.status, text, nowMs);
+    event.value = figureOf(news);
+    if (!news.problem)
+        return event;
+    event.subject = news.problem->subject;
+    event.problem = news.problem;
+    event.problemJson = problems::problemJson(*news.problem, *m_session->timeline());
+    if (news.rule.spec().subject == problems::Subject::Group && news.status != Status::Resolved)
+        event.diagnosis = summaryJson(*diagnosis::Diagnoser::of(m_session)->summary(event.subject));
     return event;
+}
+
+QList<Event> Monitor::statusEvents(const WatchedRule& watched, qint64 nowMs) const {
+    QList<Event> events;
+    News whole{watched.rule, watched.status(), std::nullopt, watched.text()};
+    if (watched.rule.hasWildcard()) {
+        for (const Alert& alert : watched.alerts)
+            events.append(eventOf({watched.rule, alert.status, alert.problem}, nowMs));
+    } else if (whole.status != Status::Unknown && !watched.alerts.isEmpty()) {
+        whole.problem = watched.alerts.first().problem;
+    }
+    events.append(eventOf(whole, nowMs));
+    return events;
 }
 
 void Monitor::sendHeartbeatIfDue(qint64 nowMs) {
@@ -177,8 +202,9 @@ void Monitor::sendHeartbeatIfDue(qint64 nowMs) {
     if (!webhook || webhook->heartbeatMs <= 0 || std::abs(nowMs - m_heartbeatMs) < webhook->heartbeatMs)
         return;
     // A heartbeat promises that alerts are being checked and delivered.
-    const bool isWatching =
-        m_session->state() != session::SessionState::Idle && m_session->stateError().code != ErrorCode::Locked;
+    const bool isWatching = m_charge == Charge::Announcing && !m_rules.isEmpty() &&
+                            m_session->state() != session::SessionState::Idle &&
+                            m_session->stateError().code != ErrorCode::Locked;
     if (!isWatching || webhook->url.isEmpty() || m_sender.queuedCount() > 0)
         return;
     m_heartbeatMs = nowMs;
@@ -187,50 +213,33 @@ void Monitor::sendHeartbeatIfDue(qint64 nowMs) {
                              .arg(count(Status::Pending))
                              .arg(count(Status::Unknown))
                              .arg(count(Status::Ok));
-    m_sender.send(makeEvent(m_session->name(), {}, Status::Heartbeat, std::nullopt, text, nowMs));
+    m_sender.send(makeEvent(m_session->name(), {}, Status::Heartbeat, text, nowMs));
 }
 
-void Monitor::evaluate() {
-    m_checks.poll(*m_session, m_rules.contains(nameOf(Kind::Disk)), m_rules.contains(nameOf(Kind::Certificate)));
-    m_connectChecks.poll(*m_session, m_rules.contains(nameOf(Kind::FailedTasks)));
-    m_backupChecks.poll(m_session->key(), m_rules.contains(nameOf(Kind::Backup)));
-    if (m_rules.isEmpty()) {
-        m_tick.stop();
+void Monitor::evaluate(qint64 nowMs) {
+    m_firstRoundMs = m_firstRoundMs == 0 ? nowMs : std::min(m_firstRoundMs, nowMs);
+    if (!m_isLoaded)
         return;
+    if (m_charge == Charge::Resuming) {
+        m_charge = Charge::Announcing;
+        resumeDelivery(nowMs);
     }
-    m_tick.start();
-    diagnosis::Diagnoser::of(m_session); // Its judge records the problems.
-    const qint64 nowMs = m_nowMs();
-    QList<Event> events; // emitted after the loop, because receivers may change the rules
-    bool anyChanged = false;
-    for (auto& watched : m_rules) {
-        const std::pair before(watched.status(), watched.silencedUntilMs);
-        if (watched.alert.rule().isPattern())
-            watched.readMatches(*m_session, nowMs);
-        else if (watched.alert.rule().kind == Kind::FailedTasks)
-            watched.reading = m_connectChecks.reading(watched.alert.rule());
-        else if (watched.alert.rule().kind == Kind::Backup)
-            watched.reading = m_backupChecks.reading(nowMs);
-        else
-            watched.reading = problemReading(
-                watched.alert, readingOf(watched.alert.rule(), *m_session, m_checks, nowMs), *m_session, nowMs);
-        for (auto& match : watched.matches) {
-            match.silencedUntilMs = watched.silencedUntilMs;
-            if (const auto status = advance(match, nowMs))
-                events.append(record(match, *status, nowMs));
-        }
-        if (const auto status = advance(watched, nowMs))
-            events.append(record(watched, *status, nowMs));
-        anyChanged = anyChanged || before != std::pair(watched.status(), watched.silencedUntilMs);
+    const QList<Status> statuses = statusesOf(m_rules);
+    const QList<Announcement> announced = m_announcements.all();
+    QList<Event> events;
+    for (const News& news : followRecords(nowMs)) {
+        events.append(eventOf(news, nowMs));
+        events.last().delivery = m_sender.webhook() ? Delivery::Queued : Delivery::NoWebhook;
     }
-    for (const auto& event : std::as_const(events)) {
-        m_history.add(event);
+    if (!events.isEmpty() || announced != m_announcements.all())
+        m_history.add(events, m_announcements.all());
+    for (const Event& event : std::as_const(events)) {
         if (event.delivery == Delivery::Queued)
             m_sender.send(event);
         emit reported(event);
     }
     sendHeartbeatIfDue(nowMs);
-    if (anyChanged)
+    if (statuses != statusesOf(m_rules))
         emit changed();
     emit evaluated();
 }

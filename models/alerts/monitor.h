@@ -1,41 +1,53 @@
 #pragma once
-// Runs the alert rules of one cluster: evaluates them, records what they report and hands it to the webhook.
-// Without rules it does nothing. Interface thread.
+// Runs the alert rules of one cluster: it follows the records of problems, keeps the history of what it announced, and
+// hands that to the webhook. It measures nothing and has no clock; the cluster's Watcher evaluates it. Interface
+// thread.
 
-#include "models/alerts/backup_checks.h"
-#include "models/alerts/broker_checks.h"
-#include "models/alerts/connect_checks.h"
 #include "models/alerts/history.h"
 #include "models/alerts/webhook_sender.h"
 
 #include <QMap>
+
+namespace models::session {
+class ClusterSession;
+}
 
 namespace models::alerts {
 
 class Monitor : public QObject {
     Q_OBJECT
 public:
-    /// A rule that cannot be checked for this long, although the cluster responds, is reported as Unknown.
-    static constexpr qint64 kUnknownMsMax = 300'000;
+    using Adjustment = std::function<QList<Rule>(const QList<Rule>& saved)>;
 
-    /// `session` must outlive it; `database` may be null. Reads its rules in the background; changed() follows.
+    /// `session` must outlive it, and `database` may be null. It reads its rules in the background; changed() follows.
     Monitor(session::ClusterSession* session, std::shared_ptr<store::Database> database, QObject* parent = nullptr);
 
-    [[nodiscard]] bool isLoaded() const { return m_loaded; }
+    [[nodiscard]] bool isLoaded() const { return m_isLoaded; }
     /// By Rule::id().
     [[nodiscard]] const QMap<QString, WatchedRule>& rules() const { return m_rules; }
+    /// The number of rules with this status, without those that rest.
     [[nodiscard]] int count(Status status) const;
-    /// Adds the rule, or replaces the one with its id. That one's silence stays, and if it is firing it still resolves.
+    /// Saves the rule, in place of the one with its ID. Its alerts keep firing until they are seen to end.
     void set(const Rule& rule);
     void removeRule(const QString& id);
-    /// Until then events are only recorded. If the alert's status has changed by then, that is notified. 0 ends it.
-    void silence(const QString& id, qint64 untilMs);
-    /// Deletes all rules and the history.
+    /// Runs the rules that `adjust` makes of the saved ones, now and whenever those change. Nothing of that is saved.
+    /// The alerts of a saved rule that it leaves out wait for a process that runs the rule.
+    void setAdjustment(Adjustment adjust);
+    /// Deletes all rules and the history without announcing anything, for a cluster that was removed.
     void clear();
-    /// Called every second and with each snapshot of the groups.
-    void evaluate();
-    /// For tests: replaces the wall clock.
-    void setClock(std::function<qint64()> nowMs) { m_nowMs = std::move(nowMs); }
+
+    /// A monitor is in charge from the start. Of the processes that watch one cluster, only one may be. The others
+    /// know the status of each rule and follow the stored history, but announce nothing. One that takes charge first
+    /// reads what was announced, and then posts what its predecessor could not deliver. The writes of one that gives
+    /// up are in the database's queue, and must be done before another takes over.
+    void setInCharge(bool isInCharge);
+    [[nodiscard]] bool isInCharge() const { return m_charge != Charge::Elsewhere; }
+
+    /// Brings the rules up to date with the session's problems, and announces what is due.
+    void evaluate(qint64 nowMs);
+    /// The rule's present status as events, which are neither recorded nor sent. The last one is about the whole rule.
+    /// If its pattern has a wildcard, one for each alert comes before that.
+    [[nodiscard]] QList<Event> statusEvents(const WatchedRule& watched, qint64 nowMs) const;
 
     [[nodiscard]] session::ClusterSession& clusterSession() const { return *m_session; }
     [[nodiscard]] AlertStore& alertStore() { return m_store; }
@@ -45,33 +57,39 @@ public:
     [[nodiscard]] const WebhookSender& webhookSender() const { return m_sender; }
 
 signals:
-    void changed();                                    ///< the rules, or the status or silence of one
-    void evaluated();                                  ///< readings may have changed
-    void reported(const models::alerts::Event& event); ///< silenced ones too
-    void failed(const models::Error& error);           ///< the database could not be read or written
+    void changed();   ///< The rules have changed, or the status of one.
+    void evaluated(); ///< The alerts and their figures may have changed.
+    void reported(const models::alerts::Event& event);
+    void failed(const models::Error& error); ///< The database could not be read or written.
 
 private:
-    void restore(const StoredAlerts& stored);
-    void followStore(const StoredAlerts& stored);
-    /// Takes the rule's new reading into account. Returns what there is to report.
-    std::optional<Status> advance(WatchedRule& watched, qint64 nowMs) const;
-    /// Whether another rule has already told people of the group's problem, when that had another kind.
-    [[nodiscard]] bool isAnnouncedAsOtherKind(const Rule& rule) const;
-    Event record(WatchedRule& watched, Status status, qint64 nowMs);
+    enum class Charge {
+        Elsewhere,
+        Reading,  ///< It is in charge, and waits to learn what was announced.
+        Resuming, ///< It has yet to post what was left undelivered.
+        Announcing,
+    };
+
+    void take(const StoredAlerts& stored);
+    /// Derives the running rules from the saved ones, and subscribes to their problems. Returns whether they changed.
+    bool applyRules();
+    void resumeDelivery(qint64 nowMs);
+    QList<News> followRecords(qint64 nowMs);
+    [[nodiscard]] Event eventOf(const News& news, qint64 nowMs) const;
     void sendHeartbeatIfDue(qint64 nowMs);
 
     session::ClusterSession* m_session;
-    std::function<qint64()> m_nowMs;
     AlertStore m_store;
     History m_history{m_store};
     WebhookSender m_sender;
-    BrokerChecks m_checks;
-    ConnectChecks m_connectChecks;
-    BackupChecks m_backupChecks;
+    QList<Rule> m_saved; ///< With those that a production connection gets by default.
+    Adjustment m_adjust;
     QMap<QString, WatchedRule> m_rules;
-    QTimer m_tick;
-    qint64 m_heartbeatMs = 0; ///< when the last one was sent
-    bool m_loaded = false;
+    Announcements m_announcements;
+    Charge m_charge = Charge::Reading;
+    qint64 m_firstRoundMs = 0; ///< A record that was last seen before this time may have ended long ago.
+    qint64 m_heartbeatMs = 0;  ///< When the last one was sent.
+    bool m_isLoaded = false;
 };
 
 } // namespace models::alerts

@@ -18,16 +18,31 @@ QDateTime utcTimeOf(const Event& event) {
     return QDateTime::fromMSecsSinceEpoch(event.timeMs).toUTC();
 }
 
-/// With the time, because a retry may deliver the message much later.
+QString utcText(qint64 timeMs) {
+    return QDateTime::fromMSecsSinceEpoch(timeMs).toUTC().toString(u"yyyy-MM-dd HH:mm:ss 'UTC'");
+}
+
+/// It has the time, because a retry may deliver the message much later.
 QString footerOf(const Event& event) {
-    const auto textOf = [](const QDateTime& time) { return time.toString(u"yyyy-MM-dd HH:mm:ss 'UTC'"); };
-    const QString time = textOf(utcTimeOf(event));
-    QString footer = event.hasRule() ? Text::tr("%1 · Rule: %2").arg(time, conditionOf(event.rule)) : time;
-    if (event.problem.isEmpty())
-        return footer;
-    const QString start = textOf(QDateTime::fromString(event.problem[u"start"].toString(), Qt::ISODateWithMs));
-    return event.problem[u"beganEarlier"].toBool() ? Text::tr("%1 · The problem began before %2").arg(footer, start)
-                                                   : Text::tr("%1 · The problem began at %2").arg(footer, start);
+    QStringList parts{utcText(event.timeMs)};
+    if (event.hasRule())
+        parts.append(Text::tr("Rule: %1").arg(conditionOf(event.rule)));
+    if (const auto& problem = event.problem) {
+        parts.append(
+            (problem->beganEarlier ? Text::tr("The problem began before %1") : Text::tr("The problem began at %1"))
+                .arg(utcText(problem->startMs)));
+        if (!problem->isOpen())
+            parts.append((problem->endedEarlier ? Text::tr("It ended before %1") : Text::tr("It ended at %1"))
+                             .arg(utcText(problem->endMs)));
+    }
+    return parts.join(u" · "_s);
+}
+
+/// A rule without a limit counts its subjects.
+QString unitOf(const Rule& rule) {
+    if (rule.spec().hasLimit())
+        return nameOf(rule.unit);
+    return rule.spec().takesPattern() ? subjectWordOf(rule.kind) + u's' : u"clusters"_s;
 }
 
 QJsonObject slackPayload(const Event& event) {
@@ -88,23 +103,22 @@ QJsonObject toJson(const Event& event) {
     if (!event.hasRule())
         return json;
     json[u"alert"] = nameOf(event.rule.kind);
-    json[u"value"] = event.value ? QJsonValue(*event.value) : QJsonValue();
-    json[u"threshold"] = event.rule.threshold;
+    const Certainty& known = event.value.certainty;
+    const bool hasValue = event.value.value >= 0 && known.kind < Certainty::Kind::Stale;
+    json[u"value"] = hasValue ? QJsonValue(event.value.value) : QJsonValue();
+    json[u"threshold"] = event.rule.limit;
     json[u"unit"] = unitOf(event.rule);
-    json[u"silenced"] = event.delivery == Delivery::Silenced;
-    if (!event.rule.group.isEmpty())
-        json[u"group"] = event.rule.group;
-    if (!event.rule.topic.isEmpty())
-        json[u"topic"] = event.rule.topic;
-    if (!event.rule.pattern.isEmpty())
+    json[u"silenced"] = event.status == Status::Muted;
+    if (event.rule.spec().takesPattern() && !event.subject.isEmpty())
+        json[subjectWordOf(event.rule.kind)] = event.subject;
+    if (event.rule.hasWildcard())
         json[u"pattern"] = event.rule.pattern;
     if (!event.diagnosis.isEmpty())
         json[u"diagnosis"] = event.diagnosis;
-    if (!event.problem.isEmpty())
-        json[u"problem"] = event.problem;
-    const bool keepsCertainty = event.value || event.certainty.kind == Certainty::Kind::Stale;
+    if (!event.problemJson.isEmpty())
+        json[u"problem"] = event.problemJson;
     const auto certainty =
-        models::toJson(keepsCertainty ? event.certainty : Certainty::unknown(event.certainty.reason));
+        models::toJson(hasValue || known.kind == Certainty::Kind::Stale ? known : Certainty::unknown(known.reason));
     for (auto field = certainty.begin(); field != certainty.end(); ++field)
         json.insert(field.key(), field.value());
     return json;

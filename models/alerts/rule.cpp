@@ -3,232 +3,128 @@
 #include "models/alerts/text.h"
 #include "models/base/format.h"
 #include "models/base/moment.h"
+#include "models/connect/connect_settings.h"
+#include "models/wire/health_probe.h"
 
-#include <utility>
+#include <QLocale>
 
 namespace models::alerts {
 
 using namespace Qt::StringLiterals;
+using problems::KindSpec;
+using problems::Problem;
+using problems::Unit;
 
 namespace {
 
-constexpr qint64 kDiskMarginPercent = 2;
-constexpr qint64 kCertificateDaysMax = 36'500;
-
-QString limitText(const Rule& rule) {
-    switch (rule.kind) {
-    case Kind::Unreachable:
-        return Text::tr("no response");
-    case Kind::Quorum:
-        return Text::tr("no quorum");
-    case Kind::Stalled:
-        return Text::tr("stalled");
-    case Kind::Stopped:
-        return Text::tr("stopped");
-    case Kind::Expired:
-        return Text::tr("messages expire unread");
-    case Kind::Silent:
-        return Text::tr("silent");
-    case Kind::Disk:
-        return Text::tr("over %1% full").arg(rule.threshold);
-    case Kind::Certificate:
-        return Text::tr("less than %Ln day(s) left", nullptr, static_cast<int>(rule.threshold));
-    case Kind::Backup:
-        return Text::tr("older than %1 h").arg(rule.threshold);
-    case Kind::Lag:
-        return Text::tr("more than %1").arg(lagText(rule.measure, rule.threshold));
-    default:
-        return rule.threshold == 0 ? Text::tr("at least one")
-                                   : Text::tr("more than %1").arg(format::count(rule.threshold));
+bool isRecommendedFor(const KindSpec& spec, const client::ClientConfig& config) {
+    switch (spec.recommended) {
+    case KindSpec::Recommended::Never:
+        return false;
+    case KindSpec::Recommended::WithTls:
+        return wire::usesTls(config);
+    case KindSpec::Recommended::WithConnect:
+        return !connect::connectClustersOf(config).isEmpty();
+    case KindSpec::Recommended::Always:
+        break;
     }
+    return true;
+}
+
+QString adviceOn(const problems::LimitSpec& limit) {
+    if (limit.role == problems::LimitSpec::Role::None)
+        return Text::tr("This alert has no limit.");
+    if (limit.mayBeSeconds)
+        return Text::tr("Enter a number, or a duration such as 5 min.");
+    if (limit.most == std::numeric_limits<qint64>::max())
+        return Text::tr("Enter a number, %1 or more.").arg(format::count(limit.least));
+    return Text::tr("Enter a number from %1 to %2.").arg(format::count(limit.least), format::count(limit.most));
+}
+
+/// "48,204 messages", "5 min" or "85%"
+QString amountText(qint64 amount, Unit unit) {
+    const auto plural = static_cast<int>(std::min<qint64>(amount, 1'000'000'000));
+    const QString count = format::count(amount);
+    switch (unit) {
+    case Unit::Brokers:
+        return Text::tr("%1 broker(s)", nullptr, plural).arg(count);
+    case Unit::Partitions:
+        return Text::tr("%1 partition(s)", nullptr, plural).arg(count);
+    case Unit::Tasks:
+        return Text::tr("%1 task(s)", nullptr, plural).arg(count);
+    case Unit::Messages:
+        return Text::tr("%1 message(s)", nullptr, plural).arg(count);
+    case Unit::Seconds:
+        return amount == 0 ? typedDuration(0) : format::duration(amount * 1000);
+    case Unit::Percent:
+        return Text::tr("%1%").arg(count);
+    case Unit::Days:
+        return Text::tr("%1 day(s)", nullptr, plural).arg(count);
+    case Unit::Hours:
+        return Text::tr("%1 hour(s)", nullptr, plural).arg(count);
+    case Unit::None:
+        break;
+    }
+    return count;
 }
 
 } // namespace
 
-Rule Rule::withSubject(const QString& name) const {
-    Rule rule = *this;
-    (watchesTopics(kind) ? rule.topic : rule.group) = name;
-    return rule;
-}
-
-Rule Rule::withTypedSubject(const QString& text) const {
-    if (!text.contains(u'*'))
-        return withSubject(text);
-    Rule rule = *this;
-    rule.pattern = text;
-    return rule;
-}
-
 QString Rule::id() const {
-    if (!hasSubject(kind))
-        return nameOf(kind);
-    if (pattern.isEmpty())
-        return u"%1:%2"_s.arg(nameOf(kind), subject());
-    return isPattern() ? u"%1*:%2"_s.arg(nameOf(kind), pattern) : u"%1*:%2:%3"_s.arg(nameOf(kind), pattern, subject());
+    return pattern.isEmpty() ? nameOf(kind) : nameOf(kind) + u':' + pattern;
 }
 
-bool Rule::isViolatedBy(qint64 value) const {
-    return kind == Kind::Certificate ? value < threshold : value > threshold;
+problems::Subscription Rule::subscription() const {
+    return {.id = id(), .kind = kind, .pattern = pattern, .unit = unit, .limit = limit, .mutedUntilMs = mutedUntilMs};
 }
 
-bool Rule::isClearedBy(qint64 value) const {
-    if (kind == Kind::Lag)
-        return value <= threshold / 5 * 4 + threshold % 5 * 4 / 5; // four fifths, without overflow
-    if (kind == Kind::Disk)
-        return value <= std::max<qint64>(threshold - kDiskMarginPercent, 1);
-    return !isViolatedBy(value);
+Rule defaultRule(Problem::Kind kind, const QString& pattern) {
+    const KindSpec& spec = problems::specOf(kind);
+    Rule rule{.kind = kind, .unit = spec.limit.unit, .limit = spec.limit.usual, .forMs = spec.forMs};
+    if (spec.takesPattern())
+        rule.pattern = pattern.isEmpty() ? u"*"_s : pattern;
+    return rule;
 }
 
-QString nameOf(Kind kind) {
-    switch (kind) {
-    case Kind::Unreachable:
-        return u"unreachable"_s;
-    case Kind::BrokersDown:
-        return u"brokers-down"_s;
-    case Kind::Offline:
-        return u"offline"_s;
-    case Kind::Quorum:
-        return u"quorum"_s;
-    case Kind::UnderMinIsr:
-        return u"under-min-isr"_s;
-    case Kind::UnderReplicated:
-        return u"under-replicated"_s;
-    case Kind::Disk:
-        return u"disk"_s;
-    case Kind::Certificate:
-        return u"certificate"_s;
-    case Kind::Lag:
-        return u"lag"_s;
-    case Kind::Stalled:
-        return u"stalled"_s;
-    case Kind::Stopped:
-        return u"stopped"_s;
-    case Kind::Expired:
-        return u"expired"_s;
-    case Kind::Silent:
-        return u"silent"_s;
-    case Kind::FailedTasks:
-        return u"failed-tasks"_s;
-    case Kind::Backup:
-        return u"backup"_s;
-    }
-    std::unreachable();
-}
-
-std::optional<Kind> kindNamed(const QString& name) {
-    for (const auto kind : kKinds)
-        if (nameOf(kind) == name)
-            return kind;
-    return std::nullopt;
-}
-
-QString unitOf(const Rule& rule) {
-    switch (rule.kind) {
-    case Kind::Unreachable:
-    case Kind::Quorum:
-        return u"clusters"_s;
-    case Kind::Stalled:
-    case Kind::Stopped:
-    case Kind::Expired:
-        return u"groups"_s;
-    case Kind::Silent:
-        return u"topics"_s;
-    case Kind::BrokersDown:
-        return u"brokers"_s;
-    case Kind::FailedTasks:
-        return u"tasks"_s;
-    case Kind::Offline:
-    case Kind::UnderMinIsr:
-    case Kind::UnderReplicated:
-        return u"partitions"_s;
-    case Kind::Disk:
-        return u"percent"_s;
-    case Kind::Certificate:
-        return u"days"_s;
-    case Kind::Backup:
-        return u"hours"_s;
-    case Kind::Lag:
-        return rule.measure == Rule::Measure::Seconds ? u"seconds"_s : u"messages"_s;
-    }
-    std::unreachable();
-}
-
-Rule defaultRule(Kind kind) {
-    const auto rule = [kind](qint64 threshold, qint64 seconds) {
-        return Rule{{}, Rule::Measure::Messages, threshold, seconds * 1000, kind};
-    };
-    switch (kind) {
-    case Kind::Unreachable:
-    case Kind::BrokersDown:
-    case Kind::Stalled:
-    case Kind::Stopped:
-        return rule(0, 60);
-    case Kind::Quorum:
-    case Kind::UnderMinIsr:
-        return rule(0, 10);
-    case Kind::Offline:
-    case Kind::FailedTasks:
-        return rule(0, 30);
-    case Kind::UnderReplicated:
-    case Kind::Silent:
-        return rule(0, 300);
-    case Kind::Expired:
-        return rule(0, 0);
-    case Kind::Disk:
-        return rule(85, 300);
-    case Kind::Certificate:
-        return rule(14, 0);
-    case Kind::Backup:
-        return rule(26, 0);
-    case Kind::Lag:
-        return rule(10'000, 60);
-    }
-    std::unreachable();
-}
-
-QList<Rule> recommendedRules(bool usesTls, bool hasConnect) {
+QList<Rule> recommendedRules(const client::ClientConfig& config) {
     QList<Rule> rules;
-    for (const auto kind : kKinds)
-        if (!hasSubject(kind) && kind != Kind::Backup && (kind != Kind::Certificate || usesTls) &&
-            (kind != Kind::FailedTasks || hasConnect))
-            rules.append(defaultRule(kind));
+    for (const KindSpec& spec : problems::allKinds()) {
+        if (!isRecommendedFor(spec, config))
+            continue;
+        rules.append(defaultRule(spec.kind));
+        rules.last().isRecommended = true;
+    }
     return rules;
 }
 
-Result<Rule> withThreshold(Rule rule, const QString& text) {
-    QString digits = QString(text).remove(u' ');
-    if (rule.kind == Kind::Disk && digits.endsWith(u'%'))
-        digits.chop(1);
-    bool isNumber = false;
-    rule.threshold = QLocale().toLongLong(digits, &isNumber);
-    rule.measure = Rule::Measure::Messages;
-    const auto within = [&](qint64 least, qint64 most, const QString& advice) -> Result<Rule> {
-        if (isNumber && rule.threshold >= least && rule.threshold <= most)
-            return rule;
-        return fail(ErrorCode::Invalid, text, advice);
-    };
-    constexpr auto unlimited = std::numeric_limits<qint64>::max();
-    if (!hasLimit(rule.kind))
-        return within(0, 0, Text::tr("This alert has no limit."));
-    switch (rule.kind) {
-    case Kind::Disk:
-        return within(1, 99, Text::tr("Enter a percentage from 1 to 99."));
-    case Kind::Certificate:
-        return within(1, kCertificateDaysMax, Text::tr("Enter a number of days from 1 to 36,500."));
-    case Kind::Backup:
-        return within(1, kCertificateDaysMax, Text::tr("Enter a number of hours from 1 to 36,500."));
-    case Kind::Lag:
-        if (const auto ms = parseDuration(text); ms && !isNumber)
-            return Rule{rule.group, Rule::Measure::Seconds, *ms / 1000, rule.forMs, rule.kind, rule.pattern};
-        return within(0, unlimited, Text::tr("Enter a number of messages, or a duration such as 5 min."));
-    default:
-        return within(0, unlimited, Text::tr("Enter a number, 0 or more."));
-    }
+QString subjectWordOf(Problem::Kind kind) {
+    const KindSpec& spec = problems::specOf(kind);
+    if (!spec.takesPattern())
+        return {};
+    return spec.subject == problems::Subject::Group ? u"group"_s : u"topic"_s;
 }
 
-QString typedThreshold(const Rule& rule) {
-    return rule.measure == Rule::Measure::Seconds ? typedDuration(rule.threshold * 1000)
-                                                  : QString::number(rule.threshold);
+Result<Rule> withLimit(Rule rule, const QString& text) {
+    const problems::LimitSpec& spec = rule.spec().limit;
+    QString digits = QString(text).remove(u' ');
+    if (spec.unit == Unit::Percent && digits.endsWith(u'%'))
+        digits.chop(1);
+    bool isNumber = false;
+    rule.limit = QLocale().toLongLong(digits, &isNumber);
+    rule.unit = spec.unit;
+    const qint64 most = rule.spec().hasLimit() ? spec.most : 0;
+    if (isNumber && rule.limit >= spec.least && rule.limit <= most)
+        return rule;
+    const auto ms = parseDuration(text);
+    if (isNumber || !spec.mayBeSeconds || !ms)
+        return fail(ErrorCode::Invalid, text, adviceOn(spec));
+    rule.unit = Unit::Seconds;
+    rule.limit = *ms / 1000;
+    return rule;
+}
+
+QString typedLimit(const Rule& rule) {
+    return rule.unit == Unit::Seconds ? typedDuration(rule.limit * 1000) : QString::number(rule.limit);
 }
 
 QString typedDuration(qint64 ms) {
@@ -239,75 +135,50 @@ QString typedDuration(qint64 ms) {
     return u"%1 s"_s.arg(ms / 1000);
 }
 
-QString titleOf(Kind kind) {
-    switch (kind) {
-    case Kind::Unreachable:
-        return Text::tr("Cluster unreachable");
-    case Kind::BrokersDown:
-        return Text::tr("Brokers down");
-    case Kind::Offline:
-        return Text::tr("Offline partitions");
-    case Kind::Quorum:
-        return Text::tr("Controller quorum lost");
-    case Kind::UnderMinIsr:
-        return Text::tr("Partitions under min ISR");
-    case Kind::UnderReplicated:
-        return Text::tr("Under-replicated partitions");
-    case Kind::Disk:
-        return Text::tr("Disk nearly full");
-    case Kind::Certificate:
-        return Text::tr("Certificate expiring");
-    case Kind::Lag:
-        return Text::tr("Consumer lag");
-    case Kind::Stalled:
-        return Text::tr("Stalled groups");
-    case Kind::Stopped:
-        return Text::tr("Stopped groups");
-    case Kind::Expired:
-        return Text::tr("Messages expired unread");
-    case Kind::Silent:
-        return Text::tr("Silent topics");
-    case Kind::FailedTasks:
-        return Text::tr("Failed connector tasks");
-    case Kind::Backup:
-        return Text::tr("Backup too old");
-    }
-    std::unreachable();
-}
-
 QString titleOf(const Rule& rule) {
-    if (rule.isPattern() && rule.pattern == u"*")
-        return rule.kind == Kind::Lag ? Text::tr("Lag of any group") : titleOf(rule.kind);
-    const auto title = [&rule](const QString& ofOne, const QString& ofPattern) {
-        return rule.isPattern() ? ofPattern.arg(rule.pattern) : ofOne.arg(rule.subject());
-    };
-    switch (rule.kind) {
-    case Kind::Lag:
-        return title(Text::tr("Lag of %1"), Text::tr("Lag of groups matching %1"));
-    case Kind::Stalled:
-        return title(Text::tr("Stalled group %1"), Text::tr("Stalled groups matching %1"));
-    case Kind::Stopped:
-        return title(Text::tr("Stopped group %1"), Text::tr("Stopped groups matching %1"));
-    case Kind::Expired:
-        return title(Text::tr("Expired messages of %1"), Text::tr("Expired messages of groups matching %1"));
-    case Kind::Silent:
-        return title(Text::tr("Silent topic %1"), Text::tr("Silent topics matching %1"));
-    default:
-        return titleOf(rule.kind);
-    }
+    const QString title = rule.spec().title.text();
+    if (rule.pattern.isEmpty() || rule.pattern == u"*")
+        return title;
+    return Text::tr("%1 (%2)", "alert, group or topic").arg(title, rule.pattern);
 }
 
-QString lagText(Rule::Measure measure, qint64 value) {
-    if (measure == Rule::Measure::Seconds)
-        return value == 0 ? typedDuration(0) : format::duration(value * 1000);
-    const auto plural = static_cast<int>(std::min<qint64>(value, 1'000'000'000));
-    return Text::tr("%1 message(s)", nullptr, plural).arg(format::count(value));
+QString limitText(const Rule& rule) {
+    if (!rule.subscription().isSelective())
+        return {};
+    return (rule.spec().limit.isMinimum ? Text::tr("less than %1 left") : Text::tr("more than %1"))
+        .arg(amountText(rule.limit, rule.unit));
 }
 
 QString conditionOf(const Rule& rule) {
+    const QString limit = limitText(rule);
     if (rule.forMs == 0)
-        return limitText(rule);
-    return Text::tr("%1 for %2", "limit, duration").arg(limitText(rule), typedDuration(rule.forMs));
+        return limit.isEmpty() ? Text::tr("at once") : limit;
+    const QString duration = format::duration(rule.forMs);
+    return limit.isEmpty() ? Text::tr("for %1", "duration").arg(duration)
+                           : Text::tr("%1 for %2", "limit, duration").arg(limit, duration);
+}
+
+QJsonObject ruleToJson(const Rule& rule) {
+    return {{u"alert"_s, nameOf(rule.kind)}, {u"pattern"_s, rule.pattern}, {u"unit"_s, nameOf(rule.unit)},
+            {u"threshold"_s, rule.limit},    {u"forMs"_s, rule.forMs},     {u"recommended"_s, rule.isRecommended}};
+}
+
+Result<Rule> ruleFromJson(const QJsonObject& json) {
+    const auto kind = problems::problemKindOf(json[u"alert"].toString());
+    if (!kind)
+        return fail(ErrorCode::Corrupt, {}, Text::tr("the stored change names an unknown alert"));
+    // Older entries of the audit log keep a plain name in "group" or "topic".
+    const QString pattern = json[u"pattern"].toString();
+    return Rule{.kind = *kind,
+                .pattern = pattern.isEmpty() ? json[subjectWordOf(*kind)].toString() : pattern,
+                .unit = storedUnit(*kind, json[u"unit"].toString()),
+                .limit = json[u"threshold"].toInteger(),
+                .forMs = json[u"forMs"].toInteger(),
+                .isRecommended = json[u"recommended"].toBool()};
+}
+
+Unit storedUnit(Problem::Kind kind, const QString& name) {
+    return name == nameOf(Unit::Seconds) ? Unit::Seconds : problems::specOf(kind).limit.unit;
 }
 
 } // namespace models::alerts

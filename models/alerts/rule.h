@@ -1,106 +1,59 @@
 #pragma once
-// What to watch, and where the limit is. A cluster has at most one rule of each kind, or one per name or
-// pattern for the kinds that watch groups or topics.
+// A subscription to one kind of problem. A cluster has at most one rule for each kind and pattern.
 
 #include "models/base/error.h"
+#include "models/problems/subscription.h"
 
-#include <QList>
-#include <array>
-#include <optional>
+#include <QJsonObject>
+
+namespace models::client {
+struct ClientConfig;
+}
 
 namespace models::alerts {
 
-enum class Kind {
-    Unreachable,
-    BrokersDown,
-    Quorum,
-    Offline,
-    UnderMinIsr,
-    UnderReplicated,
-    Disk,
-    Certificate,
-    Lag,
-    Stalled,
-    Stopped,
-    Expired,     ///< Messages were deleted before a group read them.
-    Silent,      ///< A busy topic gets no messages.
-    FailedTasks, ///< of Kafka Connect
-    Backup
-};
-inline constexpr std::array kKinds{Kind::Unreachable, Kind::BrokersDown,     Kind::Quorum,  Kind::Offline,
-                                   Kind::UnderMinIsr, Kind::UnderReplicated, Kind::Disk,    Kind::Certificate,
-                                   Kind::Lag,         Kind::Stalled,         Kind::Stopped, Kind::Expired,
-                                   Kind::Silent,      Kind::FailedTasks,     Kind::Backup};
-
-constexpr bool watchesGroups(Kind kind) {
-    return kind == Kind::Lag || kind == Kind::Stalled || kind == Kind::Stopped || kind == Kind::Expired;
-}
-constexpr bool watchesTopics(Kind kind) {
-    return kind == Kind::Silent;
-}
-/// Whether its rules name a group, a topic or a pattern.
-constexpr bool hasSubject(Kind kind) {
-    return watchesGroups(kind) || watchesTopics(kind);
-}
-/// Whether its alerts begin and end with a record in the session's ProblemLog.
-constexpr bool followsProblems(Kind kind) {
-    return hasSubject(kind) && kind != Kind::Lag;
-}
-/// Whether the user chooses a limit. The other kinds are either true (1) or false (0).
-constexpr bool hasLimit(Kind kind) {
-    return kind != Kind::Unreachable && kind != Kind::Quorum && !followsProblems(kind);
-}
-
 struct Rule {
-    enum class Measure { Messages, Seconds };
-    QString group;                       ///< only for kinds that watch groups
-    Measure measure = Measure::Messages; ///< lag only
-    qint64 threshold =
-        10'000; ///< a count; seconds of lag; percent of a disk; days left of a certificate; hours since a backup
-    qint64 forMs = 60'000; ///< how long the condition must last; 0 = fires at once
-    Kind kind = Kind::Lag;
-    /// Selects groups or topics by name; * matches any text. The rule that the user saves has no subject. The monitor
-    /// derives one rule from it for each match, and those have both.
+    problems::Problem::Kind kind = {};
+    /// The name of a group or a topic, in which * matches any text. It is empty if the kind takes no pattern.
     QString pattern = {};
-    QString topic = {}; ///< only for kinds that watch topics
-
-    /// The group or the topic, whichever the kind watches.
-    [[nodiscard]] const QString& subject() const { return watchesTopics(kind) ? topic : group; }
-    [[nodiscard]] Rule withSubject(const QString& name) const;
-    /// Takes a name with a * as a pattern, and any other as the subject.
-    [[nodiscard]] Rule withTypedSubject(const QString& text) const;
-    [[nodiscard]] bool isPattern() const { return !pattern.isEmpty() && subject().isEmpty(); }
-    /// "disk", "lag:billing", and "lag*:billing-*" for a pattern
-    [[nodiscard]] QString id() const;
-    [[nodiscard]] bool isViolatedBy(qint64 value) const;
-    /// Far enough inside the limit that a value which hovers around it fires only once.
-    [[nodiscard]] bool isClearedBy(qint64 value) const;
+    problems::Unit unit = problems::Unit::None; ///< The kind's own unit, or seconds if the kind allows them.
+    qint64 limit = 0;
+    qint64 forMs = 0;        ///< How long the problem must last before the rule fires.
+    qint64 mutedUntilMs = 0; ///< Its problems are muted until then, also those that have yet to begin.
+    /// It is one of the recommended rules, and the user has not edited it. Such a rule rests where it does not apply.
+    bool isRecommended = false;
     bool operator==(const Rule&) const = default;
+
+    /// "disk", "lag:billing" or "lag:etl-*"
+    [[nodiscard]] QString id() const;
+    [[nodiscard]] const problems::KindSpec& spec() const { return problems::specOf(kind); }
+    [[nodiscard]] bool hasWildcard() const { return pattern.contains(u'*'); }
+    [[nodiscard]] problems::Subscription subscription() const;
 };
 
-/// "under-replicated": stable, for the database, JSON and the command line.
-QString nameOf(Kind kind);
-std::optional<Kind> kindNamed(const QString& name);
-/// "partitions", "percent": stable, for the database and JSON.
-QString unitOf(const Rule& rule);
+/// The kind's usual limit and duration. Without a pattern, it covers all subjects.
+Rule defaultRule(problems::Problem::Kind kind, const QString& pattern = {});
+QList<Rule> recommendedRules(const client::ClientConfig& config);
+/// "group" or "topic" for a kind that takes a pattern, and otherwise empty. It names options and fields of JSON.
+QString subjectWordOf(problems::Problem::Kind kind);
 
-Rule defaultRule(Kind kind);
-/// The defaults of all kinds but backups and those that watch groups or topics.
-QList<Rule> recommendedRules(bool usesTls, bool hasConnect = false);
-
-/// `rule` with the threshold that was typed. For lag, "5000" is messages and "5 min" is time.
-Result<Rule> withThreshold(Rule rule, const QString& text);
-/// What withThreshold() and parseDuration() read back.
-QString typedThreshold(const Rule& rule);
+/// `rule` with the limit that was typed. Where the kind allows both, "5000" is a count and "5 min" is a time.
+Result<Rule> withLimit(Rule rule, const QString& text);
+/// What withLimit() and parseDuration() read back.
+QString typedLimit(const Rule& rule);
 QString typedDuration(qint64 ms);
 
-/// "Consumer lag"
-QString titleOf(Kind kind);
-/// "Lag of billing"
+/// "Disk nearly full", or "Consumer lag (billing)" for a rule that does not cover all subjects.
 QString titleOf(const Rule& rule);
-/// "48,204 messages", "5 min"
-QString lagText(Rule::Measure measure, qint64 value);
-/// "more than 85% full for 5 min"
+/// "more than 48,204 messages". It is empty if every problem of the kind counts.
+QString limitText(const Rule& rule);
+/// "more than 85% for 5 min", "for 1 min" or "at once"
 QString conditionOf(const Rule& rule);
+
+/// The form in which the audit log and the history of alerts keep a rule.
+QJsonObject ruleToJson(const Rule& rule);
+Result<Rule> ruleFromJson(const QJsonObject& json);
+/// Takes the name of a unit as it was stored. Any name but that of seconds means the kind's own unit.
+problems::Unit storedUnit(problems::Problem::Kind kind, const QString& name);
 
 } // namespace models::alerts

@@ -79,7 +79,8 @@ void SavedWebhook::remove() {
     m_needsUrl = false;
     m_secrets.forget(m_entry->storage, m_owner);
     m_entry.reset();
-    m_monitor.alertStore().saveWebhook(std::nullopt);
+    m_monitor.alertStore().write(
+        [](auto& connection, const QString& key) { return writeWebhook(connection, key, std::nullopt); });
     m_monitor.webhookSender().setWebhook(std::nullopt);
     setProblem({});
 }

@@ -65,13 +65,13 @@ Result<operations::Plan> SetWebhook::plan(operations::Context& context) const {
     plan.target = Text::tr("webhook");
     plan.lines = {{plan.target, before ? webhookText(before->format, before->heartbeatMs) : QString(),
                    webhook ? webhookText(webhook->format, webhook->heartbeatMs) : QString()}};
-    plan.consequences = {!webhook ? Text::tr("Alerts are then shown only on the desktop.")
-                         : storage == secrets::SecretStorage::Session
-                             ? Text::tr("The URL is not saved. The window posts alerts until Samsa closes.")
-                         : storage == secrets::SecretStorage::Keychain
-                             ? Text::tr("The URL is saved in the keychain. The window posts alerts while it is open.")
-                             : Text::tr("The URL is saved in the vault. The window posts alerts while it is open and "
-                                        "the vault is unlocked.")};
+    plan.consequences = {
+        !webhook ? Text::tr("Alerts are then shown only on the desktop.")
+        : storage == secrets::SecretStorage::Session
+            ? Text::tr("The URL is not saved. The window posts alerts until Samsa closes.")
+        : storage == secrets::SecretStorage::Keychain
+            ? Text::tr("The URL is saved in the keychain.")
+            : Text::tr("The URL is saved in the vault. Alerts are posted only while the vault is unlocked.")};
     plan.expectation = operations::fingerprint({QString::number(before ? before->savedMs : -1)});
     if (before) {
         if (webhook)
@@ -134,7 +134,7 @@ void declareSetWebhook(operations::Registry& registry) {
     registry.addChange<SetWebhook>();
     registry.add(
         {.id = u"webhook set"_s,
-         .title = Text::tr("Choose where the window posts a cluster's alerts"),
+         .title = Text::tr("Choose where a cluster's alerts are posted"),
          .description =
              Text::tr("The URL and the headers are saved in the keychain, or else in the vault. To try a URL "
                       "first, run samsa watch --test-webhook."),

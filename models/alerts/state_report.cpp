@@ -1,14 +1,15 @@
 #include "models/alerts/state_report.h"
 
-#include "models/alerts/problem_reading.h"
 #include "models/diagnosis/diagnoser.h"
 #include "models/diagnosis/group_status.h"
+#include "models/problems/problem_json.h"
 #include "models/problems/problem_log.h"
 #include "models/session/cluster_health.h"
 #include "models/session/cluster_session.h"
 
 #include <QDateTime>
 #include <QJsonArray>
+#include <QSet>
 #include <utility>
 
 namespace models::alerts {
@@ -57,20 +58,39 @@ QJsonArray groupsJson(session::ClusterSession& session, qint64 nowMs) {
     return groups;
 }
 
+AlertState alertStateOf(const Rule& rule, const QString& subject, Status status, const QString& detail) {
+    AlertState state{.alert = nameOf(rule.kind),
+                     .status = nameOf(status),
+                     .pattern = rule.hasWildcard() ? rule.pattern : QString(),
+                     .detail = detail};
+    (rule.spec().subject == problems::Subject::Group ? state.group : state.topic) = subject;
+    return state;
+}
+
+QList<AlertState> statesOfSubjects(const WatchedRule& watched, const problems::ProblemLog& log) {
+    QList<AlertState> states;
+    QSet<QString> listed{QString()};
+    for (const auto& [problem, status] : watched.alerts) {
+        listed.insert(problem.subject);
+        states.append(alertStateOf(watched.rule, problem.subject, status, sentenceOf(problem)));
+    }
+    const problems::Subscription subscription = watched.rule.subscription();
+    for (const problems::Unchecked& each : log.unchecked(watched.rule.kind)) {
+        if (!each.concerns(subscription) || listed.contains(each.subject))
+            continue;
+        listed.insert(each.subject);
+        states.append(alertStateOf(watched.rule, each.subject, Status::Unknown,
+                                   WatchedRule{.rule = watched.rule, .unchecked = each}.text()));
+    }
+    return states;
+}
+
 QJsonArray alertsJson(const Monitor& monitor) {
     QJsonArray alerts;
-    const auto add = [&alerts](const WatchedRule& watched) {
-        const auto& rule = watched.alert.rule();
-        QJsonObject json{{u"alert"_s, nameOf(rule.kind)},
-                         {u"status"_s, nameOf(watched.status())},
-                         {u"detail"_s, watched.reading.text}};
-        json = withText(json, watchesTopics(rule.kind) ? u"topic"_s : u"group"_s, rule.subject());
-        alerts.append(withText(json, u"pattern"_s, rule.pattern));
-    };
-    for (const auto& watched : monitor.rules()) {
-        add(watched);
-        for (const auto& match : watched.matches)
-            add(match);
+    for (const AlertState& state : alertStatesOf(monitor)) {
+        QJsonObject json{{u"alert"_s, state.alert}, {u"status"_s, state.status}, {u"detail"_s, state.detail}};
+        json = withText(withText(json, u"group"_s, state.group), u"topic"_s, state.topic);
+        alerts.append(withText(json, u"pattern"_s, state.pattern));
     }
     return alerts;
 }
@@ -78,11 +98,25 @@ QJsonArray alertsJson(const Monitor& monitor) {
 QJsonArray problemsJson(const session::ClusterSession& session) {
     QJsonArray problems;
     for (const auto& problem : session.problems()->open())
-        problems.append(problemJson(problem, session));
+        problems.append(problemJson(problem, *session.timeline()));
     return problems;
 }
 
 } // namespace
+
+QList<AlertState> alertStatesOf(const Monitor& monitor) {
+    QList<AlertState> states;
+    for (const WatchedRule& watched : monitor.rules()) {
+        const Rule& rule = watched.rule;
+        if (watched.isResting())
+            continue;
+        states.append(
+            alertStateOf(rule, rule.hasWildcard() ? QString() : rule.pattern, watched.status(), watched.text()));
+        if (rule.hasWildcard())
+            states += statesOfSubjects(watched, *monitor.clusterSession().problems());
+    }
+    return states;
+}
 
 QJsonObject stateReport(const Monitor& monitor, qint64 nowMs) {
     auto& session = monitor.clusterSession();

@@ -9,7 +9,20 @@
 
 namespace models::alerts {
 
-/// README.md describes the fields.
+/// The status of a rule, or of one group or topic under a rule with a wildcard.
+struct AlertState {
+    QString alert = {}; ///< The name of the kind.
+    QString status = {};
+    QString group = {};
+    QString topic = {};
+    QString pattern = {};
+    QString detail = {};
+};
+
+/// Lists each rule. Under one with a wildcard, it also lists the subjects that have a problem or cannot be checked.
+QList<AlertState> alertStatesOf(const Monitor& monitor);
+
+/// docs/reference-operations.md describes the fields.
 QJsonObject stateReport(const Monitor& monitor, qint64 nowMs);
 
 /// Whether answers that the report needs are still on their way.

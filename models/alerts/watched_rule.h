@@ -1,33 +1,32 @@
 #pragma once
-// A rule, and all that is known about it now.
+// A rule, and the problems that it covers now.
 
-#include "models/alerts/alert.h"
 #include "models/alerts/event.h"
-#include "models/alerts/reading.h"
-
-#include <QMap>
 
 namespace models::alerts {
 
-struct WatchedRule {
-    Alert alert;
-    qint64 silencedUntilMs = 0;   ///< 0 = not silenced
-    Status notified = Status::Ok; ///< what people were last told: Ok, Firing or Unknown
-    Reading reading = {};
-    qint64 unknownSinceMs = 0;       ///< 0 = the value is known, or the cluster is not connected
-    std::optional<qint64> peak = {}; ///< of brokers down, since the alert fired
-    /// For a pattern, the alert of each matching group, or of each matching topic that is silent, by name. These fire
-    /// and resolve on their own; the pattern's `alert` stays quiet, and its `reading` sums theirs up.
-    QMap<QString, WatchedRule> matches = {};
+/// One problem under one rule.
+struct Alert {
+    problems::Problem problem = {};
+    Status status = Status::Pending; ///< Firing, Pending or Muted.
+    bool operator==(const Alert&) const = default;
+};
 
-    /// Firing, Unknown, Pending or Ok. A pattern has the gravest status of its groups.
+struct WatchedRule {
+    Rule rule = {};
+    QList<Alert> alerts = {}; ///< Those that fire come first, and muted ones last.
+    /// Why a problem may be hiding from the rule, or nothing if everything was checked.
+    std::optional<problems::Unchecked> unchecked = problems::Unchecked{.isAwaited = true};
+
+    /// Firing, Unknown, Pending, Muted or Ok, whichever is true first.
     [[nodiscard]] Status status() const;
-    /// An event with the current reading.
-    [[nodiscard]] Event toEvent(const QString& cluster, Status eventStatus, qint64 nowMs) const;
-    /// Replaces the limit and the duration. Whatever is firing stays so until it is seen to end.
-    void setRule(const Rule& rule);
-    /// For a pattern: adds what matches now, reads all matches, and drops those that are gone and resolved.
-    void readMatches(const session::ClusterSession& session, qint64 nowMs);
+    /// Sentences that say what is wrong, or why the rule cannot be checked.
+    [[nodiscard]] QString text() const;
+    /// Whether answers that may change the status are on their way.
+    [[nodiscard]] bool isAwaited() const { return unchecked && unchecked->isAwaited; }
+    /// Whether it is a recommended rule for something that this cluster does not have or show, such as its disks.
+    /// Its status is unknown, but that is neither counted nor announced.
+    [[nodiscard]] bool isResting() const;
 };
 
 } // namespace models::alerts

@@ -106,6 +106,12 @@ void WebhookSender::send(const Event& event) {
     sendNext();
 }
 
+void WebhookSender::dropWaiting() {
+    m_retry.stop();
+    m_queue.resize(m_posting ? 1 : 0);
+    m_retries = m_posting ? static_cast<int>(m_retryDelaysMs.size()) : 0;
+}
+
 WebhookSender::Attempt WebhookSender::post(const Webhook& webhook, const Event& event, int cancelFd) {
     QByteArrayList headers{"Content-Type: application/json"};
     for (const auto& header : webhook.headers)

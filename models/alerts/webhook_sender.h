@@ -42,6 +42,8 @@ public:
     /// The pause before each retry; empty = a single attempt.
     void setRetryDelaysMs(QList<int> delays) { m_retryDelaysMs = std::move(delays); }
     void send(const Event& event);
+    /// Forgets the events that wait, because another process will send them. A request under way is not retried.
+    void dropWaiting();
     [[nodiscard]] qsizetype queuedCount() const { return m_queue.size(); }
 
 signals:

@@ -82,13 +82,15 @@ struct KindSpec {
     qint64 forMs = 0; ///< How long the problem must last before a rule fires, unless the rule says otherwise.
     Recommended recommended = Recommended::Never;
     bool isOfLocalClusters = false; ///< Only a cluster of this computer can have it.
-    KindText label = {};            ///< For a row: "Stalled".
-    KindText title = {};            ///< For a rule: "Stalled groups".
-    KindText scope = {};            ///< What has not been checked if its judge cannot tell: "partitions".
-    KindText present = {};          ///< The sentence of an open problem, with %1 for its subject if it has one.
-    KindText past = {};             ///< The same for one that has ended.
-    KindText several = {};          ///< For %1 open problems, of which %2 is the subject of the worst.
-    KindText badge = {};            ///< For the sidebar, with %1 for the count: "%1 stalled".
+    /// The group does not read at all. A record that changes from one such kind to another alerts only once.
+    bool isStandstill = false;
+    KindText label = {};   ///< For a row: "Stalled".
+    KindText title = {};   ///< For a rule: "Stalled groups".
+    KindText scope = {};   ///< What has not been checked if its judge cannot tell: "partitions".
+    KindText present = {}; ///< The sentence of an open problem, with %1 for its subject if it has one.
+    KindText past = {};    ///< The same for one that has ended.
+    KindText several = {}; ///< For %1 open problems, of which %2 is the subject of the worst.
+    KindText badge = {};   ///< For the sidebar, with %1 for the count: "%1 stalled".
     /// Says more than `present` or `past`, from the problem's figures. It returns nothing if those are missing.
     QString (*detailed)(const Problem&) = nullptr;
     KindText button = {};

@@ -247,6 +247,45 @@ const QList<Migration>& migrations() {
                 partition INTEGER NOT NULL, first INTEGER NOT NULL, until INTEGER NOT NULL, seen_ms INTEGER NOT NULL
             ) STRICT;
         )sql"},
+        {17, R"sql(
+            -- A rule's pattern is the name of a group or topic, in which * matches any text. Other rules have none.
+            ALTER TABLE alert_rule RENAME TO alert_rule_old;
+            CREATE TABLE alert_rule (
+                cluster_key TEXT NOT NULL, kind TEXT NOT NULL, pattern TEXT NOT NULL, unit TEXT NOT NULL,
+                threshold INTEGER NOT NULL, for_ms INTEGER NOT NULL, muted_until_ms INTEGER NOT NULL,
+                recommended INTEGER NOT NULL,
+                PRIMARY KEY (cluster_key, kind, pattern)
+            ) STRICT;
+            INSERT OR IGNORE INTO alert_rule
+                SELECT cluster_key, kind, pattern || group_id, unit, threshold, for_ms, silenced_until_ms, 0
+                FROM alert_rule_old WHERE pattern = '' OR group_id = '' ORDER BY group_id;
+            -- The alerts whose beginning was announced, and whose end was not. A status of 0 is firing, and 2 unknown.
+            CREATE TABLE alert_announced (
+                cluster_key TEXT NOT NULL, kind TEXT NOT NULL, pattern TEXT NOT NULL, subject TEXT NOT NULL,
+                status INTEGER NOT NULL, problem_id INTEGER NOT NULL, start_ms INTEGER NOT NULL, time_ms INTEGER NOT NULL,
+                PRIMARY KEY (cluster_key, kind, pattern, subject, status)
+            ) STRICT;
+            INSERT OR IGNORE INTO alert_announced
+                SELECT cluster_key, kind, iif(pattern = '', group_id, pattern), iif(notified = 0, group_id, ''), notified,
+                       0, since_ms - for_ms, since_ms
+                FROM (SELECT *, coalesce(firing_since_ms, strftime('%s') * 1000) AS since_ms FROM alert_rule_old)
+                WHERE notified IN (0, 2);
+            DROP TABLE alert_rule_old;
+            -- A production connection has the recommended rules without rows, except for those that the user removed.
+            CREATE TABLE alert_removed (
+                cluster_key TEXT NOT NULL, kind TEXT NOT NULL, pattern TEXT NOT NULL,
+                PRIMARY KEY (cluster_key, kind, pattern)
+            ) STRICT;
+            -- The undo of a removal sets the rule again.
+            INSERT OR IGNORE INTO alert_removed
+                SELECT cluster_key, json_extract(value, '$.alert'), json_extract(value, '$.pattern')
+                FROM audit, json_each(iif(json_valid(undo), undo, '{}'), '$.set') WHERE kind = 'AlterAlertRules'
+                EXCEPT SELECT cluster_key, kind, pattern FROM alert_rule;
+            -- `data` is JSON with the rule, the figure and the record of the problem. Older events have none.
+            ALTER TABLE alert_event RENAME COLUMN group_id TO subject;
+            ALTER TABLE alert_event ADD COLUMN data TEXT NOT NULL DEFAULT '';
+            UPDATE alert_event SET pattern = subject WHERE pattern = '';
+        )sql"},
     };
     return all;
 }

@@ -108,7 +108,7 @@ struct Watcher::Private {
             return;
         runJudges(nowMs, hasObserved);
         if (alerts)
-            alerts->evaluate();
+            alerts->evaluate(nowMs);
         if (!sources.clock && session->state() != SessionState::Idle)
             timer.start(kRoundEveryMs);
         emit owner->judged(nowMs);
@@ -141,11 +141,7 @@ Watcher::Watcher(session::ClusterSession* session, Sources sources)
     QObject::connect(&m_private->gaps, &activity::GapFiller::trafficRead, this,
                      [this](const timeline::PastEnds& ends) { m_private->silenceJudge.takePast(ends); });
     const ProblemLog* log = session->problems();
-    // Whoever changes the rules evaluates them next, and must find the log up to date.
-    QObject::connect(log, &ProblemLog::subscriptionsChanged, this, [this] {
-        if (!m_private->isJudging)
-            m_private->runJudges(nowMs(), false);
-    });
+    QObject::connect(log, &ProblemLog::subscriptionsChanged, this, &Watcher::judge);
     QObject::connect(log, &ProblemLog::changed, this, &Watcher::changed);
     const auto announce = [session](const problems::Problem& problem) {
         if (const auto event = eventOf(problem))

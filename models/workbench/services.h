@@ -7,7 +7,6 @@
 #include "models/base/job.h"
 #include "models/changes/change_service.h"
 #include "models/connections/connection_store.h"
-#include "models/groups/alert_service.h"
 #include "models/localcluster/demo_load.h"
 #include "models/localcluster/local_cluster_service.h"
 #include "models/masking/cluster_masks.h"
@@ -49,7 +48,7 @@ public:
     models::session::ClusterSession* session(const QString& key);
     /// The one way to change that cluster.
     models::changes::ChangeService* changes(const QString& key);
-    models::groups::AlertService* alerts(const QString& key);
+    models::alerts::Monitor* alerts(const QString& key);
     /// Finds the cluster's problems while it is connected, and words them.
     models::watch::Watcher* watcher(const QString& key);
     models::masking::ClusterMasks* masks(const QString& key);
@@ -133,7 +132,7 @@ private:
     QHash<QString, models::session::ClusterSession*> m_sessions;
     QHash<QString, models::changes::ChangeService*> m_changes;
     models::changes::ChangeService* m_profileChanges = nullptr;
-    QHash<QString, models::groups::AlertService*> m_alerts;
+    QHash<QString, models::alerts::Monitor*> m_alerts;
     QHash<QString, std::shared_ptr<MaskLoader>> m_maskLoaders;
     QSet<QString> m_fetching; ///< The keys whose secrets or settings are being read.
 };

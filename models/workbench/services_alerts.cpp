@@ -4,7 +4,7 @@
 
 namespace models::workbench {
 
-groups::AlertService* Services::alerts(const QString& key) {
+alerts::Monitor* Services::alerts(const QString& key) {
     return session(key) ? m_alerts.value(key) : nullptr;
 }
 
@@ -25,7 +25,7 @@ QString Services::alertObstacle(const QString& key) {
 
 void Services::startAlerts(session::ClusterSession* session) {
     const QString key = session->key();
-    auto* monitor = new groups::AlertService(session, database, session);
+    auto* monitor = new alerts::Monitor(session, database, session);
     const auto* saved = new alerts::SavedWebhook(*monitor, *secrets);
     m_alerts.insert(key, monitor);
     connect(monitor, &alerts::Monitor::changed, this, &Services::clustersChanged);
@@ -56,12 +56,10 @@ void Services::startAlerts(session::ClusterSession* session) {
                    : QString());
     });
     // A cluster with rules is watched from the start, even if none of its pages is opened.
-    const auto watch = [this, key, hadRules = std::make_shared<bool>()](const alerts::StoredAlerts& stored) {
-        if (!std::exchange(*hadRules, !stored.rules.isEmpty()) && *hadRules)
+    connect(monitor, &alerts::Monitor::changed, this, [this, key, monitor, hadRules = std::make_shared<bool>()] {
+        if (!std::exchange(*hadRules, !monitor->rules().isEmpty()) && *hadRules)
             connectTo(key);
-    };
-    connect(&monitor->alertStore(), &alerts::AlertStore::loaded, this, watch);
-    connect(&monitor->alertStore(), &alerts::AlertStore::reloaded, this, watch);
+    });
     if (audit) // Every command that changes alerts writes an audit entry.
         connect(audit.get(), &audit::AuditLog::changed, &monitor->alertStore(), &alerts::AlertStore::reload);
 }

@@ -240,8 +240,12 @@ private slots:
                 {{"Master password", u"a few long words"_s}, {"Repeat", u"a few long words"_s}}); // no keychain here
             user.read(u"also posted in JSON"_s);
             done();
-            m_desk->services->alerts(m_key)->set(alerts::Rule{u"billing"_s, alerts::Rule::Measure::Messages, 1, 0});
-            UNTIL(!team.posts().isEmpty() && team.posts().last()[u"group"_s] == u"billing"_s);
+            m_desk->services->alerts(m_key)->set(
+                {problems::Problem::Kind::Lag, u"billing"_s, problems::Unit::Messages, 1, 0});
+            const auto isOfLag = [](const QJsonObject& post) {
+                return post[u"alert"_s] == u"lag"_s && post[u"group"_s] == u"billing"_s;
+            };
+            UNTIL(std::ranges::any_of(team.posts(), isOfLag));
         });
     }
 };

@@ -32,9 +32,9 @@ private slots:
         const QString watch = u"watch -b %1 "_s.arg(unused.url().section(u'/', 2, 2));
         for (const auto& options :
              {u"--only disks"_s, u"--only lag"_s, u"--lag 100"_s, u"--limit disk=101"_s, u"--for soon"_s,
-              u"--silence lag=1h"_s, u"--once --for 1s"_s, u"--test-webhook"_s, u"--only stalled"_s,
-              u"--stopped a --stopped a"_s, u"--heartbeat 1min"_s, u"--state --state-interval 0"_s,
-              u"--webhook-headers-file s3cret"_s, u"--webhook-file %1"_s.arg(unused.url())}) {
+              u"--mute lag=1h"_s, u"--once --for 1s"_s, u"--test-webhook"_s, u"--stopped a --stopped a"_s,
+              u"--heartbeat 1min"_s, u"--state --state-interval 0"_s, u"--webhook-headers-file s3cret"_s,
+              u"--webhook-file %1"_s.arg(unused.url())}) {
             const auto outcome = samsa(watch + options);
             QVERIFY2(outcome.code == 2 && !outcome.err.isEmpty() && !outcome.err.contains("s3cret"),
                      qPrintable(options));
@@ -88,7 +88,7 @@ private slots:
         const QString watch =
             u"watch -b localhost:%1 --config \"%2/clusters/dev/security/admin.conf\" "_s.arg(port, home.path());
 
-        const auto once = samsa(watch + u"--once --limit certificate=36500 --lag nobody=1"_s);
+        const auto once = samsa(watch + u"--once --limit certificate=36500 --limit disk=1 --lag nobody=1"_s);
         QVERIFY2(once.code == 3, once.err);
         QCOMPARE(lastOf(once.out, u"offline").value(u"status").toString(), u"ok");
         QCOMPARE(lastOf(once.out, u"certificate").value(u"status").toString(), u"firing");
@@ -101,7 +101,7 @@ private slots:
         process.start(
             QStringLiteral(SAMSA_TEST_PROGRAM),
             QProcess::splitCommand(
-                watch + u"--heartbeat 1h --for 0 --silence 1h --silence brokers-down=0 --limit certificate=36500"_s));
+                watch + u"--heartbeat 1h --for 0 --mute 1h --mute brokers-down=0 --limit certificate=36500"_s));
         QByteArray out;
         const auto brokers = [&] {
             return lastOf(out += process.readAllStandardOutput(), u"brokers-down").value(u"status").toString();

@@ -14,9 +14,9 @@ namespace {
 QString deliveryText(const Event& event) {
     switch (event.delivery) {
     case Delivery::NoWebhook:
-        return HistoryTable::tr("desktop only");
-    case Delivery::Silenced:
-        return HistoryTable::tr("silenced");
+        return {};
+    case Delivery::Muted:
+        return HistoryTable::tr("muted");
     case Delivery::Queued:
         return HistoryTable::tr("waiting");
     case Delivery::Retrying:
@@ -29,6 +29,28 @@ QString deliveryText(const Event& event) {
     return HistoryTable::tr("failed: %1").arg(event.deliveryError);
 }
 
+RuleRow rowOfRule(const WatchedRule& watched, qint64 nowMs) {
+    RuleRow row{watched.rule, watched.status(), {}, watched.isResting()};
+    if (row.status != Status::Ok)
+        row.text = watched.text();
+    if (watched.rule.mutedUntilMs > nowMs) {
+        const QString until = models::format::dayAndClock(watched.rule.mutedUntilMs, false);
+        row.text = RuleTable::tr("It is muted until %1. %2").arg(until, row.text).trimmed();
+        row.status = row.status == Status::Ok ? Status::Muted : row.status;
+    }
+    row.isQuiet = row.isQuiet || row.status == Status::Muted;
+    return row;
+}
+
+/// What needs attention comes first, and rules with the same status are in the order of the table of kinds.
+qsizetype rankOfRow(const RuleRow& row) {
+    const QList worstFirst{Status::Firing, Status::Pending, Status::Unknown, Status::Muted, Status::Ok};
+    const bool isResting = row.isQuiet && row.status == Status::Unknown;
+    const auto kinds = models::problems::allKinds();
+    return (isResting ? worstFirst.size() : worstFirst.indexOf(row.status)) * std::ssize(kinds) +
+           (&row.rule.spec() - kinds.data());
+}
+
 } // namespace
 
 theme::Tone toneOf(Status status) {
@@ -38,6 +60,8 @@ theme::Tone toneOf(Status status) {
     case Status::Pending:
     case Status::Unknown:
         return theme::Tone::Warn;
+    case Status::Muted:
+        return theme::Tone::Neutral;
     default:
         return theme::Tone::Good;
     }
@@ -53,15 +77,13 @@ RuleTable::RuleTable(QObject* parent)
 void RuleTable::setRules(const QMap<QString, WatchedRule>& rules) {
     QList<RuleRow> all;
     for (const auto& each : rules)
-        all.append({each.alert.rule(), each.status(), each.reading.text, each.silencedUntilMs});
+        all.append(rowOfRule(each, QDateTime::currentMSecsSinceEpoch()));
     setRows(std::move(all));
 }
 
 QVariant RuleTable::cell(const RuleRow& row, int column, int role) const {
-    if (role == models::SortRole && column == StatusColumn) {
-        const QList worstFirst{Status::Firing, Status::Pending, Status::Unknown, Status::Ok};
-        return worstFirst.indexOf(row.status) * std::ssize(kKinds) + static_cast<int>(row.rule.kind);
-    }
+    if (role == models::SortRole && column == StatusColumn)
+        return rankOfRow(row);
     if (role != Qt::DisplayRole && role != models::SortRole)
         return {};
     switch (column) {
@@ -72,20 +94,20 @@ QVariant RuleTable::cell(const RuleRow& row, int column, int role) const {
     case ConditionColumn:
         return conditionOf(row.rule);
     default:
-        if (row.silencedUntilMs == 0)
-            return row.reading;
-        return tr("Silenced until %1 · %2").arg(models::format::dayAndClock(row.silencedUntilMs, false), row.reading);
+        return row.text;
     }
 }
 
 widgets::CellStyle RuleTable::styleOf(const QModelIndex& index) const {
     const auto& row = rowAt(index.row());
+    const bool needsAttention = row.status != Status::Ok && !row.isQuiet;
+    if (index.column() == StatusColumn && needsAttention)
+        return {.pill = toneOf(row.status)};
     if (index.column() == StatusColumn)
-        return {.pill = row.silencedUntilMs > 0 ? theme::Tone::Neutral : toneOf(row.status)};
+        return {.ink = theme::Ink::Secondary, .dot = row.isQuiet ? theme::Tone::Neutral : theme::Tone::Good};
     if (index.column() == AlertColumn)
         return {.face = theme::Face::Medium};
-    return {.ink =
-                index.column() == NowColumn && row.status != Status::Ok ? theme::Ink::Primary : theme::Ink::Secondary};
+    return {.ink = index.column() == NowColumn && needsAttention ? theme::Ink::Primary : theme::Ink::Secondary};
 }
 
 HistoryTable::HistoryTable(QObject* parent)
@@ -93,7 +115,7 @@ HistoryTable::HistoryTable(QObject* parent)
                           {u"alert"_s, tr("Alert")},
                           {u"time"_s, tr("Time")},
                           {u"detail"_s, tr("Detail")},
-                          {u"delivery"_s, tr("Delivery")}},
+                          {u"delivery"_s, tr("Webhook")}},
                          parent) {}
 
 QVariant HistoryTable::cell(const Event& row, int column, int role) const {
@@ -103,7 +125,7 @@ QVariant HistoryTable::cell(const Event& row, int column, int role) const {
     case StatusColumn:
         return titleOf(row.status);
     case AlertColumn:
-        return titleOf(row.rule);
+        return row.alertTitle();
     case TimeColumn:
         return role == models::SortRole ? QVariant(row.timeMs) : models::format::dayAndClock(row.timeMs);
     case DetailColumn:

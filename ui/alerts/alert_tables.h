@@ -12,8 +12,8 @@ theme::Tone toneOf(models::alerts::Status status);
 struct RuleRow {
     models::alerts::Rule rule;
     models::alerts::Status status = models::alerts::Status::Unknown;
-    QString reading;
-    qint64 silencedUntilMs = 0;
+    QString text;         ///< It is empty if there is nothing to say.
+    bool isQuiet = false; ///< The rule is muted, or rests because it does not apply.
     bool operator==(const RuleRow&) const = default;
 };
 

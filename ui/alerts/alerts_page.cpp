@@ -1,11 +1,10 @@
 #include "ui/alerts/alerts_page.h"
 
 #include "models/alerts/alert_changes.h"
-#include "models/connect/connect_settings.h"
 #include "models/session/cluster_session.h"
 #include "ui/alerts/alert_tables.h"
+#include "ui/alerts/mute_dialog.h"
 #include "ui/alerts/rule_editor.h"
-#include "ui/alerts/silence_dialog.h"
 #include "ui/widgets/button.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/label.h"
@@ -28,15 +27,14 @@ AlertsPage::AlertsPage(shell::PageContext& context, AlertTools tools, QWidget* p
     , m_history(new HistoryTable(this)) {
     makeActions();
     auto* page = widgets::pageLayout(this);
-    page->addWidget(makeWebhookCard());
     auto* split = new QSplitter(Qt::Vertical, this);
     split->setChildrenCollapsible(false);
     split->setHandleWidth(theme::kCardGap);
     split->addWidget(makeRulesCard());
     split->addWidget(makeHistoryCard());
-    split->setStretchFactor(1, 1);
-    split->setSizes({280, 170});
+    split->setSizes({420, 240});
     page->addWidget(split, 1);
+    page->addWidget(makeWebhookCard());
 
     connect(m_tools.monitor, &Monitor::changed, this, &AlertsPage::refresh);
     connect(m_tools.monitor, &Monitor::evaluated, this, [this] { m_rules->setRules(m_tools.monitor->rules()); });
@@ -59,17 +57,17 @@ void AlertsPage::makeActions() {
                  }});
     m_recommended = add({.id = u"alerts.recommended"_s,
                          .text = tr("Add recommended rules"),
-                         .explanation = tr("Watch brokers, the quorum, partitions, disks and certificates"),
+                         .explanation = tr("Watch the cluster, all of its groups and its dead letters"),
                          .run = [this] { addRecommendedRules(); }});
     m_edit = add({.id = u"alerts.edit"_s, .text = tr("Edit rule…"), .run = [this] {
                       (new RuleEditor(*m_tools.monitor, *m_flow, currentRule(), this))->open();
                   }});
     m_remove = add({.id = u"alerts.remove"_s, .text = tr("Remove rule"), .run = [this] { removeCurrentRule(); }});
-    m_silence = add(
-        {.id = u"alerts.silence"_s,
-         .text = tr("Silence…"),
-         .explanation = tr("Pause notifications, for example during maintenance"),
-         .run = [this] { (new SilenceDialog(*m_tools.monitor, *m_flow, m_ruleView->selectedKeys(), this))->open(); }});
+    m_mute =
+        add({.id = u"alerts.mute"_s,
+             .text = tr("Mute…"),
+             .explanation = tr("Mute problems ahead of time, for example for maintenance"),
+             .run = [this] { (new MuteDialog(*m_tools.monitor, *m_flow, m_ruleView->selectedKeys(), this))->open(); }});
     m_webhook = add({.id = u"alerts.webhook"_s,
                      .text = tr("Set up webhook…"),
                      .explanation = tr("Post alerts to Slack, Microsoft Teams or a service of your own"),
@@ -98,11 +96,11 @@ QWidget* AlertsPage::makeRulesCard() {
     m_ruleView->setAccessibleName(tr("Alert rules"));
     m_ruleView->setSource(m_rules);
     m_ruleView->sortByColumn(RuleTable::StatusColumn, Qt::AscendingOrder);
-    m_ruleView->setInitialWidths({{u"status"_s, 110}, {u"alert"_s, 210}, {u"condition"_s, 220}}, u"now"_s);
+    m_ruleView->setInitialWidths({{u"status"_s, 110}, {u"alert"_s, 240}, {u"condition"_s, 220}}, u"now"_s);
     m_ruleView->setNarrow({{u"status"_s, 110}, {u"alert"_s, 200}, {u"condition"_s, 180}, {u"now"_s, 260}},
                           {u"condition"_s});
     m_ruleView->setCellStyle([this](const QModelIndex& index) { return m_rules->styleOf(index); });
-    m_ruleView->setRowMenu([this](QMenu* menu, const QString&) { menu->addActions({m_edit, m_silence, m_remove}); });
+    m_ruleView->setRowMenu([this](QMenu* menu, const QString&) { menu->addActions({m_edit, m_mute, m_remove}); });
     connect(m_ruleView, &widgets::TableView::rowActivated, m_edit, &QAction::trigger);
     m_stack = new widgets::StateStack(m_ruleView, card);
     m_stack->state()->asSecond();
@@ -115,28 +113,21 @@ QWidget* AlertsPage::makeHistoryCard() {
     auto* view = new widgets::TableView(m_historyCard);
     view->setAccessibleName(tr("Alert history"));
     view->setSource(m_history);
-    view->setEmptyText(tr("No alert has fired yet."));
     view->sortByColumn(HistoryTable::TimeColumn, Qt::DescendingOrder);
-    view->setInitialWidths({{u"status"_s, 110}, {u"alert"_s, 210}, {u"time"_s, 135}, {u"delivery"_s, 150}},
+    view->setInitialWidths({{u"status"_s, 110}, {u"alert"_s, 240}, {u"time"_s, 135}, {u"delivery"_s, 150}},
                            u"detail"_s);
     view->setNarrow({{u"status"_s, 110}, {u"alert"_s, 170}, {u"time"_s, 135}, {u"detail"_s, 200}, {u"delivery"_s, 120}},
                     {u"detail"_s});
     view->setCellStyle([this](const QModelIndex& index) { return m_history->styleOf(index); });
     widgets::openRowsByClick(view);
     connect(view, &widgets::TableView::rowActivated, this, [this](const QString& id) {
-        if (const int row = m_history->rowOfKey(id); row >= 0)
-            goToSubject(m_history->rowAt(row).rule);
+        if (const int row = m_history->rowOfKey(id); row >= 0) {
+            const auto place = m_history->rowAt(row).place();
+            context().go({m_place.cluster, place.page, place.name, place.view});
+        }
     });
     m_historyCard->fill(view);
     return m_historyCard;
-}
-
-void AlertsPage::goToSubject(const Rule& rule) {
-    const bool ofTopics = watchesTopics(rule.kind) || rule.kind == Kind::Offline || rule.kind == Kind::UnderMinIsr ||
-                          rule.kind == Kind::UnderReplicated;
-    const QString topicPage = rule.subject().isEmpty() ? u"topics"_s : u"partitions"_s;
-    const QString otherPage = ofTopics ? topicPage : u"overview"_s;
-    context().go({m_place.cluster, watchesGroups(rule.kind) ? u"groups"_s : otherPage, rule.subject(), {}});
 }
 
 std::optional<Rule> AlertsPage::currentRule() const {
@@ -145,12 +136,8 @@ std::optional<Rule> AlertsPage::currentRule() const {
 }
 
 QList<Rule> AlertsPage::missingRecommendedRules() const {
-    const auto& config = m_tools.monitor->clusterSession().config().client;
-    auto rules = recommendedRules(models::wire::usesTls(config), !models::connect::connectClustersOf(config).isEmpty());
+    auto rules = recommendedRules(m_tools.monitor->clusterSession().config().client);
     rules.removeIf([this](const Rule& rule) { return m_tools.monitor->rules().contains(rule.id()); });
-    if (const auto& brokers = m_tools.monitor->clusterSession().brokers();
-        brokers && !brokers->pending && brokers->quorum.state == models::session::QuorumState::NotVisible)
-        rules.removeOne(defaultRule(Kind::Quorum)); // it would always be unknown
     return rules;
 }
 
@@ -168,18 +155,18 @@ void AlertsPage::refresh() {
     const bool hasRules = !monitor.rules().isEmpty();
     m_rules->setRules(monitor.rules());
     m_history->setRows(monitor.history().events());
-    m_historyCard->setVisible(hasRules || m_history->rowCount() > 0);
+    m_historyCard->setVisible(m_history->rowCount() > 0);
     for (auto* action : {m_edit, m_remove})
         action->setRefusal(currentRule() ? QString() : tr("Select a rule first"));
-    m_silence->setRefusal(hasRules ? QString() : tr("There are no rules"));
+    m_mute->setRefusal(hasRules ? QString() : tr("There are no rules"));
     m_recommended->setRefusal(missingRecommendedRules().isEmpty() ? tr("They have all been added") : QString());
     if (hasRules) {
         m_stack->showContent();
     } else {
         if (monitor.isLoaded())
             m_stack->state()->showEmpty(tr("No alert rules yet"),
-                                        tr("Get notified when a broker goes down, partitions lose replicas, a disk "
-                                           "fills up, a certificate is about to expire or a group falls behind."),
+                                        tr("Get notified when a broker goes down, a disk fills up, a group stalls or "
+                                           "dead letters arrive."),
                                         m_recommended, u"warning"_s);
         else
             m_stack->state()->showLoading(tr("Reading the alert rules"));
@@ -216,24 +203,24 @@ void AlertsPage::open(const shell::Location& place) {
 
 shell::PageHeader AlertsPage::header() const {
     shell::PageHeader header{.title = tr("Alerts"),
-                             .actions = {m_edit, m_remove, m_silence, m_add},
+                             .actions = {m_edit, m_remove, m_recommended, m_mute, m_add},
                              .primary = m_add,
-                             .quiet = {m_edit, m_remove}};
+                             .quiet = {m_edit, m_remove, m_recommended}};
     for (const auto& [status, text] :
          {std::pair(Status::Firing, tr("%1 firing")), std::pair(Status::Pending, tr("%1 pending")),
-          std::pair(Status::Unknown, tr("%1 unknown"))})
+          std::pair(Status::Unknown, tr("%1 unknown")), std::pair(Status::Muted, tr("%1 muted"))})
         if (const int count = m_tools.monitor->count(status); count > 0) {
             const auto first = std::ranges::find(m_rules->rows(), status, &RuleRow::status);
             const QString rule = first == m_rules->rows().end() ? QString() : first->rule.id();
             header.pills.append({text.arg(count), toneOf(status), {}, {m_place.cluster, m_place.kind, rule, {}}});
         }
     if (header.pills.isEmpty() && m_rules->rowCount() > 0)
-        header.pills.append({tr("all OK"), theme::Tone::Good});
+        header.pills.append({tr("none firing"), theme::Tone::Good});
     return header;
 }
 
 QStringList AlertsPage::status() const {
-    return {tr("%n rule(s)", nullptr, m_rules->rowCount()), tr("checked while Samsa is open")};
+    return {tr("%n rule(s)", nullptr, m_rules->rowCount())};
 }
 
 QWidget* AlertsPage::firstFocus() {

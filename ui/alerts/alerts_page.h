@@ -1,5 +1,5 @@
 #pragma once
-// A cluster's alert rules with their status, its webhook, and the history of what fired.
+// A cluster's alert rules with their status, the history of what fired, and its webhook.
 
 #include "ui/alerts/webhook_dialog.h"
 #include "ui/changes/list_state.h"
@@ -41,7 +41,6 @@ private:
     [[nodiscard]] QList<models::alerts::Rule> missingRecommendedRules() const;
     void addRecommendedRules();
     void removeCurrentRule();
-    void goToSubject(const models::alerts::Rule& rule);
 
     AlertTools m_tools;
     changes::ChangeFlow* m_flow;
@@ -58,7 +57,7 @@ private:
     shell::Action* m_recommended = nullptr;
     shell::Action* m_edit = nullptr;
     shell::Action* m_remove = nullptr;
-    shell::Action* m_silence = nullptr;
+    shell::Action* m_mute = nullptr;
     shell::Action* m_webhook = nullptr;
     changes::ListState m_listState;
 };

@@ -31,7 +31,7 @@ QList<shell::PageSpec> pageSpecs(models::workbench::Services& services, const Op
                         [count](const QString& cluster, const QString&) { return count(cluster); }},
              .needsConnection = false,
              .countWarns = true,
-             .keywords = u"alarm notify threshold webhook"_s}};
+             .keywords = u"alarm notify threshold webhook mute silence"_s}};
 }
 
 } // namespace ui::alerts

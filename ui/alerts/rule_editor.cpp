@@ -1,132 +1,80 @@
 #include "ui/alerts/rule_editor.h"
 
 #include "models/alerts/alert_changes.h"
+#include "models/base/format.h"
 #include "models/base/moment.h"
 #include "models/base/names.h"
 #include "models/base/typed_words.h"
 #include "models/session/cluster_session.h"
 #include "ui/widgets/label.h"
 
+#include <QCompleter>
 #include <QFormLayout>
+#include <QLabel>
+#include <QStringListModel>
 
 namespace ui::alerts {
 
 using namespace models::alerts;
-
-namespace {
-
-QString explanationOf(Kind kind) {
-    switch (kind) {
-    case Kind::Unreachable:
-        return RuleEditor::tr("Fires when no broker responds, or when the login fails.");
-    case Kind::BrokersDown:
-        return RuleEditor::tr("Fires when more than this many brokers are down or do not answer.");
-    case Kind::Quorum:
-        return RuleEditor::tr("Fires when the controllers have no leader, so that the cluster cannot recover from a "
-                              "failure or accept changes.");
-    case Kind::UnderMinIsr:
-        return RuleEditor::tr("Fires when more than this many partitions have fewer in-sync replicas than "
-                              "min.insync.replicas. They refuse writes with acks=all.");
-    case Kind::Stalled:
-        return RuleEditor::tr(
-            "Fires when a group's consumers run or keep restarting, but get no further in a partition "
-            "with unread messages.");
-    case Kind::Stopped:
-        return RuleEditor::tr("Fires when a group has unread messages in a partition that no member reads.");
-    case Kind::Expired:
-        return RuleEditor::tr("Fires when retention deletes messages that a group has not read.");
-    case Kind::Silent:
-        return RuleEditor::tr("Fires when a topic that was steadily busy gets no messages for much longer than usual.");
-    case Kind::Offline:
-        return RuleEditor::tr("Fires when more than this many partitions have no leader.");
-    case Kind::UnderReplicated:
-        return RuleEditor::tr("Fires when more than this many partitions have a replica that is not in sync. Replicas "
-                              "that a reassignment is adding do not count.");
-    case Kind::Disk:
-        return RuleEditor::tr("Fires when the disk of any log directory is fuller than this percentage.");
-    case Kind::Certificate:
-        return RuleEditor::tr(
-            "Fires when a broker's certificate, or your client certificate, has fewer than this many days left.");
-    case Kind::FailedTasks:
-        return RuleEditor::tr("Fires when more than this many tasks have failed in the connection's Connect clusters.");
-    case Kind::Backup:
-        return RuleEditor::tr(
-            "Fires when a place that this computer backs up to has had no backup for this many hours.");
-    case Kind::Lag:
-        break;
-    }
-    return RuleEditor::tr(
-        "Fires when a group has more than this many unread messages. With a duration such as 5 min, it fires when the "
-        "first unread message is older than that.");
-}
-
-/// In the order of RuleEditor::Scope.
-QStringList scopeTextsOf(Kind kind) {
-    if (watchesTopics(kind))
-        return {RuleEditor::tr("one topic"), RuleEditor::tr("all topics"),
-                RuleEditor::tr("topics that match a pattern")};
-    return {RuleEditor::tr("one group"), RuleEditor::tr("all groups"), RuleEditor::tr("groups that match a pattern")};
-}
-
-} // namespace
+using models::problems::Problem;
+using models::problems::Subject;
 
 RuleEditor::RuleEditor(const Monitor& monitor, changes::ChangeFlow& flow, const std::optional<Rule>& existing,
                        QWidget* near)
     : Dialog(existing ? tr("Edit alert rule") : tr("Add alert rule"),
-             tr("Samsa notifies you when the alert fires, and again when it resolves."), near)
+             tr("Samsa notifies you when the problem has lasted, and again when it ends."), near)
     , m_takenIds(existing ? QStringList() : monitor.rules().keys())
+    , m_names(new QStringListModel(this))
     , m_form(widgets::formLayout())
     , m_kind(new QComboBox(this))
-    , m_scope(new QComboBox(this))
-    , m_group(new widgets::ChoiceBox(this))
-    , m_topic(new widgets::ChoiceBox(this))
     , m_pattern(new QLineEdit(this))
-    , m_threshold(new QLineEdit(this))
+    , m_limit(new QLineEdit(this))
     , m_duration(new QLineEdit(this))
     , m_note(new widgets::PlainLabel({}, this, theme::Face::Small, theme::Ink::Secondary)) {
-    for (const auto each : kKinds)
-        if (existing ? each == existing->kind : !m_takenIds.contains(nameOf(each)))
-            m_kind->addItem(titleOf(each), static_cast<int>(each));
-    if (const auto& snapshot = monitor.clusterSession().groups())
+    const auto& session = monitor.clusterSession();
+    for (const auto& spec : models::problems::allKinds()) {
+        const bool isOffered =
+            !m_takenIds.contains(nameOf(spec.kind)) && (session.config().local || !spec.isOfLocalClusters);
+        if (existing ? spec.kind == existing->kind : isOffered)
+            m_kind->addItem(spec.title.text(), static_cast<int>(spec.kind));
+    }
+    if (const auto& snapshot = session.groups())
         for (const auto& group : snapshot->groups)
             m_groupNames.append(group.id);
-    if (const auto& snapshot = monitor.clusterSession().topics())
+    if (const auto& snapshot = session.topics())
         for (const auto& topic : snapshot->topics)
             if (!topic.internal)
                 m_topicNames.append(topic.name);
-    m_scope->addItems(scopeTextsOf(kind()));
-    m_scope->setCurrentIndex(!existing || existing->pattern == u"*" ? AllNames
-                             : existing->isPattern()                ? MatchingNames
-                                                                    : OneName);
-    m_pattern->setText(existing ? existing->pattern : QString());
-    m_pattern->setPlaceholderText(QStringLiteral("billing-*"));
-    m_group->setChoices(existing ? QStringList{existing->group} : m_groupNames);
-    m_group->setCurrentIndex(0);
-    m_topic->setChoices(existing ? QStringList{existing->topic} : m_topicNames);
-    m_topic->setCurrentIndex(0);
     m_kind->setEnabled(!existing);
-    m_scope->setEnabled(!existing);
-    m_group->setEnabled(!existing);
-    m_topic->setEnabled(!existing);
     m_pattern->setEnabled(!existing);
-    widgets::setMono(m_pattern);
-    widgets::setMono(m_threshold);
-    widgets::setMono(m_duration);
+    makeFields();
+    makeChoices(flow, existing);
+    fill(existing.value_or(chosen()));
+    connect(m_kind, &QComboBox::currentIndexChanged, this, [this] { fill(chosen()); });
+    for (const auto* field : {m_pattern, m_limit, m_duration})
+        connect(field, &QLineEdit::textChanged, this, &RuleEditor::check);
+}
+
+void RuleEditor::makeFields() {
+    auto* completer = new QCompleter(m_names, this);
+    completer->setFilterMode(Qt::MatchContains);
+    m_pattern->setCompleter(completer);
+    for (auto* field : {m_pattern, m_limit, m_duration})
+        widgets::setMono(field);
     const auto addRow = [this](const QString& label, QWidget* field) {
         field->setAccessibleName(label);
         m_form->addRow(label, field);
     };
-    addRow(tr("Alert"), m_kind);
-    addRow(tr("Applies to"), m_scope);
-    addRow(tr("Group"), m_group);
-    addRow(tr("Topic"), m_topic);
-    addRow(tr("Pattern"), m_pattern);
-    addRow(tr("Limit"), m_threshold);
+    addRow(tr("Problem"), m_kind);
+    addRow(tr("Group"), m_pattern);
+    addRow(tr("Limit"), m_limit);
     addRow(tr("For at least"), m_duration);
     body()->addLayout(m_form);
     m_note->setWordWrap(true);
     body()->addWidget(m_note);
+}
 
+void RuleEditor::makeChoices(changes::ChangeFlow& flow, const std::optional<Rule>& existing) {
     connect(&flow, &QObject::destroyed, this, &Dialog::dismiss);
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
     if (existing)
@@ -140,71 +88,53 @@ RuleEditor::RuleEditor(const Monitor& monitor, changes::ChangeFlow& flow, const 
             dismiss();
         }
     });
-    fill(existing.value_or(defaultRule(kind())));
-    connect(m_kind, &QComboBox::currentIndexChanged, this, [this] { fill(defaultRule(kind())); });
-    connect(m_scope, &QComboBox::currentIndexChanged, this, &RuleEditor::check);
-    connect(m_pattern, &QLineEdit::textChanged, this, &RuleEditor::check);
-    connect(m_group, &QComboBox::currentIndexChanged, this, &RuleEditor::check);
-    connect(m_topic, &QComboBox::currentIndexChanged, this, &RuleEditor::check);
-    connect(m_threshold, &QLineEdit::textChanged, this, &RuleEditor::check);
-    connect(m_duration, &QLineEdit::textChanged, this, &RuleEditor::check);
 }
 
-Kind RuleEditor::kind() const {
-    return static_cast<Kind>(m_kind->currentData().toInt());
-}
-
-const QStringList& RuleEditor::names() const {
-    return watchesTopics(kind()) ? m_topicNames : m_groupNames;
+Rule RuleEditor::chosen() const {
+    return defaultRule(static_cast<Problem::Kind>(m_kind->currentData().toInt()));
 }
 
 void RuleEditor::fill(const Rule& rule) {
-    const QStringList scopeTexts = scopeTextsOf(rule.kind);
-    for (int scope = 0; scope < scopeTexts.size(); ++scope)
-        m_scope->setItemText(scope, scopeTexts[scope]);
-    m_form->setRowVisible(m_scope, hasSubject(rule.kind));
-    m_form->setRowVisible(m_threshold, hasLimit(rule.kind));
-    m_threshold->setText(models::localDuration(typedThreshold(rule)));
+    const bool isOfGroups = rule.spec().subject == Subject::Group;
+    m_names->setStringList(isOfGroups ? m_groupNames : m_topicNames);
+    m_pattern->setAccessibleName(isOfGroups ? tr("Group") : tr("Topic"));
+    qobject_cast<QLabel*>(m_form->labelForField(m_pattern))->setText(m_pattern->accessibleName());
+    m_form->setRowVisible(m_pattern, rule.spec().takesPattern());
+    m_form->setRowVisible(m_limit, rule.spec().hasLimit());
+    m_pattern->setText(rule.pattern);
+    m_limit->setText(models::localDuration(typedLimit(rule)));
     m_duration->setText(models::localDuration(typedDuration(rule.forMs)));
     check();
 }
 
 models::Result<Rule> RuleEditor::wanted() const {
-    auto rule = TRY(withThreshold(defaultRule(kind()), m_threshold->text()));
+    auto rule = TRY(withLimit(chosen(), m_limit->text()));
     rule.forMs = TRY(models::parseDuration(m_duration->text()));
-    if (!hasSubject(rule.kind))
+    if (!rule.spec().takesPattern())
         return rule;
-    if (m_scope->currentIndex() != OneName) {
-        rule.pattern = m_scope->currentIndex() == AllNames ? QStringLiteral("*") : m_pattern->text().trimmed();
-        if (rule.pattern.isEmpty())
-            return models::fail(models::ErrorCode::Invalid, {}, tr("Enter a pattern. * matches any text."));
-        return rule;
-    }
-    const bool ofTopics = watchesTopics(rule.kind);
-    const QString subject = (ofTopics ? m_topic : m_group)->currentText();
-    if (subject.isEmpty())
-        return models::fail(models::ErrorCode::NotFound, {},
-                            ofTopics ? tr("Samsa has not seen any topic on this cluster.")
-                                     : tr("Samsa has not seen any consumer group on this cluster."));
-    return rule.withSubject(subject);
+    rule.pattern = m_pattern->isEnabled() ? m_pattern->text().trimmed() : m_pattern->text();
+    if (rule.pattern.isEmpty())
+        return models::fail(models::ErrorCode::Invalid, {}, tr("Enter a name, in which * matches any text."));
+    return rule;
 }
 
 QString RuleEditor::noteFor(const Rule& rule) const {
-    if (!rule.isPattern())
-        return explanationOf(rule.kind);
-    QStringList matching = names();
-    matching.removeIf([&rule](const QString& name) { return !models::matchesGlob(rule.pattern, name, true); });
-    const QString count =
-        watchesTopics(rule.kind)
-            ? tr("Each topic has its own alert, and new topics are included. Topics that match now: %1 of %2.")
-            : tr("Each group has its own alert, and new groups are included. Groups that match now: %1 of %2.");
-    return explanationOf(rule.kind) + u' ' + count.arg(matching.size()).arg(names().size());
+    QStringList sentences;
+    if (const QString limit = limitText(rule); !limit.isEmpty())
+        sentences.append(tr("The alert fires at %1.").arg(limit));
+    if (rule.spec().takesPattern()) {
+        const QStringList names = m_names->stringList();
+        const auto matching = std::ranges::count_if(
+            names, [&rule](const QString& name) { return models::matchesGlob(rule.pattern, name, true); });
+        const QString text = rule.spec().subject == Subject::Group
+                                 ? tr("In a name, * matches any text. This matches %1 of %2 groups now.")
+                                 : tr("In a name, * matches any text. This matches %1 of %2 topics now.");
+        sentences.append(text.arg(models::format::count(matching), models::format::count(names.size())));
+    }
+    return sentences.join(u' ');
 }
 
 void RuleEditor::check() {
-    m_form->setRowVisible(m_group, watchesGroups(kind()) && m_scope->currentIndex() == OneName);
-    m_form->setRowVisible(m_topic, watchesTopics(kind()) && m_scope->currentIndex() == OneName);
-    m_form->setRowVisible(m_pattern, hasSubject(kind()) && m_scope->currentIndex() == MatchingNames);
     const auto rule = wanted();
     m_save->setEnabled(rule.has_value());
     m_save->setText(rule && m_takenIds.contains(rule->id()) ? tr("Replace rule") : tr("Save rule"));
@@ -213,7 +143,7 @@ void RuleEditor::check() {
     const auto mark = [](QWidget* field, bool valid) {
         widgets::setFieldState(field, valid ? widgets::FieldState::Neutral : widgets::FieldState::Invalid);
     };
-    mark(m_threshold, withThreshold(defaultRule(kind()), m_threshold->text()).has_value());
+    mark(m_limit, withLimit(chosen(), m_limit->text()).has_value());
     mark(m_duration, models::parseDuration(m_duration->text()).has_value());
 }
 

@@ -4,11 +4,9 @@
 #include "models/base/format.h"
 #include "models/base/moment.h"
 #include "models/base/typed_words.h"
-#include "models/groups/alert_service.h"
 #include "models/topics/typed_number.h"
 #include "ui/widgets/fields.h"
 #include "ui/widgets/label.h"
-#include "ui/widgets/many.h"
 
 #include <QComboBox>
 #include <QFormLayout>
@@ -17,28 +15,38 @@
 
 namespace ui::groups {
 
-using models::groups::LagRule;
-using Measure = LagRule::Measure;
+using models::alerts::Rule;
+using models::problems::Unit;
 namespace format = models::format;
 
-AlertDialog::AlertDialog(const models::groups::AlertService* alerts, changes::ChangeFlow& flow, const QString& group,
+namespace {
+
+Rule defaultLagRule(const QString& group) {
+    return models::alerts::defaultRule(models::problems::Problem::Kind::Lag, group);
+}
+
+} // namespace
+
+const models::alerts::WatchedRule* lagRuleOf(const models::alerts::Monitor& alerts, const QString& group) {
+    const auto found = alerts.rules().constFind(defaultLagRule(group).id());
+    return found == alerts.rules().cend() ? nullptr : &*found;
+}
+
+AlertDialog::AlertDialog(const models::alerts::Monitor* alerts, changes::ChangeFlow& flow, const QString& group,
                          const QString& now, QWidget* near)
     : Dialog(tr("Lag alert"),
-             tr("Samsa notifies you when %1 falls behind, and again when it has caught up. Samsa must be running and "
-                "connected to the cluster.")
-                 .arg(group),
-             near)
+             tr("Samsa notifies you when %1 falls behind, and again when it has caught up.").arg(group), near)
     , m_group(group) {
-    const auto* known = alerts->find(group);
-    const LagRule rule = known != nullptr ? known->rule() : LagRule{group, Measure::Messages, 10'000, 60'000};
+    const auto* known = lagRuleOf(*alerts, group);
+    const Rule rule = known != nullptr ? known->rule : defaultLagRule(group);
     auto* form = widgets::formLayout();
     m_measure = new QComboBox(this);
     m_measure->setAccessibleName(tr("Based on"));
-    m_measure->addItem(tr("unread messages"), static_cast<int>(Measure::Messages));
-    m_measure->addItem(tr("age of the oldest unread message"), static_cast<int>(Measure::Seconds));
-    m_measure->setCurrentIndex(rule.measure == Measure::Seconds ? 1 : 0);
+    m_measure->addItem(tr("unread messages"), static_cast<int>(Unit::Messages));
+    m_measure->addItem(tr("age of the oldest unread message"), static_cast<int>(Unit::Seconds));
+    m_measure->setCurrentIndex(rule.unit == Unit::Seconds ? 1 : 0);
     form->addRow(tr("Based on"), m_measure);
-    m_threshold = new QLineEdit(models::localDuration(models::alerts::typedThreshold(rule)), this);
+    m_threshold = new QLineEdit(models::localDuration(models::alerts::typedLimit(rule)), this);
     m_threshold->setAccessibleName(tr("More than"));
     widgets::setMono(m_threshold);
     form->addRow(tr("More than"), m_threshold);
@@ -75,16 +83,17 @@ AlertDialog::AlertDialog(const models::groups::AlertService* alerts, changes::Ch
     check();
 }
 
-models::Result<LagRule> AlertDialog::wanted() const {
-    LagRule rule{m_group, static_cast<Measure>(m_measure->currentData().toInt()), 0, 0};
+models::Result<Rule> AlertDialog::wanted() const {
+    Rule rule = defaultLagRule(m_group);
+    rule.unit = static_cast<Unit>(m_measure->currentData().toInt());
     const QString text = m_threshold->text().trimmed();
-    if (rule.measure == Measure::Seconds) {
+    if (rule.unit == Unit::Seconds) {
         const auto length = TRY(models::parseDuration(text));
-        rule.threshold = length / 1000;
+        rule.limit = length / 1000;
     } else {
         const auto number = models::topics::typedNumber(text, QLocale());
-        rule.threshold = number ? number->times(1).value_or(-1) : -1;
-        if (rule.threshold < 0)
+        rule.limit = number ? number->times(1).value_or(-1) : -1;
+        if (rule.limit < 0)
             return models::fail(models::ErrorCode::Invalid, text, tr("Enter a number of messages, 0 or more."));
     }
     const auto length = TRY(models::parseDuration(m_length->text()));
@@ -98,19 +107,7 @@ void AlertDialog::check() {
     if (!wish) {
         m_validationLabel->setText(wish.error().why);
     } else {
-        const QString limit =
-            wish->measure == Measure::Seconds
-                ? format::duration(wish->threshold * 1000)
-                : tr("%1 message(s)", nullptr, widgets::many(wish->threshold)).arg(format::count(wish->threshold));
-        const QString calm = wish->measure == Measure::Seconds
-                                 ? format::duration(wish->threshold * 800)
-                                 : tr("%1 message(s)", nullptr, widgets::many(wish->threshold * 4 / 5))
-                                       .arg(format::count(wish->threshold * 4 / 5));
-        const QString when = wish->forMs > 0 ? tr("Notifies you when the lag has been more than %1 for %2.")
-                                                   .arg(limit, format::duration(wish->forMs))
-                                             : tr("Notifies you as soon as the lag is more than %1.").arg(limit);
-        m_validationLabel->setText(when + u' ' +
-                                   tr("The group has caught up when the lag stays at or below %1.").arg(calm));
+        m_validationLabel->setText(tr("The alert fires at a lag of %1.").arg(conditionOf(*wish)));
     }
     const bool lengthBad = !models::parseDuration(m_length->text());
     widgets::setFieldState(m_length, lengthBad ? widgets::FieldState::Invalid : widgets::FieldState::Neutral);

@@ -1,8 +1,7 @@
 #pragma once
 // Sets a group's lag alert from the group's own page.
 
-#include "models/base/error.h"
-#include "models/groups/alert_service.h"
+#include "models/alerts/monitor.h"
 #include "ui/changes/change_flow.h"
 #include "ui/widgets/dialog.h"
 
@@ -15,15 +14,18 @@ class PlainLabel;
 
 namespace ui::groups {
 
+/// The rule on the lag of this very group, or null.
+const models::alerts::WatchedRule* lagRuleOf(const models::alerts::Monitor& alerts, const QString& group);
+
 class AlertDialog : public widgets::Dialog {
     Q_OBJECT
 public:
-    /// `now`: how it stands, in words, for the foot.
-    AlertDialog(const models::groups::AlertService* alerts, changes::ChangeFlow& flow, const QString& group,
+    /// `now` is a sentence for the footer, which says how far behind the group is.
+    AlertDialog(const models::alerts::Monitor* alerts, changes::ChangeFlow& flow, const QString& group,
                 const QString& now, QWidget* near);
 
 private:
-    [[nodiscard]] models::Result<models::groups::LagRule> wanted() const;
+    [[nodiscard]] models::Result<models::alerts::Rule> wanted() const;
     void check();
     QString m_group;
     QLineEdit* m_threshold;

@@ -1,12 +1,12 @@
 #include "ui/groups/groups_page.h"
 
 #include "models/base/format.h"
-#include "models/groups/alert_service.h"
 #include "models/groups/group_table_model.h"
 #include "models/session/cluster_session.h"
 #include "ui/changes/change_flow.h"
 #include "ui/charts/chart_commands.h"
 #include "ui/charts/period_choice.h"
+#include "ui/groups/alert_dialog.h"
 #include "ui/groups/group_view.h"
 #include "ui/shell/unreachable.h"
 #include "ui/widgets/card.h"
@@ -28,7 +28,7 @@ using models::groups::GroupTableModel;
 namespace format = models::format;
 
 GroupsPage::GroupsPage(shell::PageContext& context, models::session::ClusterSession* session,
-                       models::changes::ChangeService* changes, models::groups::AlertService* alerts,
+                       models::changes::ChangeService* changes, models::alerts::Monitor* alerts,
                        models::masking::ClusterMasks* masks, QWidget* parent)
     : Page(context, parent)
     , m_session(session)
@@ -56,8 +56,8 @@ GroupsPage::GroupsPage(shell::PageContext& context, models::session::ClusterSess
     connect(session, &models::session::ClusterSession::stateChanged, this, follow);
     connect(m_group, &GroupView::pastChanged, this, follow);
     connect(m_group, &GroupView::periodChosen, this, &GroupsPage::locationChanged);
-    connect(alerts, &models::groups::AlertService::changed, this, [this] { refresh(); });
-    connect(alerts, &models::groups::AlertService::failed, this, [this](const models::Error& error) {
+    connect(alerts, &models::alerts::Monitor::changed, this, [this] { refresh(); });
+    connect(alerts, &models::alerts::Monitor::failed, this, [this](const models::Error& error) {
         this->context().notify({tr("Could not save the lag alert: %1").arg(error.why), theme::Tone::Bad});
     });
     connect(session, &models::session::ClusterSession::readOnlyChanged, this, follow);
@@ -153,16 +153,15 @@ QWidget* GroupsPage::makeList() {
 }
 
 shell::Pill GroupsPage::alertPill() const {
-    const auto* alert = m_alerts->find(m_place.name);
-    if (alert == nullptr)
+    const auto* watched = lagRuleOf(*m_alerts, m_place.name);
+    if (watched == nullptr)
         return {};
-    const auto& rule = alert->rule();
-    const QString limit = rule.measure == models::groups::LagRule::Measure::Seconds ? format::duration(rule.threshold * 1000) : format::countShort(static_cast<double>(rule.threshold));
-    const QString whole =
-        rule.forMs > 0
-            ? tr("Notifies you when the lag has been more than %1 for %2.").arg(limit, format::duration(rule.forMs))
-            : tr("Notifies you as soon as the lag is more than %1.").arg(limit);
-    if (alert->state() == models::groups::LagAlert::State::Firing)
+    const auto& rule = watched->rule;
+    const QString limit = rule.unit == models::problems::Unit::Seconds
+                              ? format::duration(rule.limit * 1000)
+                              : format::countShort(static_cast<double>(rule.limit));
+    const QString whole = tr("The alert fires at a lag of %1.").arg(conditionOf(rule));
+    if (watched->status() == models::alerts::Status::Firing)
         return {tr("lag above alert of %1").arg(limit), theme::Tone::Bad, whole};
     return {tr("alert at %1").arg(limit), theme::Tone::Neutral, whole};
 }

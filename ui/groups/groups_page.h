@@ -6,6 +6,9 @@
 
 class QStackedWidget;
 
+namespace models::alerts {
+class Monitor;
+}
 namespace models::changes {
 class ChangeService;
 }
@@ -17,7 +20,6 @@ class ClusterSession;
 struct Group;
 }
 namespace models::groups {
-class AlertService;
 class GroupTableModel;
 } // namespace models::groups
 namespace ui::changes {
@@ -37,7 +39,7 @@ class GroupsPage : public shell::Page {
     Q_OBJECT
 public:
     GroupsPage(shell::PageContext& context, models::session::ClusterSession* session,
-               models::changes::ChangeService* changes, models::groups::AlertService* alerts,
+               models::changes::ChangeService* changes, models::alerts::Monitor* alerts,
                models::masking::ClusterMasks* masks, QWidget* parent = nullptr);
 
     void open(const shell::Location& place) override;
@@ -65,7 +67,7 @@ private:
 
     models::session::ClusterSession* m_session;
     models::changes::ChangeService* m_changes;
-    const models::groups::AlertService* m_alerts;
+    const models::alerts::Monitor* m_alerts;
     changes::ChangeFlow* m_flow;
     models::groups::GroupTableModel* m_model;
     GroupView* m_group = nullptr;

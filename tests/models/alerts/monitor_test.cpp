@@ -1,8 +1,11 @@
-// A cluster's rules over time: durations, silences, gaps and restarts.
+// A cluster's rules over time: durations, muting, restarts, hand-overs, and what is stored.
 #include "models/alerts/alert_changes.h"
 #include "models/alerts/saved_webhook.h"
+#include "models/problems/problem_log.h"
 #include "models/secrets/secret_client.h"
 #include "models/session/cluster_view.h"
+#include "models/watch/check_results.h"
+#include "models/watch/watcher.h"
 #include "tests/support/operation_rig.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
@@ -25,12 +28,14 @@ void registerOperations(operations::Registry& registry);
 
 class MonitorTest : public QObject {
     Q_OBJECT
+    using Kind = problems::Problem::Kind;
     static constexpr int kWaitMs = 60'000;
     std::unique_ptr<QTemporaryDir> m_dir;
     std::shared_ptr<store::Database> m_database;
     std::unique_ptr<session::ClusterSession> m_session;
     std::unique_ptr<secrets::SecretService> m_secrets;
     std::unique_ptr<Monitor> m_monitor;
+    watch::Watcher* m_watcher = nullptr;
     SavedWebhook* m_webhook = nullptr;
     qint64 m_nowMs = 1'800'000'000'000;
     QStringList m_reported;
@@ -40,14 +45,42 @@ class MonitorTest : public QObject {
         m_secrets = std::make_unique<secrets::SecretService>(nullptr, m_dir->filePath(u"vault"_s), nullptr,
                                                              secrets::KdfCost{14});
         m_monitor = std::make_unique<Monitor>(m_session.get(), m_database);
-        m_monitor->setClock([this] { return m_nowMs; });
+        connect(m_watcher, &watch::Watcher::judged, m_monitor.get(), &Monitor::evaluate);
         m_webhook = new SavedWebhook(*m_monitor, *m_secrets);
         connect(m_monitor.get(), &Monitor::failed, this, [](const Error& error) { QFAIL(qPrintable(error.why)); });
-        connect(m_monitor.get(), &Monitor::reported, this, [this](const Event& event) {
-            m_reported.append((event.delivery == Delivery::Silenced ? u"(%1)"_s : u"%1"_s).arg(nameOf(event.status)));
-        });
+        connect(m_monitor.get(), &Monitor::reported, this,
+                [this](const Event& event) { m_reported.append(nameOf(event.status)); });
         QTRY_VERIFY_WITH_TIMEOUT(m_monitor->isLoaded(), kWaitMs);
     }
+    /// Forgets all records of problems, as a process does that has no history.db.
+    void makeSession() {
+        m_monitor.reset();
+        m_session = std::make_unique<session::ClusterSession>(session::SessionConfig{u"c-1"_s, u"payments"_s, {}});
+        SessionFiller::setState(*m_session, SessionState::Connected);
+        m_watcher = new watch::Watcher(
+            m_session.get(), {.clock = [this] { return m_nowMs; }, .checks = [] { return watch::CheckResults(); }});
+    }
+    static bool reload(Monitor& monitor) {
+        QSignalSpy reloaded(&monitor.alertStore(), &AlertStore::reloaded);
+        monitor.alertStore().reload();
+        return reloaded.wait(kWaitMs);
+    }
+    /// Opens a database that had this version of the schema when `rows` were added.
+    void upgradeFrom(int version, const QList<const char*>& rows) {
+        const QString path = m_dir->filePath(u"old.db"_s);
+        auto schema = store::migrations();
+        schema.removeIf([version](const store::Migration& step) { return step.version > version; });
+        const auto insert = [&rows](store::Connection& connection) -> Result<void> {
+            for (const char* sql : rows)
+                TRY(connection.execute(sql));
+            return {};
+        };
+        const auto inserted = store::Database::open(path, schema).value()->run<void>(insert).result();
+        QVERIFY2(inserted, qPrintable(inserted.error().why));
+        m_database = store::Database::open(path).value();
+        restart();
+    }
+    [[nodiscard]] Rule ruleOf(const QString& id) const { return m_monitor->rules().value(id).rule; }
     void saveWebhook(const Webhook& webhook, secrets::SecretStorage storage) {
         tests::OperationRig rig;
         rig.provide(m_database);
@@ -76,11 +109,11 @@ class MonitorTest : public QObject {
         view.evidence().update(m_nowMs, m_nowMs);
         SessionFiller::show(*m_session, view.brokers(0), view.topics(0), {}, m_nowMs);
     }
-    /// What has been reported by then, with silenced events in brackets.
+    /// Lets the time pass, and returns what was reported.
     QString after(int seconds) {
         for (int i = 0; i < seconds; ++i) {
             m_nowMs += 1000;
-            m_monitor->evaluate();
+            m_watcher->judge();
         }
         return std::exchange(m_reported, {}).join(u' ');
     }
@@ -89,8 +122,7 @@ private slots:
     void init() {
         m_dir = std::make_unique<QTemporaryDir>();
         m_database = store::Database::open(m_dir->filePath(u"samsa.db"_s)).value();
-        m_session = std::make_unique<session::ClusterSession>(session::SessionConfig{u"c-1"_s, u"payments"_s, {}});
-        SessionFiller::setState(*m_session, SessionState::Connected);
+        makeSession();
         restart();
     }
     void cleanup() {
@@ -100,15 +132,22 @@ private slots:
     }
 
     void aSecondBrokerDownIsReportedToo() {
-        m_monitor->set(defaultRule(Kind::BrokersDown));
+        m_monitor->set(defaultRule(Kind::BrokerDown));
         show({1, 2});
         QCOMPARE(after(59), u"");
         QCOMPARE(after(600), u"firing");
         show({1});
         QCOMPARE(after(600), u"firing");
-        QCOMPARE(m_monitor->history().events().first().text, u"Brokers 2, 3 are down");
+        QCOMPARE(m_monitor->history().events().first().subject, u"2");
         show({1, 2, 3});
-        QCOMPARE(after(30), u"resolved");
+        const qint64 endMs = m_nowMs;
+        QCOMPARE(after(60), u"resolved resolved");
+        const auto record = *m_session->problems()->findEnded(Kind::BrokerDown, u"2"_s);
+        const Event event = m_monitor->history().events().first();
+        QCOMPARE(event.problem, record);
+        QCOMPARE(QDateTime::fromString(toJson(event)[u"problem"][u"end"].toString(), Qt::ISODateWithMs),
+                 QDateTime::fromMSecsSinceEpoch(endMs));
+        QVERIFY(payloadOf(event, PayloadFormat::Slack).contains("It ended at"));
     }
 
     void aReassignmentIsNotDamage() {
@@ -124,7 +163,7 @@ private slots:
     }
 
     void nothingIsFineWhileTheClusterIsUnreachable() {
-        for (const auto kind : {Kind::Unreachable, Kind::BrokersDown, Kind::Offline})
+        for (const auto kind : {Kind::Unreachable, Kind::BrokerDown, Kind::Offline})
             m_monitor->set(defaultRule(kind));
         show({1, 2});
         QCOMPARE(after(60), u"firing");
@@ -133,71 +172,193 @@ private slots:
         QCOMPARE(after(600), u"firing");
         QCOMPARE(m_monitor->count(Status::Ok), 0);
         SessionFiller::setState(*m_session, SessionState::Connected);
-        QCOMPARE(after(30), u"resolved resolved");
+        QCOMPARE(after(60), u"resolved resolved");
     }
 
     void aRuleThatCannotBeCheckedSaysSoOnce() {
         show({1, 2, 3});
-        m_monitor->set({u"misspelled"_s});
+        m_monitor->set(defaultRule(Kind::Stalled, u"misspelled"_s));
         QCOMPARE(after(299), u"");
         QCOMPARE(after(900), u"unknown");
+        restart();
+        QCOMPARE(after(900), u"");
     }
 
-    void aSilenceDefersWhatIsStillTrueAfterIt() {
-        const auto rule = defaultRule(Kind::BrokersDown);
-        m_monitor->set(rule);
-        m_monitor->silence(rule.id(), m_nowMs + 100'000);
+    void aMutedBrokerDoesNotAlert() {
+        m_monitor->set(defaultRule(Kind::BrokerDown));
         show({1, 2});
-        QCOMPARE(after(60), u"(firing)");
-        show({1, 2, 3});
-        QCOMPARE(after(600), u"(resolved)");
+        QCOMPARE(after(5), u"");
+        m_session->problems()->mute({m_session->problems()->find(Kind::BrokerDown, u"3"_s)->id}, m_nowMs + 600'000);
+        QCOMPARE(after(599), u"");
+        QCOMPARE(m_monitor->count(Status::Muted), 1);
+        QCOMPARE(after(1), u"firing");
+    }
 
-        m_monitor->silence(rule.id(), m_nowMs + 100'000);
+    void mutingAheadOfTimeDefersWhatIsStillTrueAfterwards() {
+        auto rule = defaultRule(Kind::BrokerDown);
+        const auto muteFor = [&](qint64 seconds) {
+            rule.mutedUntilMs = m_nowMs + seconds * 1000;
+            m_monitor->set(rule);
+        };
+        muteFor(100);
         show({1, 2});
-        QCOMPARE(after(60), u"(firing)");
+        QCOMPARE(after(90), u"");
+        QVERIFY(m_session->problems()->find(Kind::BrokerDown, u"3"_s)->isMuted(m_nowMs));
+        show({1, 2, 3});
+        QCOMPARE(after(600), u"");
+
+        muteFor(100);
+        show({1, 2});
+        QCOMPARE(after(60), u"");
         restart();
         QCOMPARE(after(39), u"");
         QCOMPARE(after(600), u"firing");
 
-        m_monitor->silence(rule.id(), m_nowMs + 100'000);
+        muteFor(1000); // Whoever heard of the problem also hears of its end.
         show({1, 2, 3});
-        QCOMPARE(after(600), u"(resolved) resolved");
+        QCOMPARE(after(600), u"resolved");
+    }
+
+    void aHandOverAnnouncesNothingTwiceAndLosesNoEnd() {
+        m_monitor->set(defaultRule(Kind::BrokerDown));
+        Monitor other(m_session.get(), m_database);
+        other.setInCharge(false);
+        connect(m_watcher, &watch::Watcher::judged, &other, &Monitor::evaluate);
+        connect(&other, &Monitor::reported, this,
+                [this](const Event& event) { m_reported.append(u"other:"_s + nameOf(event.status)); });
+        QTRY_VERIFY_WITH_TIMEOUT(other.isLoaded(), kWaitMs);
+        show({1, 2});
+        QCOMPARE(after(90), u"firing");
+        QCOMPARE(other.count(Status::Firing), 1);
+
+        m_monitor->setInCharge(false);
+        other.setInCharge(true);
+        QCOMPARE(after(90), u""); // It has yet to read what was announced.
+        QVERIFY(reload(other));
+        QCOMPARE(after(90), u"");
+
+        other.setInCharge(false);
+        show({1, 2, 3});
+        QCOMPARE(after(90), u"");
+        m_monitor->setInCharge(true);
+        QVERIFY(reload(*m_monitor));
+        QCOMPARE(after(90), u"resolved");
+        QVERIFY(reload(other));
+        QCOMPARE(other.history().events().size(), 2);
+    }
+
+    void anAlertOutlivesItsRecord() {
+        m_monitor->set(defaultRule(Kind::BrokerDown));
+        show({1});
+        QCOMPARE(after(90), u"firing firing");
+        makeSession();
+        restart();
+        QCOMPARE(after(90), u"");
+        show({1, 2});
+        QCOMPARE(after(90), u"resolved");
+        QVERIFY(m_monitor->history().events().first().problem->endedEarlier);
+        show({1, 2, 3});
+        QCOMPARE(after(90), u"resolved");
+    }
+
+    void theNextProcessPostsWhatWasNotDelivered() {
+        const tests::WebhookServer server;
+        m_monitor->webhookSender().setWebhook(Webhook());
+        m_monitor->set(defaultRule(Kind::BrokerDown));
+        show({1, 2});
+        QCOMPARE(after(90), u"firing");
+        const QJsonObject waiting = toJson(m_monitor->history().events().first());
+        restart();
+        m_monitor->webhookSender().setWebhook(Webhook{PayloadFormat::Json, server.url()});
+        QCOMPARE(after(1), u"");
+        QTRY_COMPARE_WITH_TIMEOUT(m_monitor->history().events().first().delivery, Delivery::Sent, kWaitMs);
+        QCOMPARE(server.posts(), QList{waiting});
     }
 
     void theNewestEventsSurviveARestart() {
-        QVERIFY(
-            m_database->run<void>([](store::Connection& c) { return c.execute("PRAGMA synchronous=OFF"); }).result());
+        QList<Event> added;
         for (int i = 0; i <= kHistoryEventsMax; ++i) {
-            auto event = makeEvent({}, {u"billing"_s}, Status::Firing, i, QString::number(i), m_nowMs);
-            event.delivery = Delivery::Queued;
-            m_monitor->history().add(event);
+            added.append(
+                makeEvent({}, defaultRule(Kind::Lag, u"billing"_s), Status::Firing, QString::number(i), m_nowMs));
+            added.last().delivery = Delivery::Queued;
         }
+        m_monitor->history().add(added, {});
         restart();
-        const auto events = m_monitor->history().events();
-        QCOMPARE(events.size(), kHistoryEventsMax);
-        QCOMPARE(events.last().text, u"1");
-        QCOMPARE(events.last().rule.id(), u"lag:billing");
-        QCOMPARE(events.last().delivery, Delivery::Failed);
+        QCOMPARE(m_monitor->history().events().size(), kHistoryEventsMax);
+        QCOMPARE(m_monitor->history().events().last(), added[1]);
     }
 
-    void lagAlertsOfAnOlderDatabaseAreMigrated() {
-        const QString path = m_dir->filePath(u"old.db"_s);
-        auto schema = store::migrations();
-        schema.removeIf([](const store::Migration& step) { return step.version > 6; });
-        const auto insert = [](store::Connection& c) {
-            return c.execute("INSERT INTO lag_alert VALUES('c-1', 'a', 'seconds', 42, 7000, NULL), "
-                             "('c-1', 'b', 'messages', 9, 0, 1234), ('c-2', 'c', 'messages', 1, 0, NULL)");
+    void aProductionConnectionHasTheRecommendedRulesUntilTheyAreRemoved() {
+        QVERIFY(m_monitor->rules().isEmpty());
+        const auto connectToProduction = [](store::Connection& connection) {
+            return connection.execute("INSERT INTO connection VALUES('c-1', 0, 'payments', '', '{}', '', 1, 0)");
         };
-        QVERIFY(store::Database::open(path, schema).value()->run<void>(insert).result());
-        m_database = store::Database::open(path).value();
+        QVERIFY(m_database->run<void>(connectToProduction).result() && reload(*m_monitor));
+        for (const auto& id : {u"brokers-down"_s, u"stalled:*"_s, u"stopped:*"_s, u"expired:*"_s, u"dead-letters:*"_s})
+            QVERIFY2(m_monitor->rules().contains(id), qPrintable(id));
+        QVERIFY(!m_monitor->rules().contains(u"certificate"_s));
+        const qsizetype count = m_monitor->rules().size();
+        m_monitor->removeRule(u"stopped:*"_s);
         restart();
-        const auto rules = m_monitor->rules().values();
-        QCOMPARE(rules.size(), 2);
-        QCOMPARE(rules[0].alert.rule(), (Rule{u"a"_s, Rule::Measure::Seconds, 42, 7000}));
-        QCOMPARE(rules[0].notified, Status::Ok);
-        QCOMPARE(rules[1].alert.rule(), (Rule{u"b"_s, Rule::Measure::Messages, 9, 0}));
-        QCOMPARE(rules[1].alert.sinceMs(), 1234);
-        QCOMPARE(rules[1].notified, Status::Firing);
+        QCOMPARE(m_monitor->rules().size(), count - 1);
+    }
+
+    void lagAlertsOfTheOldestDatabaseAreMigrated() {
+        upgradeFrom(6, {"INSERT INTO lag_alert VALUES('c-1', 'a', 'seconds', 42, 7000, NULL), "
+                        "('c-1', 'b', 'messages', 9, 0, 1234), ('c-2', 'c', 'messages', 1, 0, NULL)"});
+        QCOMPARE(m_monitor->rules().size(), 2);
+        QCOMPARE(ruleOf(u"lag:a"_s), (Rule{Kind::Lag, u"a"_s, problems::Unit::Seconds, 42, 7000}));
+        QCOMPARE(ruleOf(u"lag:b"_s), (Rule{Kind::Lag, u"b"_s, problems::Unit::Messages, 9, 0}));
+    }
+
+    void rulesSilencesAndHistoryAreMigrated() {
+        upgradeFrom(
+            16,
+            {"INSERT INTO connection VALUES('c-1', 0, 'payments', '', '{}', '', 1, 0)",
+             "INSERT INTO alert_rule VALUES('c-1', 'brokers-down', '', 'brokers', 0, 60000, 1234, 0, 0, ''), "
+             "('c-1', 'offline', '', 'partitions', 2, 0, NULL, 1900000000000, 3, ''), "
+             "('c-1', 'silent', 'orders', 'topics', 0, 300000, NULL, 0, 2, ''), "
+             "('c-1', 'lag', '', 'seconds', 42, 7000, NULL, 0, 3, 'etl-*'), "
+             "('c-1', 'lag', 'etl-a', 'seconds', 42, 7000, NULL, 0, 0, 'etl-*')",
+             "INSERT INTO alert_event VALUES(1, 'c-1', 'one', 5, 'lag', 'etl-a', 0, 'behind', 4, '', 'etl-*'), "
+             "(2, 'c-1', 'two', 6, 'silent', 'orders', 2, 'not listed', 1, '', '')",
+             "INSERT INTO alert_webhook VALUES('c-1', 1, 'vault', 0, 0)",
+             "INSERT INTO audit(started_ms, cluster_key, cluster_name, kind, target, before, after, command, outcome, "
+             "detail, actor, undo) VALUES(1, 'c-1', '', 'AlterAlertRules', '', '', '', '', 'done', '', '', "
+             "json_object('set', json_array(json_object('alert', 'disk', 'group', '', 'pattern', ''))))"});
+        QCOMPARE(ruleOf(u"lag:etl-*"_s), (Rule{Kind::Lag, u"etl-*"_s, problems::Unit::Seconds, 42, 7000}));
+        QCOMPARE(ruleOf(u"offline"_s), (Rule{Kind::Offline, {}, problems::Unit::Partitions, 2, 0, 1'900'000'000'000}));
+        QCOMPARE(ruleOf(u"silent:orders"_s), defaultRule(Kind::Silent, u"orders"_s));
+        QVERIFY(m_monitor->rules().contains(u"stalled:*"_s) && !m_monitor->rules().contains(u"disk"_s));
+        QVERIFY(!m_monitor->rules().contains(u"lag:etl-a"_s));
+        const auto old = m_monitor->history().events();
+        QCOMPARE(old.size(), 2);
+        QCOMPARE(old[0].alertKey(), u"silent:orders/orders");
+        QCOMPARE(old[0].delivery, Delivery::Muted);
+        QCOMPARE(old[1].alertKey(), u"lag:etl-*/etl-a");
+        QCOMPARE(old[1].text, u"behind");
+        QCOMPARE(m_monitor->webhookSender().webhook(), (Webhook{PayloadFormat::Slack, {}}));
+
+        // The brokers that were announced as down are not announced again, and their ends are.
+        const auto statusesOfBrokers = [this] {
+            QStringList statuses;
+            for (const Event& event : m_monitor->history().events())
+                if (event.rule.kind == Kind::BrokerDown)
+                    statuses.append(nameOf(event.status));
+            return statuses.join(u' ');
+        };
+        show({1});
+        after(90);
+        QCOMPARE(statusesOfBrokers(), u"");
+        show({1, 2, 3});
+        after(90);
+        QCOMPARE(statusesOfBrokers(), u"resolved resolved");
+    }
+
+    void anOlderEntryOfTheAuditLogStillNamesItsRule() {
+        const QJsonObject rule{{u"alert"_s, u"lag"_s},    {u"group"_s, u"billing"_s}, {u"pattern"_s, QString()},
+                               {u"unit"_s, u"seconds"_s}, {u"threshold"_s, 42},       {u"forMs"_s, 7000}};
+        QCOMPARE(ruleFromJson(rule).value(), (Rule{Kind::Lag, u"billing"_s, problems::Unit::Seconds, 42, 7000}));
     }
 
     void heartbeatsAreSentOnlyWhileWatchingAndNeverRetried() {
@@ -206,6 +367,7 @@ private slots:
         saveWebhook({PayloadFormat::Json, server.url(), {}, 60'000}, secrets::SecretStorage::Session);
         QTRY_VERIFY_WITH_TIMEOUT(sender.webhook().has_value(), kWaitMs);
         m_monitor->set(defaultRule(Kind::Unreachable));
+        m_watcher->judge();
         QCOMPARE(sender.queuedCount(), 1);
         QTRY_COMPARE_WITH_TIMEOUT(sender.queuedCount(), 0, kWaitMs);
         QCOMPARE(server.posts().size(), 1);
@@ -228,26 +390,24 @@ private slots:
         rig.locked = true;
         rig.provide(m_database);
         alerts::registerOperations(rig.registry);
-        const auto follow = [this] {
-            QSignalSpy reloaded(&m_monitor->alertStore(), &AlertStore::reloaded);
-            m_monitor->alertStore().reload();
-            return reloaded.wait(kWaitMs);
-        };
-        show({1});
+        const auto follow = [this] { return reload(*m_monitor); };
+        show({1, 2});
         QVERIFY(rig.run("alert set", {{"alert", "brokers-down"}, {"for", "5s"}}) && follow());
         QCOMPARE(after(5), u"firing");
         QVERIFY(follow()); // The monitor's own write has been made by then.
         QVERIFY(rig.plan("alert set", {{"alert", "brokers-down"}}).error().code == ErrorCode::NothingToDo);
         QCOMPARE(rig.plan("alert set", {{"alert", "lag"}}).error().what, u"--group");
 
-        QVERIFY(rig.run("alert silence", {{"until", "2099-01-01T08:00"}}) && follow());
-        QCOMPARE(m_monitor->count(Status::Firing), 1);
-        show({1, 2, 3});
-        QCOMPARE(after(5), u"(resolved)");
+        QVERIFY(rig.run("alert mute", {{"until", "2099-01-01T08:00"}}) && follow());
+        show({1});
+        QCOMPARE(after(60), u"");
+        QCOMPARE(m_monitor->count(Status::Muted), 1);
+        QVERIFY(rig.run("alert unmute", {{"alert", "brokers-down"}}) && follow());
+        QCOMPARE(after(1), u"firing");
         QVERIFY(rig.run("alert remove", {{"alert", "brokers-down"}}) && follow());
         QVERIFY(m_monitor->rules().isEmpty());
         QVERIFY(rig.undo() && follow());
-        QCOMPARE(m_monitor->rules().value(u"brokers-down"_s).alert.rule().forMs, 5000);
+        QCOMPARE(m_monitor->rules().value(u"brokers-down"_s).rule.forMs, 5000);
 
         bool isOpen = false;
         m_secrets->createVault(u"password"_s, this, [&isOpen](const Result<void>& made) { isOpen = made.has_value(); });
@@ -271,8 +431,8 @@ private slots:
         saveWebhook({PayloadFormat::Slack, server.url(), {u"X-Key: s3cret-key"_s}}, secrets::SecretStorage::Vault);
         restart();
         QVERIFY(m_webhook->waitsForVault() && !m_webhook->problem().isEmpty());
-        m_monitor->set(defaultRule(Kind::BrokersDown));
-        show({1});
+        m_monitor->set(defaultRule(Kind::BrokerDown));
+        show({1, 2});
         QCOMPARE(after(60), u"firing");
         m_secrets->unlockVault(u"password"_s, this, count);
         QTRY_COMPARE_WITH_TIMEOUT(m_monitor->history().events().first().delivery, Delivery::Sent, kWaitMs);

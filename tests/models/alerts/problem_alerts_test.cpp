@@ -1,4 +1,4 @@
-// The rules that follow the records of problems: stalled, stopped, expired and silent.
+// The rules for groups and topics, with the real judges.
 #include "models/alerts/state_report.h"
 #include "tests/models/diagnosis/judged_cluster.h"
 #include "tests/support/test_registry.h"
@@ -13,6 +13,7 @@ using namespace Qt::StringLiterals;
 
 class ProblemAlertsTest : public QObject {
     Q_OBJECT
+    using Kind = problems::Problem::Kind;
     std::unique_ptr<QTemporaryDir> m_dir;
     std::shared_ptr<store::Database> m_database;
     std::unique_ptr<tests::JudgedCluster> m_cluster;
@@ -21,10 +22,10 @@ class ProblemAlertsTest : public QObject {
 
     void restart() {
         m_monitor = std::make_unique<Monitor>(&m_cluster->session, m_database);
-        m_monitor->setClock([this] { return m_cluster->nowMs; });
+        connect(watch::Watcher::of(&m_cluster->session), &watch::Watcher::judged, m_monitor.get(), &Monitor::evaluate);
         connect(m_monitor.get(), &Monitor::failed, this, [](const Error& error) { QFAIL(qPrintable(error.why)); });
         connect(m_monitor.get(), &Monitor::reported, this, [this](const Event& event) {
-            m_reported.append(u"%1 %2 %3"_s.arg(nameOf(event.status), nameOf(event.rule.kind), event.rule.subject()));
+            m_reported.append(u"%1 %2 %3"_s.arg(nameOf(event.status), nameOf(event.rule.kind), event.subject));
         });
         QTRY_VERIFY_WITH_TIMEOUT(m_monitor->isLoaded(), 60'000);
     }
@@ -44,7 +45,7 @@ private slots:
         m_cluster->readers = {{u"a"_s, {}}, {u"healthy"_s, {}}};
         restart();
         for (const Kind kind : {Kind::Stalled, Kind::Stopped, Kind::Expired, Kind::Silent})
-            m_monitor->set(defaultRule(kind).withTypedSubject(u"*"_s));
+            m_monitor->set(defaultRule(kind));
         QCOMPARE(after(900), u"");
         QCOMPARE(m_monitor->count(Status::Ok), 4);
     }
@@ -72,7 +73,7 @@ private slots:
     }
 
     void theRulesTimeCountsFromTheProblemsStart() {
-        Rule rule = defaultRule(Kind::Stalled).withTypedSubject(u"*"_s);
+        Rule rule = defaultRule(Kind::Stalled);
         rule.forMs = 180'000;
         m_monitor->set(rule);
         reader().speed = 0;
@@ -86,7 +87,7 @@ private slots:
     }
 
     void theRulesTimeCountsFromAChangeOfKind() {
-        Rule rule = defaultRule(Kind::Stopped).withTypedSubject(u"*"_s);
+        Rule rule = defaultRule(Kind::Stopped);
         rule.forMs = 600'000;
         m_monitor->set(rule);
         reader().speed = 5;
@@ -97,10 +98,41 @@ private slots:
         QCOMPARE(m_cluster->records(), u"stopped a");
         QCOMPARE(after(60), u"firing stopped a");
         reader().member = 2;
-        QCOMPARE(after(60), u"");
-        QCOMPARE(after(600), u"resolved stopped a");
+        QCOMPARE(after(660), u"");
         QCOMPARE(m_cluster->records(), u"behind a");
-        QCOMPARE(lastEvent()[u"problem"][u"kind"].toString(), u"behind");
+        reader().speed = 1000;
+        QCOMPARE(after(1800), u"resolved stopped a");
+        QVERIFY(lastEvent()[u"problem"][u"end"].isString());
+    }
+
+    void aGroupThatWasOnlyBehindAlertsAgainWhenItStalls() {
+        m_monitor->set(defaultRule(Kind::Behind));
+        reader().speed = 5;
+        QCOMPARE(after(1800), u"firing behind a");
+        reader().speed = 0;
+        QCOMPARE(after(600), u"firing stalled a");
+    }
+
+    void theMostSpecificRuleApplies() {
+        Rule patient = defaultRule(Kind::Stopped, u"a"_s);
+        patient.forMs = 3'600'000;
+        m_monitor->set(patient);
+        reader().member = 0;
+        QCOMPARE(after(3500), u"");
+        QCOMPARE(after(200), u"firing stopped a");
+        QVERIFY(!lastEvent().contains(u"pattern"));
+    }
+
+    void anAbandonedGroupAlertsOnlyARuleWithItsName() {
+        reader().member = 0;
+        QCOMPARE(after(300), u"firing stopped a");
+        m_cluster->sleep(25 * 3600);
+        QCOMPARE(after(300), u"");
+        reader().begin = reader().committed + 520;
+        QCOMPARE(after(300), u"");
+        QVERIFY(m_cluster->records().contains(u"expired a"));
+        m_monitor->set(defaultRule(Kind::Expired, u"a"_s));
+        QCOMPARE(after(5), u"firing expired a");
     }
 
     void aStandstillThatEndedDuringABreakAlertsAgain() {
@@ -135,7 +167,7 @@ private slots:
     }
 
     void aMutedProblemStaysQuiet() {
-        Rule rule = defaultRule(Kind::Stopped).withTypedSubject(u"*"_s);
+        Rule rule = defaultRule(Kind::Stopped);
         rule.forMs = 180'000;
         m_monitor->set(rule);
         reader().member = 0;
@@ -158,7 +190,6 @@ private slots:
         QCOMPARE(after(3600), u"resolved expired a");
         QCOMPARE(lastEvent()[u"problem"][u"messages"].toInt(), 1720);
         QVERIFY(!lastEvent()[u"problem"][u"messagesArePartial"].toBool());
-        QCOMPARE(lastEvent()[u"detail"].toString(), u"Messages no longer expire unread");
     }
 
     void aGroupThatExpiresWithItsMessagesAlertsWithAdvice() {
@@ -189,7 +220,6 @@ private slots:
         reader().begin = reader().committed + 520;
         QCOMPARE(after(300), u"firing expired a");
         QVERIFY(lastEvent()[u"problem"][u"messagesArePartial"].toBool());
-        QVERIFY(lastEvent()[u"detail"].toString().contains(u"did not watch"));
     }
 
     void aSilentTopicAlertsOnceAcrossARestart() {
@@ -201,7 +231,7 @@ private slots:
         QCOMPARE(after(400), u"");
         reader().written = 10;
         QCOMPARE(after(400), u"resolved silent a");
-        QCOMPARE(lastEvent()[u"detail"].toString(), u"The topic gets messages again");
+        QCOMPARE(lastEvent()[u"detail"].toString(), u"Topic a was silent.");
     }
 };
 

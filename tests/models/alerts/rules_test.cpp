@@ -1,7 +1,9 @@
-// Rules on the quorum, on min.insync.replicas, on verdicts and on patterns, and what they do without evidence.
+// Rules on the cluster and on lag, with the real judges, and what they do without evidence.
 #include "models/alerts/state_report.h"
 #include "models/base/names.h"
 #include "models/problems/problem_log.h"
+#include "models/watch/check_results.h"
+#include "models/watch/watcher.h"
 #include "tests/support/session_filler.h"
 #include "tests/support/test_registry.h"
 
@@ -12,14 +14,17 @@
 using namespace models;
 using namespace models::alerts;
 using namespace Qt::StringLiterals;
+using problems::Unit;
 using session::SessionFiller;
 
 class RulesTest : public QObject {
     Q_OBJECT
+    using Kind = problems::Problem::Kind;
     std::unique_ptr<QTemporaryDir> m_dir;
     std::shared_ptr<store::Database> m_database;
     std::unique_ptr<session::ClusterSession> m_session;
     std::unique_ptr<Monitor> m_monitor;
+    watch::Watcher* m_watcher = nullptr;
     session::BrokersSnapshot m_brokers;
     session::TopicsSnapshot m_topics;
     session::GroupsSnapshot m_groups;
@@ -28,20 +33,18 @@ class RulesTest : public QObject {
 
     void restart() {
         m_monitor = std::make_unique<Monitor>(m_session.get(), m_database);
-        m_monitor->setClock([this] { return m_nowMs; });
+        connect(m_watcher, &watch::Watcher::judged, m_monitor.get(), &Monitor::evaluate);
         connect(m_monitor.get(), &Monitor::failed, this, [](const Error& error) { QFAIL(qPrintable(error.why)); });
         connect(m_monitor.get(), &Monitor::reported, this, [this](const Event& event) {
-            if (event.delivery != Delivery::Silenced)
-                m_reported.append(u"%1 %2"_s.arg(nameOf(event.status), event.rule.group).trimmed());
+            m_reported.append(u"%1 %2"_s.arg(nameOf(event.status), event.subject).trimmed());
         });
         QTRY_VERIFY_WITH_TIMEOUT(m_monitor->isLoaded(), 60'000);
     }
     /// Shows the snapshots, lets the time pass and returns what was reported.
     QString after(int seconds) {
-        SessionFiller::show(*m_session, m_brokers, m_topics, m_groups, m_nowMs);
-        for (int i = 0; i < seconds; ++i) {
-            m_nowMs += 1000;
-            m_monitor->evaluate();
+        for (int i = 0; i <= seconds; ++i) {
+            m_nowMs += i > 0 ? 1000 : 0;
+            SessionFiller::show(*m_session, m_brokers, m_topics, m_groups, m_nowMs);
         }
         return std::exchange(m_reported, {}).join(u", "_s);
     }
@@ -58,11 +61,6 @@ class RulesTest : public QObject {
         result.partitions = {partition};
         return result;
     }
-    static Rule patternRule(Kind kind, const QString& pattern) {
-        auto rule = defaultRule(kind);
-        rule.pattern = pattern;
-        return rule;
-    }
     [[nodiscard]] Status statusOf(const Rule& rule) const { return m_monitor->rules().value(rule.id()).status(); }
     [[nodiscard]] QJsonObject lastEvent() const { return toJson(m_monitor->history().events().first()); }
 
@@ -72,6 +70,8 @@ private slots:
         m_database = store::Database::open(m_dir->filePath(u"samsa.db"_s)).value();
         m_session = std::make_unique<session::ClusterSession>(session::SessionConfig{u"c-1"_s, u"payments"_s, {}});
         SessionFiller::setState(*m_session, session::SessionState::Connected);
+        m_watcher = new watch::Watcher(
+            m_session.get(), {.clock = [this] { return m_nowMs; }, .checks = [] { return watch::CheckResults(); }});
         m_brokers = {};
         m_topics = {};
         m_groups = {};
@@ -84,7 +84,7 @@ private slots:
     }
 
     void aLostQuorumFiresFastAndNeedsALeaderToResolve() {
-        m_monitor->set(defaultRule(Kind::Quorum));
+        m_monitor->set(defaultRule(Kind::NoQuorum));
         m_brokers.quorum.state = session::QuorumState::Lost;
         QCOMPARE(after(10), u"firing");
         for (const auto state : {session::QuorumState::InDoubt, session::QuorumState::NotVisible}) {
@@ -92,11 +92,11 @@ private slots:
             QCOMPARE(after(60), u"");
         }
         m_brokers.quorum.state = session::QuorumState::HasLeader;
-        QCOMPARE(after(5), u"resolved");
+        QCOMPARE(after(10), u"resolved");
     }
 
     void aListedBrokerThatDoesNotAnswerIsDown() {
-        const auto rule = defaultRule(Kind::BrokersDown);
+        const auto rule = defaultRule(Kind::BrokerDown);
         m_monitor->set(rule);
         m_brokers.brokers.resize(1);
         m_brokers.brokers[0].id = 2;
@@ -107,8 +107,8 @@ private slots:
         QCOMPARE(after(1), u"");
         QCOMPARE(statusOf(rule), Status::Unknown);
         m_brokers.brokers[0].state = session::BrokerState::NotResponding;
-        QCOMPARE(after(60), u"firing");
-        QCOMPARE(lastEvent()[u"detail"].toString(), u"Broker 2 is down");
+        QCOMPARE(after(60), u"firing 2");
+        QVERIFY(lastEvent()[u"detail"].toString().startsWith(u"Broker 2 "));
     }
 
     void partitionsThatRefuseWritesFireFast() {
@@ -118,32 +118,31 @@ private slots:
         m_topics.underMinIsr = m_topics.topics[0].underMinIsr = 3;
         QCOMPARE(after(10), u"firing");
         QCOMPARE(lastEvent()[u"value"].toInt(), 3);
-        QVERIFY(lastEvent()[u"detail"].toString().endsWith(u"in orders"));
         m_topics.underMinIsr = m_topics.topics[0].underMinIsr = 0;
         m_topics.minIsrCertainty = Certainty::unknown(u"access is denied"_s);
         QCOMPARE(after(60), u"");
         m_topics.minIsrCertainty = {};
-        QCOMPARE(after(5), u"resolved");
+        QCOMPARE(after(10), u"resolved");
     }
 
     void aPartOfTheLagCanFireButIsNeverOk() {
-        const Rule rule{u"billing"_s, Rule::Measure::Messages, 1000, 0};
+        const Rule rule{Kind::Lag, u"billing"_s, Unit::Messages, 1000, 0};
         const auto partial = Certainty::atLeast(u"a topic is hidden"_s);
         m_monitor->set(rule);
-        for (const auto& each : {group(rule.group, 866, partial), group(rule.group, 0, partial),
-                                 group(rule.group, 5000, Certainty::stale(1, u"broker 2 does not answer"_s))}) {
+        for (const auto& each : {group(rule.pattern, 866, partial), group(rule.pattern, 0, partial),
+                                 group(rule.pattern, 5000, Certainty::stale(1, u"broker 2 does not answer"_s))}) {
             m_groups.groups = {each};
             QCOMPARE(after(10), u"");
             QCOMPARE(statusOf(rule), Status::Unknown);
-            QVERIFY(m_monitor->rules().first().reading.text.endsWith(each.lagCertainty.reason));
+            QVERIFY(m_monitor->rules().first().text().contains(each.lagCertainty.reason));
         }
-        m_groups.groups = {group(rule.group, 4007, partial)};
+        m_groups.groups = {group(rule.pattern, 4007, partial)};
         QCOMPARE(after(1), u"firing billing");
         QCOMPARE(lastEvent()[u"certainty"].toString(), u"at-least");
-        m_groups.groups = {group(rule.group, 0, partial)};
+        m_groups.groups = {group(rule.pattern, 0, partial)};
         QCOMPARE(after(600), u"");
-        m_groups.groups = {group(rule.group, 5, Certainty::atMost({}))};
-        QCOMPARE(after(1), u"resolved billing");
+        m_groups.groups = {group(rule.pattern, 5, Certainty::atMost({}))};
+        QCOMPARE(after(60), u"resolved billing");
     }
 
     void patternsMatchWholeNames() {
@@ -154,7 +153,7 @@ private slots:
     }
 
     void eachGroupOfAPatternHasItsOwnAlert() {
-        const auto rule = patternRule(Kind::Lag, u"etl-*"_s);
+        const auto rule = defaultRule(Kind::Lag, u"etl-*"_s);
         m_monitor->set(rule);
         m_groups.groups = {group(u"etl-a"_s, 20'000), group(u"etl-b"_s, 0), group(u"other"_s, 20'000)};
         QCOMPARE(after(40), u"");
@@ -179,7 +178,7 @@ private slots:
     }
 
     void aPatternThatCannotBeCheckedSaysSoOnce() {
-        m_monitor->set(patternRule(Kind::Lag, u"etl-*"_s));
+        m_monitor->set(defaultRule(Kind::Lag, u"etl-*"_s));
         QCOMPARE(after(600), u"unknown");
         m_groups.groups = {group(u"etl-a"_s, 0)};
         QCOMPARE(after(1), u"resolved");
@@ -188,70 +187,66 @@ private slots:
         QCOMPARE(after(600), u"unknown");
     }
 
-    void aPatternIsSilencedEditedAndRemovedWithItsGroups() {
-        auto rule = patternRule(Kind::Lag, u"*"_s);
+    void aPatternIsMutedEditedAndRemovedWithItsGroups() {
+        auto rule = defaultRule(Kind::Lag, u"*"_s);
+        rule.mutedUntilMs = m_nowMs + 100'000;
         m_monitor->set(rule);
-        m_monitor->silence(rule.id(), m_nowMs + 100'000);
         m_groups.groups = {group(u"a"_s, 20'000)};
         QCOMPARE(after(99), u"");
         QCOMPARE(after(1), u"firing a");
-        rule.threshold = 50'000;
+        rule.limit = 50'000;
         m_monitor->set(rule);
         restart();
         QCOMPARE(after(600), u"resolved a");
         m_groups.groups = {group(u"a"_s, 60'000)};
         QCOMPARE(after(60), u"firing a");
         m_monitor->removeRule(rule.id());
-        m_monitor->set(rule);
-        restart();
-        QCOMPARE(statusOf(rule), Status::Pending);
-    }
-
-    void problemsFireAndAnUndecidedGroupIsUnknown() {
-        const auto stalled = patternRule(Kind::Stalled, u"*"_s);
-        const auto stopped = patternRule(Kind::Stopped, u"*"_s);
-        m_monitor->set(stalled);
-        m_monitor->set(stopped);
-        m_groups.groups = {group(u"a"_s, 5)};
-        QCOMPARE(after(60), u"");
-        QCOMPARE(statusOf(stalled), Status::Unknown);
-        QCOMPARE(statusOf(stopped), Status::Ok);
-        m_session->problems()->report(
-            {.kind = problems::Problem::Kind::Stalled, .subject = u"a"_s, .startMs = m_nowMs - 60'000}, m_nowMs);
-        m_monitor->evaluate();
-        QCOMPARE(after(1), u"firing a");
-        QCOMPARE(statusOf(stopped), Status::Ok);
-        m_groups.groups = {group(u"a"_s, 5, Certainty::stale(1, u"its coordinator does not answer"_s))};
-        QCOMPARE(after(60), u"");
-        QCOMPARE(statusOf(stalled), Status::Firing);
-        m_groups.groups = {};
         QCOMPARE(after(1), u"resolved a");
+        QCOMPARE(lastEvent()[u"detail"].toString(), u"The rule was removed.");
     }
 
-    void storedRulesStayLiteralAndKeepTheirState() {
-        const QString path = m_dir->filePath(u"old.db"_s);
-        auto schema = store::migrations();
-        schema.removeIf([](const store::Migration& step) { return step.version > 8; });
-        const auto insert = [](store::Connection& c) -> Result<void> {
-            TRY(c.execute("INSERT INTO alert_rule VALUES('c-1', 'lag', 'a*', 'seconds', 42, 7000, 1234, 0, 0), "
-                          "('c-1', 'offline', '', 'partitions', 2, 0, NULL, 1900000000000, 3)"));
-            TRY(c.execute("INSERT INTO alert_event VALUES(1, 'c-1', 'id', 5, 'lag', 'a*', 0, 'behind', 4, '')"));
-            return c.execute("INSERT INTO alert_webhook VALUES('c-1', 1, 'vault')");
+    void eachLimitOnOneGroupHasItsOwnAlert() {
+        m_monitor->set({Kind::Lag, u"*"_s, Unit::Messages, 100, 0});
+        m_monitor->set({Kind::Lag, u"a"_s, Unit::Messages, 1000, 0});
+        m_groups.groups = {group(u"a"_s, 5000)};
+        QCOMPARE(after(1), u"firing a, firing a");
+        m_groups.groups = {group(u"a"_s, 900)};
+        QCOMPARE(after(60), u"");
+        m_groups.groups = {group(u"a"_s, 500)};
+        QCOMPARE(after(60), u"resolved a");
+        QCOMPARE(lastEvent()[u"threshold"].toInt(), 1000);
+        QCOMPARE(m_monitor->count(Status::Firing), 1);
+    }
+
+    void aRecommendedRuleRestsWhereItDoesNotApply() {
+        m_brokers.quorum.state = session::QuorumState::NotVisible;
+        Rule rule = defaultRule(Kind::NoQuorum);
+        rule.isRecommended = true;
+        m_monitor->set(rule);
+        QCOMPARE(after(600), u"");
+        QCOMPARE(m_monitor->count(Status::Unknown) + m_monitor->count(Status::Ok), 0);
+        m_monitor->set(defaultRule(Kind::NoQuorum));
+        QCOMPARE(after(600), u"unknown");
+    }
+
+    void limitsAreReadAsTheTableSays() {
+        const auto limit = [](Kind kind, const QString& text) {
+            const auto rule = withLimit(defaultRule(kind), text);
+            return rule ? u"%1 %2"_s.arg(rule->limit).arg(nameOf(rule->unit)) : u"refused"_s;
         };
-        QVERIFY(store::Database::open(path, schema).value()->run<void>(insert).result());
-        m_database = store::Database::open(path).value();
-        restart();
-        const auto rules = m_monitor->rules().values();
-        QCOMPARE(rules.size(), 2);
-        QCOMPARE(rules[0].alert.rule(), (Rule{u"a*"_s, Rule::Measure::Seconds, 42, 7000}));
-        QCOMPARE(rules[0].alert.sinceMs(), 1234);
-        QCOMPARE(rules[1].silencedUntilMs, 1'900'000'000'000);
-        QCOMPARE(m_monitor->history().events().first().rule.id(), u"lag:a*");
-        QCOMPARE(m_monitor->webhookSender().webhook(), (Webhook{PayloadFormat::Slack, {}}));
+        QCOMPARE(limit(Kind::Disk, u"90 %"_s), u"90 percent");
+        QCOMPARE(limit(Kind::Lag, u"5000"_s), u"5000 messages");
+        QCOMPARE(limit(Kind::Lag, u"5 min"_s), u"300 seconds");
+        for (const auto& [kind, text] : QList<std::pair<Kind, QString>>{{Kind::Disk, u"100"_s},
+                                                                        {Kind::Certificate, u"0"_s},
+                                                                        {Kind::Offline, u"5 min"_s},
+                                                                        {Kind::Lag, u"-1"_s},
+                                                                        {Kind::Stalled, u"1"_s}})
+            QCOMPARE(limit(kind, text), u"refused");
     }
 
     void aGroupsAlertSaysWhy() {
-        m_monitor->set(patternRule(Kind::Lag, u"*"_s));
+        m_monitor->set(defaultRule(Kind::Lag, u"*"_s));
         m_groups.groups = {group(u"billing"_s, 50'000, {}, {})};
         m_groups.groups[0].partitions[0].committed = 0;
         m_groups.groups[0].partitions[0].end = 50'000;

@@ -15,7 +15,8 @@ using tests::HttpServer;
 class WebhookTest : public QObject {
     Q_OBJECT
     static QJsonDocument payload(const QString& text, PayloadFormat format) {
-        return QJsonDocument::fromJson(payloadOf(makeEvent(text, {text}, Status::Firing, 1, text, 0), format));
+        const Rule rule = defaultRule(models::problems::Problem::Kind::Lag, text);
+        return QJsonDocument::fromJson(payloadOf(makeEvent(text, rule, Status::Firing, text, 0), format));
     }
 
 private slots:

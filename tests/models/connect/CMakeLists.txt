@@ -3,7 +3,7 @@ target_link_libraries(tests_fake_connect PUBLIC project_options Qt6::Core Thread
 target_compile_options(tests_fake_connect PRIVATE ${SAMSA_TEST_FLAGS})
 
 samsa_test(models_connect_test LABEL unit SOURCES values_test.cpp client_test.cpp changes_test.cpp
-  LIBS models_connect models_alerts models_changes models_masking_rewriters models_registry models_wire tests_fake_connect)
+  LIBS models_connect models_changes models_masking_rewriters models_registry models_watch models_wire tests_fake_connect)
 if(TARGET samsa-broker)
   samsa_test(models_connect_cluster_test LABEL cluster TIMEOUT 240 SOURCES commands_test.cpp
     LIBS models_workbench test_cluster_home tests_fake_connect)

@@ -1,5 +1,8 @@
-#include "models/alerts/connect_checks.h"
 #include "models/connect/secret_masking.h"
+#include "models/problems/problem_log.h"
+#include "models/session/cluster_session.h"
+#include "models/watch/check_results.h"
+#include "models/watch/watcher.h"
 #include "tests/models/connect/connect_rig.h"
 #include "tests/support/test_registry.h"
 
@@ -33,9 +36,14 @@ private slots:
         rig.set(u"connect.other.url"_s, other.url());
         rig.worker.addSink(u"a"_s, u"t"_s);
         other.addSink(u"b"_s, u"t"_s);
+        // The number of failed connectors that a fresh look finds, or -1 if it finds none and cannot check them all.
         const auto alerted = [&rig] {
-            return alerts::failedTasksReading(alerts::defaultRule(alerts::Kind::FailedTasks), rig.list())
-                .value.value_or(-1);
+            constexpr auto kKind = problems::Problem::Kind::ConnectorFailed;
+            const watch::CheckResults checked{.connectors = rig.list().value()};
+            session::ClusterSession session({u"c-1"_s, u"payments"_s, {}});
+            const watch::Watcher watcher(&session, {.checks = [&checked] { return checked; }});
+            const qsizetype failed = session.problems()->open(kKind).size();
+            return failed > 0 || session.problems()->unchecked(kKind).isEmpty() ? failed : -1;
         };
         other.setTrouble(FakeConnect::Trouble::Unreachable);
         auto list = rig.list().value();

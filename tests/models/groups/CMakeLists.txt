@@ -1,4 +1,4 @@
-samsa_test(models_groups_test LABEL unit SOURCES alert_service_test.cpp offsets_file_test.cpp reset_plan_test.cpp group_status_test.cpp
+samsa_test(models_groups_test LABEL unit SOURCES offsets_file_test.cpp reset_plan_test.cpp group_status_test.cpp
   APART reset_plan_test.cpp LIBS models_changes models_groups models_registry models_session models_store)
 
 if(TARGET samsa-broker)

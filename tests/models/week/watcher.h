@@ -29,7 +29,6 @@ public:
         , m_history(series::History::open(folder + u"/history.db"_s).value())
         , m_session(configOf())
         , m_monitor(&m_session, store::Database::open(folder + u"/samsa.db"_s).value()) {
-        m_monitor.setClock([&model] { return model.nowMs; });
         new watch::Watcher(&m_session, {.alerts = &m_monitor,
                                         .clock = [&model] { return model.nowMs; },
                                         .checks = [] { return watch::CheckResults(); }});

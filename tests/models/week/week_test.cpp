@@ -61,9 +61,9 @@ public:
         for (const auto& [id, group] : m_model.groups.asKeyValueRange())
             m_lines.append({{Quantity::ReadPerSecond, Scope::Group, id}, &group.read, group.speed, group.commitMs});
         open();
-        for (const auto kind :
-             {alerts::Kind::Stalled, alerts::Kind::Stopped, alerts::Kind::Expired, alerts::Kind::Silent})
-            m_watcher->monitor().set(alerts::defaultRule(kind).withTypedSubject(u"*"_s));
+        for (const auto kind : {problems::Problem::Kind::Stalled, problems::Problem::Kind::Stopped,
+                                problems::Problem::Kind::Expired, problems::Problem::Kind::Silent})
+            m_watcher->monitor().set(alerts::defaultRule(kind));
         const int firstIncident = m_random.bounded(kIncidents);
         for (int slot = 0; slot < kSlots && m_faults.isEmpty(); ++slot)
             playSlot(slot == 0 ? std::nullopt : std::optional(Incident((firstIncident + slot) % kIncidents)),
@@ -409,7 +409,7 @@ private:
         const auto* log = m_watcher->clusterSession().problems();
         auto problems = log->ended(kStartMs, m_model.nowMs) + log->open();
         problems.removeIf([&](const Problem& each) { return !each.isOpen() && isLearning(each.subject, each.seenMs); });
-        m_alerts.removeIf([&](const auto& each) { return isLearning(each.rule.subject(), each.timeMs); });
+        m_alerts.removeIf([&](const auto& each) { return isLearning(each.subject, each.timeMs); });
         for (const auto& planted : std::as_const(m_planted)) {
             const bool isExpiry = planted.kind == Problem::Kind::Expired;
             const auto isDuring = [&](qint64 timeMs) {
@@ -426,8 +426,8 @@ private:
                 return true;
             });
             const auto alerts = m_alerts.removeIf([&](const alerts::Event& each) {
-                return each.rule.subject() == planted.subject && isDuring(each.timeMs) &&
-                       (each.rule.kind == alerts::Kind::Expired) == isExpiry;
+                return each.subject == planted.subject && isDuring(each.timeMs) &&
+                       (each.rule.kind == problems::Problem::Kind::Expired) == isExpiry;
             });
             expect(records == 1 && alerts == planted.alerts,
                    u"%1 has %2 records and %3 alerts."_s.arg(name).arg(records).arg(alerts));

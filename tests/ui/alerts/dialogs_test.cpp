@@ -65,17 +65,17 @@ private slots:
         const Monitor& monitor = cluster.monitor;
         auto* editor = new ui::alerts::RuleEditor(monitor, *cluster.flow, std::nullopt, &cluster.window);
         editor->open();
-        field<QComboBox>(editor, u"Alert"_s)->setCurrentText(titleOf(Kind::Lag));
-        field<QComboBox>(editor, u"Applies to"_s)->setCurrentText(u"groups that match a pattern"_s);
+        field<QComboBox>(editor, u"Problem"_s)->setCurrentText(u"Consumer lag"_s);
+        field<QLineEdit>(editor, u"Group"_s)->clear();
         QVERIFY(!choice(editor, u"Save rule"_s)->isEnabled());
-        field<QLineEdit>(editor, u"Pattern"_s)->setText(u"etl-*"_s);
+        field<QLineEdit>(editor, u"Group"_s)->setText(u"etl-*"_s);
         field<QLineEdit>(editor, u"Limit"_s)->setText(u"5 min"_s);
         keepPicture(editor, u"alert-rule"_s);
         choice(editor, u"Save rule"_s)->trigger();
         QTRY_COMPARE_WITH_TIMEOUT(monitor.rules().size(), 1, 60'000);
         QTRY_COMPARE_WITH_TIMEOUT(cluster.rig.lastEntry().kind, u"AlterAlertRules"_s, 60'000);
-        QCOMPARE(monitor.rules().first().alert.rule(),
-                 (Rule{{}, Rule::Measure::Seconds, 300, 60'000, Kind::Lag, u"etl-*"_s}));
+        QCOMPARE(monitor.rules().first().rule,
+                 (Rule{problems::Problem::Kind::Lag, u"etl-*"_s, problems::Unit::Seconds, 300, 60'000}));
     }
 
     void savedHeadersAreHiddenAndStayWithTheirServer() {

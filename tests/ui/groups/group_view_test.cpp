@@ -1,8 +1,8 @@
 // One group's page: its headline, rows that agree with it, and the way to the message that it is stuck on.
 #include "models/activity/past_request.h"
+#include "models/alerts/monitor.h"
 #include "models/base/doubt_role.h"
 #include "models/changes/change_service.h"
-#include "models/groups/alert_service.h"
 #include "models/groups/group_table_model.h"
 #include "models/timeline/timeline.h"
 #include "models/workbench/session_target.h"
@@ -55,7 +55,7 @@ class GroupViewTest : public QObject {
         tests::FakePageContext context;
         session::ClusterSession session{{.key = u"here"_s, .name = u"here"_s, .client = {}}};
         changes::ChangeService changes{workbench::targetOf(&session), nullptr};
-        groups::AlertService alerts{&session, nullptr};
+        models::alerts::Monitor alerts{&session, nullptr};
         ui::groups::GroupsPage page{context, &session, &changes, &alerts, nullptr};
 
         /// warehouse-1 reads its two partitions at these rates, and warehouse-2 keeps up in two others.

@@ -1,6 +1,6 @@
 // What a group's page says before anybody has said which groups there are.
+#include "models/alerts/monitor.h"
 #include "models/changes/change_service.h"
-#include "models/groups/alert_service.h"
 #include "models/groups/group_table_model.h"
 #include "models/session/cluster_session.h"
 #include "models/workbench/session_target.h"
@@ -29,7 +29,7 @@ private slots:
         tests::FakePageContext context;
         session::ClusterSession session({});
         changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
-        groups::AlertService alerts(&session, nullptr);
+        models::alerts::Monitor alerts(&session, nullptr);
         session::GroupsSnapshot groups;
         groups.groups.emplaceBack().id = u"billing"_s;
         SessionFiller::show(session, {}, {}, groups, 1);
@@ -50,7 +50,7 @@ private slots:
         config.client.bootstrapServers = u"127.0.0.1:1"_s;
         session::ClusterSession session(config);
         changes::ChangeService changes(models::workbench::targetOf(&session), nullptr);
-        groups::AlertService alerts(&session, nullptr);
+        models::alerts::Monitor alerts(&session, nullptr);
         ui::groups::GroupsPage page(context, &session, &changes, &alerts, nullptr);
         const auto said = [&page] {
             QStringList texts;

@@ -1,6 +1,5 @@
 // Events and alerts that were stored in one language are shown in another.
-#include "models/alerts/alert_wording.h"
-#include "models/base/certainty.h"
+#include "models/alerts/stored_event.h"
 #include "models/base/format.h"
 #include "models/base/language.h"
 #include "models/problems/kinds.h"
@@ -22,9 +21,6 @@ class StoredTextTest : public QObject {
 
     static QString eventText(const char* source, int n = -1) {
         return QCoreApplication::translate("Events", source, nullptr, n);
-    }
-    static QString alert(const char* source, int n = -1) {
-        return QCoreApplication::translate("Alerts", source, nullptr, n);
     }
     /// Makes the texts in each language, and expects them to be reworded in each.
     static void checkRewording(const Texts& make, QString (*reword)(const QString&)) {
@@ -105,34 +101,16 @@ private slots:
     }
 
     void everyAlertIsReworded() {
-        const auto make = [] {
-            namespace format = models::format;
-            const QString composed = u"^[a-z%](?!Ln)|behind$|unread$|are down$"_s;
-            const QString many = alert("%1 message(s)", 1500).arg(format::count(1500));
-            const QString behind =
-                alert("The group is %1 behind").arg(models::qualified(many, models::Certainty::atLeast({})));
-            const QString about = QCoreApplication::translate("Alerts", "%1: %2", "groups, what is known of the first")
-                                      .arg(u"billing"_s, behind);
-            return textsOf(u"models/alerts/reading.cpp"_s, "Alerts", composed) +
-                   textsOf(u"models/alerts/group_reading.cpp"_s, "Alerts", composed) +
-                   textsOf(u"models/alerts/problem_reading.cpp"_s, "Alerts", composed + u"|for %1$"_s) +
-                   textsOf(u"models/alerts/topic_reading.cpp"_s, "Alerts", composed) +
-                   textsOf(u"models/alerts/connect_checks.cpp"_s, "Alerts", composed) +
-                   QStringList{
-                       alert("%1. Also affected: %2").arg(about, alert("%1 and %2 more").arg(u"a, b, c"_s, u"2"_s)),
-                       alert("The group is %1 behind").arg(format::duration(97'200'000)),
-                       alert("The group is %1 behind").arg(format::duration(90'000)),
-                       alert("The topic has had no message for %1").arg(format::duration(300'000)),
-                       alert("%1 expired before the group read them").arg(many),
-                       alert("Brokers %1 are down").arg(u"1, 2"_s),
-                       alert("No member reads partition %2 of %1, with %3 unread").arg(u"orders"_s, u"3"_s, many),
-                       alert("No member reads %Ln partition(s), with %1 unread", 2).arg(many),
-                       alert("The group gets no further in %Ln partition(s), with %1 unread", 2).arg(many),
-                       alert("Broker %1 is %2% full, with %3 free in %4")
-                           .arg(u"2"_s, u"91"_s, format::bytes(4'100'000'000), u"/data"_s),
-                       alert("%1 because %2").arg(alert("This cannot be checked"), u"1.500 timeouts"_s)};
-        };
-        checkRewording(make, models::alerts::rewordedAlert);
+        using namespace models::alerts;
+        for (const auto& spec : models::problems::allKinds()) {
+            const models::problems::Problem problem{.kind = spec.kind, .subject = u"7"_s, .amount = 1500};
+            Event event = makeEvent({}, defaultRule(spec.kind), Status::Firing, sentenceOf(problem), 1);
+            event.subject = problem.subject;
+            event.problem = problem;
+            const QString data = storedDataOf(event);
+            const Translation german(u"de"_s);
+            QCOMPARE(withStoredData(event, data).text, sentenceOf(problem));
+        }
     }
 
     void theHistoryRewordsSentencesButNoNames() {

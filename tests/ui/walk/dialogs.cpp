@@ -145,7 +145,7 @@ const QList<Over>& overs() {
              press("groups.alert")(stage);
          }},
         {"add an alert rule", "alerts", false, press("alerts.add")},
-        {"silence alerts", "alerts", false, press("alerts.silence")},
+        {"mute alerts", "alerts", false, press("alerts.mute")},
         {"set up a webhook", "alerts", false, press("alerts.webhook")},
         {"edit a setting of the brokers", "settings", false,
          [](Stage& stage) {

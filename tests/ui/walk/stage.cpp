@@ -159,25 +159,24 @@ Stage::~Stage() {
     m_services.reset();
 }
 
-/// Without rules for disks and certificates, which would send requests. Those that fire are silenced, so that no notice
-/// covers other pages.
+/// The monitor is not in charge, so that no notice of an alert covers other pages.
 void Stage::fillAlerts() {
-    using alerts::Kind;
+    using Kind = problems::Problem::Kind;
     auto& monitor = *m_services->alerts(m_cluster);
     if (!monitor.isLoaded() && !QSignalSpy(&monitor, &alerts::Monitor::changed).wait(30'000))
         qFatal("the alert rules were not read");
     if (m_state == State::Empty)
         return;
-    monitor.setClock([] { return kNow; });
-    for (const auto kind : {Kind::Unreachable, Kind::BrokersDown, Kind::Offline, Kind::UnderReplicated})
+    monitor.setInCharge(false);
+    for (const auto kind : {Kind::Unreachable, Kind::BrokerDown, Kind::Offline})
         monitor.set(alerts::defaultRule(kind));
-    monitor.set({longTopic()});
+    monitor.set(alerts::defaultRule(Kind::Stalled, longTopic()));
     auto firing = alerts::defaultRule(Kind::UnderReplicated);
     firing.forMs = 0;
-    monitor.silence(firing.id(), kNow + 3'600'000);
     monitor.set(firing);
-    const auto event = alerts::makeEvent({}, {hostileGroup()}, alerts::Status::Resolved, 0, longTopic(), kNow);
-    monitor.history().add(event);
+    const auto rule = alerts::defaultRule(Kind::Lag, hostileGroup());
+    const auto event = alerts::makeEvent({}, rule, alerts::Status::Resolved, longTopic(), kNow);
+    monitor.history().add({event}, {});
     monitor.history().setDelivery(event.id, alerts::Delivery::Failed, u"HTTP 404 (no_service)"_s);
 }
 

@@ -346,16 +346,17 @@ private slots:
         stage.go(u"overview"_s);
         auto& services = stage.services();
         const auto* notice = stage.main().findChild<ui::widgets::NoticeBar*>();
-        const auto report = [&](models::alerts::Kind kind, models::alerts::Status status) {
+        using Kind = models::problems::Problem::Kind;
+        const auto report = [&](Kind kind, models::alerts::Status status) {
             emit services.alertReported(
                 stage.cluster(),
-                models::alerts::makeEvent({}, models::alerts::defaultRule(kind), status, 1, u"text"_s, 1));
+                models::alerts::makeEvent({}, models::alerts::defaultRule(kind), status, u"text"_s, 1));
         };
-        report(models::alerts::Kind::Disk, models::alerts::Status::Firing);
+        report(Kind::Disk, models::alerts::Status::Firing);
         stage.go(u"alerts"_s); // This page shows the resolution itself, so no second notice replaces the first.
-        report(models::alerts::Kind::Certificate, models::alerts::Status::Resolved);
+        report(Kind::Certificate, models::alerts::Status::Resolved);
         QVERIFY(notice->isVisible());
-        report(models::alerts::Kind::Disk, models::alerts::Status::Resolved);
+        report(Kind::Disk, models::alerts::Status::Resolved);
         QVERIFY(!notice->isVisible());
 
         stage.go(u"overview"_s);

@@ -1,4 +1,4 @@
-#include "ui/alerts/silence_dialog.h"
+#include "ui/alerts/mute_dialog.h"
 
 #include "models/alerts/alert_changes.h"
 #include "models/base/moment.h"
@@ -10,11 +10,11 @@
 
 namespace ui::alerts {
 
-SilenceDialog::SilenceDialog(const models::alerts::Monitor& monitor, changes::ChangeFlow& flow,
-                             const QStringList& selectedIds, QWidget* near)
-    : Dialog(tr("Silence alerts"),
-             tr("Silenced alerts appear only in the history. You are notified of any that are still firing when the "
-                "silence ends."),
+MuteDialog::MuteDialog(const models::alerts::Monitor& monitor, changes::ChangeFlow& flow,
+                       const QStringList& selectedIds, QWidget* near)
+    : Dialog(tr("Mute alerts"),
+             tr("Their problems are muted, also those that have yet to begin. You are notified of each one that is "
+                "still there afterwards."),
              near) {
     auto* scope = new QComboBox(this);
     scope->setAccessibleName(tr("Rules"));
@@ -29,26 +29,29 @@ SilenceDialog::SilenceDialog(const models::alerts::Monitor& monitor, changes::Ch
     form->addRow(tr("For"), duration);
     body()->addLayout(form);
 
-    const auto silenceUntil = [this, &monitor, &flow, scope](qint64 untilMs) {
-        models::alerts::SilenceRules change;
-        for (const auto& id : scope->currentData().toStringList())
-            if (monitor.rules().contains(id))
-                change.untilMs.append({monitor.rules().value(id).alert.rule(), untilMs});
+    const auto muteUntil = [this, &monitor, &flow, scope](qint64 untilMs) {
+        models::alerts::MuteRules change;
+        for (const auto& id : scope->currentData().toStringList()) {
+            if (!monitor.rules().contains(id))
+                continue;
+            change.rules.append(monitor.rules().value(id).rule);
+            change.rules.last().mutedUntilMs = untilMs;
+        }
         flow.start(change, false);
         dismiss();
     };
     connect(&flow, &QObject::destroyed, this, &Dialog::dismiss);
     addChoice(tr("Cancel"), theme::ButtonKind::Quiet, [this] { dismiss(); });
-    auto* end = addChoice(tr("End silence"), theme::ButtonKind::Normal, [silenceUntil] { silenceUntil(0); });
-    auto* start = addChoice(tr("Silence"), theme::ButtonKind::Primary, [silenceUntil, duration] {
+    auto* end = addChoice(tr("Unmute"), theme::ButtonKind::Normal, [muteUntil] { muteUntil(0); });
+    auto* start = addChoice(tr("Mute"), theme::ButtonKind::Primary, [muteUntil, duration] {
         if (const auto ms = models::parseDuration(duration->text()))
-            silenceUntil(QDateTime::currentMSecsSinceEpoch() + *ms);
+            muteUntil(QDateTime::currentMSecsSinceEpoch() + *ms);
     });
     const auto check = [this, &monitor, scope, duration, start, end] {
         const bool valid = models::parseDuration(duration->text()).value_or(0) > 0;
         start->setEnabled(valid);
         end->setEnabled(std::ranges::any_of(scope->currentData().toStringList(), [&monitor](const QString& id) {
-            return monitor.rules().value(id).silencedUntilMs > 0;
+            return monitor.rules().value(id).rule.mutedUntilMs > QDateTime::currentMSecsSinceEpoch();
         }));
         widgets::setFieldState(duration, valid ? widgets::FieldState::Neutral : widgets::FieldState::Invalid);
         setFooterText(valid ? QString() : tr("Enter a duration such as 2 h."));

@@ -1,0 +1,16 @@
+#pragma once
+// A problem as webhooks and `samsa watch` report it. docs/reference-operations.md describes the fields.
+
+#include "models/problems/problem.h"
+
+#include <QJsonObject>
+
+namespace models::timeline {
+struct Timeline;
+}
+
+namespace models::problems {
+
+QJsonObject problemJson(const Problem& problem, const timeline::Timeline& timeline);
+
+} // namespace models::problems
