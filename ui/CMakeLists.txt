@@ -17,6 +17,7 @@ add_subdirectory(changes)
 add_subdirectory(query)
 add_subdirectory(masking)
 add_subdirectory(overview)
+add_subdirectory(clusters)
 add_subdirectory(maintenance)
 add_subdirectory(topics)
 add_subdirectory(groups)
@@ -52,6 +53,6 @@ list(TRANSFORM features APPEND /page_specs.cpp OUTPUT_VARIABLE specs)
 list(TRANSFORM features PREPEND ui_ OUTPUT_VARIABLE libraries)
 samsa_ui_library(ui_page_specs SOURCES ${specs} LINKS models_workbench ${libraries})
 
-samsa_cold(ui_page_specs ui_access ui_audit ui_changes ui_compose ui_masking ui_query ui_connections ui_groups ui_localcluster ui_overview ui_replay ui_sending ui_schemas
+samsa_cold(ui_page_specs ui_access ui_audit ui_changes ui_clusters ui_compose ui_masking ui_query ui_connections ui_groups ui_localcluster ui_overview ui_replay ui_sending ui_schemas
   ui_settings ui_shell ui_topics)
 samsa_warm(ui_charts ui_deadletters ui_theme ui_widgets)

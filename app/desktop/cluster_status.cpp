@@ -1,5 +1,6 @@
 #include "app/desktop/cluster_status.h"
 
+#include "app/desktop/all_clusters.h"
 #include "models/base/format.h"
 #include "models/watch/watcher.h"
 #include "ui/overview/problems.h"
@@ -202,9 +203,7 @@ ui::shell::BandContent connectionBand(Services& services, const ui::shell::Actio
     const models::Error& error = session->stateError();
     const auto edit = button(StatusText::tr("Edit connection…"), u"connection.edit"_s);
     if (error.code == models::ErrorCode::Locked) {
-        const auto* profile = services.connections ? services.connections->find(key) : nullptr;
-        if (profile != nullptr && profile->place == models::connections::SecretStorage::Vault &&
-            services.secrets->vault() != models::secrets::VaultState::Open)
+        if (needsVault(services, key))
             return {StatusText::tr("The vault is locked."), StatusText::tr("It holds the password for %1.").arg(name),
                     Tone::Warn, u"lock"_s, button(StatusText::tr("Unlock the vault…"), u"vault.unlock"_s)};
         return {StatusText::tr("%1 needs a password.").arg(name), error.why, Tone::Warn, u"lock"_s, edit};

@@ -237,6 +237,11 @@ void LocalClusterActions::promptForNewCluster(const StartOptions& proposal) {
     });
 }
 
+void LocalClusterActions::startByName(const QString& name) {
+    if (const auto cluster = m_services.local.cluster(name))
+        start(*cluster);
+}
+
 void LocalClusterActions::start(const LocalCluster& cluster) {
     StartOptions options;
     options.name = cluster.name;

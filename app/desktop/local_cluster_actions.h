@@ -21,6 +21,8 @@ public:
     void promptForNewCluster(const models::localcluster::StartOptions& proposal);
     /// Starts a new cluster without a form.
     void create(const models::localcluster::StartOptions& options);
+    /// Starts a cluster that is stopped.
+    void startByName(const QString& name);
     void fillMenu(QMenu* menu, const QString& name);
 
 signals:

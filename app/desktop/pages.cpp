@@ -73,8 +73,8 @@ QList<ui::shell::PageSpec> pagesWithoutCluster(models::workbench::Services& serv
 
 } // namespace
 
-void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& services,
-                   const WelcomeChoices& choices) {
+void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& services, const WelcomeChoices& choices,
+                   const ClusterCommands& clusterCommands) {
     pages.addAll(ui::overview::pageSpecs(services));
     pages.addAll(ui::topics::pageSpecs(services));
     pages.addAll(ui::messages::pageSpecs(services));
@@ -103,6 +103,7 @@ void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& 
     pages.addAll(ui::audit::pageSpecs(services));
     pages.addAll(ui::lab::pageSpecs(services, makeBytesView));
     pages.addAll(ui::manual::pageSpecs());
+    pages.add(allClustersSpec(services, clusterCommands));
     pages.addAll(pagesWithoutCluster(services, choices));
 }
 

@@ -44,7 +44,9 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
     if (services.connections)
         choices.connect = [this](const QString& text, bool production) { m_connections->addPasted(text, production); };
     ui::shell::PageRegistry pages;
-    registerPages(pages, services, choices);
+    registerPages(
+        pages, services, choices,
+        {[this](const QString& key) { m_main->showCluster(key); }, std::bind_front(&Window::applyRemedy, this)});
     for (const auto& spec : pages.entries())
         m_pages.add(ui::topics::withTopicCommands(spec, services));
     ui::shell::WindowCommands commands;
@@ -63,6 +65,7 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
         m_appearance.setTextSize(preferences.textPercent / 100.0);
     };
     m_main = std::make_unique<ui::shell::MainWindow>(m_actions, m_pages, state, &services.jobs, commands);
+    rememberConnections(services, *m_main, m_main.get());
     m_main->setClusterMenu([this](QMenu* menu, const QString& key) { fillClusterMenu(menu, key); });
     m_main->setConnectionBand([this](const QString& key) { return connectionBand(m_services, m_actions, key); });
     m_main->setLimitedAccess([this](const QString& key) {
@@ -73,7 +76,7 @@ Window::Window(Services& services, ui::shell::WindowState& state, ui::theme::App
                                .text = tr("Connect"),
                                .menu = QStringLiteral("cluster"),
                                .explanation = tr("Connect to this cluster, or try again now"),
-                               .run = [this] { connectShown(); }},
+                               .run = [this] { connectOrRetry(m_main->place().cluster); }},
                               m_main.get());
     new SchemaDrop(*m_main);
     m_clusters = std::make_unique<LocalClusterActions>(services, *m_main);
@@ -137,8 +140,19 @@ Window::~Window() {
     m_services.disconnect(this); // Pages may change something while they are destroyed.
 }
 
-void Window::connectShown() {
-    const QString key = m_main->place().cluster;
+void Window::applyRemedy(const QString& key, ui::clusters::Remedy remedy) {
+    using ui::clusters::Remedy;
+    if (remedy == Remedy::Start)
+        m_clusters->startByName(Services::localName(key));
+    else if (remedy == Remedy::EditConnection)
+        m_connections->edit(key);
+    else if (remedy == Remedy::UnlockVault)
+        m_connections->openVault();
+    else
+        connectOrRetry(key);
+}
+
+void Window::connectOrRetry(const QString& key) {
     auto* session = m_services.session(key);
     if (session != nullptr && session->state() != session::SessionState::Idle)
         session->refresh();

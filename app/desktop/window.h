@@ -1,6 +1,7 @@
 #pragma once
 // The composition root of the window: services, pages, actions and the sidebar's values meet here and nowhere else.
 
+#include "app/desktop/all_clusters.h"
 #include "app/desktop/closing.h"
 #include "app/desktop/connection_actions.h"
 #include "app/desktop/content_keeper.h"
@@ -40,7 +41,8 @@ private:
     void refreshSidebarSoon();        ///< It does nothing while the window is minimized.
     void refreshSidebar();
     void refreshConnectAction();
-    void connectShown();
+    void connectOrRetry(const QString& key);
+    void applyRemedy(const QString& key, ui::clusters::Remedy remedy);
     void notifyAlert(const QString& key, const models::alerts::Event& event);
     void notifyStuckThrottle(const QString& key, const QString& why);
     [[nodiscard]] bool showsAlertsOf(const QString& key) const;
@@ -70,6 +72,6 @@ private:
 
 /// The pages that there are, in the order of the sidebar.
 void registerPages(ui::shell::PageRegistry& pages, models::workbench::Services& services,
-                   const WelcomeChoices& choices = {});
+                   const WelcomeChoices& choices = {}, const ClusterCommands& clusterCommands = {});
 
 } // namespace app::desktop

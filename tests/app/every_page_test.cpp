@@ -63,6 +63,11 @@ class EveryPageTest : public QObject {
                 return u"takes the key of the search fields for "_s + action->text();
         if (const QStringList faults = tests::headerFaults(window) + tests::cutTextFaults(&window); !faults.isEmpty())
             return faults.join(u"; "_s);
+        if (spec.kind == ui::shell::kAllClusters && rig.all<QPushButton>(u"remote"_s).isEmpty())
+            return u"has no row for the cluster"_s;
+        if (spec.kind == ui::shell::kAllClusters &&
+            rig.all<QPushButton>(u"remote"_s).first()->accessibleDescription().contains(u"Nothing needs attention"))
+            return u"calls the cluster fine"_s;
         // The others have sources of their own, such as the audit log, and must only not be green or stuck.
         if ((spec.needsConnection || spec.kind == u"overview") && !tests::CountingUser::has(rig.text(), trouble))
             return u"does not name the trouble"_s;
@@ -74,7 +79,7 @@ class EveryPageTest : public QObject {
         app::desktop::registerPages(pages, rig.services());
         QStringList complaints;
         for (const auto& spec : pages.entries()) {
-            if (!spec.make || spec.name().isEmpty())
+            if (!spec.make || (spec.name().isEmpty() && spec.kind != ui::shell::kAllClusters))
                 continue;
             QElapsedTimer took;
             took.start();

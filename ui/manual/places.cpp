@@ -24,6 +24,7 @@ QMap<QString, Target> makeSubjects() {
     const std::initializer_list<std::pair<QString, QString>> links{
         {u"welcome"_s, u"first-steps.md"_s},
         {u"gallery"_s, u"first-steps.md#find-your-way-around-the-window"_s},
+        {u"clusters"_s, u"operate.md#see-all-clusters-at-a-glance"_s},
         {u"overview"_s, u"operate.md#check-a-clusters-health"_s},
         {u"flow"_s, u"pipelines.md#see-where-messages-come-from-and-where-they-go"_s},
         {u"flow-list"_s, u"pipelines.md#see-where-messages-come-from-and-where-they-go"_s},

@@ -107,6 +107,7 @@ class WalkTest : public QObject {
             // The lab's pages all say the same about a remote cluster, and lookAtLab() shows them on a local one.
             if (kind != u"messages" && !kLabKinds.sliced(1).contains(kind))
                 places.append({kind, aboutTopic ? Stage::longTopic() : QString()});
+        places.append({ui::shell::kAllClusters});
         if (state == State::Full)
             places.append({u"brokers"_s, {}, u"moves"_s, {{u"show"_s, u"moves"_s}}});
         if (state == State::Empty)
