@@ -107,7 +107,7 @@ def check_alerts(version: int) -> None:
     lag = fields([rule for rule in rules if rule["alert"] == "lag"], "group", "threshold", "unit", "for")
     assert lag == [("billing", 50, "messages", 0), ("warehouse", 300, "seconds", 60000)], rules
     if version >= 2:
-        disk = fields([rule for rule in rules if rule["alert"] == "disk"], "threshold", "silencedUntil")
+        disk = fields([rule for rule in rules if rule["alert"] == "disk"], "threshold", "mutedUntil")
         assert disk == [(97, "2100-01-01T00:00:00.000Z")], rules
         assert fields(ask("alert list", "Production")["webhooks"], "format") == [("slack",)]
         assert fields(ask("alert history", "shop")["events"], "group", "status") == [("billing", "firing")]

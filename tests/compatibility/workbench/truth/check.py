@@ -37,17 +37,19 @@ class Watch:
         self.process = subprocess.Popen([*command, "--stalled", "*", "--stopped", "*", "--for", "0", "--state",
                                          "--state-interval", "1s"], stdout=subprocess.PIPE, text=True)
         self.changed = threading.Condition()
-        self.latest = None  # the newest state, and the last event of each alert before it
+        self.latest = None  # the newest state, and the alerts that fire according to the events before it
         threading.Thread(target=self.read, daemon=True).start()
 
     def read(self):
-        events = {}
+        firing: dict[tuple, set] = {}  # the subjects whose last event was "firing", by alert
         for line in map(json.loads, self.process.stdout):
             if line["status"] != "state":
-                events[line["alert"], line.get("group"), line.get("pattern")] = line["status"]
+                subjects = firing.setdefault((line["alert"], line.get("group"), line.get("pattern")), set())
+                subject = line.get("problem", {}).get("subject")
+                (subjects.add if line["status"] == "firing" else subjects.discard)(subject)
                 continue
             with self.changed:
-                self.latest = line, dict(events)
+                self.latest = line, {key for key, subjects in firing.items() if subjects}
                 self.changed.notify_all()
 
     def next_state(self, patience):

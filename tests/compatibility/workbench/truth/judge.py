@@ -16,8 +16,14 @@ def is_upper_bound(figure):
 
 
 def statuses(state, alert, group=None, pattern=None):
-    return [each["status"] for each in state["alerts"]
-            if (each["alert"], each.get("group"), each.get("pattern")) == (alert, group, pattern)]
+    listed = [each["status"] for each in state["alerts"]
+              if (each["alert"], each.get("group"), each.get("pattern")) == (alert, group, pattern)]
+    if listed or not (group and pattern):
+        return listed
+    # A pattern lists only the groups that are not OK, and says so itself if it cannot see them all.
+    of_pattern = statuses(state, alert, None, pattern)
+    is_seen = state["connected"] and any(each["group"] == group for each in state["groups"])
+    return ["ok"] if is_seen and of_pattern else []
 
 
 def expect(state, allowed, why, *key):
@@ -113,7 +119,7 @@ def group_faults(state, world, backlogs, overdue):
             continue  # Its topics were recreated while it had no member, so nothing is left of it.
         age = now - backlog.first_unread if backlog and backlog.first_unread else 0
         # A problem keeps its verdict and its alert until the recovery has lasted.
-        is_recovering = any(each["subject"] == group and each["recovering"] and each["kind"] != "expired"
+        is_recovering = any(each["subject"] == group and each["recovering"] and each["kind"] not in ("expired", "lag")
                             for each in state["problems"])
         if group in shown:
             yield from figure_faults(shown[group], backlog, age, in_full_view, group in overdue, is_recovering)
@@ -159,14 +165,17 @@ def alert_faults(state, group, backlog, age, in_full_view, is_overdue, is_recove
         # An alert resolves at four fifths of its limit.
         is_recent = backlog.least == backlog.most and age < TIME_LIMIT_SECONDS * 0.8 - 2
         is_short = backlog.most <= LAG_LIMIT * 0.8
-        for key in by_count * is_short + by_time * is_recent + by_verdict * (backlog.most == 0 and not is_recovering):
+        by_lag = by_count * is_short + by_time * is_recent
+        if any((each["kind"], each["subject"], each["recovering"]) == ("lag", group, True) for each in state["problems"]):
+            by_lag = []  # Its alerts resolve when the recovery has lasted.
+        for key in by_lag + by_verdict * (backlog.most == 0 and not is_recovering):
             yield from expect(state, ["ok"], f"{group} has {backlog.most} messages left, {age:.0f} s old", *key)
 
 
-def notification_faults(state, last_events):
+def notification_faults(state, announced):
     """The events that an operator received must agree with the state."""
     for each in state["alerts"]:
         key = each["alert"], each.get("group"), each.get("pattern")
         is_pattern = key[2] and not key[1]  # A pattern fires through its groups.
-        if not is_pattern and (each["status"] == "firing") != (last_events.get(key) == "firing"):
-            yield f"the alert {key} is {each['status']}, but its last event was {last_events.get(key)}"
+        if not is_pattern and (each["status"] == "firing") != (key in announced):
+            yield f"the alert {key} is {each['status']}, but its events say otherwise"
