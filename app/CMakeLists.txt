@@ -106,7 +106,8 @@ if(SAMSA_BUILD_DESKTOP)
     SOURCES search/match_printer.cpp search/search_command.cpp
     LINKS app_common models_base models_client models_masking models_messages models_registry models_search models_serdes models_sql models_wire)
   samsa_qt_library(app_sql SOURCES sql/row_printer.cpp LINKS app_common models_sql)
-  samsa_qt_library(app_watch SOURCES watch/options.cpp watch/watch_command.cpp
+  samsa_qt_library(app_watch SOURCES watch/check_once.cpp watch/lone_watch.cpp watch/options.cpp watch/reporter.cpp
+    watch/rule_options.cpp watch/saved_watch.cpp watch/watch_command.cpp watch/watchers.cpp
     watch/exposition.cpp watch/metrics_server.cpp LINKS app_common models_alerts models_watch
   PRIVATE_LINKS app_http)
   add_subdirectory(mcp)

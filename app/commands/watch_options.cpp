@@ -1,6 +1,7 @@
 #include "app/commands/commands.h"
 #include "app/commands/option_groups.h"
 #include "app/watch/watch_command.h"
+#include "models/problems/kinds.h"
 
 namespace app::commands {
 
@@ -10,17 +11,22 @@ Syntax watchSyntax() {
     Syntax syntax{
         .command = u"watch"_s,
         .summary =
-            u"Watch a cluster and print its alerts as JSON, one object per line. With a webhook, post them too."_s,
+            u"Watch a cluster with its saved rules and webhook, as the window does, and print its alerts as JSON, one "
+            "object per line. With -b, or with rules of its own, it saves nothing and leaves the saved webhook alone."_s,
         .examples = {{u"--once"_s}, {u"--lag"_s, u"billing=5min"_s, u"--metrics"_s, u"localhost:9308"_s}},
         .printsLines = true};
+    syntax.add("--all", "Watch every saved connection, and every local cluster that runs.")
+        .excludes("connect,name,only,lag,stalled,stopped,expired,silent,limit,for,mute,metrics,test-webhook");
+    syntax.add("--status", "Print who watches each cluster now, and exit.").excludes("once,test-webhook,stop");
+    syntax.add("--stop", "End the Samsa that has kept watching since its window closed.")
+        .excludes("once,test-webhook,all");
     syntax.add("--connect URL", "Also watch this Kafka Connect cluster for failed tasks.");
     syntax.add("--name NAME",
                "The cluster's name in alerts. The default is the name given with -c, or the first broker.");
-    syntax
-        .add("--only ALERT,...", "Only these alerts: unreachable, brokers-down, quorum, offline, under-min-isr, "
-                                 "under-replicated, disk, certificate, lag, stalled, stopped, expired, silent, "
-                                 "failed-tasks, backup.")
-        .many();
+    QStringList kinds;
+    for (const auto& spec : models::problems::allKinds())
+        kinds.append(nameOf(spec.kind));
+    syntax.add(u"--only ALERT,..."_s, u"Only these alerts: %1."_s.arg(kinds.join(u", "_s))).many();
     syntax
         .add("--lag GROUP=LIMIT...", "Also watch a group's lag, in messages or time: billing=10000, billing=5min. In "
                                      "a group's name, * matches any text.")

@@ -4,7 +4,6 @@
 #include "models/base/moment.h"
 #include "models/connect/connect_settings.h"
 
-#include <QDateTime>
 #include <QFile>
 #include <QRegularExpression>
 
@@ -20,78 +19,6 @@ constexpr qint64 kSecretFileBytesMax = 65'536;
 
 auto badOption(const std::string& option, const QString& why) {
     return fail(ErrorCode::Invalid, QString::fromStdString(option), why);
-}
-
-/// Splits at the last '=', because a group's name may contain one. Without any, the name is empty.
-std::pair<QString, QString> nameAndValue(const QString& text) {
-    const auto at = text.lastIndexOf(u'=');
-    return {text.left(std::max<qsizetype>(at, 0)), text.mid(at + 1)};
-}
-
-/// Adds the rule of an option such as --stalled GROUP. If the limit defines the problem, the argument is NAME=LIMIT.
-Result<void> addRuleFor(QList<Rule>& rules, const problems::KindSpec& spec, const QString& argument) {
-    const std::string option = "--" + nameOf(spec.kind).toStdString();
-    const bool needsLimit = spec.limit.role == problems::LimitSpec::Role::Defines;
-    const auto [subject, limit] = needsLimit ? nameAndValue(argument) : std::pair(argument, QString());
-    const auto rule = needsLimit ? withLimit(defaultRule(spec.kind, subject), limit) : defaultRule(spec.kind, subject);
-    if (subject.isEmpty() || !rule)
-        return badOption(option, needsLimit ? u"expected GROUP=LIMIT, such as billing=10000 or billing=5min"_s
-                                            : u"expected a %1 or a pattern, such as billing or 'etl-*'"_s.arg(
-                                                  subjectWordOf(spec.kind)));
-    rules.removeIf([&rule](const Rule& each) { return each.isRecommended && each.id() == rule->id(); });
-    if (std::ranges::count(rules, rule->id(), &Rule::id) > 0)
-        return badOption(option, u"'%1' is given twice"_s.arg(subject));
-    rules.append(*rule);
-    return {};
-}
-
-/// Calls `apply` for each rule that an argument names, in the order of the arguments.
-Result<void> applyToRules(const std::string& option, const QStringList& arguments, QList<Rule>& rules,
-                          const std::function<Result<void>(Rule&, const QString&)>& apply) {
-    for (const auto& argument : arguments) {
-        const auto [name, value] = nameAndValue(argument);
-        bool found = false;
-        for (auto& rule : rules) {
-            if (!name.isEmpty() && name != rule.id() && name != nameOf(rule.kind))
-                continue;
-            found = true;
-            if (const auto applied = apply(rule, value); !applied)
-                return badOption(option, u"'%1' is not valid for %2. %3"_s.arg(value, rule.id(), applied.error().why));
-        }
-        if (!found)
-            return badOption(option, u"'%1' is not among the alerts being watched"_s.arg(name));
-    }
-    return {};
-}
-
-Result<QList<Rule>> chosenRules(const Arguments& given, const client::ClientConfig& config) {
-    const auto isGiven = [&given](const problems::KindSpec& spec) { return given.has(nameOf(spec.kind)); };
-    if (given.has(u"no-alerts"_s)) {
-        if (given.has(u"only"_s) || std::ranges::any_of(problems::allKinds(), isGiven))
-            return badOption("--no-alerts", u"it cannot be combined with options that choose alerts"_s);
-        return {};
-    }
-    auto rules = given.has(u"only"_s) ? QList<Rule>() : recommendedRules(config);
-    for (const auto& name : given.texts(u"only"_s)) {
-        const auto kind = problems::problemKindOf(name);
-        if (!kind)
-            return badOption("--only", u"there is no alert named '%1'; see samsa watch --help"_s.arg(name));
-        const problems::KindSpec& spec = problems::specOf(*kind);
-        if (spec.recommended == problems::KindSpec::Recommended::WithConnect &&
-            connect::connectClustersOf(config).isEmpty())
-            return badOption(
-                "--only", u"%1 needs a Connect cluster: add one to the connection, or use --connect URL"_s.arg(name));
-        if (isGiven(spec))
-            continue;
-        if (spec.takesPattern() && spec.limit.role == problems::LimitSpec::Role::Defines)
-            return badOption("--only", u"%1 needs --%1 GROUP=LIMIT"_s.arg(name));
-        rules.append(defaultRule(*kind));
-    }
-    for (const problems::KindSpec& spec : problems::allKinds()) {
-        for (const auto& argument : given.texts(nameOf(spec.kind)))
-            TRY(addRuleFor(rules, spec, argument));
-    }
-    return rules;
 }
 
 /// Reads a secret from the file, if one is named, or else from the variable.
@@ -159,6 +86,7 @@ Result<MetricsSettings> metricsSettingsOf(const Arguments& given) {
 
 Result<Settings> settingsOf(const Arguments& given) {
     Settings settings;
+    settings.name = given.text(u"name"_s);
     if (const QString url = given.text(u"connect"_s); !url.isEmpty() && !connect::isAddress(url))
         return badOption("--connect",
                          u"expected a URL; the connection's own Connect clusters are watched without it"_s);
@@ -177,36 +105,6 @@ Result<Settings> settingsOf(const Arguments& given) {
             return badOption("--state-interval", u"expected a duration from 1s to 1d"_s);
     }
     return settings;
-}
-
-Result<void> chooseRules(Settings& settings, const Arguments& given, const ClusterAddress& address,
-                         const operations::ClusterInfo& cluster) {
-    settings.client = cluster.config;
-    settings.name = given.text(u"name"_s);
-    if (settings.name.isEmpty())
-        settings.name = (address.isEmpty() ? cluster.name : address.name).isEmpty()
-                            ? settings.client.servers().value(0, u"Kafka"_s)
-                            : cluster.name;
-    settings.rules = TRY(chosenRules(given, settings.client));
-
-    const auto setLimit = [](Rule& rule, const QString& text) -> Result<void> {
-        rule = TRY(withLimit(rule, text));
-        rule.isRecommended = false;
-        return {};
-    };
-    const auto setDuration = [](Rule& rule, const QString& text) -> Result<void> {
-        rule.forMs = TRY(parseDuration(text));
-        return {};
-    };
-    const auto setMute = [](Rule& rule, const QString& text) -> Result<void> {
-        rule.mutedUntilMs = QDateTime::currentMSecsSinceEpoch() + TRY(parseDuration(text));
-        return {};
-    };
-    TRY(applyToRules("--limit", given.texts(u"limit"_s), settings.rules, setLimit));
-    TRY(applyToRules("--for", given.has(u"once"_s) ? QStringList{u"0"_s} : given.texts(u"for"_s), settings.rules,
-                     setDuration));
-    TRY(applyToRules("--mute", given.texts(u"mute"_s), settings.rules, setMute));
-    return {};
 }
 
 } // namespace app::watch

@@ -1,5 +1,6 @@
 #pragma once
-// Checks the options of `samsa watch`, which app/commands/watch_options.cpp declares.
+// Checks the options of `samsa watch`, which app/commands/watch_options.cpp declares. rule_options.h has those for
+// rules.
 
 #include "models/alerts/webhook_sender.h"
 #include "models/workbench/workbench.h"
@@ -18,19 +19,14 @@ struct MetricsSettings {
 };
 
 struct Settings {
-    QString name;
-    models::client::ClientConfig client;
-    QList<models::alerts::Rule> rules;
+    QString name; ///< If it is set, it replaces the cluster's name in what is printed and posted.
     std::optional<models::alerts::Webhook> webhook;
-    qint64 stateIntervalMs = 0; ///< 0 = the state is not printed
+    qint64 stateIntervalMs = 0; ///< With 0, the state is not printed.
     std::optional<MetricsSettings> metrics;
 };
 
-/// Checks the options that do not depend on the cluster. It takes SAMSA_WEBHOOK_URL and SAMSA_WEBHOOK_HEADERS out of
-/// the environment, so call it before opening the cluster, which may start other programs.
+/// It takes SAMSA_WEBHOOK_URL and SAMSA_WEBHOOK_HEADERS out of the environment, so call it before opening a cluster,
+/// which may start other programs.
 models::Result<Settings> settingsOf(const Arguments& given);
-/// Fills in the name, the client and the rules.
-models::Result<void> chooseRules(Settings& settings, const Arguments& given, const ClusterAddress& address,
-                                 const models::operations::ClusterInfo& cluster);
 
 } // namespace app::watch

@@ -1,77 +1,47 @@
 #include "app/watch/watch_command.h"
 
 #include "app/common/exit_code.h"
-#include "app/common/json_output.h"
 #include "app/common/open_cluster.h"
 #include "app/common/quit_signals.h"
 #include "app/common/terminal.h"
+#include "app/watch/check_once.h"
 #include "app/watch/metrics_server.h"
-#include "embedded-broker/platform/descriptor.h"
-#include "models/alerts/monitor.h"
-#include "models/alerts/state_report.h"
-#include "models/series/metrics_store.h"
-#include "models/session/cluster_session.h"
-#include "models/watch/watcher.h"
+#include "app/watch/rule_options.h"
+#include "app/watch/saved_watch.h"
+#include "app/watch/watchers.h"
 
-#include <QDateTime>
+#include <QCoreApplication>
 #include <QEventLoop>
-#include <cerrno>
-#include <cstring>
 
 namespace app::watch {
 
 using namespace models;
 using namespace models::alerts;
 using namespace Qt::StringLiterals;
+using workbench::Workbench;
 
 namespace {
 
-constexpr std::chrono::seconds kFirstReadingTimeout{20};
-/// A group whose commits Samsa has never seen is called stalled only after two and a half minutes.
-constexpr std::chrono::seconds kFirstVerdictTimeout{180};
-constexpr std::chrono::seconds kDrainTimeout{5};
-
-bool printJson(const QJsonObject& json) {
-    if (const std::string line = common::jsonText(json, true).toStdString();
-        platform::writeAll(platform::kStandardOutput, line))
-        return true;
-    common::printToStderr(u"cannot write to standard output (%1)"_s.arg(QString::fromLocal8Bit(std::strerror(errno))));
-    return false;
+/// The exit code of a failure depends on the step that failed.
+auto failedAs(ErrorCode code, const Error& error) {
+    return fail(code, error.what, error.why);
 }
 
-bool printEvent(const Event& event) {
-    return printJson(toJson(event));
+Result<std::shared_ptr<workbench::Cluster>> openWatched(Workbench& workbench, const ClusterAddress& address) {
+    auto opened = common::openCluster(workbench, address);
+    return opened || !address.name.isEmpty() ? opened : failedAs(ErrorCode::Invalid, opened.error());
 }
 
-bool printStatus(const Monitor& monitor, const WatchedRule& watched) {
-    return std::ranges::all_of(monitor.statusEvents(watched, QDateTime::currentMSecsSinceEpoch()), printEvent);
+/// The name given with -c, or else the first broker.
+QString shownName(const ClusterAddress& address, const operations::ClusterInfo& cluster) {
+    const bool isNamed = address.isEmpty() ? !cluster.name.isEmpty() : !address.name.isEmpty();
+    return isNamed ? cluster.name : cluster.config.servers().value(0, u"Kafka"_s);
 }
 
-bool printState(const Monitor& monitor) {
-    return printJson(stateReport(monitor, QDateTime::currentMSecsSinceEpoch()));
-}
-
-void reportFailure(const QString& id, Delivery delivery, const QString& error) {
-    if (delivery != Delivery::Sent)
-        common::printToStderr(u"webhook: %1; %2 event %3"_s.arg(
-            error, delivery == Delivery::Retrying ? u"will retry"_s : u"gave up on"_s, id));
-}
-
-/// Gives queued events a moment to reach the webhook.
-void drain(WebhookSender& sender) {
-    QEventLoop loop;
-    QObject::connect(&sender, &WebhookSender::attempted, &loop, [&] {
-        if (sender.queuedCount() == 0)
-            loop.quit();
-    });
-    QTimer::singleShot(kDrainTimeout, &loop, &QEventLoop::quit);
-    if (sender.queuedCount() > 0)
-        loop.exec();
-    if (sender.queuedCount() > 0)
-        common::printToStderr(u"webhook: events left undelivered: %1"_s.arg(sender.queuedCount()));
-}
-
-int testWebhook(const Settings& settings) {
+Result<int> testWebhook(Workbench& workbench, const ClusterAddress& address, const Settings& settings) {
+    operations::ClusterInfo cluster;
+    if (!address.isEmpty())
+        cluster = TRY(openWatched(workbench, address))->info();
     QEventLoop loop;
     WebhookSender sender;
     QObject::connect(&sender, &WebhookSender::attempted, &loop,
@@ -80,141 +50,114 @@ int testWebhook(const Settings& settings) {
                              common::printToStderr(u"webhook: "_s + error);
                          loop.exit(error.isEmpty() ? 0 : 1);
                      });
-    const auto event = testEvent(settings.name);
+    const auto event = testEvent(settings.name.isEmpty() ? shownName(address, cluster) : settings.name);
     sender.setRetryDelaysMs({});
     sender.setWebhook(settings.webhook);
     sender.send(event);
-    return loop.exec() == 0 && printEvent(event) ? kOk : kFailure;
+    return loop.exec() == 0 && printEvent(event, settings) ? kOk : kFailure;
 }
 
-int checkOnce(Monitor& monitor, const Arguments& given) {
-    const auto& session = monitor.clusterSession();
-    const QDeadlineTimer firstReadings(kFirstReadingTimeout);
-    const QDeadlineTimer firstVerdicts(kFirstVerdictTimeout);
-    const auto isAwaited = [&](const WatchedRule& watched) {
-        const bool needsVerdict = watched.rule.spec().isStandstill && session.groups();
-        return watched.isAwaited() && !(needsVerdict ? firstVerdicts : firstReadings).hasExpired();
-    };
-    QEventLoop loop;
-    QObject::connect(&monitor, &Monitor::evaluated, &loop, [&] {
-        const bool awaitsState = given.has(u"state"_s) && !firstReadings.hasExpired() && isStateAwaited(session);
-        if (!awaitsState && std::ranges::none_of(monitor.rules(), isAwaited))
-            loop.quit();
-    });
-    loop.exec();
-    bool isFine = true;
-    for (const auto& watched : monitor.rules()) {
-        if (watched.isResting()) {
-            common::printToStderr(u"%1 is not checked because %2"_s.arg(watched.rule.id(), watched.unchecked->reason));
+Result<int> showWatchers(Workbench& workbench, const ClusterAddress& address) {
+    const QStringList all = TRY(workbench.clusterNames());
+    QList<operations::ClusterInfo> clusters;
+    for (const auto& name : address.name.isEmpty() ? all : QStringList{address.name})
+        clusters.append(TRY(workbench.open({.name = name, .onlyIdentity = true}))->info());
+    return printWatchers(clusters);
+}
+
+/// A cluster that cannot be opened fails the check, but a local one that is stopped does not.
+Result<int> checkAllOnce(Workbench& workbench, const Arguments& given, const Settings& settings) {
+    const QStringList names = TRY(workbench.clusterNames());
+    std::vector<std::unique_ptr<LoneWatch>> watches;
+    bool isComplete = true;
+    for (const auto& name : names) {
+        const auto cluster = common::openCluster(workbench, {.name = name});
+        auto watch =
+            cluster ? LoneWatch::start(**cluster, (*cluster)->info().name, given) : std::unexpected(cluster.error());
+        if (watch) {
+            watches.push_back(std::move(*watch));
             continue;
         }
-        if (!printStatus(monitor, watched))
-            return kFailure;
-        isFine = isFine && (watched.status() == Status::Ok || watched.status() == Status::Muted);
+        common::printToStderr(u"%1 is not checked: %2"_s.arg(name, watch.error().why));
+        isComplete = isComplete && !cluster && cluster.error().code == ErrorCode::Unreachable;
     }
-    if (given.has(u"state"_s) && !printState(monitor))
-        return kFailure;
-    return isFine ? kOk : kNotOk;
+    if (watches.empty())
+        common::printToStderr(u"there is no cluster to check"_s);
+    const int code = checkOnce(watches, settings);
+    return code == kOk && (!isComplete || watches.empty()) ? kNotOk : code;
 }
 
-int watchUntilStopped(Monitor& monitor, qint64 stateIntervalMs) {
-    QStringList unprinted = monitor.rules().keys();
-    const QDeadlineTimer firstReadings(kFirstReadingTimeout);
+int runUntilStopped() {
     const common::QuitSignals quit;
-    QEventLoop loop;
-    QObject::connect(&quit, &common::QuitSignals::asked, &loop, &QEventLoop::quit);
-    QObject::connect(&monitor.webhookSender(), &WebhookSender::attempted, &loop, &reportFailure);
-    QObject::connect(&monitor, &Monitor::reported, &loop, [&](const Event& event) {
-        unprinted.removeOne(event.rule.id());
-        if (!printEvent(event))
-            loop.exit(1);
-    });
-    QObject::connect(&monitor, &Monitor::evaluated, &loop, [&] {
-        for (const auto& watched : monitor.rules()) {
-            if (watched.isAwaited() && !firstReadings.hasExpired())
-                continue;
-            if (unprinted.removeOne(watched.rule.id()) && !printStatus(monitor, watched))
-                loop.exit(1);
-        }
-    });
-    QTimer stateTimer;
-    QObject::connect(&stateTimer, &QTimer::timeout, &loop, [&] {
-        // The alerts and the figures must describe the same moment.
-        models::watch::Watcher::of(&monitor.clusterSession())->judge();
-        if (!printState(monitor))
-            loop.exit(1);
-    });
-    if (stateIntervalMs > 0)
-        stateTimer.start(std::chrono::milliseconds(stateIntervalMs));
-    const bool failed = loop.exec() != 0;
-    drain(monitor.webhookSender());
-    return failed ? kFailure : kOk;
+    QObject::connect(&quit, &common::QuitSignals::asked, &quit, [] { QCoreApplication::exit(kOk); });
+    return QCoreApplication::exec();
 }
 
-/// Keeps the server's observation current until `timer` is destroyed.
-void feed(MetricsServer& server, const Monitor& monitor, QTimer& timer) {
-    const auto publish = [&server, &monitor] { server.publish(observationOf(monitor)); };
-    QObject::connect(&timer, &QTimer::timeout, &timer, publish);
-    QObject::connect(&monitor, &Monitor::changed, &timer, publish);
-    // These also let go of the snapshots that the session has replaced.
-    const auto* cluster = &monitor.clusterSession();
-    QObject::connect(cluster, &session::ClusterSession::stateChanged, &timer, publish);
-    QObject::connect(cluster, &session::ClusterSession::topicsChanged, &timer, publish);
-    QObject::connect(cluster, &session::ClusterSession::groupsChanged, &timer, publish);
-    timer.start(std::chrono::seconds(1));
-    publish();
+Result<int> watchAlone(Workbench& workbench, const ClusterAddress& address, const Arguments& given,
+                       const Settings& settings, MetricsServer* metrics) {
+    const auto cluster = TRY(openWatched(workbench, address));
+    std::vector<std::unique_ptr<LoneWatch>> watches;
+    auto started = LoneWatch::start(*cluster, shownName(address, cluster->info()), given);
+    if (!started)
+        return std::unexpected(started.error());
+    watches.push_back(std::move(*started));
+    if (given.has(u"once"_s))
+        return checkOnce(watches, settings);
+    const Reporter reporter(watches.front()->monitor(), settings, metrics);
+    const int code = runUntilStopped();
+    drain({&reporter.sender()});
+    return code;
+}
+
+/// The key of a saved connection, or of a local cluster that runs.
+Result<QString> keyOfSaved(Workbench& workbench, ClusterAddress address) {
+    address.onlyIdentity = true;
+    const QString key = TRY(openWatched(workbench, address))->info().key;
+    if (!workbench::localName(key).isEmpty())
+        TRY(workbench.open({.name = key}));
+    return key;
+}
+
+Result<int> watchSaved(const QString& onlyKey, const Settings& settings, MetricsServer* metrics) {
+    SavedWatch watch(onlyKey, settings, metrics);
+    TRY(watch.start());
+    const int code = runUntilStopped();
+    drain(watch.senders());
+    if (watch.failure())
+        return failedAs(ErrorCode::Unreachable, *watch.failure());
+    return code;
 }
 
 } // namespace
 
 Result<int> run(const Arguments& given, const ClusterAddress& address) {
     common::setMessagePrefix("samsa watch");
-    // The exit code of a failure depends on the step that failed.
-    const auto failed = [](const Error& error, ErrorCode code = ErrorCode::Invalid) {
-        return fail(code, error.what, error.why);
-    };
-    auto settings = settingsOf(given);
+    const bool isAll = given.has(u"all"_s);
+    if ((isAll || given.has(u"stop"_s)) && !address.isEmpty())
+        return fail(ErrorCode::Invalid, isAll ? u"--all"_s : u"--stop"_s, u"it takes no cluster"_s);
+    if (given.has(u"stop"_s))
+        return stopBackground();
+    const auto settings = settingsOf(given);
     if (!settings)
-        return failed(settings.error());
-    workbench::Workbench workbench(common::commandLineOptions());
-    std::shared_ptr<workbench::Cluster> opened;
-    if (!address.isEmpty() || !given.has(u"test-webhook"_s)) {
-        const auto found = common::openCluster(workbench, address);
-        if (!found)
-            return failed(found.error(), address.name.isEmpty() ? ErrorCode::Invalid : found.error().code);
-        opened = *found;
-    }
-    if (const auto chosen = chooseRules(*settings, given, address, opened ? opened->info() : operations::ClusterInfo());
-        !chosen)
-        return failed(chosen.error());
+        return failedAs(ErrorCode::Invalid, settings.error());
+    Workbench workbench(common::commandLineOptions());
+    if (given.has(u"status"_s))
+        return showWatchers(workbench, address);
     if (given.has(u"test-webhook"_s))
-        return testWebhook(*settings);
+        return testWebhook(workbench, address, *settings);
+    if (isAll)
+        return given.has(u"once"_s) ? checkAllOnce(workbench, given, *settings) : watchSaved({}, *settings, nullptr);
 
-    MetricsServer metricsServer;
-    if (const auto listening = settings->metrics ? metricsServer.listen(*settings->metrics) : Result<void>();
-        !listening)
-        return failed(listening.error(), ErrorCode::Unreachable);
-    session::ClusterSession cluster({.key = opened ? opened->info().key : u"watch"_s,
-                                     .name = settings->name,
-                                     .client = settings->client,
-                                     .readOnly = true});
-    // Nothing draws charts here, and their series would grow to 400 kB for each group.
-    QObject::connect(cluster.metrics(), &series::MetricsStore::sampled, cluster.metrics(),
-                     &series::MetricsStore::clear);
-    cluster.connectToCluster();
-    if (cluster.state() == session::SessionState::Failed) // unusable settings: it will not try again
-        return failed(cluster.stateError(), ErrorCode::Unreachable);
-    Monitor monitor(&cluster, nullptr);
-    const models::watch::Watcher watcher(&cluster, {.alerts = &monitor});
-    for (const auto& rule : settings->rules)
-        monitor.set(rule);
-    if (given.has(u"once"_s))
-        return checkOnce(monitor, given);
-    monitor.webhookSender().setWebhook(settings->webhook);
-    QTimer metricsTimer;
-    if (settings->metrics)
-        feed(metricsServer, monitor, metricsTimer);
-    return watchUntilStopped(monitor, settings->stateIntervalMs);
+    MetricsServer server;
+    MetricsServer* metrics = settings->metrics ? &server : nullptr;
+    if (const auto listening = metrics != nullptr ? server.listen(*settings->metrics) : Result<void>(); !listening)
+        return failedAs(ErrorCode::Unreachable, listening.error());
+    const bool hasOwnSettings = !address.servers.isEmpty() || !address.settingsFile.isEmpty() ||
+                                !address.registryUrl.isEmpty() || !address.connect.isEmpty();
+    if (hasOwnSettings || changesRules(given))
+        return watchAlone(workbench, address, given, *settings, metrics);
+    const QString key = TRY(keyOfSaved(workbench, address));
+    return watchSaved(key, *settings, metrics);
 }
 
 } // namespace app::watch

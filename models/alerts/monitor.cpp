@@ -35,6 +35,17 @@ QList<Status> statusesOf(const QMap<QString, WatchedRule>& rules) {
     return statuses;
 }
 
+/// Both histories have their newest event first. The result has the events that only `now` has, the oldest first.
+QList<Event> eventsAfter(const QList<Event>& before, const QList<Event>& now) {
+    QList<Event> added;
+    for (const Event& event : now) {
+        if (std::ranges::count(before, event.id, &Event::id) > 0)
+            break;
+        added.prepend(event);
+    }
+    return added;
+}
+
 } // namespace
 
 Monitor::Monitor(session::ClusterSession* session, std::shared_ptr<store::Database> database, QObject* parent)
@@ -53,10 +64,12 @@ Monitor::Monitor(session::ClusterSession* session, std::shared_ptr<store::Databa
 }
 
 void Monitor::take(const StoredAlerts& stored) {
+    QList<Event> ofOthers;
     if (m_store.hasDatabase()) {
         m_saved = stored.rulesFor(m_session->config().client);
         if (m_charge == Charge::Elsewhere || m_charge == Charge::Reading) {
             m_announcements.restore(stored.announcements);
+            ofOthers = m_isLoaded ? eventsAfter(m_history.events(), stored.events) : QList<Event>();
             m_history.restore(stored.events);
         }
     }
@@ -65,13 +78,17 @@ void Monitor::take(const StoredAlerts& stored) {
     const bool wasLoaded = std::exchange(m_isLoaded, true);
     if (!applyRules() && !wasLoaded)
         emit changed();
+    for (Event& event : ofOthers) {
+        event.cluster = m_session->name();
+        emit reported(event);
+    }
 }
 
 bool Monitor::applyRules() {
     QMap<QString, WatchedRule> rules;
     QList<problems::Subscription> subscriptions;
     bool differs = false;
-    for (const Rule& rule : m_adjust ? m_adjust(m_saved) : m_saved) {
+    for (const Rule& rule : std::as_const(m_saved)) {
         WatchedRule& watched = *rules.insert(rule.id(), m_rules.value(rule.id()));
         differs = differs || !m_rules.contains(rule.id()) || watched.rule != rule;
         watched.rule = rule;
@@ -106,11 +123,6 @@ void Monitor::removeRule(const QString& id) {
     applyRules();
 }
 
-void Monitor::setAdjustment(Adjustment adjust) {
-    m_adjust = std::move(adjust);
-    applyRules();
-}
-
 void Monitor::clear() {
     m_saved.clear();
     m_announcements.restore({});
@@ -129,6 +141,7 @@ void Monitor::setInCharge(bool isInCharge) {
         m_store.reload();
     else
         m_charge = Charge::Announcing;
+    emit changed();
 }
 
 void Monitor::resumeDelivery(qint64 nowMs) {
@@ -150,12 +163,9 @@ QList<News> Monitor::followRecords(qint64 nowMs) {
     const bool announces = m_charge == Charge::Announcing && !log.isReading();
     QList<News> news;
     if (announces) {
-        QList<Rule> existing = m_saved;
-        for (const WatchedRule& watched : std::as_const(m_rules)) {
-            existing.append(watched.rule);
+        for (const WatchedRule& watched : std::as_const(m_rules))
             news += m_announcements.end(watched.rule, log, nowMs);
-        }
-        news += m_announcements.endRemoved(existing, log);
+        news += m_announcements.endRemoved(m_saved, log);
     }
     const bool isConnected = m_session->state() == session::SessionState::Connected;
     for (WatchedRule& watched : m_rules) {
@@ -197,23 +207,29 @@ QList<Event> Monitor::statusEvents(const WatchedRule& watched, qint64 nowMs) con
     return events;
 }
 
-void Monitor::sendHeartbeatIfDue(qint64 nowMs) {
-    const auto& webhook = m_sender.webhook();
-    if (!webhook || webhook->heartbeatMs <= 0 || std::abs(nowMs - m_heartbeatMs) < webhook->heartbeatMs)
-        return;
-    // A heartbeat promises that alerts are being checked and delivered.
-    const bool isWatching = m_charge == Charge::Announcing && !m_rules.isEmpty() &&
-                            m_session->state() != session::SessionState::Idle &&
-                            m_session->stateError().code != ErrorCode::Locked;
-    if (!isWatching || webhook->url.isEmpty() || m_sender.queuedCount() > 0)
-        return;
-    m_heartbeatMs = nowMs;
+std::optional<Event> Monitor::heartbeat(qint64 nowMs) const {
+    if (m_rules.isEmpty() || m_session->state() == session::SessionState::Idle ||
+        m_session->stateError().code == ErrorCode::Locked)
+        return std::nullopt;
     const QString text = Text::tr("Rules: %1 firing, %2 pending, %3 unknown, %4 OK")
                              .arg(count(Status::Firing))
                              .arg(count(Status::Pending))
                              .arg(count(Status::Unknown))
                              .arg(count(Status::Ok));
-    m_sender.send(makeEvent(m_session->name(), {}, Status::Heartbeat, text, nowMs));
+    return makeEvent(m_session->name(), {}, Status::Heartbeat, text, nowMs);
+}
+
+void Monitor::sendHeartbeatIfDue(qint64 nowMs) {
+    const auto& webhook = m_sender.webhook();
+    if (!webhook || webhook->heartbeatMs <= 0 || std::abs(nowMs - m_heartbeatMs) < webhook->heartbeatMs)
+        return;
+    // A heartbeat promises that alerts are being checked and delivered.
+    if (m_charge != Charge::Announcing || webhook->url.isEmpty() || m_sender.queuedCount() > 0)
+        return;
+    if (const auto event = heartbeat(nowMs)) {
+        m_heartbeatMs = nowMs;
+        m_sender.send(*event);
+    }
 }
 
 void Monitor::evaluate(qint64 nowMs) {

@@ -17,8 +17,6 @@ namespace models::alerts {
 class Monitor : public QObject {
     Q_OBJECT
 public:
-    using Adjustment = std::function<QList<Rule>(const QList<Rule>& saved)>;
-
     /// `session` must outlive it, and `database` may be null. It reads its rules in the background; changed() follows.
     Monitor(session::ClusterSession* session, std::shared_ptr<store::Database> database, QObject* parent = nullptr);
 
@@ -30,9 +28,6 @@ public:
     /// Saves the rule, in place of the one with its ID. Its alerts keep firing until they are seen to end.
     void set(const Rule& rule);
     void removeRule(const QString& id);
-    /// Runs the rules that `adjust` makes of the saved ones, now and whenever those change. Nothing of that is saved.
-    /// The alerts of a saved rule that it leaves out wait for a process that runs the rule.
-    void setAdjustment(Adjustment adjust);
     /// Deletes all rules and the history without announcing anything, for a cluster that was removed.
     void clear();
 
@@ -49,6 +44,9 @@ public:
     /// If its pattern has a wildcard, one for each alert comes before that.
     [[nodiscard]] QList<Event> statusEvents(const WatchedRule& watched, qint64 nowMs) const;
 
+    /// The event that says that the rules are being checked, or nothing if they are not.
+    [[nodiscard]] std::optional<Event> heartbeat(qint64 nowMs) const;
+
     [[nodiscard]] session::ClusterSession& clusterSession() const { return *m_session; }
     [[nodiscard]] AlertStore& alertStore() { return m_store; }
     [[nodiscard]] History& history() { return m_history; }
@@ -57,8 +55,9 @@ public:
     [[nodiscard]] const WebhookSender& webhookSender() const { return m_sender; }
 
 signals:
-    void changed();   ///< The rules have changed, or the status of one.
+    void changed();   ///< The rules have changed, the status of one, or who is in charge.
     void evaluated(); ///< The alerts and their figures may have changed.
+    /// It is also emitted for what the process in charge has announced, once that shows in the stored history.
     void reported(const models::alerts::Event& event);
     void failed(const models::Error& error); ///< The database could not be read or written.
 
@@ -83,7 +82,6 @@ private:
     History m_history{m_store};
     WebhookSender m_sender;
     QList<Rule> m_saved; ///< With those that a production connection gets by default.
-    Adjustment m_adjust;
     QMap<QString, WatchedRule> m_rules;
     Announcements m_announcements;
     Charge m_charge = Charge::Reading;

@@ -109,7 +109,8 @@ void WebhookSender::send(const Event& event) {
 void WebhookSender::dropWaiting() {
     m_retry.stop();
     m_queue.resize(m_posting ? 1 : 0);
-    m_retries = m_posting ? static_cast<int>(m_retryDelaysMs.size()) : 0;
+    m_retries = 0;
+    m_leavesRetry = m_posting;
 }
 
 WebhookSender::Attempt WebhookSender::post(const Webhook& webhook, const Event& event, int cancelFd) {
@@ -151,6 +152,11 @@ void WebhookSender::sendNext() {
 void WebhookSender::finish(const Attempt& attempt) {
     m_posting = false;
     const QString id = m_queue.first().id;
+    if (std::exchange(m_leavesRetry, false) && attempt.retriable) {
+        m_queue.removeFirst();
+        emit attempted(id, Delivery::Retrying, attempt.error);
+        return sendNext();
+    }
     // A late heartbeat says nothing that the next one will not say, and it would hold up alerts.
     if (attempt.retriable && m_queue.first().status != Status::Heartbeat && m_retries < m_retryDelaysMs.size()) {
         m_retry.start(std::max(m_retryDelaysMs.at(m_retries++), attempt.retryAfterMs));

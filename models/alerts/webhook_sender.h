@@ -42,7 +42,7 @@ public:
     /// The pause before each retry; empty = a single attempt.
     void setRetryDelaysMs(QList<int> delays) { m_retryDelaysMs = std::move(delays); }
     void send(const Event& event);
-    /// Forgets the events that wait, because another process will send them. A request under way is not retried.
+    /// Forgets the events that wait, because another process will send them. It also retries a request under way.
     void dropWaiting();
     [[nodiscard]] qsizetype queuedCount() const { return m_queue.size(); }
 
@@ -65,6 +65,7 @@ private:
     QList<Event> m_queue;
     int m_retries = 0; ///< of the first in the queue
     bool m_posting = false;
+    bool m_leavesRetry = false; ///< Another process will retry the request that is under way.
     QTimer m_retry;
     platform::Flag m_cancel;
     QThreadPool m_pool;

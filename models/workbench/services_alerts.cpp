@@ -19,6 +19,9 @@ QString Services::alertObstacle(const QString& key) {
         return {};
     if (of->state() == session::SessionState::Failed && of->handle() == nullptr)
         return tr("Alerts of %1 are not being checked: %2").arg(of->name(), of->stateError().why);
+    if (m_purpose.isWindow && webhook(key)->waitsForVault() && !alerts(key)->isInCharge())
+        return tr("samsa watch posts the alerts of %1. To mute a problem here, unlock the vault first.")
+            .arg(of->name());
     const QString problem = webhook(key)->problem();
     return problem.isEmpty() ? problem : tr("Alerts of %1 are not reaching the webhook. %2").arg(of->name(), problem);
 }
@@ -34,27 +37,18 @@ void Services::startAlerts(session::ClusterSession* session) {
     connect(monitor, &alerts::Monitor::failed, this, [this, session](const Error& error) {
         emit alertStoreFailed(tr("Could not read or save the alerts of %1: %2").arg(session->name(), error.why));
     });
-    // Reports the start and the end of one kind of problem. An empty text means that there is none.
-    const auto reporter = [this, key] {
-        return [this, key, last = std::make_shared<QString>()](const QString& problem) {
-            const QString before = std::exchange(*last, problem);
-            if (before != problem && !before.isEmpty())
-                emit alertsUnblocked(key, before);
-            if (before != problem && !problem.isEmpty())
-                emit alertsBlocked(key, problem);
-        };
+    const auto tellObstacle = [this, key, monitor, saved, last = std::make_shared<QString>()] {
+        const bool matters = m_alerts.contains(key) && (!monitor->rules().isEmpty() || saved->entry());
+        const QString obstacle = matters ? alertObstacle(key) : QString();
+        const QString before = std::exchange(*last, obstacle);
+        if (before != obstacle && !before.isEmpty())
+            emit alertsUnblocked(key, before);
+        if (before != obstacle && !obstacle.isEmpty())
+            emit alertsBlocked(key, obstacle);
     };
-    connect(saved, &alerts::SavedWebhook::changed, this, [session, saved, report = reporter()] {
-        report(saved->problem().isEmpty()
-                   ? QString()
-                   : tr("Alerts of %1 are not reaching the webhook. %2").arg(session->name(), saved->problem()));
-    });
-    connect(session, &session::ClusterSession::stateChanged, monitor, [session, monitor, report = reporter()] {
-        const auto& error = session->stateError();
-        report(error.code == ErrorCode::Locked && !monitor->rules().isEmpty()
-                   ? tr("Alerts of %1 are not being checked: %2").arg(session->name(), error.why)
-                   : QString());
-    });
+    connect(saved, &alerts::SavedWebhook::changed, this, tellObstacle);
+    connect(monitor, &alerts::Monitor::changed, this, tellObstacle);
+    connect(session, &session::ClusterSession::stateChanged, monitor, tellObstacle);
     // A cluster with rules is watched from the start, even if none of its pages is opened.
     connect(monitor, &alerts::Monitor::changed, this, [this, key, monitor, hadRules = std::make_shared<bool>()] {
         if (!std::exchange(*hadRules, !monitor->rules().isEmpty()) && *hadRules)

@@ -1,8 +1,9 @@
-// The watchers of the window's sessions.
+// The watchers of the sessions.
 
 #include "models/workbench/services.h"
 
 #include "models/watch/watcher.h"
+#include "models/workbench/charge.h"
 
 namespace models::workbench {
 
@@ -26,6 +27,7 @@ void Services::startWatcher(session::ClusterSession* session) {
         connect(&local, &localcluster::LocalClusterService::clustersChanged, made, &watch::Watcher::judge);
     if (audit) // Every change to a cluster, by this window or by a command, is followed by an entry in the audit log.
         connect(audit.get(), &audit::AuditLog::changed, made, &watch::Watcher::checkSoon);
+    new Charge(*m_alerts.value(key), *webhook(key), database, m_purpose.isWindow);
 }
 
 } // namespace models::workbench

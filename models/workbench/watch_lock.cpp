@@ -39,7 +39,7 @@ void WatchLock::setPriority(Priority priority) {
 }
 
 WatchLock::Priority WatchLock::othersPriority() const {
-    for (const Priority priority : {Priority::High, Priority::Low})
+    for (const Priority priority : {Priority::High, Priority::Normal, Priority::Low})
         if (m_requests && platform::isByteClaimed(m_requests.get(), std::to_underlying(priority)))
             return priority;
     return Priority::None;

@@ -12,7 +12,7 @@ namespace models::workbench {
 class WatchLock {
 public:
     /// How much a process wants the job. The holder gives the lock up to a process with a higher priority.
-    enum class Priority { None, Low, High };
+    enum class Priority { None, Low, Normal, High };
 
     explicit WatchLock(const QString& job);
 

@@ -120,6 +120,10 @@ if(TARGET samsa-commands AND TARGET samsa-broker)
   samsa_test(app_watch_test LABEL cluster TIMEOUT 240 SOURCES watch_command_test.cpp LIBS test_cluster_home)
   target_compile_definitions(app_watch_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
   add_dependencies(app_watch_test samsa samsa-broker)
+  samsa_test(app_hand_over_test LABEL cluster TIMEOUT 400 SOURCES hand_over_test.cpp ../support/real_desktop.cpp
+    LIBS models_workbench test_cluster_home Qt6::Network)
+  target_compile_definitions(app_hand_over_test PRIVATE "SAMSA_TEST_PROGRAM=\"$<TARGET_FILE:samsa>\"")
+  add_dependencies(app_hand_over_test samsa samsa-broker samsa-window)
   samsa_test(app_commands_test LABEL cluster TIMEOUT 400 SOURCES commands_test.cpp completion_test.cpp command_text_test.cpp
     chart_text_test.cpp
     habits_test.cpp manual_command_test.cpp

@@ -1,0 +1,59 @@
+#include "app/watch/lone_watch.h"
+
+#include "app/watch/rule_options.h"
+#include "models/masking/saved_masks.h"
+#include "models/series/metrics_store.h"
+#include "models/store/state_paths.h"
+#include "models/watch/watcher.h"
+
+namespace app::watch {
+
+using namespace models;
+
+namespace {
+
+/// It is null if the user has no profile, which a command must not create just to read it.
+std::shared_ptr<store::Database> existingDatabase() {
+    const QString path = store::databasePath();
+    return store::mayHoldProfile(path) ? store::Database::open(path).value_or(nullptr) : nullptr;
+}
+
+Result<QList<alerts::Rule>> savedRulesOf(store::Database& database, const operations::ClusterInfo& cluster) {
+    const auto read = [&cluster](store::Connection& connection) { return alerts::readAlerts(connection, cluster.key); };
+    const auto stored = TRY(database.run<alerts::StoredAlerts>(read).result());
+    return stored.rulesFor(cluster.config);
+}
+
+} // namespace
+
+LoneWatch::LoneWatch(const session::SessionConfig& config)
+    : m_session(config) {
+    // Nothing draws charts here, and their series would grow to 400 kB for each group.
+    QObject::connect(m_session.metrics(), &series::MetricsStore::sampled, m_session.metrics(),
+                     &series::MetricsStore::clear);
+}
+
+Result<std::unique_ptr<LoneWatch>> LoneWatch::start(workbench::Cluster& cluster, const QString& name,
+                                                    const Arguments& given) {
+    const auto info = cluster.info();
+    const auto database = existingDatabase();
+    QList<alerts::Rule> saved;
+    if (database)
+        saved = TRY(savedRulesOf(*database, info));
+    const auto rules = TRY(rulesOf(given, saved, info.config));
+    const auto* source = TRY(cluster.backend<masking::MaskSource>());
+    const masking::Masks masks = source->load(true);
+
+    auto watch = std::make_unique<LoneWatch>(
+        session::SessionConfig{.key = info.key, .name = name, .client = info.config, .readOnly = true});
+    for (const auto& rule : rules)
+        watch->m_monitor.set(rule);
+    new models::watch::Watcher(&watch->m_session,
+                               {.alerts = &watch->m_monitor, .database = database, .masks = [masks] { return masks; }});
+    watch->m_session.connectToCluster();
+    if (const auto& error = watch->m_session.stateError(); watch->m_session.state() == session::SessionState::Failed)
+        return fail(ErrorCode::Unreachable, error.what, error.why); // It would not try again.
+    return watch;
+}
+
+} // namespace app::watch
