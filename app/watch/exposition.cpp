@@ -140,6 +140,14 @@ void writeKnown(Lines& out) {
     add(u"groups"_s, seen.groups && seen.groups->completeness.isExact());
 }
 
+void writeProblemStarts(Lines& out) {
+    for (const auto& each : out.seen.problems)
+        out.addSeconds(label("problem", nameOf(each.kind)) +
+                           label("state", each.isMuted(out.nowMs) ? u"muted"_s : u"open"_s) +
+                           label("subject", each.subject),
+                       each.startMs);
+}
+
 void writeAlerts(Lines& out) {
     for (const auto& each : out.seen.alerts) {
         QByteArray labels = label("alert", each.alert);
@@ -414,6 +422,9 @@ const auto kMetrics = std::to_array<Metric>({
      .help = "The age of the oldest message in the partition that the group has not read.",
      .perGroup = writePartitionTimeLags},
     {.name = "samsa_consumergroup_verdict", .help = "How the group keeps up.", .perGroup = writeVerdict},
+    {.name = "samsa_problem_start_timestamp_seconds",
+     .help = "When an open problem began.",
+     .once = writeProblemStarts},
     {.name = "samsa_alert_state",
      .help = "The state of an alert of samsa watch: ok, pending, firing or unknown.",
      .once = writeAlerts},

@@ -3,6 +3,7 @@
 // that is unknown, partial or stale has no line. Pure; any thread.
 
 #include "models/diagnosis/group_status.h"
+#include "models/problems/problem.h"
 #include "models/session/snapshots.h"
 
 #include <QHash>
@@ -26,6 +27,7 @@ struct Observation {
     std::shared_ptr<const models::session::GroupsSnapshot> groups = {};
     QList<AlertState> alerts = {};
     qint64 lastAnswerMs = 0;
+    QList<models::problems::Problem> problems = {};                    ///< The open ones.
     QHash<QString, models::diagnosis::GroupStatus> groupStatuses = {}; ///< By the group's ID.
 };
 

@@ -3,6 +3,7 @@
 #include "app/common/http_listener.h"
 #include "embedded-broker/platform/port_owner.h"
 #include "models/alerts/state_report.h"
+#include "models/problems/problem_log.h"
 #include "models/session/cluster_session.h"
 
 #include <QDateTime>
@@ -78,7 +79,7 @@ MHD_Result answerScraper(void* server, MHD_Connection* connection, const char* u
 
 Observation observationOf(const alerts::Monitor& monitor) {
     auto& cluster = monitor.clusterSession();
-    Observation seen{.lastAnswerMs = cluster.lastAnswerMs()};
+    Observation seen{.lastAnswerMs = cluster.lastAnswerMs(), .problems = cluster.problems()->open()};
     if (cluster.state() == session::SessionState::Connected) {
         seen.brokers = cluster.brokers().data;
         seen.topics = cluster.topics().data;

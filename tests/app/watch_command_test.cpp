@@ -79,6 +79,33 @@ private slots:
         QVERIFY2(state[u"health"].toString() == u"bad" || state[u"health"].toString() == u"unknown", once.out);
     }
 
+    void onceFindsLostMessagesAndDeadLetters() {
+        const tests::ClusterHome home;
+        qunsetenv("SAMSA_BROKER");
+        const auto run = [](const QString& line, const QByteArray& input = {}) {
+            const auto outcome = tests::run(QStringLiteral(SAMSA_TEST_PROGRAM),
+                                            QProcess::splitCommand(line + u" -c dev --yes"_s), input);
+            QVERIFY2(outcome.code == 0, outcome.err);
+        };
+        QCOMPARE(samsa(u"cluster up dev --brokers 1 --port %1"_s.arg(tests::ClusterHome::freePorts())).code, 0);
+        run(u"topic create orders --partitions 1"_s);
+        run(u"topic create orders.DLT --partitions 1"_s);
+        // Saved rules add to the recommended ones, and the limit on disks must not depend on this machine.
+        run(u"alert set disk --limit 99"_s);
+        const auto fine = samsa(u"watch --all --once"_s);
+        QCOMPARE(lastOf(fine.out, u"expired").value(u"status").toString(), u"ok");
+        QCOMPARE(lastOf(fine.out, u"dead-letters").value(u"status").toString(), u"ok");
+
+        run(u"produce orders"_s, QByteArray("order\n").repeated(50));
+        run(u"group reset billing --topic orders --to-offset 5"_s);
+        run(u"topic purge orders --offset 0:40 --no-copy"_s);
+        run(u"produce orders.DLT -H kafka_dlt-original-topic=orders"_s, "order\n");
+        const auto once = samsa(u"watch -c dev --once --only expired,dead-letters"_s);
+        QVERIFY2(once.code == 3, once.out);
+        QCOMPARE(lastOf(once.out, u"expired").value(u"status").toString(), u"firing");
+        QCOMPARE(lastOf(once.out, u"dead-letters").value(u"status").toString(), u"firing");
+    }
+
     void followsASecureClusterThroughAnOutage() {
         const tests::ClusterHome home;
         qunsetenv("SAMSA_BROKER");

@@ -118,6 +118,15 @@ private slots:
         QCOMPARE(cluster.of("samsa_consumergroup_lag_seconds"), QString());
     }
 
+    void showsWhenEachOpenProblemBegan() {
+        auto seen = WatchedCluster().observation();
+        seen.problems = {
+            {.kind = models::problems::Problem::Kind::DeadLetters, .subject = u"orders.DLT"_s, .startMs = 5000}};
+        const QString text = WatchedCluster::textOf({seen, {}, WatchedCluster::kNowMs}).replace(u'"', u'\'');
+        QVERIFY(
+            text.contains(u"_start_timestamp_seconds{problem='dead-letters',state='open',subject='orders.DLT'} 5.000"));
+    }
+
     void aSilentLeaderLeavesOutItsPartitionAndTheSums() {
         WatchedCluster cluster;
         cluster.brokers.brokers[1].state = session::BrokerState::Unknown; // The group's snapshot has not noticed yet.
