@@ -161,21 +161,29 @@ void addMissedMembers(GroupRecord& watched, const GroupRecord& past) {
     watched.departed = watched.departed.last(std::min(watched.departed.size(), kDeparturesMax));
 }
 
-/// The commit of a member that no poll saw looks like a tool's. A trail starts again after each jump, so a step that
-/// lies within the past's trail was none.
+/// Whether the past has the commit that made this jump. Its trail begins again after each jump of its own.
+bool hasCommitOf(const GroupRecord& past, const Jump& jump) {
+    constexpr qint64 kNoticedLateMs = 90'000;
+    const Progress* progress = past.find(jump.partition);
+    if (progress == nullptr || progress->commits.last() < jump.to || jump.timeMs < past.resumedMs)
+        return false;
+    return progress->commits.points.value(0).offset <= jump.from || jump.timeMs - past.resumedMs > kNoticedLateMs;
+}
+
+/// The commit of a member that no poll saw looks like a tool's.
 void takeBackSkips(GroupRecord& watched, const GroupRecord& past) {
-    const auto isMistaken = [&, all = watched.jumps](const Jump& jump) {
-        const Progress* progress = past.find(jump.partition);
-        if (jump.kind != Jump::Kind::Skip || progress == nullptr || progress->commits.isEmpty() ||
-            progress->commits.points.first().offset > jump.from || progress->commits.last() < jump.to ||
-            jump.timeMs < progress->commits.firstMs())
-            return false;
+    watched.jumps.removeIf([&past, all = watched.jumps](const Jump& jump) {
+        const auto confirms = [&jump](const Jump& each) {
+            return each.kind == jump.kind && each.partition == jump.partition && each.from < jump.to &&
+                   jump.from < each.to;
+        };
         // A consumer that has lost messages may continue at the end, which only the watching can tell.
-        return std::ranges::none_of(all, [&jump](const Jump& each) {
+        const auto isItsLoss = [&jump](const Jump& each) {
             return each.kind == Jump::Kind::Expired && each.partition == jump.partition && each.timeMs == jump.timeMs;
-        });
-    };
-    watched.jumps.removeIf(isMistaken);
+        };
+        return jump.kind == Jump::Kind::Skip && hasCommitOf(past, jump) && std::ranges::none_of(past.jumps, confirms) &&
+               std::ranges::none_of(all, isItsLoss);
+    });
 }
 
 } // namespace

@@ -80,13 +80,18 @@ QStringList likelyTopics(const models::session::TopicsSnapshot& topics) {
     return names;
 }
 
-QStringList likelyGroups(const models::session::GroupsSnapshot& groups) {
+QStringList likelyGroups(const models::session::GroupsSnapshot& groups, const QList<models::problems::Problem>& ended) {
+    QSet<QString> troubled;
+    for (const auto& problem : ended)
+        if (problem.isOfGroup())
+            troubled.insert(problem.subject);
     QList<const models::session::Group*> all;
     for (const auto& group : groups.groups)
         if (!groups.pending && group.lag >= 0)
             all.append(&group);
-    std::ranges::stable_sort(all, std::greater(),
-                             [](const auto* group) { return std::pair(group->lag, group->members.size()); });
+    std::ranges::stable_sort(all, std::greater(), [&troubled](const auto* group) {
+        return std::tuple(troubled.contains(group->id), group->lag, group->members.size());
+    });
     QStringList names;
     for (const auto* group : std::as_const(all))
         names.append(group->id);

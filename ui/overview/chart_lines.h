@@ -43,8 +43,10 @@ QStringList troubledSubjects(QList<models::problems::Problem> open, qint64 nowMs
 /// The topics that hold the most messages, which are the likeliest to have had traffic, as far as their past is cheap
 /// to read. It is empty until the present rates are known, because those come first.
 QStringList likelyTopics(const models::session::TopicsSnapshot& topics);
-/// The groups with the largest lag, and then those with the most members.
-QStringList likelyGroups(const models::session::GroupsSnapshot& groups);
+/// The groups that had one of the `ended` problems, then those with the largest lag, and then those with the most
+/// members.
+QStringList likelyGroups(const models::session::GroupsSnapshot& groups,
+                         const QList<models::problems::Problem>& ended = {});
 
 /// The groups whose old backlogs would flatten every other line: those whose problems are all muted, and the abandoned
 /// ones. A group is abandoned if it is idle, has unread messages from before `fromMs`, and has not been seen reading

@@ -100,10 +100,6 @@ void ChartRow::hideEvent(QHideEvent* event) {
     m_past->pause();
 }
 
-QList<charts::Stretch> ChartRow::reconstructedForGroups() const {
-    return stretchesOf(m_groups->chart()->coverage(), &charts::LineCoverage::reconstructed);
-}
-
 QRect ChartRow::lagPlotRect() const {
     return m_groups->chart()->plotRect().translated(m_groups->chart()->mapTo(this, QPoint()));
 }
@@ -192,7 +188,8 @@ void ChartRow::refreshGroups() {
             if (!group.readsNothing())
                 entities.current.append(group.id);
         if (reachesBack())
-            entities.likely = likelyGroups(*groups.data);
+            entities.likely =
+                likelyGroups(*groups.data, m_session->problems()->ended(m_axis->fromMs(), m_axis->toMs()));
         entities.leftOut = groupsLeftOut(*groups.data, *m_session->timeline(), open, m_axis->fromMs(), m_axis->nowMs());
     }
     m_groups->showEntities(entities);

@@ -38,8 +38,6 @@ public:
     void refresh();
     /// Where the second chart draws its lines, in the row's coordinates.
     [[nodiscard]] QRect lagPlotRect() const;
-    /// The times in which the past of at least one charted group was reconstructed.
-    [[nodiscard]] QList<charts::Stretch> reconstructedForGroups() const;
     [[nodiscard]] bool isReadingPast() const;
 
     /// The period that the page opens on, unless the cluster is younger.

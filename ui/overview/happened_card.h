@@ -38,7 +38,7 @@ public:
 
     /// Reads the log and the watched time again. It changes only the widgets that say something else now.
     void refresh();
-    /// The times in which problems of some groups were found afterwards. Call refresh() after it.
+    /// The times for which the problems of all groups were read afterwards. Call refresh() after it.
     void setReconstructed(const QList<Stretch>& reconstructed) { m_reconstructed = reconstructed; }
     using Changes = std::shared_ptr<const QList<models::timeline::ClusterChange>>;
     /// Call refresh() after it.

@@ -11,6 +11,7 @@
 #include "models/problems/problem_log.h"
 #include "models/series/metrics_store.h"
 #include "models/session/cluster_session.h"
+#include "models/timeline/timeline.h"
 #include "models/watch/watcher.h"
 #include "ui/changes/change_flow.h"
 #include "ui/charts/chart_commands.h"
@@ -425,7 +426,9 @@ void OverviewPage::refreshCards(qint64 nowMs) {
 void OverviewPage::refreshPast() {
     m_charts->refresh();
     m_happened->alignWith(m_charts->lagPlotRect().translated(m_charts->pos()));
-    m_happened->setReconstructed(m_charts->reconstructedForGroups());
+    const qint64 knownSinceMs = m_watcher->groupsKnownSinceMs();
+    const charts::Stretch known{knownSinceMs, m_session->timeline()->resumedMs};
+    m_happened->setReconstructed(knownSinceMs > 0 ? QList{known} : QList<charts::Stretch>());
     m_happened->setChanges(m_session->changes());
     m_happened->refresh();
     if (!m_events->isHidden())

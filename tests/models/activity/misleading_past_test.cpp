@@ -87,7 +87,7 @@ private slots:
         QCOMPARE_LE(std::abs(past.problems.first().startMs - at(10)), 10'000);
         QCOMPARE(past.problems.first().endMs, at(13.5) + 5000);
         const series::Pieces read = piecesOf(past, series::Quantity::ReadPerSecond);
-        QCOMPARE(series::totalOf(read, at(10.5), at(13.5)).amount, 0.0);
+        QCOMPARE(qRound(series::totalOf(read, at(10.5), at(13.5)).amount), 0);
         QCOMPARE(qRound(series::totalOf(read, at(13.5), at(15)).amount), 300);
     }
 

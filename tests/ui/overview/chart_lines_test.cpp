@@ -69,6 +69,7 @@ private slots:
             groups.groups.last().lag = lag;
         }
         QCOMPARE(likelyGroups(groups).join(u' '), u"900 20 0"_s);
+        QCOMPARE(likelyGroups(groups, {models::problems::Problem{.subject = u"0"_s}}).join(u' '), u"0 900 20"_s);
     }
 
     void theGravestProblemThatIsNotMutedComesFirst() {
