@@ -4,6 +4,7 @@
 #include "models/activity/text.h"
 #include "models/base/format.h"
 #include "models/client/admin_types.h"
+#include "models/client/partition_names.h"
 #include "models/diagnosis/text.h"
 #include "models/inventory/change_words.h"
 #include "models/inventory/group_changes.h"
@@ -79,13 +80,10 @@ GroupEvent::Kind eventKindOf(Problem::Kind kind) {
 }
 
 QString detailOf(const Problem& problem) {
-    QStringList partitions;
     auto sorted = problem.partitions;
     std::sort(sorted.begin(), sorted.end());
-    for (const auto& partition : std::as_const(sorted))
-        partitions.append(client::partitionName(partition));
-    const QString names = someNames(partitions);
-    if (partitions.isEmpty())
+    const QString names = client::partitionsText(sorted);
+    if (sorted.isEmpty())
         return {};
     switch (problem.kind) {
     case Problem::Kind::Stalled:

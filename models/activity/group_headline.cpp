@@ -86,6 +86,9 @@ Headline headlineOf(const diagnosis::Diagnosis& diagnosis, const QList<GroupEven
     }
     if (!headline.beganEarlier)
         headline.before = changeBefore(events, headline.sinceMs);
+    else if (const qint64 oldestMs = finding.figures[u"oldestUnreadMs"].toInteger(); oldestMs > 0)
+        headline.text =
+            Text::tr("The oldest unread message is %1 old. %2").arg(diagnosis::roundSpanText(oldestMs), headline.text);
     if (!headline.before)
         return headline;
     const qint64 afterMs = headline.sinceMs - headline.before->untilMs;

@@ -85,7 +85,8 @@ std::optional<Surge> findSurge(const Partitions& partitions, qint64 nowMs) {
             // The newest third may hold the start of a gradual rise.
             const double before = (thirds[1] + thirds[2]) / 2, seconds = static_cast<double>(2 * thirdMs) / 1000;
             const bool wasSteady = std::ranges::min(thirds) >= before / 2 && before * seconds >= 5;
-            const bool isBeyondChance = (now - before) * seconds >= 3 * std::sqrt(before * seconds);
+            // If nothing has changed, that stretch should have had as many messages as the present rate gives.
+            const bool isBeyondChance = (now - before) * seconds >= 3 * std::sqrt(now * seconds);
             if (!wasSteady || !isBeyondChance || now < kSurgeFactor * std::max(thirds[1], thirds[2]))
                 continue;
             const double risenPart =

@@ -74,6 +74,13 @@ private slots:
         QCOMPARE(titlesOf(group), QStringList{u"The members changed"_s});
     }
 
+    void withoutAStartTheHeadlineLeadsWithTheOldestUnreadMessage() {
+        models::diagnosis::Diagnosis diagnosis{.takenMs = kStartMs, .watchedMs = 30'000};
+        diagnosis.findings = {
+            {.cause = models::diagnosis::Cause::NoMembers, .figures = {{u"oldestUnreadMs"_s, 7'200'000}}}};
+        QVERIFY(models::activity::headlineOf(diagnosis, {}).text.startsWith(u"The oldest unread message is 2 h old."));
+    }
+
     void whatWasNoticedAfterABreakHasNoTime() {
         GroupState group{.resumedMs = kStartMs};
         group.jumps = {{Jump::Kind::Reset, kStartMs, {u"orders"_s, 0}, 90, 10},
