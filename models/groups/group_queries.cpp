@@ -1,7 +1,7 @@
 // `group list` and `group describe`: one look at the groups, through the same code that feeds the window.
 #include "models/base/names.h"
 #include "models/client/admin_types.h"
-#include "models/diagnosis/diagnose.h"
+#include "models/diagnosis/diagnosis.h"
 #include "models/diagnosis/inquirer.h"
 #include "models/groups/group_table_model.h"
 #include "models/groups/protocol_tables.h"
@@ -28,10 +28,15 @@ PlainCell optionalCell(const QString& text) {
     return text.isEmpty() ? operations::nullCell() : PlainCell{text};
 }
 
-/// One look cannot show a trend, so the status of most groups with a lag is unknown.
-PlainCell statusCell(const session::Group& group, const timeline::Timeline& timeline) {
-    const auto history = diagnosis::Inquirer().historyOf(timeline, group.id, &group);
-    const auto status = diagnosis::statusOf(group, diagnosis::diagnose(history), nullptr);
+/// One look cannot show a trend, so it diagnoses only a group that has read everything, or has lost messages.
+diagnosis::Cause causeAtOneLook(const session::Group& group) {
+    if (std::ranges::any_of(group.partitions, [](const auto& each) { return each.deletedUnread > 0; }))
+        return diagnosis::Cause::Expired;
+    return group.lag == 0 ? diagnosis::Cause::None : diagnosis::Cause::Unknown;
+}
+
+PlainCell statusCell(const session::Group& group) {
+    const auto status = diagnosis::statusOf(group, {.findings = {diagnosis::Finding{causeAtOneLook(group)}}}, nullptr);
     using Level = diagnosis::GroupStatus::Level;
     if (status.level == Level::Unknown)
         return wordCell(status.label, status.name, CellState::Quiet);
@@ -59,7 +64,7 @@ QList<Column> groupColumns() {
             {u"status"_s, Text::tr("Status")}};
 }
 
-PlainRow groupRow(const session::Group& group, const session::Observation& seen) {
+PlainRow groupRow(const session::Group& group, qint64 nowMs) {
     // After an error, an empty list may only mean that it could not be read.
     const auto known = [&group](qsizetype count) { return countCell(group.error && count == 0 ? -1 : count); };
     const auto [type, protocol] = typeAndProtocol(group);
@@ -71,8 +76,8 @@ PlainRow groupRow(const session::Group& group, const session::Observation& seen)
              known(group.members.size()),
              known(group.partitions.size()),
              operations::figureCell(group.lagFigure()),
-             operations::figureCell(group.timeLagFigure(seen.takenMs), operations::Unit::Milliseconds),
-             statusCell(group, *seen.timeline)}};
+             operations::figureCell(group.timeLagFigure(nowMs), operations::Unit::Milliseconds),
+             statusCell(group)}};
 }
 
 /// Says why a group's lag is not exact. Empty if there is nothing to explain.
@@ -118,7 +123,7 @@ Result<operations::Answer> listGroups(const operations::Arguments& arguments, op
     for (const auto& group : seen.groups->groups) {
         if (!wildcard.isEmpty() && !matchesGlob(wildcard, group.id))
             continue;
-        section.table.rows.append(groupRow(group, seen));
+        section.table.rows.append(groupRow(group, seen.takenMs));
         anyLag = anyLag || group.lag > 0;
         if (const QString note = lagNote(group); !note.isEmpty())
             notes.append(Text::tr("%1: %2").arg(group.id, note));
@@ -221,7 +226,7 @@ Result<operations::Answer> describeGroup(const operations::Arguments& arguments,
     const auto* group = seen.groups->find(id);
     if (group == nullptr)
         return whyMissing(id, seen.groups->completeness, context);
-    PlainTable summary{groupColumns(), {groupRow(*group, seen)}};
+    PlainTable summary{groupColumns(), {groupRow(*group, seen.takenMs)}};
     summary.columns << Column{u"assignor"_s, Text::tr("Assignor")} << Column{u"coordinator"_s, Text::tr("Coordinator")};
     summary.rows.first().cells << optionalCell(group->assignor)
                                << (group->coordinator < 0 ? operations::nullCell() : idCell(group->coordinator));
