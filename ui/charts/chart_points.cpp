@@ -124,7 +124,7 @@ ValueScale scaleFor(double highest, Unit unit, const ValueScale& before) {
         return {100, 25};
     const double wanted = std::isnan(highest) || highest <= 0 ? 0 : highest * 1.04;
     // Messages are whole, and so is a byte; rates may be small.
-    const double floor = unit == Unit::MessagesPerSecond && wanted > 0 ? 0.25 : isBytes(unit) ? 250 : 1;
+    const double floor = unit == Unit::MessagesPerSecond && wanted > 0 ? 0.05 : isBytes(unit) ? 250 : 1;
     const double raw = std::max(wanted / 4, floor);
     if (before.top >= wanted && before.top > 0 && before.top <= std::max(2 * wanted, floor * 4))
         return before;

@@ -86,7 +86,7 @@ EvidenceCard::EvidenceCard(const Actions& actions, QWidget* parent)
     column->setContentsMargins({});
     column->setSpacing(theme::kGap);
     m_where = new widgets::DoubtedLabel(content, theme::Face::Small, theme::Ink::Secondary);
-    m_where->setWordWrap(true);
+    m_where->shrinkable()->setElide(Qt::ElideLeft);
     column->addWidget(m_where);
     m_callout = new Callout(content);
     column->addWidget(m_callout);

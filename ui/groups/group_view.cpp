@@ -208,6 +208,8 @@ void GroupView::makePartitions() {
         menu->addAction(m_openMessages);
         menu->addAction(m_openTopic);
         menu->addAction(m_pageActions.reset);
+        if (hasOnlyOneReader())
+            menu->addAction(m_removeMember);
     });
     connect(m_partitionTable, &widgets::TableView::rowActivated, this, [this](const QString& key) {
         if (const int row = m_partitions->rowOfKey(key); row >= 0)
@@ -269,7 +271,7 @@ void GroupView::open(const shell::Location& place) {
     m_evidence = {};
     m_partitions->setRows({});
     m_members->setRows({});
-    m_hasChosenPartition = false;
+    m_hasChosenPartition = m_showsOnlyMember = false;
     m_periodStartMs = m_knownSinceMs = 0;
     if (!m_isPeriodChosen) {
         m_axis->reset();
@@ -303,8 +305,9 @@ void GroupView::refresh() {
     auto* diagnoser = models::diagnosis::Diagnoser::of(m_session);
     m_diagnosis = shown != nullptr ? diagnoser->diagnose(shown->id) : models::diagnosis::Diagnosis();
     // Of a group that is not known there is one thing to say, and it needs the room.
-    for (auto* card : std::initializer_list<QWidget*>{m_headlineCard, m_timelineCard, m_happened, m_memberCard})
+    for (auto* card : std::initializer_list<QWidget*>{m_headlineCard, m_timelineCard, m_happened})
         card->setVisible(shown != nullptr);
+    m_partitionCard->setTitle(shown != nullptr ? tr("Lag by partition") : QString());
     m_column->setStretchFactor(m_partitionCard, shown != nullptr ? 0 : 1);
     arrange();
     if (shown != nullptr) {
@@ -312,6 +315,7 @@ void GroupView::refresh() {
         showMembers(*shown);
     }
     showPartitions();
+    m_memberCard->setVisible(shown != nullptr && (!hasOnlyOneReader() || m_showsOnlyMember));
     chooseEvidence();
     refreshActions();
     m_partitionTable->viewport()->update(); // Ages grow without new rows.
@@ -366,6 +370,11 @@ void GroupView::showMembers(const models::session::Group& group) {
     m_memberStack->setVisible(!group.members.isEmpty());
     const int rows = std::clamp(m_members->rowCount(), 1, kMemberRowsShownMax);
     m_memberStack->setFixedHeight(heightOfRows(*m_memberTable, rows));
+}
+
+bool GroupView::hasOnlyOneReader() const {
+    return m_members->rowCount() == 1 && !m_members->rowAt(0).member.memberId.isEmpty() &&
+           m_partitions->rowCount() > 0 && !m_hidesMemberLag;
 }
 
 void GroupView::showPartitions() {

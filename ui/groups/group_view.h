@@ -91,6 +91,8 @@ private:
     void makePartitions();
     void showDiagnosis();
     void showMembers(const models::session::Group& group);
+    /// Whether the table of partitions already says all that the table of members would.
+    [[nodiscard]] bool hasOnlyOneReader() const;
     void showPartitions();
     // group_view_past.cpp
     void followPast();
@@ -155,6 +157,7 @@ private:
     bool m_hasChosenPartition = false; ///< The table selects its first row by itself when it gets the focus.
     bool m_isPeriodChosen = false;
     bool m_hidesMemberLag = false;
+    bool m_showsOnlyMember = false; ///< The user has asked for a member that needs no table otherwise.
 };
 
 /// Whether the group certainly has no committed offset.

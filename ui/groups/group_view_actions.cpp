@@ -97,6 +97,8 @@ void GroupView::makeActions() {
 }
 
 const models::client::GroupMember* GroupView::selectedMember() const {
+    if (hasOnlyOneReader())
+        return &m_members->rowAt(0).member;
     const auto keys = m_memberTable->selectedKeys();
     const int row = keys.size() == 1 ? m_members->rowOfKey(keys.first()) : -1;
     return row < 0 || m_members->rowAt(row).member.memberId.isEmpty() ? nullptr : &m_members->rowAt(row).member;
@@ -125,6 +127,8 @@ void GroupView::refreshActions() {
 void GroupView::takeStep(const models::diagnosis::Finding& finding) {
     if (const auto place = placeOfStep(m_place.cluster, finding); !place.isEmpty())
         return m_context.go(place);
+    m_showsOnlyMember = true;
+    m_memberCard->show();
     m_memberTable->selectKey(finding.memberId);
     m_memberTable->setFocus(Qt::OtherFocusReason);
     m_scroll->ensureWidgetVisible(m_memberCard, 0, theme::kPageGap);

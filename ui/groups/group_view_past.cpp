@@ -59,9 +59,11 @@ void GroupView::fitPeriod(const models::session::Group& group) {
         return;
     const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
     const auto events = m_past->events(group.id, nowMs - kUsualPeriodMs, nowMs + 1);
-    if (m_knownSinceMs == 0 && m_past->state() == PastRequest::State::Done) {
+    if (m_past->state() == PastRequest::State::Done) {
+        // A shorter period has finer steps, so it can move the beginning once more.
         const qint64 knownMs = m_timelineCard->knownSinceMs();
-        m_knownSinceMs = knownMs > m_axis->fromMs() + m_axis->spanMs() / 20 ? knownMs : 0;
+        if (knownMs > std::max(m_axis->fromMs(), m_knownSinceMs) + m_axis->spanMs() / 50)
+            m_knownSinceMs = knownMs;
     }
     const qint64 startMs =
         periodStartMs(events, {group.unreadAtLeast ? 0 : group.unreadSinceMs, m_knownSinceMs}, nowMs);

@@ -101,8 +101,9 @@ bool TimelineCard::knowsWholePeriod() const {
     const auto lag = m_lag->coverage().value(0);
     const auto [fromMs, toMs] = m_lag->drawnTime();
     const qint64 dueMs = std::min(toMs, m_axis->nowMs() - models::series::kMinuteMs);
+    const qint64 startMs = m_axis->showsDefaultSpan() ? m_axis->dataStartMs() : 0;
     const auto own = charts::united(lag.watched + lag.reconstructed);
-    return !own.isEmpty() && charts::stretchesOutside(own, {fromMs, dueMs}).isEmpty();
+    return !own.isEmpty() && charts::stretchesOutside(own, {std::max(fromMs, startMs), dueMs}).isEmpty();
 }
 
 } // namespace ui::groups

@@ -137,8 +137,10 @@ void ChartCard::showEntities(const Entities& entities) {
     for (const auto& name : entities.scope == Scope::Cluster ? QStringList() : chooseEntities(wanted, ranked))
         addLine(name);
     m_onlyOther = all.size() == 1 && !lines.isEmpty() ? *all.cbegin() : QString();
-    if (!m_onlyOther.isEmpty())
+    if (!m_onlyOther.isEmpty()) {
         addLine(m_onlyOther);
+        lines.last().colour = kChartLinesMax; // The theme's last color is gray.
+    }
     if (const auto others = static_cast<int>(all.size()); others > 0 && !lines.isEmpty())
         lines.append({isLevel(entities.quantity) ? tr("Worst of %Ln other(s)", nullptr, others)
                                                  : tr("Sum of %Ln other(s)", nullptr, others),

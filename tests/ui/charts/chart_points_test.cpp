@@ -79,6 +79,7 @@ private slots:
 
     void scalesAreRoundAndCalm() {
         QCOMPARE(scaleFor(2750, Unit::MessagesPerSecond), (ValueScale{3200, 800}));
+        QVERIFY(scaleFor(0.16, Unit::MessagesPerSecond).top < 0.25);
         QCOMPARE(scaleFor(0, Unit::Messages), (ValueScale{4, 1}));
         QCOMPARE(scaleFor(5, Unit::Messages).step, 2.0);
         // The axis stays while it is good enough, and grows at once.
