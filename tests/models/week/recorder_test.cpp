@@ -439,11 +439,11 @@ private slots:
         rig.poll();
         rig.run(30, 10);
         rig.begin = rig.committed + 520;
-        rig.committed = rig.begin;
+        rig.committed = rig.begin + 20;
         rig.run(30, 10);
         rig.recorder.takePast(*earlier.recorder.timeline().groupOf(u"billing"_s));
         const auto& commits = rig.recorder.timeline().groupOf(u"billing"_s)->partitions.first().commits;
-        QCOMPARE(commits.last() - commits.points.first().offset, 160 * 10);
+        QCOMPARE(commits.last() - commits.points.first().offset, 160 * 10 + 20);
     }
 
     void thePastTellsWhatAMemberWithoutACommitOwes() {
