@@ -17,7 +17,6 @@
 
 namespace ui::overview {
 
-using models::problems::Problem;
 using models::timeline::ClusterChange;
 using widgets::PlainLabel;
 
@@ -37,7 +36,7 @@ QString timesText(qint64 fromMs, qint64 toMs, qint64 nowMs) {
     return QStringLiteral("%1\u2013%2").arg(start, timeText(toMs, fromMs));
 }
 
-qint64 sortTimeOf(const Problem& problem) {
+qint64 sortTimeOf(const models::problems::Problem& problem) {
     return problem.startMs;
 }
 
@@ -45,7 +44,7 @@ qint64 sortTimeOf(const ClusterChange& change) {
     return change.toMs;
 }
 
-ProblemLane::Bar barOf(const Problem& problem) {
+ProblemLane::Bar barOf(const models::problems::Problem& problem) {
     return {{problem.startMs, problem.endMs}, lastedText(problem.startMs, problem.endMs)};
 }
 
@@ -120,7 +119,7 @@ void HappenedCard::refresh() {
 
 QList<HappenedCard::Entry> HappenedCard::entriesIn(const Stretch& period) const {
     QList<Entry> entries;
-    for (const Problem& problem : m_log->ended(period.fromMs, period.toMs))
+    for (const models::problems::Problem& problem : m_log->ended(period.fromMs, period.toMs))
         entries.append(problem);
     if (m_changes)
         for (const ClusterChange& change : *m_changes)
@@ -170,7 +169,7 @@ void HappenedCard::addRow() {
     m_rows.append(row);
 }
 
-void HappenedCard::fill(const Row& row, const Problem& problem) {
+void HappenedCard::fill(const Row& row, const models::problems::Problem& problem) {
     row.label->setText(labelOf(problem));
     row.sentence->set(sentenceOf(problem), namesOf(problem), m_names);
     row.undo->hide();
