@@ -76,7 +76,7 @@ class MonitorTest : public QObject {
             return {};
         };
         const auto inserted = store::Database::open(path, schema).value()->run<void>(insert).result();
-        QVERIFY2(inserted, qPrintable(inserted.error().why));
+        QVERIFY(inserted);
         m_database = store::Database::open(path).value();
         restart();
     }
@@ -235,7 +235,9 @@ private slots:
         other.setInCharge(true);
         QCOMPARE(after(90), u""); // It has yet to read what was announced.
         QVERIFY(reload(other));
+        QCOMPARE(after(0), u"other:firing"); // It passes on the stored event, and makes none of its own.
         QCOMPARE(after(90), u"");
+        QCOMPARE(other.history().events().size(), 1);
 
         other.setInCharge(false);
         show({1, 2, 3});

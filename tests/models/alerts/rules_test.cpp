@@ -92,7 +92,7 @@ private slots:
             QCOMPARE(after(60), u"");
         }
         m_brokers.quorum.state = session::QuorumState::HasLeader;
-        QCOMPARE(after(10), u"resolved");
+        QCOMPARE(after(13), u"resolved"); // A recovery takes a tenth of the problem's duration.
     }
 
     void aListedBrokerThatDoesNotAnswerIsDown() {
@@ -142,7 +142,7 @@ private slots:
         m_groups.groups = {group(rule.pattern, 0, partial)};
         QCOMPARE(after(600), u"");
         m_groups.groups = {group(rule.pattern, 5, Certainty::atMost({}))};
-        QCOMPARE(after(60), u"resolved billing");
+        QCOMPARE(after(61), u"resolved billing");
     }
 
     void patternsMatchWholeNames() {

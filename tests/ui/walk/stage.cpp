@@ -130,7 +130,10 @@ Stage::Stage(State state) : m_state(state) {
         (profile.production ? m_production : m_cluster) = key;
     }
     // With its default rules, the window would connect to it.
-    m_services->alerts(m_production)->setAdjustment([](const auto&) { return QList<alerts::Rule>(); });
+    for (const auto& rule : alerts::recommendedRules({}))
+        m_services->alerts(m_production)->alertStore().write([rule](auto& connection, const QString& key) {
+            return alerts::deleteRule(connection, key, rule);
+        });
     m_session = m_services->session(m_cluster);
     // Being somewhere else than Idle keeps the window from connecting by itself.
     SessionFiller::setState(*m_session, state == State::Failed ? session::SessionState::Failed : session::SessionState::Connecting,
