@@ -6,8 +6,6 @@
 #include "app/desktop/schema_drop.h"
 #include "models/base/window_content.h"
 #include "models/maintenance/throttle_cleaner.h"
-#include "ui/overview/page_specs.h"
-#include "ui/overview/problem_watch.h"
 #include "ui/shell/error_text.h"
 #include "ui/shell/tab.h"
 #include "ui/topics/topic_sub_tabs.h"
@@ -298,8 +296,6 @@ void Window::refreshSidebarSoon() {
 void Window::refreshSidebar() {
     m_sidebarTimer->start(kSidebarIdleMs);
     refreshConnectAction();
-    if (auto* problems = ui::overview::problemWatch(m_services, m_main->place().cluster))
-        problems->poll(); // The sidebar counts the problems of this cluster only.
     m_main->setSidebar(sidebarSections(m_services, m_pages));
 }
 

@@ -5,12 +5,11 @@
 
 namespace ui::overview {
 
-using shell::Problem;
 using theme::Tone;
 
 namespace {
 
-Problem problemOfRow(const QString& cluster, const models::watch::ProblemRow& row) {
+shell::Problem problemOfRow(const QString& cluster, const models::watch::ProblemRow& row) {
     const models::problems::Place& place = row.button.place;
     return {.tone = row.isSevere ? Tone::Bad : Tone::Warn,
             .label = row.label,
@@ -40,7 +39,7 @@ Attention attentionOf(const QString& cluster, const models::watch::Attention& at
 }
 
 void showProblems(shell::SidebarCluster& row, const Attention& attention) {
-    const QList<Problem>& problems = attention.problems;
+    const QList<shell::Problem>& problems = attention.problems;
     row.problems = problems;
     if (attention.isHealthMuted)
         row.tone = Tone::Neutral;
