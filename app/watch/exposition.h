@@ -27,8 +27,8 @@ struct Observation {
     std::shared_ptr<const models::session::GroupsSnapshot> groups = {};
     QList<AlertState> alerts = {};
     qint64 lastAnswerMs = 0;
-    QList<models::problems::Problem> problems = {};                    ///< The open ones.
     QHash<QString, models::diagnosis::GroupStatus> groupStatuses = {}; ///< By the group's ID.
+    QList<models::problems::Problem> problems = {};                    ///< The open ones.
 };
 
 /// Whether the metrics have a label of this name themselves.
