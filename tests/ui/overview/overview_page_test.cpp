@@ -205,14 +205,14 @@ private slots:
         QCOMPARE(menu->actions().size(), 3);
         menu->actions().first()->trigger();
         menu->close();
-        QVERIFY(shop.problems.attention().problems.isEmpty());
+        QVERIFY(shop.watcher.attention().problems.isEmpty());
         const Record last = shop.session.problems()->open().last();
         QVERIFY(last.isMuted(now + 3'500'000) && !last.isMuted(now + 3'700'000));
 
         QTRY_VERIFY(button(shop.page, u"Unmute"_qs) != nullptr);
         QVERIFY(shop.page.findChild<AttentionCard*>()->tone() == ui::theme::Tone::Neutral);
         button(shop.page, u"Unmute"_qs)->click();
-        QCOMPARE(ui::shell::countOf(shop.problems.attention().problems), 102);
+        QCOMPARE(shop.watcher.attention().count(), 102);
     }
 
     void problemsMoveNeitherThePlotsHeightNorTheButtonsUnderThePointer() {
