@@ -37,7 +37,7 @@ bool lacksPast(const Monitor& monitor) {
 bool isSettled(const Monitor& monitor, const Patience& patience, bool printsState) {
     const auto& session = monitor.clusterSession();
     const auto isAwaited = [&](const WatchedRule& watched) {
-        const bool needsVerdict = watched.rule.spec().isStandstill && session.groups();
+        const bool needsVerdict = watched.rule.spec().subject == problems::Subject::Group && session.groups();
         return watched.isAwaited() && !(needsVerdict ? patience.verdicts : patience.answers).hasExpired();
     };
     const bool awaitsState = printsState && !patience.answers.hasExpired() && isStateAwaited(session);

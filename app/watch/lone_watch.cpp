@@ -5,6 +5,10 @@
 #include "models/series/metrics_store.h"
 #include "models/store/state_paths.h"
 #include "models/watch/watcher.h"
+#include "models/workbench/shared_history.h"
+#include "models/workbench/watch_lock.h"
+
+#include <QFileInfo>
 
 namespace app::watch {
 
@@ -22,6 +26,14 @@ Result<QList<alerts::Rule>> savedRulesOf(store::Database& database, const operat
     const auto read = [&cluster](store::Connection& connection) { return alerts::readAlerts(connection, cluster.key); };
     const auto stored = TRY(database.run<alerts::StoredAlerts>(read).result());
     return stored.rulesFor(cluster.config);
+}
+
+/// What a running watcher has recorded may no longer be visible in the cluster, such as a loss that a group has passed.
+void readRecordsOfWatcher(session::ClusterSession& session) {
+    if (workbench::WatchLock(session.key()).othersPriority() == workbench::WatchLock::Priority::None)
+        return;
+    session.setWritesHistory(false);
+    session.setHistory(workbench::sharedHistory().value_or(nullptr));
 }
 
 } // namespace
@@ -46,6 +58,8 @@ Result<std::unique_ptr<LoneWatch>> LoneWatch::start(workbench::Cluster& cluster,
 
     auto watch = std::make_unique<LoneWatch>(
         session::SessionConfig{.key = info.key, .name = name, .client = info.config, .readOnly = true});
+    if (given.has(QStringLiteral("once")) && QFileInfo::exists(store::historyPath()))
+        readRecordsOfWatcher(watch->m_session);
     for (const auto& rule : rules)
         watch->m_monitor.set(rule);
     new models::watch::Watcher(&watch->m_session,

@@ -165,9 +165,12 @@ void Checks::pollLetters() {
     const bool hasUnknown = std::ranges::any_of(before, [](const auto& each) { return each.count.value < 0; });
     const session::TopicsSnapshot& topics = *m_session->topics();
     // The first offsets arrive a moment after the topics, and dead letters cannot be counted without them.
+    if (m_lettersWereEarly && hasUnknown && !topics.pending)
+        m_letters = {};
     const qint64 usualMs = topics.topics.size() > kManyTopics && !hasUnknown ? kCheckManyEveryMs : kCheckEveryMs;
     if (!m_letters.isDue(topics.pending && hasUnknown ? kFirstChecksEveryMs : usualMs))
         return;
+    m_lettersWereEarly = topics.pending;
     const deadletters::LetterCountSource source{m_config, m_session->brokers()->clusterId, m_session->topics().data,
                                                 m_sources.database, m_letterMasks};
     start(m_letters, [source, before] { return deadletters::countWaitingLetters(source, before); });

@@ -58,6 +58,25 @@ bool awaitsCommits(const Round& round, const session::Group& group, const diagno
            progress.isUndecided(group.id);
 }
 
+/// A consumer may have fetched messages before they were deleted, and only its next commit tells. A first look has
+/// not waited for that yet.
+QList<Unchecked> undecidedLosses(const Round& round) {
+    constexpr qint64 kFirstLookMs = 3 * 60'000LL;
+    const timeline::Timeline& timeline = *round.session.timeline();
+    QList<Unchecked> undecided;
+    if (round.nowMs - timeline.resumedMs >= kFirstLookMs)
+        return undecided;
+    for (const timeline::GroupRecord& record : timeline.groups) {
+        if (std::ranges::any_of(record.partitions, [](const auto& each) { return each.deletedUnread > 0; }) &&
+            round.log.find(Problem::Kind::Expired, record.group) == nullptr &&
+            round.log.findEnded(Problem::Kind::Expired, record.group) == nullptr)
+            undecided.append({.subject = record.group,
+                              .reason = Text::tr("messages were deleted that the group has not committed"),
+                              .isAwaited = true});
+    }
+    return undecided;
+}
+
 Problem measureLag(const session::Group& group, const QList<Subscription>& limits, qint64 nowMs) {
     Problem measured{.kind = Problem::Kind::Lag,
                      .subject = group.id,
@@ -136,7 +155,7 @@ void noteUnjudgedGroups(const Round& round, const diagnosis::ProgressJudge& prog
     }
     for (const Problem::Kind kind : {Stalled, Stopped, Behind, Rebalancing})
         round.log.setUnchecked(kind, unlistedGroups(round, kind) + unreadable + undecided);
-    round.log.setUnchecked(Expired, unlistedGroups(round, Expired) + unreadable);
+    round.log.setUnchecked(Expired, unlistedGroups(round, Expired) + unreadable + undecidedLosses(round));
 }
 
 void noteUnjudgedTopics(const Round& round) {

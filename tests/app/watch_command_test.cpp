@@ -87,7 +87,8 @@ private slots:
                                             QProcess::splitCommand(line + u" -c dev --yes"_s), input);
             QVERIFY2(outcome.code == 0, outcome.err);
         };
-        QCOMPARE(samsa(u"cluster up dev --brokers 1 --port %1"_s.arg(tests::ClusterHome::freePorts())).code, 0);
+        const auto port = QString::number(tests::ClusterHome::freePorts());
+        QCOMPARE(samsa(u"cluster up dev --brokers 1 --port %1"_s.arg(port)).code, 0);
         run(u"topic create orders --partitions 1"_s);
         run(u"topic create orders.DLT --partitions 1"_s);
         // Saved rules add to the recommended ones, and the limit on disks must not depend on this machine.
@@ -97,13 +98,33 @@ private slots:
         QCOMPARE(lastOf(fine.out, u"dead-letters").value(u"status").toString(), u"ok");
 
         run(u"produce orders"_s, QByteArray("order\n").repeated(50));
-        run(u"group reset billing --topic orders --to-offset 5"_s);
+        const auto consume = [&port](const QString& until) {
+            const QString line =
+                u"-b localhost:%1 -G billing -X auto.offset.reset=earliest %2 orders"_s.arg(port, until);
+            QCOMPARE(tests::run(u"kcat"_s, line.split(u' ')).code, 0);
+        };
+        consume(u"-c 5"_s);
         run(u"topic purge orders --offset 0:40 --no-copy"_s);
         run(u"produce orders.DLT -H kafka_dlt-original-topic=orders"_s, "order\n");
         const auto once = samsa(u"watch -c dev --once --only expired,dead-letters"_s);
         QVERIFY2(once.code == 3, once.out);
         QCOMPARE(lastOf(once.out, u"expired").value(u"status").toString(), u"firing");
         QCOMPARE(lastOf(once.out, u"dead-letters").value(u"status").toString(), u"firing");
+
+        // Once the group has read on, only the record of a running watcher tells of the loss.
+        QProcess watcher;
+        const auto stop = qScopeGuard([&watcher] {
+            watcher.terminate();
+            watcher.waitForFinished(kWaitMs);
+        });
+        run(u"alert set expired"_s);
+        watcher.start(QStringLiteral(SAMSA_TEST_PROGRAM), u"watch -c dev"_s.split(u' '));
+        QByteArray out;
+        QTRY_VERIFY_WITH_TIMEOUT(lastOf(out += watcher.readAllStandardOutput(), u"expired")[u"status"] == u"firing"_s,
+                                 kWaitMs);
+        consume(u"-e"_s);
+        const auto later = samsa(u"watch -c dev --once --only expired"_s);
+        QVERIFY2(later.code == 3, later.out);
     }
 
     void followsASecureClusterThroughAnOutage() {
