@@ -3,7 +3,6 @@
 #include "models/base/names.h"
 #include "models/changes/cluster_reads.h"
 #include "models/changes/command_notes.h"
-#include "models/changes/principal.h"
 #include "models/inventory/compare.h"
 #include "models/inventory/text.h"
 #include "models/providers/provider_admin.h"
@@ -259,14 +258,13 @@ struct ChangeFinder::Private {
             differences = TRY(suspect(reading));
         const QSet<Place> confirmed = confirm(differences, reading);
         bytes.insert(reading.bytes);
-        TRY(compare(reading, [&](Comparison& comparison) { return record(comparison, confirmed, login); }));
+        TRY(compare(reading, [&](Comparison& comparison) { return record(comparison, confirmed); }));
         lookedMs = reading.startMs;
         return {};
     }
 
     /// The first look continues the turns of the last process that looked.
     Result<void> resume(Comparison& comparison) {
-        login = changes::principalOf(cluster.config);
         lookedMs = TRY(comparison.inventory.origin()).lookedMs;
         askedMs = TRY(comparison.inventory.seenTimes());
         return {};
@@ -283,7 +281,6 @@ struct ChangeFinder::Private {
     operations::ClusterInfo cluster;
     std::shared_ptr<store::Database> history;
     std::shared_ptr<store::Database> profile;
-    QString login = {};
     QList<OwnChange> own = {};
     QStringList topics = {}; ///< Without the internal ones.
     QList<client::Node> brokers = {};

@@ -201,14 +201,14 @@ Result<QList<Difference>> suspectedDifferences(Comparison& comparison) {
     return all;
 }
 
-Result<void> record(Comparison& comparison, const QSet<Place>& confirmed, const QString& login) {
+Result<void> record(Comparison& comparison, const QSet<Place>& confirmed) {
     const Reading& reading = comparison.reading;
     Origin origin = TRY(comparison.inventory.origin());
     const bool isAnother = TRY(isAnotherCluster(comparison, origin, confirmed));
-    if (isAnother)
+    if (isAnother) {
         TRY(comparison.changes.clear());
-    if (isAnother || origin.login != login)
         TRY(comparison.inventory.clear());
+    }
     TRY(Recording(comparison, confirmed, origin.sawAllTopics).run());
     if (reading.parts.contains(kTopicsPart)) {
         // Until every topic that has become visible is in the inventory, the next ones may still be old.
@@ -216,7 +216,6 @@ Result<void> record(Comparison& comparison, const QSet<Place>& confirmed, const 
         origin.sawAllTopics = reading.seesAllTopics && (origin.sawAllTopics || isComplete);
         origin.clusterId = reading.metadata.clusterId;
     }
-    origin.login = login;
     origin.lookedMs = reading.startMs;
     return comparison.inventory.setOrigin(origin);
 }

@@ -22,7 +22,7 @@ Result<void> takeOwnChanges(Comparison& comparison);
 /// The differences that record() would take for changes, or for a sign of another cluster. It changes nothing.
 Result<QList<Difference>> suspectedDifferences(Comparison& comparison);
 /// Makes the reading the inventory. A change is recorded only if its place is `confirmed`, and otherwise the inventory
-/// keeps the old value. The reading of another cluster or another `login` starts a new inventory.
-Result<void> record(Comparison& comparison, const QSet<Place>& confirmed, const QString& login);
+/// keeps the old value. The reading of another cluster starts a new inventory.
+Result<void> record(Comparison& comparison, const QSet<Place>& confirmed);
 
 } // namespace models::inventory

@@ -17,7 +17,6 @@ const QString kOriginPart = u"origin"_s;
 Result<Origin> InventoryStore::origin() {
     const Part stored = TRY(part(kOriginPart)).value_or(Part());
     return Origin{.clusterId = stored.values.value(u"clusterId"_s),
-                  .login = stored.values.value(u"login"_s),
                   .sawAllTopics = stored.values.value(u"sawAllTopics"_s) == u"1",
                   .auditId = stored.values.value(u"auditId"_s).toLongLong(),
                   .lookedMs = stored.seenMs};
@@ -26,7 +25,6 @@ Result<Origin> InventoryStore::origin() {
 Result<void> InventoryStore::setOrigin(const Origin& origin) {
     return setPart(kOriginPart, {origin.lookedMs,
                                  {{u"clusterId"_s, origin.clusterId},
-                                  {u"login"_s, origin.login},
                                   {u"sawAllTopics"_s, origin.sawAllTopics ? u"1"_s : u"0"_s},
                                   {u"auditId"_s, QString::number(origin.auditId)}}});
 }

@@ -9,7 +9,6 @@ namespace models::inventory {
 /// What is true of an inventory as a whole.
 struct Origin {
     QString clusterId = {};
-    QString login = {};
     bool sawAllTopics = false; ///< No topic was hidden from the login when the topics were last read.
     qint64 auditId = 0;        ///< The entries of the audit log up to this one have been taken into the inventory.
     qint64 lookedMs = 0;       ///< It is 0 before the first look.

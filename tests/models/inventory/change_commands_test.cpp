@@ -71,11 +71,11 @@ private slots:
         VERIFY_EXIT(other(u"topic set orders retention.ms=1h"_s), 0);
         QTRY_COMPARE_WITH_TIMEOUT(news(), u"other topic-setting"_s, kPatienceMs);
         const QJsonObject change = newest();
-        QCOMPARE(change[u"summary"].toString(), u"retention.ms of orders went from 7 days to 1 hour."_s);
+        QCOMPARE(change[u"summary"].toString(), u"retention.ms of orders went from 7 days to 1 h."_s);
         QVERIFY(undo(change, u"--plan"_s).out.contains("will not return"));
         VERIFY_EXIT(undo(change), 0);
         QTRY_COMPARE_WITH_TIMEOUT(news(), u"samsa topic-setting"_s, kPatienceMs);
-        QCOMPARE(newest()[u"summary"].toString(), u"retention.ms of orders went from 1 hour to 7 days."_s);
+        QCOMPARE(newest()[u"summary"].toString(), u"retention.ms of orders went from 1 h to 7 days."_s);
         const auto twice = undo(change);
         QVERIFY2(twice.code != 0 && twice.out.contains("changed again"), twice.out.constData());
     }
@@ -96,7 +96,7 @@ private slots:
         VERIFY_EXIT(samsa(u"topic create prices --partitions 2 --set cleanup.policy=compact --yes"_s), 0);
         QTRY_COMPARE_WITH_TIMEOUT(news(), u"samsa topic-created"_s, kPatienceMs);
         QVERIFY(newest()[u"undo"].toString().startsWith(u"samsa undo "));
-        VERIFY_EXIT(other(u"topic add-partitions prices 3"_s), 0);
+        VERIFY_EXIT(other(u"topic add-partitions prices --total 3"_s), 0);
         QTRY_COMPARE_WITH_TIMEOUT(news(), u"other partitions-added"_s, kPatienceMs);
         QVERIFY(newest()[u"undo"].isNull());
         VERIFY_EXIT(other(u"topic delete prices"_s), 0);

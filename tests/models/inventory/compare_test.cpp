@@ -20,7 +20,6 @@ class CompareTest : public QObject {
     qint64 m_nowMs = 0;
     qint64 m_watchedSinceMs = 0;
     QString m_clusterId;
-    QString m_login;
     bool m_seesAllTopics = true;
     bool m_brokersAgree = true;
     QList<OwnChange> m_own;
@@ -37,7 +36,7 @@ class CompareTest : public QObject {
             QSet<Place> confirmed;
             for (const auto& each : m_brokersAgree ? suspected : QList<Difference>())
                 confirmed.insert(each.place);
-            TRY(record(comparison, confirmed, m_login));
+            TRY(record(comparison, confirmed));
             return comparison.changes.all();
         };
         return m_history->run<QList<ClusterChange>>(work).result().value();
@@ -73,7 +72,6 @@ private slots:
         m_history = store::Database::open(m_folder->filePath(u"history.db"_s), store::historyMigrations()).value();
         m_nowMs = m_watchedSinceMs = kStartMs;
         m_clusterId = u"first"_s;
-        m_login = u"admin"_s;
         m_seesAllTopics = m_brokersAgree = true;
         m_own.clear();
     }
@@ -127,8 +125,6 @@ private slots:
         look({{kTopicsPart, {{u"orders"_s, topic(u"a"_s)}, {u"payroll"_s, kHiddenValue}}}});
         look({{kTopicsPart, {{u"orders"_s, topic(u"a"_s)}}}});
         QVERIFY(look({{kTopicsPart, both}}).isEmpty());
-        m_login = u"guest"_s;
-        QVERIFY(look({{kTopicsPart, {}}}).isEmpty());
     }
 
     void anotherClusterIsNoChange() {
