@@ -82,12 +82,12 @@ private slots:
         QVERIFY(failed.send("empty.DLT", "without failure headers", "{}", {}));
         QTRY_COMPARE_WITH_TIMEOUT(badges(), u"big-dlq: \u2264 999 failed|empty.DLT: \u2264 1 failed"_s, kWaitMs);
 
-        // A large topic is read once somebody has sent from it, so its count can reach zero.
+        // A large topic is read once somebody has sent from it, which shows that its letters are all of one message.
         QVERIFY(failed.send("repeated-dlq", "r", "{}", Failed::spring("repeated", 0, 1, "java.lang.Error"), 1001));
         const auto repeated = [&] { return models::deadletters::WaitingCounts::of(&session).value(u"repeated-dlq"_s); };
         QTRY_COMPARE_WITH_TIMEOUT(repeated().value, 1001, kWaitMs);
         QVERIFY(noteSent(u"repeated-dlq"_s, 0));
-        QTRY_COMPARE_WITH_TIMEOUT(repeated().value, 0, kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(repeated() == models::Figure(1, {}), kWaitMs);
     }
 };
 
