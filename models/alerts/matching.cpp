@@ -21,7 +21,7 @@ bool hasMoreSpecificRule(const Rule& rule, const Problem& problem, const problem
     });
 }
 
-/// Whether the group has no members, and is known not to have read for a day.
+/// Whether the group has no members, and has left messages unread for a day.
 bool isAbandonedGroup(const QString& id, const Round& round) {
     constexpr qint64 kAbandonedAfterMs = 24 * 3'600'000LL;
     const qint64 dayAgoMs = round.nowMs - kAbandonedAfterMs;
@@ -29,9 +29,15 @@ bool isAbandonedGroup(const QString& id, const Round& round) {
     const timeline::GroupRecord* record = round.session.timeline()->groupOf(id);
     if (group == nullptr || record == nullptr || !group->isIdle())
         return false;
-    if (!record->runs.isEmpty())
-        return record->runs.last().toMs < dayAgoMs;
-    return record->fromMs < dayAgoMs || (group->unreadSinceMs > 0 && group->unreadSinceMs < dayAgoMs);
+    if (!record->runs.isEmpty() && record->runs.last().toMs >= dayAgoMs)
+        return false;
+    // Where retention is shorter than a day, only the record of the standstill knows how long messages have waited.
+    const auto isOldStandstill = [&](const problems::KindSpec& spec) {
+        const Problem* problem = spec.isStandstill ? round.session.problems()->find(spec.kind, id) : nullptr;
+        return problem != nullptr && problem->startMs < dayAgoMs;
+    };
+    return (group->unreadSinceMs > 0 && group->unreadSinceMs < dayAgoMs) ||
+           std::ranges::any_of(problems::allKinds(), isOldStandstill);
 }
 
 bool skips(const Rule& rule, const Problem& problem, const Round& round) {

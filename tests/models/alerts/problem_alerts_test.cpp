@@ -123,6 +123,15 @@ private slots:
         QVERIFY(!lastEvent().contains(u"pattern"));
     }
 
+    void aGroupWithNothingToReadForADayIsNotAbandoned() {
+        m_monitor->removeRule(u"silent:*"_s);
+        reader().written = reader().member = 0;
+        m_cluster->sleep(25 * 3600);
+        QCOMPARE(after(300), u"");
+        reader().written = 10;
+        QCOMPARE(after(300), u"firing stopped a");
+    }
+
     void anAbandonedGroupAlertsOnlyARuleWithItsName() {
         reader().member = 0;
         QCOMPARE(after(300), u"firing stopped a");
