@@ -14,8 +14,8 @@ QString WatchedRule::text() const {
         if (unchecked->reason.isEmpty())
             return Text::tr("Samsa has not checked this yet.");
         return unchecked->subject.isEmpty() || !rule.hasWildcard()
-                   ? Text::tr("This cannot be checked because %1.").arg(unchecked->reason)
-                   : Text::tr("%1 cannot be checked because %2.").arg(unchecked->subject, unchecked->reason);
+                   ? Text::tr("The status is unknown because %1.").arg(unchecked->reason)
+                   : Text::tr("The status of %1 is unknown because %2.").arg(unchecked->subject, unchecked->reason);
     }
     if (alerts.isEmpty())
         return Text::tr("Nothing needs attention.");

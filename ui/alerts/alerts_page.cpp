@@ -11,6 +11,7 @@
 #include "ui/widgets/row_links.h"
 #include "ui/widgets/state_view.h"
 
+#include <QHeaderView>
 #include <QMenu>
 #include <QSplitter>
 
@@ -154,6 +155,13 @@ void AlertsPage::refresh() {
     const auto& monitor = *m_tools.monitor;
     const bool hasRules = !monitor.rules().isEmpty();
     m_rules->setRules(monitor.rules());
+    // A table with the focus keeps its order, which could leave an alert that fires out of sight.
+    const int firing = monitor.count(Status::Firing);
+    if (std::exchange(m_firingCount, firing) < firing && !m_ruleView->underMouse()) {
+        const auto* header = m_ruleView->horizontalHeader();
+        m_ruleView->model()->sort(header->sortIndicatorSection(), header->sortIndicatorOrder());
+        m_ruleView->scrollToTop();
+    }
     m_history->setRows(monitor.history().events());
     m_historyCard->setVisible(m_history->rowCount() > 0);
     for (auto* action : {m_edit, m_remove})
@@ -206,16 +214,9 @@ shell::PageHeader AlertsPage::header() const {
                              .actions = {m_edit, m_remove, m_recommended, m_mute, m_add},
                              .primary = m_add,
                              .quiet = {m_edit, m_remove, m_recommended}};
-    for (const auto& [status, text] :
-         {std::pair(Status::Firing, tr("%1 firing")), std::pair(Status::Pending, tr("%1 pending")),
-          std::pair(Status::Unknown, tr("%1 unknown")), std::pair(Status::Muted, tr("%1 muted"))})
-        if (const int count = m_tools.monitor->count(status); count > 0) {
-            const auto first = std::ranges::find(m_rules->rows(), status, &RuleRow::status);
-            const QString rule = first == m_rules->rows().end() ? QString() : first->rule.id();
-            header.pills.append({text.arg(count), toneOf(status), {}, {m_place.cluster, m_place.kind, rule, {}}});
-        }
-    if (header.pills.isEmpty() && m_rules->rowCount() > 0)
-        header.pills.append({tr("none firing"), theme::Tone::Good});
+    // The page's tab counts the rules that fire.
+    if (const int count = m_tools.monitor->count(Status::Unknown); count > 0)
+        header.pills.append({tr("%1 unknown").arg(count), toneOf(Status::Unknown)});
     return header;
 }
 

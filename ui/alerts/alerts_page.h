@@ -59,6 +59,7 @@ private:
     shell::Action* m_remove = nullptr;
     shell::Action* m_mute = nullptr;
     shell::Action* m_webhook = nullptr;
+    int m_firingCount = 0;
     changes::ListState m_listState;
 };
 
