@@ -146,10 +146,13 @@ void rememberConnections(Services& services, ui::shell::PageContext& window, QOb
             keys.removeAll(session->key());
         window.setState(allClustersPlace(), kConnectedKey, keys);
     };
-    QObject::connect(&services, &Services::sessionCreated, owner, [note, owner](const ClusterSession* session) {
+    const auto follow = [note, owner](const ClusterSession* session) {
         if (!session->config().local) // A local cluster is connected whenever it runs.
             QObject::connect(session, &ClusterSession::stateChanged, owner, [note, session] { note(session); });
-    });
+    };
+    QObject::connect(&services, &Services::sessionCreated, owner, follow);
+    // A window that opens again while Samsa keeps watching finds its sessions made.
+    std::ranges::for_each(services.findChildren<ClusterSession*>(Qt::FindDirectChildrenOnly), follow);
 }
 
 bool needsVault(Services& services, const QString& key) {
