@@ -122,11 +122,11 @@ private slots:
     void theSwitcherSaysProductionOnce() {
         Rig::attempt([](Rig& rig) {
             rig.openWindow();
-            makeUp(rig, u"production"_s, true);
-            makeUp(rig, u"shop"_s, true);
+            for (const auto& name : {u"production"_s, u"shop"_s})
+                models::session::SessionFiller::setState(*makeUp(rig, name, true), SessionState::Idle);
             const auto note = [&rig](int index) { return rig.main().sections().last().clusters.value(index).note; };
             UNTIL(note(1) == u"production");
-            REQUIRE(note(0) != u"production");
+            QCOMPARE(note(0), u"not connected"_s);
         });
     }
 
@@ -151,6 +151,7 @@ private slots:
             UNTIL(says(rig, u"remote"_s, u"Fullest disk"_s));
             pressEnterOn(row(rig, u"remote"_s));
             REQUIRE(rig.main().place().cluster == keyOf(rig, u"remote"_s));
+            samsa(u"cluster down dev"_s);
         });
     }
 
@@ -198,6 +199,10 @@ private slots:
             QCOMPARE(rig.all<QPushButton>(u"Mute"_s).size(), ui::overview::AttentionCard::kRowsOfClustersAtFirst);
             for (const QSize size : {QSize(1440, 900), QSize(1024, 700)}) {
                 rig.main().resize(size);
+                const bool isNarrow = size.width() == 1024;
+                const Row* first = row(rig, u"acme-logistics-platform-europe-west-0"_s);
+                UNTIL(ui::clusters::Columns(first).isNarrow == isNarrow &&
+                      first->height() == first->sizeHint().height());
                 UNTIL(tests::layoutFaults(rig.main().page(), {}).isEmpty());
                 QCOMPARE(tests::nameFaults(rig.main().page()), QStringList());
                 keepPicture(rig, u"many-%1"_s.arg(size.width()));

@@ -23,6 +23,7 @@ using theme::Tone;
 namespace {
 
 constexpr int kRowMargin = 12;
+constexpr int kButtonMargin = 7; ///< The buttons line up with those of the problems.
 constexpr int kWideRowMin = 1000;
 constexpr int kMarkWidth = 17; ///< A cluster's mark with the gap after it.
 
@@ -160,7 +161,7 @@ void ClusterRow::placeParts() {
     const Columns columns(this);
     const QSize size = m_remedy->sizeHint().expandedTo({theme::scaled(this, 84), 0});
     m_remedy->setGeometry(
-        mirrored({QPoint(width() - kRowMargin - size.width(), (height() - size.height()) / 2), size}));
+        mirrored({QPoint(width() - kButtonMargin - size.width(), (height() - size.height()) / 2), size}));
     placeDoubt(0, m_facts.traffic, columns.rate, Qt::AlignTrailing);
     placeDoubt(1, m_facts.behind, columns.behind, Qt::AlignLeading);
     placeDoubt(2, m_facts.disk, columns.disk, Qt::AlignLeading);

@@ -46,12 +46,13 @@ void ClustersPage::makeCards() {
     m_clusters = new ClustersCard(content);
     m_problems = m_access.makeProblemList(context(), [this] { refresh(); }, content);
     auto* cards = widgets::pageLayout(content);
+    cards->setContentsMargins(theme::kPageGap, theme::kPageGap, theme::kPageGap, 0);
     cards->addWidget(m_clusters);
     cards->addWidget(m_problems.widget);
     cards->addStretch(1);
     m_watching = new WatchingCard(context(), whole); // It stays in view below a long list.
     auto* last = new QVBoxLayout;
-    last->setContentsMargins(theme::kPageGap, 0, theme::kPageGap, theme::kPageGap);
+    last->setContentsMargins(theme::kPageGap, theme::kCardGap, theme::kPageGap, theme::kPageGap);
     last->addWidget(m_watching);
     auto* column = new QVBoxLayout(whole);
     column->setContentsMargins({});

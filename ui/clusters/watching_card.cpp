@@ -86,12 +86,13 @@ void WatchingCard::refresh() {
     else
         m_lead->setText(tr("Samsa stops watching when this window is closed."));
     if (ruled == 0)
-        m_note->setText(keeps == true ? tr("It watches only clusters with alerts, and none has any.")
-                                      : tr("No cluster has alerts."));
+        m_note->setText(keeps == true ? tr("It watches only clusters with alert rules, and none has any.")
+                                      : tr("No cluster has alert rules."));
     else if (ruled == 1)
-        m_note->setText(tr("%1 has alerts.").arg(std::ranges::find(m_clusters, true, &ClusterFacts::hasRules)->name));
+        m_note->setText(
+            tr("%1 has alert rules.").arg(std::ranges::find(m_clusters, true, &ClusterFacts::hasRules)->name));
     else
-        m_note->setText(tr("%1 of %2 clusters have alerts.").arg(ruled).arg(m_clusters.size()));
+        m_note->setText(tr("%1 of %2 clusters have alert rules.").arg(ruled).arg(m_clusters.size()));
     m_switch->setAccessibleDescription(m_note->text());
 }
 
@@ -101,7 +102,7 @@ void WatchingCard::offerAlerts() {
     menu->setAccessibleName(tr("Alerts"));
     for (const ClusterFacts& facts : std::as_const(m_clusters))
         menu->addAction(theme::clusterIcon(facts.key),
-                        shell::plainMenuText(facts.name) + u'\t' + (facts.hasRules ? QString() : tr("no alerts")), this,
+                        shell::plainMenuText(facts.name) + u'\t' + (facts.hasRules ? QString() : tr("no rules")), this,
                         [this, key = facts.key] { m_context.go({key, u"alerts"_s, {}, {}}); });
     menu->popup(m_alerts->mapToGlobal(QPoint(0, -menu->sizeHint().height() - 2)));
 }

@@ -248,15 +248,18 @@ protected:
         QPainter painter(this);
         theme::drawBox(&painter, rect(), t.panel, underMouse() ? t.line2 : t.line, 7);
         const int half = (height() - 12) / 2;
-        const PieceLine name{{Piece::mark(m_cluster.key), Piece::text(m_cluster.name, theme::Face::Strong, t.ink, 1),
+        const Piece mark =
+            m_cluster.key.isEmpty() ? Piece::icon(u"overview"_s, t.ink2, 12) : Piece::mark(m_cluster.key);
+        const PieceLine name{{mark, Piece::text(m_cluster.name, theme::Face::Strong, t.ink, 1),
                               Piece::icon(m_cluster.lockIcon, t.ink2, 12), Piece::stretch(),
-                              m_elsewhere.piece(t, u"+"_s), Piece::icon(u"switch"_s, t.ink2, 12)},
+                              Piece::icon(u"switch"_s, t.ink2, 12)},
                              7,
                              9};
         name.paint(&painter, QRect(0, 7, width(), half), layoutDirection(), t);
-        PieceLine state{{Piece::text(m_cluster.summary, theme::Face::Small, t.toneInk(troubleOf(m_cluster)), 1)}, 0, 9};
+        PieceLine state{{Piece::text(m_cluster.summary, theme::Face::Small, t.toneInk(troubleOf(m_cluster)), 1)}, 3, 9};
         if (state.width(t) > width() && troubleOf(m_cluster) != theme::Tone::Neutral)
             state.pieces.first().value = m_cluster.note;
+        state.pieces << Piece::stretch() << m_elsewhere.piece(t, u"+"_s);
         state.paint(&painter, QRect(0, 6 + half, width(), half), layoutDirection(), t);
         if (hasFocus())
             theme::drawFocusRing(&painter, rect(), t, 7);
