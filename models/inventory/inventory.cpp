@@ -19,7 +19,7 @@ using Kind = ClusterChange::Kind;
 constexpr QChar kFieldMark = u'\x1f';
 
 std::optional<Kind> kindOfTopicDifference(const Difference& difference) {
-    if (difference.before == kHiddenValue || difference.after == kHiddenValue)
+    if (difference.before == difference.after || difference.before == kHiddenValue || difference.after == kHiddenValue)
         return std::nullopt;
     if (!difference.before || !difference.after)
         return difference.after ? Kind::TopicCreated : Kind::TopicDeleted;

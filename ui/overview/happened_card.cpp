@@ -24,6 +24,8 @@ namespace {
 
 /// The watched time is known to this part of the period.
 constexpr int kWatchedColumns = 500;
+/// A sentence of two lines keeps this distance from the lines between rows.
+constexpr int kRowPadding = 3;
 
 /// The columns of the grid. Those between them are gaps.
 enum HappenedColumn { KindColumn = 1, WhatColumn = 3, UndoColumn = 5, WhenColumn = 7, HappenedColumnCount = 9 };
@@ -74,7 +76,8 @@ HappenedCard::HappenedCard(const models::problems::ProblemLog* log, const models
     head()->addWidget(m_more);
     head()->addWidget((new widgets::Button(allEvents, theme::ButtonKind::Quiet, this))->small());
     head()->setContentsMargins(13, 0, 7, 0);
-    m_grid->setSpacing(0);
+    m_grid->setHorizontalSpacing(0);
+    m_grid->setVerticalSpacing(kRowPadding);
     for (const auto& [column, gapBefore] : {std::pair(KindColumn, 13),
                                             {WhatColumn, theme::kPad},
                                             {UndoColumn, theme::kGap},
@@ -196,7 +199,7 @@ void HappenedCard::refreshRows() {
         const Row& row = m_rows[i];
         for (auto* part : std::initializer_list<QWidget*>{row.line, row.label, row.sentence, row.times})
             part->setVisible(i < shown);
-        row.label->setMinimumHeight(theme::of(this).rowHeight() - 1);
+        row.label->setMinimumHeight(theme::of(this).rowHeight() - 1 - 2 * kRowPadding);
         if (i < shown)
             std::visit([&](const auto& each) { fill(row, each); }, std::as_const(m_entries)[i]);
         else
@@ -211,10 +214,13 @@ void HappenedCard::refreshRows() {
 
 void HappenedCard::refreshLane() {
     const bool hasLane = m_plot.width() > 0 && 2 * m_plot.width() < width();
-    const int laneWidth = hasLane ? m_table->width() / 2 : 0;
     const bool isMirrored = layoutDirection() == Qt::RightToLeft;
+    // The lane ends with the plot on the side of the sentences, which get the room of the chart's scale.
+    const QRect plot = m_plot.translated(-x() - m_table->x(), 0);
+    const int toPlotEdge = isMirrored ? plot.right() : m_table->width() - plot.left();
+    const int laneWidth = hasLane ? std::clamp(toPlotEdge, 0, m_table->width() / 2) : 0;
     const QMargins margins(isMirrored ? laneWidth : 0, 0, isMirrored ? 0 : laneWidth,
-                           hasLane ? m_lane->axisHeight() : 0);
+                           hasLane ? m_lane->axisHeight() + kRowPadding : 0);
     if (m_table->contentsMargins() != margins)
         m_table->setContentsMargins(margins);
     m_lane->setVisible(hasLane);
@@ -227,7 +233,7 @@ void HappenedCard::refreshLane() {
         const QRect row = m_rows[i].line->geometry().united(m_rows[i].label->geometry());
         auto& bar = content.bars.emplaceBack(std::visit([](const auto& each) { return barOf(each); }, m_entries.at(i)));
         bar.rowTop = row.top();
-        bar.rowHeight = row.height();
+        bar.rowHeight = row.height() + kRowPadding;
     }
     content.watched = m_watched;
     content.reconstructed = charts::without(m_reconstructed, m_watched);

@@ -118,7 +118,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!asAlice(u"topic list"_s).out.contains("orders"), kPatienceMs);
         const auto seen = asAlice(u"state changes"_s);
         VERIFY_EXIT(seen, 0);
-        QVERIFY2(!seen.out.contains("topic-deleted") && seen.out.contains("at-least"), seen.out.constData());
+        QVERIFY2(!seen.out.contains("orders was deleted") && seen.out.contains("at-least"), seen.out.constData());
         QTRY_COMPARE_WITH_TIMEOUT(news(), u"other acl-added"_s, kPatienceMs);
         newest();
     }
