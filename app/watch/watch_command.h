@@ -1,5 +1,5 @@
 #pragma once
-// `samsa watch`: events as JSON lines on standard output, failed deliveries on standard error.
+// `samsa watch`: it prints events as lines of JSON on standard output, and notices on standard error.
 
 #include "app/watch/options.h"
 

@@ -153,7 +153,6 @@ void Checks::pollConnectors() {
 }
 
 void Checks::pollLetters() {
-    constexpr qint64 kFirstChecksEveryMs = 1000;
     const auto masks = m_sources.masks ? m_sources.masks() : masking::Masks();
     if (!masks)
         return;
@@ -165,12 +164,24 @@ void Checks::pollLetters() {
     const bool hasUnknown = std::ranges::any_of(before, [](const auto& each) { return each.count.value < 0; });
     const session::TopicsSnapshot& topics = *m_session->topics();
     // The first offsets arrive a moment after the topics, and dead letters cannot be counted without them.
-    if (m_lettersWereEarly && hasUnknown && !topics.pending)
+    const auto isCountable = [](const session::Topic& topic) {
+        return topic.messages >= 0 && topic.messageCertainty.isUpperBound();
+    };
+    const auto isCountableNow = [&](const deadletters::WaitingLetters& each) {
+        const session::Topic* topic = topics.find(each.topic);
+        return each.count.value < 0 && topic != nullptr && isCountable(*topic) &&
+               m_uncountableTopics.contains(each.topic);
+    };
+    if (std::ranges::any_of(before, isCountableNow))
         m_letters = {};
     const qint64 usualMs = topics.topics.size() > kManyTopics && !hasUnknown ? kCheckManyEveryMs : kCheckEveryMs;
-    if (!m_letters.isDue(topics.pending && hasUnknown ? kFirstChecksEveryMs : usualMs))
+    if (!m_letters.isDue(usualMs))
         return;
-    m_lettersWereEarly = topics.pending;
+    m_uncountableTopics.clear();
+    for (const session::Topic& topic : topics.topics) {
+        if (!isCountable(topic))
+            m_uncountableTopics.append(topic.name);
+    }
     const deadletters::LetterCountSource source{m_config, m_session->brokers()->clusterId, m_session->topics().data,
                                                 m_sources.database, m_letterMasks};
     start(m_letters, [source, before] { return deadletters::countWaitingLetters(source, before); });

@@ -69,7 +69,7 @@ private:
     client::ClientConfig m_config; ///< The settings that the requests were made with.
     std::shared_ptr<connect::ConnectClusters> m_connect;
     masking::Masks m_letterMasks;    ///< The masks that the dead letters were read with.
-    bool m_lettersWereEarly = false; ///< They were counted while answers about the topics were on their way.
+    QStringList m_uncountableTopics; ///< Those that lacked offsets when the dead letters were last counted.
     Check<connect::ConnectorList> m_connectors;
     Check<QList<deadletters::WaitingLetters>> m_letters;
     Check<QList<store::BackupNote>> m_backups;

@@ -1,6 +1,7 @@
 // Judges connectors, dead letters and backups.
 #include "models/watch/judges.h"
 
+#include "models/timeline/timeline.h"
 #include "models/watch/checks.h"
 #include "models/watch/text.h"
 
@@ -59,6 +60,16 @@ qint64 ageHoursOf(const store::BackupNote& note, qint64 nowMs) {
     return std::max<qint64>(0, nowMs - usableMs) / kHourMs + 1;
 }
 
+/// The first offsets of a topic arrive a moment after its metadata.
+bool awaitsOffsets(const Round& round, const QString& name) {
+    constexpr qint64 kFirstOffsetsMs = 30'000;
+    const session::Topic* topic = round.session.topics()->find(name);
+    const qint64 resumedMs = round.session.timeline()->resumedMs;
+    const bool isEarly = resumedMs == 0 || round.nowMs - resumedMs < kFirstOffsetsMs;
+    return round.session.topics()->pending || (isEarly && topic != nullptr && !topic->error && topic->offline == 0 &&
+                                               (topic->messages < 0 || !topic->messageCertainty.isUpperBound()));
+}
+
 } // namespace
 
 void judgeConnectors(const Round& round) {
@@ -107,7 +118,7 @@ void judgeDeadLetters(const Round& round) {
         if (letters.count.value < 0)
             unchecked.append({.subject = letters.topic,
                               .reason = Text::tr("the messages of %1 cannot be counted").arg(letters.topic),
-                              .isAwaited = round.session.topics()->pending});
+                              .isAwaited = awaitsOffsets(round, letters.topic)});
         if (letters.count.value <= 0)
             continue;
         round.log.report({.kind = kKind,
