@@ -94,7 +94,8 @@ private slots:
         groups.groups.first().state = u"Stable"_s;
         groups.groups.first().lagCertainty = Certainty::stale(1, u"its coordinator does not answer"_s);
         SessionFiller::show(session, {}, {}, groups, 1);
-        QCOMPARE(page.header().pills.at(1).text, qualifiedShort(u"stable"_s, groups.groups.first().lagCertainty));
+        QCOMPARE(page.header().pills.size(), 1);
+        QCOMPARE(page.header().pills.first().text, u"unknown"_s);
 
         context.registry.find(u"groups.access"_s)->trigger();
         QCOMPARE(context.went.kind, u"access"_s);
