@@ -249,6 +249,15 @@ private slots:
         QVERIFY(consumer.waitForReadyRead(kWaitMs));
         QVERIFY(!m_desk->main().close());
         QVERIFY(qobject_cast<ui::localcluster::CloseDialog*>(m_desk->dialog()));
+        QCOMPARE(m_desk->dialog()->accessibleName(), u"Keep live running?"_s);
+
+        // With a rule, the same question also asks about watching.
+        m_desk->dialog()->dismiss();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        m_desk->services->alerts(u"local:live"_s)
+            ->set(models::alerts::defaultRule(models::problems::Problem::Kind::Offline));
+        QVERIFY(!m_desk->main().close());
+        QCOMPARE(m_desk->dialog()->accessibleName(), u"Keep live running, and keep watching live?"_s);
         consumer.kill();
         consumer.waitForFinished();
     }

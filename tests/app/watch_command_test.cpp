@@ -117,7 +117,7 @@ private slots:
             watcher.terminate();
             watcher.waitForFinished(kWaitMs);
         });
-        run(u"alert set expired"_s);
+        run(u"alert set expired --group billing"_s);
         watcher.start(QStringLiteral(SAMSA_TEST_PROGRAM), u"watch -c dev"_s.split(u' '));
         QByteArray out;
         QTRY_VERIFY_WITH_TIMEOUT(lastOf(out += watcher.readAllStandardOutput(), u"expired")[u"status"] == u"firing"_s,
