@@ -68,8 +68,9 @@ void countLoss(Finding& loss, const Finding& progress, qint64 lost, Certainty::K
     else if (certainty == Certainty::Kind::AtMost)
         loss.sentence =
             Text::tr("Up to %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
-    else
-        loss.sentence = Text::tr("%Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
+    else // A consumer may have read a few of them after its last commit.
+        loss.sentence =
+            Text::tr("About %Ln message(s) were deleted before the group read them.", nullptr, plural(lost));
     if (isTooSlow(progress))
         loss.sentence.prepend(Text::tr("The group is too slow, and is losing messages.") + u' ');
 }
