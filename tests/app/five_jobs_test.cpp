@@ -132,7 +132,7 @@ private slots:
             picture(u"overview"_s);
             user.press(u"See why"_s);
             QCOMPARE(m_rig->main().place().name, u"accounting"_s);
-            const QString committed = user.row("Lag by partition", u"refunds.*stalled"_s).value(4).remove(u',');
+            const QString committed = user.row("Lag by partition", u"refunds.*stalled"_s).value(3).remove(u',');
             const QString next = read(u"-c 1 -t refunds -p 0 -o "_s + committed);
             QVERIFY2(next.endsWith(u";damaged\n"), qPrintable(next));
             QTRY_VERIFY_WITH_TIMEOUT(user.text().contains(u"Its value is plain text."), 30'000);
