@@ -251,6 +251,8 @@ void endStandstillOfBreak(const Hearing& hearing, const GroupRecord& record, qin
     const Problem* open = hearing.problems.find(Problem::Kind::Stalled, record.group);
     if (open == nullptr || !isStandstill(open->kind) || open->seenMs >= resumedMs)
         return;
+    if (record.fromMs > open->seenMs) // The earlier offsets were not saved, so nothing can be compared.
+        return;
     const auto concerned = progressIn(record, open->partitions);
     const qint64 unwatchedMs = std::max(open->seenMs, hearing.timeline.breakMs);
     const auto advanced = std::ranges::count_if(concerned, [&](const Progress* progress) {

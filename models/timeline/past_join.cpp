@@ -136,7 +136,11 @@ void joinProgress(Progress& watched, const Progress& past, const QList<Jump>& ju
     }
     watched.commits = joinedTrail(raisedByLaterLosses(past, jumps, seam.seamMs), watched.commits, seam.seamMs);
     const bool isOfShorterPast = watched.clearMs > seam.startMs && watched.clearMs < seam.seamMs;
-    watched.clearMs = isOfShorterPast ? past.clearMs : std::max(watched.clearMs, past.clearMs);
+    // Until the session has counted a backlog of one or two offsets, it takes them for markers.
+    constexpr qint64 kCountedWithinMs = 8000;
+    const bool wasUncounted = watched.lag > 0 && watched.clearMs <= seam.seamMs + kCountedWithinMs &&
+                              past.clearMs < past.commits.lastMs() && watched.commits.last() == past.commits.last();
+    watched.clearMs = isOfShorterPast || wasUncounted ? past.clearMs : std::max(watched.clearMs, past.clearMs);
 }
 
 /// Polls miss a member that stays for less than a round, and the coordinator does not record one whose rebalance fails.

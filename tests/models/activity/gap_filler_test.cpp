@@ -112,6 +112,23 @@ private slots:
         }
     }
 
+    void aSingleWaitingMessageIsDatedThoughTheFirstPollTookItForAMarker() {
+        m_group->run(at(0), at(10));
+        m_group->write({at(11)});
+        m_group->offsets->nowMs = at(20);
+        past::Budget budget = past::Budget::ofGroup();
+        const auto past = reconstructor()->readGroup({m_group->name, past::Period::rounded(at(0), at(20))}, budget);
+        timeline::GroupRecord watched;
+        watched.fromMs = watched.resumedMs = watched.nowMs = at(20);
+        watched.partitions = {{.partition = {m_group->name, 0},
+                               .commits = {{{at(20), 600}}},
+                               .hasCommit = true,
+                               .lag = 1,
+                               .clearMs = at(20)}};
+        timeline::joinPast(watched, past.value().record);
+        QCOMPARE_LE(std::abs(watched.partitions.first().clearMs - at(11)), 10'000);
+    }
+
     void aGroupInTroubleIsReadAgain() {
         playStall();
         JudgedCluster cluster;
