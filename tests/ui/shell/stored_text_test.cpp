@@ -91,10 +91,8 @@ private slots:
                        QCoreApplication::translate("models::Reason", "ended by signal %1 (%2)")
                            .arg(u"9"_s, u"Killed"_s),
                        places,
-                       eventText("%1 topics created").arg(models::format::count(1234)),
+                       eventText("%1 groups appeared").arg(models::format::count(1234)),
                        eventText("%1  \u2192  %2").arg(places, eventText("brokers %1 and %2").arg(u"1, 2"_s, u"3"_s)),
-                       eventText("%1, %2, %3")
-                           .arg(u"orders"_s, eventText("%n partition(s)", 6), eventText("%n replica(s)", 1)),
                        eventText("%1, %n member(s)", 2).arg(u"a, %2 no quorum"_s)};
         };
         checkRewording(make, models::series::rewordedEvent);
