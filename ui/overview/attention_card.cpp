@@ -143,7 +143,6 @@ AttentionCard::AttentionCard(QWidget* parent)
                                             {ButtonColumn, theme::kGap},
                                             {AttentionColumnCount, 7}})
         m_grid->setColumnMinimumWidth(column - 1, gapBefore);
-    m_grid->setColumnMinimumWidth(LabelColumn, kLabelWidthMin - 22);
     m_grid->setColumnStretch(SentenceColumn, 1);
     body()->setContentsMargins(1, 5, 1, 5);
     body()->setSpacing(4);
@@ -240,7 +239,21 @@ Tone AttentionCard::tone() const {
     return m_attention.unchecked.isEmpty() && !m_attention.muted ? Tone::Good : Tone::Neutral;
 }
 
+void AttentionCard::resizeEvent(QResizeEvent* event) {
+    Card::resizeEvent(event);
+    if (m_showsLabels != hasRoomForLabels())
+        refresh();
+}
+
+bool AttentionCard::hasRoomForLabels() const {
+    constexpr int kWidthMin = 1000;
+    return m_clusters.isEmpty() || width() >= theme::scaled(this, kWidthMin);
+}
+
 void AttentionCard::refresh() {
+    m_showsLabels = hasRoomForLabels();
+    m_grid->setColumnMinimumWidth(LabelColumn, m_showsLabels ? kLabelWidthMin - 22 : 0);
+    m_grid->setColumnMinimumWidth(SentenceColumn - 1, m_showsLabels ? theme::kPad : 0);
     const QWidget* const focused = isAncestorOf(QApplication::focusWidget()) ? QApplication::focusWidget() : nullptr;
     m_shown = m_attention.problems.mid(0, rowsMax());
     if (m_attention.muted)
@@ -280,8 +293,9 @@ void AttentionCard::refreshRow(qsizetype index) {
     const Row& row = m_rows[index];
     const bool isShown = index < m_shown.size();
     const shell::Problem problem = m_shown.value(index);
-    for (auto* part : std::initializer_list<QWidget*>{row.line, row.icon, row.label, row.sentence})
+    for (auto* part : std::initializer_list<QWidget*>{row.line, row.icon, row.sentence})
         part->setVisible(isShown);
+    row.label->setVisible(isShown && m_showsLabels);
     const QString cluster = m_clusters.value(problem.place.cluster);
     row.cluster->set(problem.place.cluster, cluster, m_clusters.values());
     row.cluster->setVisible(!cluster.isEmpty());

@@ -39,6 +39,9 @@ signals:
     /// A time of 0 unmutes them. `cluster` is that of the row's place.
     void muteWanted(const QList<qint64>& records, qint64 untilMs, const QString& cluster);
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     class Icon;
     class ClusterCell;
@@ -58,6 +61,7 @@ private:
     void refreshRow(qsizetype index);
     void refreshTimes();
     void muteOrUnmute(qsizetype index);
+    [[nodiscard]] bool hasRoomForLabels() const;
     [[nodiscard]] int rowsMax() const;
     [[nodiscard]] bool isMutedRow(qsizetype index) const;
 
@@ -67,6 +71,7 @@ private:
     qint64 m_nowMs = 0;
     QHash<QString, QString> m_clusters;
     int m_rowsAdded = 0;
+    bool m_showsLabels = true; ///< In a narrow list of several clusters, the sentences get their room.
     Icon* m_icon;
     widgets::DoubtedLabel* m_heading;
     widgets::Button* m_more;
