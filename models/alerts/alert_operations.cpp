@@ -32,6 +32,10 @@ const Rule* findRule(const QList<Rule>& rules, const Rule& rule) {
     return found == rules.end() ? nullptr : &*found;
 }
 
+QString fingerprintNameOf(const Rule& rule) {
+    return rule.hasWildcard() ? u"%1*:%2"_s.arg(nameOf(rule.kind), rule.pattern) : rule.id();
+}
+
 QList<operations::Parameter> ruleParameters(bool required) {
     QStringList kinds;
     QMap<QString, QStringList> kindsOfOption;

@@ -19,6 +19,9 @@ Result<void> writeAlerts(const operations::Context& context, const AlertWrite& w
 /// Returns null if there is no rule with the same ID.
 const Rule* findRule(const QList<Rule>& rules, const Rule& rule);
 
+/// The rule's name in a plan's fingerprint. The audit log keeps those for undoing, so this form must not change.
+QString fingerprintNameOf(const Rule& rule);
+
 /// The positional parameter "alert", --group and --topic.
 QList<operations::Parameter> ruleParameters(bool required);
 /// The default rule of the kind and pattern that the arguments name.

@@ -71,8 +71,8 @@ Result<operations::Plan> AlterRules::plan(operations::Context& context) const {
                 continue;
             const Rule before = found != nullptr ? *found : rule;
             (found != nullptr ? undo.set : undo.remove).append(before);
-            facts.append(found != nullptr ? u"%1 %2 %3"_s.arg(before.id(), typedLimit(before)).arg(before.forMs)
-                                          : rule.id());
+            const QString name = fingerprintNameOf(rule);
+            facts.append(found != nullptr ? u"%1 %2 %3"_s.arg(name, typedLimit(before)).arg(before.forMs) : name);
             plan.lines.append({titleOf(rule), found != nullptr ? conditionOf(before) : QString(),
                                removes ? QString() : conditionOf(rule)});
         }

@@ -89,7 +89,7 @@ Result<operations::Plan> MuteRules::plan(operations::Context& context) const {
             continue;
         undo.rules.append(rule);
         undo.rules.last().mutedUntilMs = beforeMs;
-        facts.append(u"%1 %2"_s.arg(rule.id()).arg(beforeMs));
+        facts.append(u"%1 %2"_s.arg(fingerprintNameOf(rule)).arg(beforeMs));
         plan.lines.append({titleOf(rule), muteText(beforeMs), muteText(muteEndOf(rule))});
     }
     if (plan.lines.isEmpty())
