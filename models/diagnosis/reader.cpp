@@ -131,6 +131,11 @@ void dateEpisode(Reader& reader, Troughs episode) {
     }
 }
 
+bool readsFasterIn(const Reader& reader, Troughs troughs) {
+    const qint64 fromMs = troughs.front().timeMs, toMs = troughs.back().timeMs;
+    return readRate(reader.partitions, fromMs, toMs) > writeRate(reader.partitions, fromMs, toMs);
+}
+
 /// The trend of a reader that is behind, where the whole history of its partitions decides it. `growth` has the
 /// recent troughs if they show a growing lag.
 std::optional<Trend> longTrendOf(Reader& reader, Troughs growth) {
@@ -157,7 +162,8 @@ std::optional<Trend> longTrendOf(Reader& reader, Troughs growth) {
         const bool mayBeDelay = waves->trend == Trend::Growing && mayKeepDelay(reader, waves->measured);
         return mayBeDelay ? Trend::Steady : waves->trend;
     }
-    if (growth.empty() && growsForLong)
+    // Within two minutes, one late poll can outweigh a small deficit.
+    if (growsForLong && (growth.empty() || readsFasterIn(reader, growth)))
         growth = settled;
     if (growth.empty())
         return std::nullopt;

@@ -39,14 +39,14 @@ std::pair<qint64, int> worstDelayMs(const PartitionHistory& partition, qint64 fr
 
 /// For how long the reader's other work can keep it from a partition. One partition that it keeps serving promptly
 /// shows that every partition gets its turn, however far behind it is in another.
-qint64 excuseMs(const Reader& reader, qint64 fromMs) {
+qint64 excuseMs(const History& history, const Reader& reader, qint64 fromMs) {
     constexpr int kServedMin = 3;
     qint64 worstMs = 0, promptestMs = std::numeric_limits<qint64>::max();
     for (const auto* each : reader.partitions) {
         const auto [delayMs, commits] = worstDelayMs(*each, fromMs);
         worstMs = std::max(worstMs, delayMs);
-        if (commits >= kServedMin)
-            promptestMs = std::min(promptestMs, delayMs);
+        if (commits >= kServedMin) // The first partition of a burst is served promptly, and then has to wait too.
+            promptestMs = std::min(promptestMs, std::max(delayMs, uncommittedMs(history, *each)));
     }
     const qint64 delayMs = std::min(worstMs, promptestMs);
     return std::min(5 * delayMs, std::max(kUnexplainedSilenceMs, delayMs * 5 / 2));
@@ -182,7 +182,7 @@ void findStuckPartitions(Examination& examination, const QList<Reader>& readers)
             });
             if (meanwhile < 2 || lastedMs < readerOf({each}).usualWaitMs * 5 / 2)
                 continue;
-            if (lastedMs >= excuseMs(reader, recentMs))
+            if (lastedMs >= excuseMs(history, reader, recentMs))
                 passedOver.append(each);
             else if (lastedMs >= kBeyondDoubtMs)
                 starved.append(each);

@@ -339,7 +339,8 @@ const Plot kCalms[] = {
              for (int partition = 0; partition < 6; ++partition)
                  s.write(partition, 400);
          }
-     }},
+     },
+     12},
     {"bursts last 20 s", "calm",
      [](Scene& s) {
          startUsual(s, {100});

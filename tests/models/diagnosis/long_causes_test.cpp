@@ -338,7 +338,8 @@ const Plot kWaves[] = {
          s.forgetVerdicts();
          s.watch(3000);
          SAID_ONLY(s, "too-slow");
-     }},
+     },
+     4},
 };
 
 /// Producers write two messages a second, and the topic keeps them for three minutes.

@@ -5,6 +5,7 @@
 #include "tests/models/diagnosis/scene.h"
 
 #include <QTest>
+#include <numeric>
 #include <span>
 
 namespace models::diagnosis::test {
@@ -13,6 +14,7 @@ struct Plot {
     const char* name;
     const char* causes; ///< At the end. "calm" stands for any that is not alarming.
     void (*play)(Scene&);
+    int hardVariant = -1; ///< It is played besides the usual ones.
 };
 
 } // namespace models::diagnosis::test
@@ -41,7 +43,11 @@ inline void playPlot(int firstVariant, int lastVariant) {
     const QStringList expected = QString::fromLatin1(plot->causes).split(u' ');
     if (const int seeds = qEnvironmentVariableIntValue("SAMSA_SEEDS"); seeds > 0)
         std::tie(firstVariant, lastVariant) = std::pair(0, seeds - 1);
-    for (int variant = firstVariant; variant <= lastVariant; ++variant) {
+    QList<int> variants(lastVariant - firstVariant + 1);
+    std::iota(variants.begin(), variants.end(), firstVariant);
+    if (plot->hardVariant > lastVariant)
+        variants.append(plot->hardVariant);
+    for (const int variant : std::as_const(variants)) {
         Scene scene(static_cast<quint32>(variant));
         plot->play(scene);
         const QString seed = u"Seed %1. "_s.arg(variant);
