@@ -221,7 +221,7 @@ private slots:
                                  "search -t notes --text plain --count",
                                  "trace plain",
                                  "sql 'SELECT * FROM notes'",
-                                 "watch --once --state",
+                                 "watch --once --only offline --state",
                                  "use",
                                  "cluster list",
                                  "cluster status dev --json",
@@ -250,7 +250,7 @@ private slots:
                                                     u"group list"_s.split(u' '),
                                                     u"cluster logs dev"_s.split(u' '),
                                                     {u"group"_s, u"export"_s, u"a\u009b2Jb\x1b[2J"_s},
-                                                    u"watch --once --state"_s.split(u' ')}) {
+                                                    u"watch --once --only offline --state"_s.split(u' ')}) {
             tests::TerminalRun terminal(words);
             QVERIFY(terminal.exitCode() >= 0);
             const QByteArray shown = words.join(u' ').toUtf8() + ": " + terminal.screen();
