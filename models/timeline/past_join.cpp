@@ -43,7 +43,15 @@ void joinMembers(GroupRecord& watched, const GroupRecord& past, const Seam& seam
         if (member.leftMs == seam.seamMs && memberIn(past.departed, member.id) == nullptr &&
             memberIn(past.members, member.id) == nullptr)
             member.leftMs = seam.startMs;
-    seam.splice(watched.departed, past.departed, &Member::leftMs);
+    QList<Member> departed = past.departed;
+    for (Member member : past.members) { // One that no poll has seen left just after the past ends.
+        member.leftMs = seam.seamMs;
+        const Member* seen = memberIn(watched.departed, member.id);
+        if (!member.clientId.isEmpty() && memberIn(watched.members, member.id) == nullptr &&
+            (seen == nullptr || seen->leftMs <= seam.seamMs))
+            departed.append(member);
+    }
+    seam.splice(watched.departed, departed, &Member::leftMs);
     seam.splice(watched.rebalancesMs, past.rebalancesMs, std::identity());
     seam.splice(watched.memberlessMs, watched.members.isEmpty() ? past.memberlessMs : QList<qint64>(), std::identity());
     seam.take(watched.membersChangedMs, past.membersChangedMs);

@@ -127,6 +127,7 @@ private slots:
                                .clearMs = at(20)}};
         timeline::joinPast(watched, past.value().record);
         QCOMPARE_LE(std::abs(watched.partitions.first().clearMs - at(11)), 10'000);
+        QCOMPARE(watched.departed.value(0).id, u"member-1"_s); // It left just before the first poll.
     }
 
     void aGroupInTroubleIsReadAgain() {

@@ -183,6 +183,8 @@ def check_narrow_login(world, period, traffic):
     check("without the right: lag and read are null, and the reason is given",
           all(point["lag"] is None and point["read"] is None and "not allowed to read __consumer" in point["reason"]
               for point in answer["points"]), answer)
+    check("without the right: the answer begins with the present lag",
+          answer.get("now", {}).get("lag", {}).get("value") is not None, answer.get("now"))
 
 
 def check_all(options, folder):
