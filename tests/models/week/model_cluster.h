@@ -5,6 +5,7 @@
 #include <QMap>
 #include <QRandomGenerator>
 #include <QString>
+#include <algorithm>
 #include <array>
 #include <cmath>
 #include <numbers>
@@ -21,6 +22,18 @@ constexpr int kPartitions = 2;
 /// The number of the last tick at or before that time.
 inline qsizetype tickOf(qint64 timeMs) {
     return std::max<qint64>(0, timeMs - kStartMs) / kTickMs;
+}
+
+struct Span {
+    qint64 fromMs = 0;
+    qint64 toMs = 0;
+
+    [[nodiscard]] bool contains(qint64 timeMs) const { return timeMs >= fromMs && timeMs <= toMs; }
+};
+
+inline bool overlaps(const QList<Span>& spans, const Span& span) {
+    return std::ranges::any_of(spans,
+                               [&](const Span& each) { return each.fromMs < span.toMs && each.toMs > span.fromMs; });
 }
 
 /// A total after each tick.
@@ -42,12 +55,21 @@ struct Topic {
     std::array<qint64, kPartitions> begins = {}, ends = {};
     QList<std::array<qint64, kPartitions>> endsAfterTicks{{}}; ///< They are 0 before the topic was recreated.
     Counter written = {};
+    int toResend = 0; ///< So many messages with old timestamps go to the first partition in the next tick.
+    QList<std::pair<qint64, qint64>> resent = {}; ///< Their offsets, as [first, second).
 
     [[nodiscard]] double fastest() const { return rate * (1 + waves); }
 };
 
 struct Group {
-    enum class Mode { Running, Stopped, Stuck, Crashing };
+    enum class Mode {
+        Running,
+        Stopped,
+        Stuck,
+        Crashing,
+        Flickering, ///< It crashes within a second, and so between two ticks.
+        Restarting, ///< It reads, but is replaced every minute.
+    };
 
     QString topic;
     double speed = 0; ///< The most messages that it reads in a second.
@@ -59,17 +81,37 @@ struct Group {
     std::array<qint64, kPartitions> positions = {}, commits = {};
     int epoch = 0; ///< Of the commits. A tool names none.
     qint64 uncommitted = 0;
-    qint64 expired = 0;
-    Counter read = {}; ///< A message counts when it is committed.
+    std::array<qint64, kPartitions> lostUpTo = {};
+    QMap<qint64, qint64> losses = {}; ///< The messages that were deleted unread, by time.
+    Counter read = {};                ///< A message counts when it is committed.
 
     /// What the coordinator knows.
     struct State {
         std::array<qint64, kPartitions> commits = {};
         int epoch = 0;
-        int member = 1; ///< Its number among the starts, or 0 without one.
+        int member = 1;            ///< Its number among the starts, or 0 without one.
+        bool hasFlickered = false; ///< A member came and went since the last tick.
     };
     QList<State> statesAfterTicks{{}};
 };
+
+/// What can be wrong besides topics and groups. Those of partitions concern the topic "idle".
+enum class Fault {
+    None,
+    NetworkDown,
+    BrokerKilled,
+    ControllersDown,
+    LeaderLost,
+    FollowersBehind,
+    DiskFull,
+    OldCertificate,
+    TaskFailed,
+    LettersFailed,
+    BackupFailed,
+    LogDamaged,
+    RegistryCrashed,
+};
+constexpr int kFaults = 12;
 
 struct ModelCluster {
     explicit ModelCluster(quint32 seed)
@@ -99,6 +141,8 @@ struct ModelCluster {
 
     QRandomGenerator random;
     qint64 nowMs = kStartMs;
+    Fault fault = Fault::None;
+    qint64 faultSinceMs = 0;
     QMap<QString, Topic> topics{{u"orders"_s, {.rate = 40, .waves = 0.6}},
                                 {u"clicks"_s, {.rate = 20, .retentionMs = 20 * kMinuteMs}},
                                 {u"sensors"_s, {.rate = 30}},
@@ -115,7 +159,10 @@ private:
         constexpr qint64 kWaveMs = 23 * kMinuteMs, kCleanupMs = 5 * kMinuteMs;
         const double phase = 2 * std::numbers::pi * static_cast<double>(nowMs % kWaveMs) / kWaveMs;
         const double rate = topic.isSilent ? 0 : topic.rate * (1 + topic.waves * std::sin(phase));
-        qint64 written = 0;
+        qint64 written = std::exchange(topic.toResend, 0);
+        if (written > 0)
+            topic.resent.append({topic.ends[0], topic.ends[0] + written});
+        topic.ends[0] += written;
         for (auto& end : topic.ends) {
             const auto count = static_cast<qint64>(rate * kTickMs / 1000 / kPartitions + random.generateDouble());
             end += count;
@@ -128,21 +175,35 @@ private:
     }
 
     [[nodiscard]] bool shouldHaveMember(const Group& group) const {
-        constexpr qint64 kCrashCycleMs = 55'000, kAliveMs = 20'000;
+        constexpr qint64 kCrashCycleMs = 55'000, kAliveMs = 20'000, kRestartMs = 15'000;
         const qint64 minute = nowMs % kHourMs / kMinuteMs;
-        if (group.mode == Group::Mode::Stopped || (group.isHourly && (minute < 10 || minute >= 14)))
+        if (group.mode == Group::Mode::Stopped || group.mode == Group::Mode::Flickering ||
+            (group.isHourly && (minute < 10 || minute >= 14)))
             return false;
+        if (group.mode == Group::Mode::Restarting)
+            return nowMs % kMinuteMs >= kRestartMs;
         return group.mode != Group::Mode::Crashing || nowMs % kCrashCycleMs < kAliveMs;
+    }
+
+    void countLosses(Group& group, const Topic& topic) const {
+        for (std::size_t p = 0; p < kPartitions; ++p) {
+            const qint64 lost = topic.begins.at(p) - std::max(group.positions.at(p), group.lostUpTo.at(p));
+            if (lost <= 0)
+                continue;
+            group.losses[nowMs] += lost;
+            group.lostUpTo.at(p) = topic.begins.at(p);
+        }
     }
 
     void consume(Group& group) {
         const Topic& topic = topics[group.topic];
+        countLosses(group, topic);
         const bool hadMember = std::exchange(group.hasMember, shouldHaveMember(group));
         group.starts += group.hasMember && !hadMember ? 1 : 0;
-        const bool works = group.hasMember && group.mode == Group::Mode::Running;
+        const bool works =
+            group.hasMember && (group.mode == Group::Mode::Running || group.mode == Group::Mode::Restarting);
         for (std::size_t p = 0; works && p < kPartitions; ++p) {
             qint64& position = group.positions.at(p);
-            group.expired += std::max<qint64>(0, topic.begins.at(p) - position);
             position = std::max(position, topic.begins.at(p));
             const auto count =
                 std::min(topic.ends.at(p) - position, static_cast<qint64>(group.speed * kTickMs / 1000 / kPartitions));
@@ -155,7 +216,8 @@ private:
             group.epoch = 0;
         }
         group.read.add(commits ? std::exchange(group.uncommitted, 0) : 0);
-        group.statesAfterTicks.append({group.commits, group.epoch, group.hasMember ? group.starts : 0});
+        const bool hasFlickered = group.mode == Group::Mode::Flickering && nowMs % (2 * kTickMs) == 0;
+        group.statesAfterTicks.append({group.commits, group.epoch, group.hasMember ? group.starts : 0, hasFlickered});
     }
 };
 

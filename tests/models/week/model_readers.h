@@ -1,6 +1,6 @@
 #pragma once
 // What the model of a cluster answers when Samsa asks about its past. The messages of a tick are stamped just before
-// it.
+// it, unless they were resent.
 
 #include "models/activity/reconstructor.h"
 #include "tests/models/week/model_cluster.h"
@@ -47,9 +47,11 @@ public:
             const Topic& topic = *m_model.topics.constFind(query.partition.topic);
             const int p = query.partition.partition;
             const qsizetype tick = std::min(tickOf(query.timestampMs), tickOf(m_model.nowMs));
-            const qint64 offset = query.at == models::client::OffsetAt::MaxTimestamp
-                                      ? topic.ends.at(p) - 1
-                                      : std::max(topic.begins.at(p), topic.endsAfterTicks[tick].at(p));
+            const qint64 offset =
+                query.at == models::client::OffsetAt::MaxTimestamp
+                    ? newestOf(topic, p)
+                    : firstStampedFrom(topic, p, std::max(topic.begins.at(p), topic.endsAfterTicks[tick].at(p)),
+                                       query.timestampMs);
             const bool exists = offset >= topic.begins.at(p) && offset < topic.ends.at(p);
             results.append({query.partition, exists ? offset : -1, exists ? timestampOf(topic, p, offset) : -1, {}});
         }
@@ -71,10 +73,31 @@ public:
     void cancel() override {}
 
 private:
+    static constexpr qint64 kResentAgeMs = 3 * kHourMs;
+
+    static bool isResent(const Topic& topic, int partition, qint64 offset) {
+        const auto holds = [offset](const auto& range) { return offset >= range.first && offset < range.second; };
+        return partition == 0 && std::ranges::any_of(topic.resent, holds);
+    }
+
+    static qint64 newestOf(const Topic& topic, int partition) {
+        qint64 offset = topic.ends.at(partition) - 1;
+        while (isResent(topic, partition, offset))
+            --offset;
+        return offset;
+    }
+
+    static qint64 firstStampedFrom(const Topic& topic, int partition, qint64 offset, qint64 timeMs) {
+        while (isResent(topic, partition, offset) && timestampOf(topic, partition, offset) < timeMs)
+            ++offset;
+        return offset;
+    }
+
     static qint64 timestampOf(const Topic& topic, int partition, qint64 offset) {
         const auto endOf = [partition](const auto& ends) { return ends.at(partition); };
         const auto tick = std::ranges::upper_bound(topic.endsAfterTicks, offset, {}, endOf);
-        return kStartMs + (tick - topic.endsAfterTicks.begin()) * kTickMs - 1;
+        const qint64 arrivedMs = kStartMs + (tick - topic.endsAfterTicks.begin()) * kTickMs - 1;
+        return arrivedMs - (isResent(topic, partition, offset) ? kResentAgeMs : 0);
     }
 
     const ModelCluster& m_model;
@@ -101,6 +124,11 @@ public:
                 span.members.append({timeMs - kTickMs / 2, memberOf(log.group, group, before.member), true});
             if (before.member != state.member && state.member > 0)
                 span.members.append({timeMs - kTickMs / 2, memberOf(log.group, group, state.member), false});
+            if (state.hasFlickered) {
+                const auto member = memberOf(log.group, group, -static_cast<int>(tick));
+                span.members.append({timeMs - 2000, member, false});
+                span.members.append({timeMs - 1700, member, true});
+            }
             for (int p = 0; p < kPartitions; ++p)
                 if (state.commits.at(p) != before.commits.at(p))
                     span.commits[{group.topic, p}].append({timeMs, state.commits.at(p), state.epoch});

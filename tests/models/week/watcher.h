@@ -9,8 +9,8 @@
 #include "models/series/history.h"
 #include "models/session/clock_watch.h"
 #include "models/session/cluster_view.h"
-#include "models/watch/check_results.h"
 #include "models/watch/watcher.h"
+#include "tests/models/week/model_health.h"
 #include "tests/models/week/model_readers.h"
 #include "tests/support/session_filler.h"
 
@@ -22,38 +22,40 @@ using namespace models;
 using session::ClockWatch;
 using session::SessionFiller;
 
+/// QTest's limit on a test function ends a wait that never would.
+inline void waitFor(const std::function<bool()>& isDone) {
+    while (!isDone())
+        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+}
+
 class Watcher {
 public:
-    Watcher(const ModelCluster& model, const QString& folder)
+    Watcher(const ModelCluster& model, const QString& folder, const QString& webhookUrl)
         : m_model(model)
         , m_history(series::History::open(folder + u"/history.db"_s).value())
         , m_session(configOf())
         , m_monitor(&m_session, store::Database::open(folder + u"/samsa.db"_s).value()) {
-        new watch::Watcher(&m_session, {.alerts = &m_monitor,
-                                        .clock = [&model] { return model.nowMs; },
-                                        .checks = [] { return watch::CheckResults(); }});
+        new watch::Watcher(&m_session,
+                           {.alerts = &m_monitor,
+                            .local = [&model] { return localClusterOf(model); },
+                            .clock = [&model] { return model.nowMs; },
+                            .checks = [this] { return m_hasChecked ? checksOf(m_model) : watch::CheckResults(); }});
+        m_monitor.webhookSender().setWebhook(alerts::Webhook{.url = webhookUrl});
         m_session.setHistory(m_history);
         m_view.recorder().awaitPast();
         m_view.setFreshness(qint64{60'000} * 1'000'000, qint64{60'000} * 1'000'000);
-        SessionFiller::setState(m_session, session::SessionState::Connected);
     }
 
-    /// Reads what earlier runs have left.
-    [[nodiscard]] bool start() {
+    /// Reads what earlier runs have left. The history is read with the first answer of the cluster.
+    void start() {
         poll();
-        const bool isReady = QTest::qWaitFor(
-            [this] {
-                return SessionFiller::hasReadPast(m_session) && m_monitor.isLoaded() &&
-                       !m_session.problems()->isReading();
-            },
-            60'000);
-        m_view.recorder().resumeFrom(*m_session.timeline(), m_model.nowMs);
-        return isReady;
+        waitFor([this] { return m_monitor.isLoaded(); });
     }
 
     /// What the cluster answers now. The request has taken `beforeMs` to get there.
     struct Answers {
         ClockWatch::Stamp asked;
+        Fault fault = Fault::None;
         client::ClusterMetadata metadata;
         QList<client::OffsetResult> begins, ends;
         wire::CoordinatedGroups groups;
@@ -61,13 +63,15 @@ public:
     [[nodiscard]] Answers ask(qint64 beforeMs = 0) const {
         Answers answers;
         answers.asked = stampAt(m_model.nowMs - beforeMs);
-        answers.metadata = {{{1, u"localhost"_s, 9092, {}}}, {}, u"week"_s, true, 1, {}};
-        for (const auto& [name, topic] : m_model.topics.asKeyValueRange()) {
-            answers.metadata.topics.append({name, name + QString::number(topic.generation), false, {}, {}});
-            for (int p = 0; p < kPartitions; ++p) {
-                answers.metadata.topics.last().partitions.append({p, 1, {1}, {1}});
-                answers.begins.append({{name, p}, topic.begins.at(p), -1, {}});
-                answers.ends.append({{name, p}, topic.ends.at(p), -1, {}});
+        answers.fault = m_model.fault;
+        answers.metadata = metadataOf(m_model);
+        for (const client::TopicState& state : std::as_const(answers.metadata.topics)) {
+            const Topic& topic = *m_model.topics.constFind(state.name);
+            for (const client::PartitionState& each : state.partitions) {
+                if (each.leader < 0)
+                    continue;
+                answers.begins.append({{state.name, each.partition}, topic.begins.at(each.partition), -1, {}});
+                answers.ends.append({{state.name, each.partition}, topic.ends.at(each.partition), -1, {}});
             }
         }
         for (const auto& [id, group] : m_model.groups.asKeyValueRange())
@@ -78,28 +82,34 @@ public:
     /// The answers arrive `afterMs` from now.
     void take(const Answers& answers, qint64 afterMs = 0) {
         const ClockWatch::Stamp now = stampAt(m_model.nowMs + afterMs);
-        const qint64 nowNs = now.steadyMs * 1'000'000;
         if (const qint64 stepMs = m_clocks.takeStepMs(now); stepMs != 0)
             m_view.noteClockStep(stepMs);
-        m_view.setMetadata(answers.metadata, now.wallMs);
-        m_view.evidence().noteRequest(1, nullptr, now.steadyMs);
-        m_view.evidence().noteQuorumNotVisible(u"it is a model"_s);
-        m_view.evidence().update(now.wallMs, now.steadyMs);
-        const auto moment = ClockWatch::momentOf(answers.asked, now);
-        if (!moment)
-            return;
-        m_view.setOffsets(answers.begins, client::OffsetAt::Earliest, nowNs, *moment);
-        m_view.setOffsets(answers.ends, client::OffsetAt::Latest, nowNs, *moment);
-        m_view.setCoordinatedGroups(1, answers.groups, *moment);
-        auto brokers = m_view.brokers(nowNs);
-        auto topics = m_view.topics(nowNs);
-        m_view.recorder().noteTopics(topics, now.wallMs);
-        m_view.recorder().measure(brokers, topics, now.wallMs);
-        auto groups = m_view.groups(now.wallMs, nowNs);
-        SessionFiller::showRecorded(m_session, std::move(brokers), std::move(topics), std::move(groups),
-                                    m_view.recorder().take(), now.wallMs);
+        if (answers.fault == Fault::NetworkDown) {
+            using enum session::SessionState;
+            SessionFiller::setState(m_session, m_hasResumed ? Stale : Failed, {ErrorCode::TimedOut, {}, {}});
+            watch::Watcher::of(&m_session)->judge();
+        } else {
+            takeHealth(answers, now);
+            if (const auto moment = ClockWatch::momentOf(answers.asked, now))
+                publish(answers, now, *moment);
+        }
+        waitFor([this] { return m_monitor.webhookSender().queuedCount() == 0; });
     }
     void poll() { take(ask()); }
+
+    /// Reads the members that came and went between polls, as activity::GapFiller does for a group in trouble.
+    void followMembers(const QString& id) {
+        const timeline::GroupRecord* record = m_session.timeline()->groupOf(id);
+        if (record == nullptr)
+            return;
+        wire::PresentGroup present;
+        present.description.id = id;
+        past::Budget budget = past::Budget::ofGroup();
+        const qint64 fromMs = std::max(record->nowMs - 5 * kMinuteMs, m_session.timeline()->resumedMs);
+        if (const auto past = reconstructorOf(m_model)->readMembers(present, fromMs, record->nowMs, budget);
+            past && past->fromMs > 0)
+            m_view.recorder().takePast(*past);
+    }
 
     /// Fills the gaps since `fromMs` as the pages do. Returns the last part of each gap of each group.
     Result<QList<activity::GroupPast>> reconstruct(qint64 fromMs) {
@@ -129,6 +139,10 @@ public:
     /// The steady clock stands still while a computer sleeps.
     void hasSlept(qint64 ms) { m_sleptMs += ms; }
 
+    /// The results of the background checks expire in a break, and come again after the next poll.
+    void expireChecks() { m_hasChecked = false; }
+
+    [[nodiscard]] watch::Attention attention() const { return watch::Watcher::of(&m_session)->attention(); }
     [[nodiscard]] session::ClusterSession& clusterSession() { return m_session; }
     [[nodiscard]] alerts::Monitor& monitor() { return m_monitor; }
 
@@ -151,6 +165,40 @@ private:
         groups.committed.insert(id, committed);
     }
 
+    void takeHealth(const Answers& answers, const ClockWatch::Stamp& now) {
+        m_view.setMetadata(answers.metadata, now.wallMs);
+        for (const client::Node& broker : answers.metadata.brokers)
+            m_view.evidence().noteRequest(broker.id, nullptr, now.steadyMs);
+        m_view.evidence().noteQuorum(1, quorumOf(answers.fault), now.steadyMs, now.steadyMs);
+        m_view.evidence().update(now.wallMs, now.steadyMs);
+        for (const QString& topic : m_view.topicsNeedingMinIsr(now.steadyMs, 1))
+            m_view.setMinIsr(topic, 2, now.steadyMs);
+    }
+
+    void publish(const Answers& answers, const ClockWatch::Stamp& now, const timeline::Moment& moment) {
+        const qint64 nowNs = now.steadyMs * 1'000'000;
+        m_view.setOffsets(answers.begins, client::OffsetAt::Earliest, nowNs, moment);
+        m_view.setOffsets(answers.ends, client::OffsetAt::Latest, nowNs, moment);
+        for (const client::Node& broker : answers.metadata.brokers)
+            m_view.setCoordinatedGroups(broker.id, broker.id == 1 ? answers.groups : wire::CoordinatedGroups(), moment);
+        auto brokers = m_view.brokers(nowNs);
+        auto topics = m_view.topics(nowNs);
+        m_view.recorder().noteTopics(topics, now.wallMs);
+        m_view.recorder().measure(brokers, topics, now.wallMs);
+        auto groups = m_view.groups(now.wallMs, nowNs);
+        SessionFiller::setState(m_session, session::SessionState::Connected);
+        SessionFiller::showRecorded(m_session, std::move(brokers), std::move(topics), std::move(groups),
+                                    m_view.recorder().take(), now.wallMs);
+        if (!std::exchange(m_hasResumed, true)) {
+            waitFor([this] {
+                return SessionFiller::hasReadPast(m_session) && m_monitor.isLoaded() &&
+                       !m_session.problems()->isReading();
+            });
+            m_view.recorder().resumeFrom(*m_session.timeline(), m_model.nowMs);
+        }
+        m_hasChecked = true;
+    }
+
     [[nodiscard]] ClockWatch::Stamp stampAt(qint64 wallMs) const { return {wallMs, wallMs - kStartMs - m_sleptMs}; }
 
     const ModelCluster& m_model;
@@ -160,6 +208,8 @@ private:
     session::ClusterView m_view;
     ClockWatch m_clocks;
     qint64 m_sleptMs = 0;
+    bool m_hasResumed = false;
+    bool m_hasChecked = false;
 };
 
 } // namespace tests::week

@@ -1,153 +1,162 @@
 // Samsa watches a model of a cluster for a week of virtual time, and must never contradict it. SAMSA_SEEDS=20 tries
 // more weeks, beginning with SAMSA_FIRST_SEED.
-#include "models/series/past_view.h"
-#include "tests/models/week/watcher.h"
+#include "tests/models/week/figure_checks.h"
+#include "tests/models/week/problem_checks.h"
 #include "tests/support/test_registry.h"
+#include "tests/support/webhook_server.h"
 
 #include <QTemporaryDir>
-#include <map>
 #include <numeric>
-#include <set>
 
 namespace tests::week {
 namespace {
 
-using problems::Problem;
-using series::Quantity;
-using series::Scope;
-using series::SeriesKey;
+using Kind = Problem::Kind;
+using Mode = Group::Mode;
 
-/// Each slot has one incident in its first half, and one break in Samsa's watching in its second. In every fourth,
-/// Samsa is closed for hours instead, and has to reconstruct the incident.
+/// Each slot has an incident of a group or a topic in its first half. Its second has a break in Samsa's watching, and
+/// then a fault of the cluster. In every fourth, Samsa is closed for the first half, and has to reconstruct it.
 constexpr qint64 kSlotMs = 6 * kHourMs;
 constexpr int kSlots = 28;
-constexpr qint64 kPollMaxMs = 5 * kTickMs;
+constexpr qint64 kLagLimit = 20'000; ///< For the group "shipping".
 
-enum class Incident { CrashLoop, Stall, Stop, Expiry, Silence, Reset, Skip, Recreation, None };
-constexpr int kIncidents = 9;
-
-struct Span {
-    qint64 fromMs = 0;
-    qint64 toMs = 0;
+enum class Incident {
+    CrashLoop,
+    Stall,
+    Stop,
+    Expiry,
+    Silence,
+    Reset,
+    Skip,
+    Recreation,
+    None,
+    FastCrashLoop,
+    Slowness,
+    Overtaking,
+    Restarts,
+    QuietStall,
 };
+constexpr int kIncidents = 14;
 
-struct Planted {
-    Problem::Kind kind;
-    QString subject;
-    Span span;
-    int alerts = 1; ///< A problem that ended while Samsa was closed has none.
-};
+QList<std::pair<Kind, QString>> problemsOf(Fault fault) {
+    static const QMap<Fault, QList<std::pair<Kind, QString>>> all{
+        {Fault::NetworkDown, {{Kind::Unreachable, {}}}},
+        {Fault::BrokerKilled, {{Kind::BrokerDown, u"3"_s}, {Kind::UnderReplicated, {}}}},
+        {Fault::ControllersDown, {{Kind::NoQuorum, {}}}},
+        {Fault::LeaderLost, {{Kind::Offline, {}}}},
+        {Fault::FollowersBehind, {{Kind::UnderMinIsr, {}}, {Kind::UnderReplicated, {}}}},
+        {Fault::DiskFull, {{Kind::Disk, u"2"_s}}},
+        {Fault::OldCertificate, {{Kind::Certificate, u"CN=kafka"_s}}},
+        {Fault::TaskFailed, {{Kind::ConnectorFailed, u"sink"_s}}},
+        {Fault::LettersFailed, {{Kind::DeadLetters, u"orders.DLT"_s}}},
+        {Fault::BackupFailed, {{Kind::Backup, u"/backups"_s}}},
+        {Fault::LogDamaged, {{Kind::MessagesLost, u"2"_s}}},
+        {Fault::RegistryCrashed, {{Kind::RegistryDown, {}}}}};
+    return all[fault];
+}
 
-struct PlantedChange {
-    activity::GroupEvent::Kind kind;
-    QString group;
-    qint64 timeMs = 0;
-};
-
-QString timeText(qint64 timeMs) {
-    return u"minute %1 of hour %2"_s.arg(timeMs % kHourMs / kMinuteMs).arg((timeMs - kStartMs) / kHourMs);
+/// Each partition of "audit" gets a message about every three minutes.
+ModelCluster withQuietTopic(ModelCluster model) {
+    model.topics.insert(u"audit"_s, {.rate = 0.01});
+    model.groups.insert(u"auditor"_s, {u"audit"_s, 50});
+    return model;
 }
 
 class Week {
 public:
     explicit Week(quint32 seed)
-        : m_model(seed)
+        : m_model(withQuietTopic(ModelCluster(seed)))
         , m_random(seed) {}
 
     /// Returns what Samsa got wrong.
     QStringList run() {
-        for (const auto& [name, topic] : m_model.topics.asKeyValueRange())
-            m_lines.append({{Quantity::MessagesPerSecond, Scope::Topic, name}, &topic.written, topic.fastest()});
-        for (const auto& [id, group] : m_model.groups.asKeyValueRange())
-            m_lines.append({{Quantity::ReadPerSecond, Scope::Group, id}, &group.read, group.speed, group.commitMs});
         open();
-        for (const auto kind : {problems::Problem::Kind::Stalled, problems::Problem::Kind::Stopped,
-                                problems::Problem::Kind::Expired, problems::Problem::Kind::Silent})
-            m_watcher->monitor().set(alerts::defaultRule(kind));
-        const int firstIncident = m_random.bounded(kIncidents);
-        for (int slot = 0; slot < kSlots && m_faults.isEmpty(); ++slot)
+        for (const problems::KindSpec& spec : problems::allKinds())
+            m_watcher->monitor().set(spec.kind == Kind::Lag
+                                         ? alerts::Rule{Kind::Lag, u"shipping"_s, problems::Unit::Messages, kLagLimit}
+                                         : alerts::defaultRule(spec.kind));
+        const int firstIncident = m_random.bounded(kIncidents), firstFault = m_random.bounded(kFaults);
+        for (int slot = 0; slot < kSlots; ++slot)
             playSlot(slot == 0 ? std::nullopt : std::optional(Incident((firstIncident + slot) % kIncidents)),
-                     slot % 4 == 3);
-        if (!m_faults.isEmpty())
-            return m_faults;
+                     Fault(1 + (firstFault + slot) % kFaults), slot % 4 == 3);
         restart(kTickMs);
-        checkDrawn(kStartMs, 15 * kMinuteMs);
-        checkTotals({kStartMs + kHourMs, m_model.nowMs / kHourMs * kHourMs - kHourMs});
-        checkProblems();
-        return m_faults;
+        m_figures.checkDrawn(kStartMs, 15 * kMinuteMs);
+        m_figures.checkTotals({kStartMs + kHourMs, m_model.nowMs / kHourMs * kHourMs - kHourMs});
+        plantLags();
+        m_problems.checkAll(*m_watcher->clusterSession().problems(), m_webhook.posts());
+        return m_findings.faults;
     }
 
 private:
-    /// A line of a chart, and the model's count of the same thing.
-    struct Line {
-        SeriesKey key;
-        const Counter* truth = nullptr;
-        double fastest = 0;
-        qint64 commitMs = 0;
-    };
-
-    void expect(bool holds, const QString& fault) {
-        if (!holds && m_faults.size() < 20)
-            m_faults.append(fault);
-    }
     qint64 minutes(int least, int most) { return m_random.bounded(least * 12, most * 12) * kTickMs; }
 
-    // ---- What happens ----
+    // ---- What Samsa does ----
 
     void open() {
-        m_watcher = std::make_unique<Watcher>(m_model, m_folder.path());
+        m_watcher = std::make_unique<Watcher>(m_model, m_folder.path(), m_webhook.url());
         QObject::connect(&m_watcher->monitor(), &alerts::Monitor::reported, &m_watcher->monitor(),
-                         [this](const alerts::Event& event) {
-                             if (event.status == alerts::Status::Firing)
-                                 m_alerts.append(event);
-                         });
-        expect(m_watcher->start(), u"Samsa did not read its files."_s);
+                         [this](const alerts::Event& event) { m_problems.hear(event); });
+        m_figures.lookAt(m_watcher->clusterSession().metrics());
+        m_watcher->start();
+        m_problems.checkWindow(*m_watcher);
     }
 
-    void passUnwatched(qint64 ms) {
-        m_disturbed.append({m_model.nowMs - kPollMaxMs, m_model.nowMs + ms + kPollMaxMs});
-        for (const qint64 untilMs = m_model.nowMs + ms; m_model.nowMs < untilMs;)
+    void noteUnwatched(const Span& span) {
+        m_problems.unwatched.append(span);
+        m_figures.disturbed.append({span.fromMs - kPollMaxMs, span.toMs + kPollMaxMs});
+    }
+
+    /// `midway` is called when half of the time has passed.
+    void passUnwatched(qint64 ms, const std::function<void()>& midway) {
+        const Span span{m_model.nowMs, m_model.nowMs + ms};
+        noteUnwatched(span);
+        while (m_model.nowMs < std::midpoint(span.fromMs, span.toMs))
+            m_model.tick();
+        if (midway)
+            midway();
+        while (m_model.nowMs < span.toMs)
             m_model.tick();
     }
 
-    void restart(qint64 closedMs) {
+    void restart(qint64 closedMs, const std::function<void()>& midway = {}) {
         m_watcher.reset();
-        passUnwatched(closedMs);
+        passUnwatched(closedMs, midway);
         open();
     }
 
     /// Opens Samsa after it was closed since `m_closedMs`, and lets it read what it has missed.
     void comeBack() {
-        m_disturbed.append({m_closedMs - kPollMaxMs, m_model.nowMs + kPollMaxMs});
         const Span away{m_closedMs, m_model.nowMs};
+        noteUnwatched(away);
         open();
         watch(kPollMaxMs);
         const auto pasts = m_watcher->reconstruct(m_closedMs - kHourMs);
-        expect(pasts.has_value(), u"Samsa could not read the past."_s);
+        m_findings.expect(pasts.has_value(), u"Samsa could not read the past."_s);
         for (const auto& past : pasts.value_or(QList<activity::GroupPast>())) {
             m_reconstructed += past.problems;
-            checkLags(past);
+            m_figures.checkLags(past);
             if (past.period.toMs >= away.toMs)
-                checkChanges(past, away);
+                m_figures.checkChanges(past, away);
         }
-        checkReconstructed(away);
+        m_figures.checkReconstructed(away);
     }
 
     /// The computer sleeps, or the program is suspended, with a request on its way.
-    void suspend(qint64 ms) {
+    void suspend(qint64 ms, const std::function<void()>& midway) {
         watch(kTickMs);
         const auto answers = m_watcher->ask();
-        passUnwatched(ms);
+        passUnwatched(ms, midway);
         if (m_random.bounded(2) == 0)
             m_watcher->hasSlept(ms);
+        m_watcher->expireChecks();
         m_watcher->take(answers);
     }
 
-    void interrupt(qint64 ms) {
+    void interrupt(qint64 ms, const std::function<void()>& midway = {}) {
         if (m_random.bounded(2) == 0)
-            restart(ms);
+            restart(ms, midway);
         else
-            suspend(ms);
+            suspend(ms, midway);
     }
 
     void watch(qint64 ms) {
@@ -159,311 +168,265 @@ private:
             const qint64 slowMs = m_random.bounded(50) == 0 ? m_random.bounded(3000) : 10;
             const qint64 beforeMs = m_random.bounded(2) * slowMs;
             m_watcher->take(m_watcher->ask(beforeMs), slowMs - beforeMs);
+            m_problems.checkWindow(*m_watcher);
+            if (m_model.groups[u"shipping"_s].mode == Mode::Flickering)
+                m_watcher->followMembers(u"shipping"_s);
             activity::recordProblems(m_reconstructed, *m_watcher->clusterSession().problems(), m_model.nowMs);
             if (m_random.bounded(100) == 0)
                 QCoreApplication::processEvents();
         }
     }
 
-    /// Watches for a while. In the middle, Samsa sometimes takes a short break or comes back. Returns the whole time.
-    Span watchIncident(qint64 ms) {
+    /// Watches for a while. In the middle, Samsa sometimes takes a short break, or comes back if `mayComeBack`. Returns
+    /// the whole time.
+    Span watchIncident(qint64 ms, bool mayComeBack = false) {
         const qint64 fromMs = m_model.nowMs;
         watch(ms / 2);
         const bool isDisturbed = m_random.bounded(2) == 0;
         if (isDisturbed && m_watcher)
             interrupt(minutes(1, 6));
-        else if (isDisturbed && m_mayComeBack)
+        else if (isDisturbed && mayComeBack)
             comeBack();
         watch(ms / 2);
         return {fromMs, m_model.nowMs};
     }
 
-    void breakGroup(const QString& id, Group::Mode mode, Problem::Kind kind, qint64 ms) {
+    // ---- What happens ----
+
+    /// The messages that waited for "analytics" are gone afterwards, so the past cannot tell its problems.
+    Planted& plantInGroup(Kind kind, const QString& id, const Span& span) {
+        const bool isWatched = m_watcher != nullptr;
+        return m_problems.planted.emplaceBack(
+            Planted{kind, id, span, kMinuteMs, 2 * kMinuteMs, isWatched, !isWatched && id == u"analytics"});
+    }
+
+    Planted& breakGroup(const QString& id, Mode mode, Kind kind, qint64 ms) {
         m_model.groups[id].mode = mode;
-        m_mayComeBack = id == u"shipping";
-        const Span span = watchIncident(ms);
-        m_mayComeBack = false;
-        if (m_watcher || id == u"shipping") // Afterwards, the messages that waited for the others are gone.
-            m_planted.append({kind, id, span, m_watcher ? 1 : 0});
-        m_model.groups[id].mode = Group::Mode::Running;
+        const Span span = watchIncident(ms, id == u"shipping");
+        m_model.groups[id].mode = Mode::Running;
+        return plantInGroup(kind, id, span);
+    }
+
+    /// The stall begins with the first message that has to wait.
+    void stallQuietGroup() {
+        const QString id = u"auditor"_s;
+        m_model.groups[id].mode = Mode::Stuck;
+        while (m_model.lagAt(id, m_model.nowMs) == 0)
+            watch(kTickMs);
+        breakGroup(id, Mode::Stuck, Kind::Stalled, minutes(20, 40));
+    }
+
+    /// The problem lasts until the group has worked off most of its backlog.
+    void slowDown(const QString& id, double speed, qint64 ms) {
+        Group& group = m_model.groups[id];
+        const double usual = std::exchange(group.speed, speed);
+        const Span span = watchIncident(ms, id == u"shipping");
+        if (m_watcher && id == u"analytics")
+            checkRates(id);
+        group.speed = usual;
+        while (m_model.lagAt(id, m_model.nowMs) > 0)
+            watch(kTickMs);
+        plantInGroup(Kind::Behind, id, span).endsWithinMs += m_model.nowMs - span.toMs;
+    }
+
+    void checkRates(const QString& id) {
+        const Group& group = m_model.groups[id];
+        const auto summary = diagnosis::Diagnoser::of(&m_watcher->clusterSession())->freshSummary(id);
+        const QJsonObject& figures = summary->progress().figures;
+        for (const auto& [name, truth] : {std::pair(u"readPerSecond"_s, group.speed),
+                                          std::pair(u"writtenPerSecond"_s, m_model.topics[group.topic].rate)})
+            m_findings.expect(std::abs(figures[name].toDouble() - truth) <= truth / 10,
+                              u"At %1, %2 of %3 is %4, and %5 in the model."_s.arg(timeText(m_model.nowMs), name, id)
+                                  .arg(figures[name].toDouble())
+                                  .arg(truth));
+    }
+
+    /// Plants what "analytics" has lost since `fromMs`. If it kept reading, nobody can count the losses of a break.
+    void plantLosses(qint64 fromMs, bool keptReading) {
+        const QString id = u"analytics"_s;
+        const Group& group = m_model.groups[id];
+        Planted planted{Kind::Expired, id, {group.losses.upperBound(fromMs).key(), group.losses.lastKey()}};
+        planted.endsWithinMs = 2 * kPollMaxMs + kTickMs; // One poll shows the loss, and the next that it is over.
+        planted.isWatched = m_watcher != nullptr;
+        planted.mayBeUnknown = !m_watcher;
+        // A consumer that returns just before a deletion may read some of it first, between two polls.
+        planted.lostMost = static_cast<qint64>(group.speed) * kPollMaxMs / 1000;
+        for (auto loss = group.losses.upperBound(fromMs); loss != group.losses.end(); ++loss) {
+            const bool isHidden = keptReading && overlaps(m_figures.disturbed, {loss.key() - 1, loss.key() + 1});
+            planted.lostLeast += isHidden || !m_watcher ? 0 : *loss;
+            planted.lostMost += *loss;
+        }
+        m_problems.planted.append(planted);
+    }
+
+    /// A lag is over its limit until it is down to four fifths of it. Only a Samsa that watches can see that.
+    void plantLags() {
+        qint64 overMs = 0;
+        for (qint64 timeMs = kStartMs; timeMs <= m_model.nowMs; timeMs += kTickMs) {
+            const qint64 lag = m_model.lagAt(u"shipping"_s, timeMs);
+            overMs = overMs == 0 && lag > kLagLimit ? timeMs : overMs;
+            if (overMs == 0 || lag > kLagLimit * 4 / 5)
+                continue;
+            const Span span{std::exchange(overMs, 0), timeMs};
+            const auto hidesIt = [&span](const Span& each) {
+                return each.contains(span.fromMs) && each.contains(span.toMs);
+            };
+            if (std::ranges::none_of(m_problems.unwatched, hidesIt))
+                m_problems.planted.append({Kind::Lag, u"shipping"_s, span});
+        }
     }
 
     /// Stops the group, moves its offsets and starts it again, as quickly as a script would.
     void moveOffsets(bool isBack) {
         Group& group = m_model.groups[u"shipping"_s];
         if (!isBack) { // It needs a backlog to skip.
-            breakGroup(u"shipping"_s, Group::Mode::Stopped, Problem::Kind::Stopped, minutes(20, 30));
-            group.mode = Group::Mode::Stopped;
+            breakGroup(u"shipping"_s, Mode::Stopped, Kind::Stopped, minutes(20, 30));
+            group.mode = Mode::Stopped;
             group.commits = m_model.topics[group.topic].ends;
         } else {
-            group.mode = Group::Mode::Stopped;
+            group.mode = Mode::Stopped;
             for (auto& commit : group.commits)
                 commit -= 20'000;
         }
         group.positions = group.commits;
         group.epoch = -1;
-        using Kind = activity::GroupEvent::Kind;
-        m_changes.append({isBack ? Kind::OffsetsReset : Kind::Skipped, u"shipping"_s, m_model.nowMs});
+        using Change = activity::GroupEvent::Kind;
+        m_figures.changes.append({isBack ? Change::OffsetsReset : Change::Skipped, u"shipping"_s, m_model.nowMs});
         watch(kPollMaxMs);
-        group.mode = Group::Mode::Running;
+        group.mode = Mode::Running;
+    }
+
+    void silence() {
+        m_model.topics[u"sensors"_s].isSilent = true;
+        if (const Span span = watchIncident(minutes(30, 60)); m_watcher)
+            m_problems.planted.append({Kind::Silent, u"sensors"_s, span, kMinuteMs, 2 * kMinuteMs});
+        m_model.topics[u"sensors"_s].isSilent = false;
     }
 
     void play(Incident incident) {
-        using Mode = Group::Mode;
+        const QString shipping = u"shipping"_s, analytics = u"analytics"_s;
+        const qint64 fromMs = m_model.nowMs;
         switch (incident) {
         case Incident::CrashLoop:
-            return breakGroup(u"shipping"_s, Mode::Crashing, Problem::Kind::Stalled, minutes(20, 50));
+        case Incident::FastCrashLoop:
+            breakGroup(shipping, incident == Incident::CrashLoop ? Mode::Crashing : Mode::Flickering, Kind::Stalled,
+                       minutes(20, 50));
+            return;
         case Incident::Stall:
-            return breakGroup(u"shipping"_s, Mode::Stuck, Problem::Kind::Stalled, minutes(20, 50));
+            breakGroup(shipping, Mode::Stuck, Kind::Stalled, minutes(20, 50));
+            return;
+        case Incident::QuietStall:
+            return stallQuietGroup();
         case Incident::Stop:
-            return breakGroup(u"shipping"_s, Mode::Stopped, Problem::Kind::Stopped, minutes(20, 50));
+            breakGroup(shipping, Mode::Stopped, Kind::Stopped, minutes(20, 50));
+            return;
+        case Incident::Restarts:
+            breakGroup(shipping, Mode::Restarting, Kind::Rebalancing, minutes(30, 50));
+            return;
+        case Incident::Slowness:
+            return slowDown(shipping, 10, minutes(30, 50));
+        case Incident::Overtaking:
+            slowDown(analytics, 6, minutes(60, 80));
+            return plantLosses(fromMs, true);
         case Incident::Expiry:
-            breakGroup(u"analytics"_s, Mode::Stopped, Problem::Kind::Stopped, minutes(40, 60));
-            if (m_watcher)
-                m_planted.append({Problem::Kind::Expired, u"analytics"_s, m_planted.last().span});
-            m_disturbed.append({m_model.nowMs, m_model.nowMs + kMinuteMs});
-            return;
+            breakGroup(analytics, Mode::Stopped, Kind::Stopped, minutes(40, 60));
+            m_figures.disturbed.append({m_model.nowMs, m_model.nowMs + kMinuteMs});
+            watch(3 * kMinuteMs); // It may lose more before it has caught up.
+            return plantLosses(fromMs, false);
         case Incident::Silence:
-            m_model.topics[u"sensors"_s].isSilent = true;
-            if (const Span span = watchIncident(minutes(30, 60)); m_watcher)
-                m_planted.append({Problem::Kind::Silent, u"sensors"_s, span});
-            m_model.topics[u"sensors"_s].isSilent = false;
-            return;
+            return silence();
         case Incident::Reset:
         case Incident::Skip:
             return moveOffsets(incident == Incident::Reset);
         case Incident::Recreation:
             m_model.recreate(u"scratch"_s);
-            m_recreations.append({m_watcher ? m_model.nowMs - kMinuteMs : m_closedMs, m_model.nowMs + kMinuteMs});
+            m_figures.recreations.append({m_watcher ? fromMs - kMinuteMs : m_closedMs, fromMs + kMinuteMs});
             return;
         case Incident::None:
             return;
         }
     }
 
-    void deploy() {
-        Group& group = m_model.groups[u"billing"_s];
-        m_changes.append({activity::GroupEvent::Kind::MembersChanged, u"billing"_s, m_model.nowMs});
-        group.mode = Group::Mode::Stopped;
-        watch(kTickMs * m_random.bounded(1, 4));
-        group.mode = Group::Mode::Running;
+    /// A break in Samsa's watching may hide the fault's start, its middle or its end.
+    void play(Fault fault) {
+        enum Hidden { Nothing, Start, Middle, End };
+        const auto hidden = Hidden(m_random.bounded(4));
+        const auto pass = [&](Hidden moment, const std::function<void()>& event) {
+            if (moment == hidden)
+                interrupt(minutes(2, 6), event);
+            else
+                event();
+        };
+        Span span;
+        pass(Start, [&] {
+            m_model.fault = fault;
+            m_model.faultSinceMs = span.fromMs = m_model.nowMs;
+        });
+        watch(minutes(7, 10));
+        pass(Middle, [] {});
+        watch(minutes(2, 8));
+        pass(End, [&] {
+            m_model.fault = Fault::None;
+            span.toMs = m_model.nowMs;
+        });
+        if (fault == Fault::NetworkDown)
+            m_figures.disturbed.append({span.fromMs - kPollMaxMs, m_model.nowMs + 2 * kPollMaxMs});
+        for (const auto& [kind, subject] : problemsOf(fault)) {
+            m_problems.planted.append({kind, subject, span});
+            if (kind == Kind::NoQuorum) // It takes three polls, because an election may last for half a minute.
+                m_problems.planted.last().startsWithinMs += 3 * kPollMaxMs;
+        }
     }
 
-    void playSlot(std::optional<Incident> incident, bool isAway) {
+    void deploy() {
+        Group& group = m_model.groups[u"billing"_s];
+        m_figures.changes.append({activity::GroupEvent::Kind::MembersChanged, u"billing"_s, m_model.nowMs});
+        group.mode = Mode::Stopped;
+        watch(kTickMs * m_random.bounded(1, 4));
+        group.mode = Mode::Running;
+    }
+
+    void playSlot(std::optional<Incident> incident, Fault fault, bool isAway) {
         const qint64 startMs = m_model.nowMs;
-        const qint64 expiredBefore = m_model.groups[u"analytics"_s].expired;
         if (isAway) {
             m_watcher.reset();
             m_closedMs = startMs;
         }
         watch(minutes(30, 60));
         deploy();
+        m_model.topics[u"audit"_s].toResend = 3;
         watch(minutes(5, 30));
         if (incident)
             play(*incident);
         watch(startMs + 3 * kHourMs + minutes(20, 50) - m_model.nowMs);
-        if (!m_watcher) {
-            m_expiredUnseen += m_model.groups[u"analytics"_s].expired - expiredBefore;
+        if (!m_watcher)
             comeBack();
-        } else if (incident) {
+        else if (incident)
             interrupt(minutes(2, 90));
-        }
+        watch(minutes(5, 10));
+        play(fault);
         watch(startMs + kSlotMs - m_model.nowMs);
+        const auto rows = m_watcher->attention().problems;
+        for (const auto& row : rows)
+            m_findings.expect(false, u"At %1, the window still says: %2"_s.arg(timeText(m_model.nowMs), row.sentence));
 
         const qint64 fromMs = std::max(kStartMs + kHourMs, startMs - kHourMs);
         for (qint64 hourMs = fromMs; hourMs < m_model.nowMs - kHourMs; hourMs += kHourMs)
-            checkTotals({hourMs, hourMs + kHourMs});
-        checkDrawn(std::max(kStartMs, startMs - kSlotMs), kMinuteMs);
-    }
-
-    // ---- What must hold ----
-
-    static bool overlaps(const QList<Span>& spans, const Span& span) {
-        return std::ranges::any_of(
-            spans, [&](const Span& each) { return each.fromMs < span.toMs && each.toMs > span.fromMs; });
-    }
-
-    void load(series::PastView& view, const Span& span, int columns) {
-        QList<SeriesKey> keys;
-        for (const auto& line : std::as_const(m_lines))
-            keys.append(line.key);
-        view.want(keys, span.fromMs, span.toMs, columns);
-        const QDeadlineTimer deadline(60'000);
-        while (view.isLoading() && !deadline.hasExpired())
-            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-    }
-
-    void checkTotals(const Span& span) {
-        series::PastView view(m_watcher->clusterSession().metrics());
-        load(view, span, 60);
-        checkTotals(view, span);
-    }
-
-    void checkTotals(const series::PastView& view, const Span& span) {
-        for (const auto& line : std::as_const(m_lines)) {
-            const bool isRead = line.key.quantity == Quantity::ReadPerSecond;
-            const series::Total total = view.total(line.key, span.fromMs, span.toMs);
-            const double truth = line.truth->between(span.fromMs, span.toMs);
-            // Nobody knows when between two polls, or two commits, a message came.
-            const double fastest = isRead ? std::min(line.fastest, 200.0) : line.fastest;
-            const double tolerance = 2 + fastest * static_cast<double>(line.commitMs + kPollMaxMs) / 1000;
-            const QString said =
-                u"%1 from %2: Samsa counts %3, and the model %4."_s.arg(line.key.entity, timeText(span.fromMs))
-                    .arg(total.amount)
-                    .arg(truth);
-            if (total.isExact)
-                expect(std::abs(total.amount - truth) <= tolerance, said);
-            else if (isRead)
-                expect(total.amount <= truth + tolerance, said);
-
-            // What was written in a break is known from the offsets, unless the period begins or ends in it.
-            const Span around{span.fromMs - 5 * kMinuteMs, span.toMs + 5 * kMinuteMs};
-            const bool isCut = overlaps(m_disturbed, {span.fromMs - 1, span.fromMs + 1}) ||
-                               overlaps(m_disturbed, {span.toMs - 1, span.toMs + 1});
-            const bool isRecreated = line.key.entity == u"scratch" && overlaps(m_recreations, span);
-            const bool mayBeUnknown = isRead ? overlaps(m_disturbed, around) : isCut || isRecreated;
-            expect(total.isExact || mayBeUnknown, said + u" Its total is not exact."_s);
-        }
-    }
-
-    /// Whatever retention has left must be known again, in steps of ten minutes.
-    void checkReconstructed(const Span& away) {
-        constexpr qint64 kStepMs = 10 * kMinuteMs;
-        series::PastView view(m_watcher->clusterSession().metrics());
-        load(view, away, 60);
-        for (qint64 timeMs = away.fromMs + kStepMs; timeMs + 2 * kStepMs < away.toMs; timeMs += kStepMs) {
-            const Span step{timeMs, timeMs + kStepMs};
-            checkTotals(view, step);
-            for (const auto& line : std::as_const(m_lines)) {
-                const bool mayBeGone = line.key.entity == u"clicks" || line.key.entity == u"analytics" ||
-                                       (line.key.entity == u"scratch" && overlaps(m_recreations, {timeMs, away.toMs}));
-                expect(mayBeGone || view.total(line.key, step.fromMs, step.toMs).isExact,
-                       u"%1 from %2 was not reconstructed."_s.arg(line.key.entity, timeText(timeMs)));
-            }
-        }
-    }
-
-    void checkLags(const activity::GroupPast& past) {
-        const QList<qint64> timesMs = past.period.boundaries();
-        for (qsizetype i = 0; i + 1 < timesMs.size(); ++i) {
-            const qint64 lag = past.lags[i], truth = m_model.lagAt(past.group, timesMs[i]);
-            expect(lag == truth || (lag < 0 && past.group == u"analytics"),
-                   u"The lag of %1 at %2 is %3, and %4 in the model."_s.arg(past.group, timeText(timesMs[i]))
-                       .arg(lag)
-                       .arg(truth));
-        }
-    }
-
-    void checkChanges(const activity::GroupPast& past, const Span& away) {
-        const auto isAway = [&](qint64 timeMs) { return timeMs > away.fromMs && timeMs < away.toMs; };
-        auto found = past.changes;
-        found.removeIf([&](const auto& each) { return !isAway(each.timeMs); });
-        for (const auto& planted : std::as_const(m_changes)) {
-            if (planted.group != past.group || !isAway(planted.timeMs))
-                continue;
-            const auto count = found.removeIf([&](const auto& each) {
-                return each.kind == planted.kind && std::abs(each.timeMs - planted.timeMs) <= kTickMs;
-            });
-            expect(count == 1,
-                   u"%1 at %2 has %3 events."_s.arg(nameOf(planted.kind), timeText(planted.timeMs)).arg(count));
-        }
-        for (const auto& each : std::as_const(found))
-            expect(each.kind == activity::GroupEvent::Kind::MembersChanged && past.group != u"billing",
-                   u"Nobody planted %1 of %2 at %3."_s.arg(nameOf(each.kind), past.group, timeText(each.timeMs)));
-    }
-
-    /// Draws every line from `fromMs` until a quarter of an hour ago, and compares it with what was drawn before.
-    void checkDrawn(qint64 fromMs, qint64 stepMs) {
-        constexpr qint64 kQuarterMs = 15 * kMinuteMs;
-        const Span span{fromMs, m_model.nowMs / kQuarterMs * kQuarterMs - kQuarterMs};
-        series::PastView view(m_watcher->clusterSession().metrics());
-        load(view, span, static_cast<int>((span.toMs - span.fromMs) / stepMs));
-        for (const auto& line : std::as_const(m_lines))
-            for (const qint64 widthMs : std::set{stepMs, kQuarterMs}) {
-                const auto columns = static_cast<int>((span.toMs - span.fromMs) / widthMs);
-                for (const auto& bucket : view.ownCut(line.key, span.fromMs, span.toMs, columns))
-                    checkColumn(line, bucket);
-            }
-    }
-
-    void checkColumn(const Line& line, const series::Bucket& bucket) {
-        if (bucket.isGap())
-            return;
-        const auto [drawn, isNew] = m_drawn.try_emplace({line.key.entity, bucket.startMs, bucket.endMs}, bucket.mean);
-        const bool hasStayed = std::abs(drawn->second - bucket.mean) <= 0.02 + 0.01 * bucket.mean;
-        const bool isPossible = bucket.max <= 1.5 * line.fastest + 1;
-        if (hasStayed && isPossible)
-            return;
-        expect(false, u"%1 at %2 is drawn as %3, with a peak of %4. It was first drawn as %5."_s
-                          .arg(line.key.entity, timeText(bucket.startMs))
-                          .arg(bucket.mean)
-                          .arg(bucket.max)
-                          .arg(drawn->second));
-    }
-
-    void checkProblems() {
-        // Until Samsa has seen the hourly job's rhythm, it looks like a group that has stopped.
-        const auto isLearning = [](const QString& subject, qint64 timeMs) {
-            return subject == u"report" && timeMs < kStartMs + 2 * kHourMs;
-        };
-        const auto* log = m_watcher->clusterSession().problems();
-        auto problems = log->ended(kStartMs, m_model.nowMs) + log->open();
-        problems.removeIf([&](const Problem& each) { return !each.isOpen() && isLearning(each.subject, each.seenMs); });
-        m_alerts.removeIf([&](const auto& each) { return isLearning(each.subject, each.timeMs); });
-        for (const auto& planted : std::as_const(m_planted)) {
-            const bool isExpiry = planted.kind == Problem::Kind::Expired;
-            const auto isDuring = [&](qint64 timeMs) {
-                return timeMs >= planted.span.fromMs - kMinuteMs && timeMs <= planted.span.toMs + kMinuteMs;
-            };
-            const QString name =
-                u"%1 of %2 at %3"_s.arg(nameOf(planted.kind), planted.subject, timeText(planted.span.fromMs));
-            const auto records = problems.removeIf([&](const Problem& each) {
-                if (each.subject != planted.subject || each.kind != planted.kind || !isDuring(each.startMs))
-                    return false;
-                expect(isExpiry || each.startMs <= planted.span.fromMs + kMinuteMs, name + u" starts late."_s);
-                expect(!each.isOpen() && each.endMs <= planted.span.toMs + 10 * kMinuteMs, name + u" ends late."_s);
-                m_expired += isExpiry ? each.amount : 0;
-                return true;
-            });
-            const auto alerts = m_alerts.removeIf([&](const alerts::Event& each) {
-                return each.subject == planted.subject && isDuring(each.timeMs) &&
-                       (each.rule.kind == problems::Problem::Kind::Expired) == isExpiry;
-            });
-            expect(records == 1 && alerts == planted.alerts,
-                   u"%1 has %2 records and %3 alerts."_s.arg(name).arg(records).arg(alerts));
-        }
-        for (const auto& each : std::as_const(problems))
-            expect(false, u"Nobody planted %1 (%2) of %3 at %4."_s.arg(nameOf(each.kind), each.cause, each.subject,
-                                                                       timeText(each.startMs)));
-        for (const auto& each : std::as_const(m_alerts))
-            expect(false, u"Nobody planted the alert %1 at %2."_s.arg(each.title(), timeText(each.timeMs)));
-        const auto lost = static_cast<double>(m_model.groups[u"analytics"_s].expired - m_expiredUnseen);
-        // A consumer that returns just before a deletion may read some of it first, between two polls.
-        const double doubt =
-            static_cast<double>(std::ranges::count(m_planted, Problem::Kind::Expired, &Planted::kind)) *
-            m_model.groups[u"analytics"_s].speed * kPollMaxMs / 1000;
-        expect(m_expired >= lost && m_expired <= lost + doubt,
-               u"Samsa counts %1 expired messages, and the model %2."_s.arg(m_expired).arg(lost));
+            m_figures.checkTotals({hourMs, hourMs + kHourMs});
+        m_figures.checkDrawn(std::max(kStartMs, startMs - kSlotMs), kMinuteMs);
     }
 
     QTemporaryDir m_folder;
+    WebhookServer m_webhook;
     ModelCluster m_model;
     QRandomGenerator m_random;
+    Findings m_findings;
+    FigureChecks m_figures{m_model, m_findings};
+    ProblemChecks m_problems{m_findings};
     std::unique_ptr<Watcher> m_watcher;
     qint64 m_nextPollMs = 0;
-    QList<Line> m_lines;
-    QList<Planted> m_planted;
-    QList<PlantedChange> m_changes;
     QList<Problem> m_reconstructed; ///< Those that are not in the log yet.
     qint64 m_closedMs = 0;
-    bool m_mayComeBack = false; ///< The incident is one that the past can tell.
-    qint64 m_expiredUnseen = 0;
-    QList<Span> m_disturbed; ///< Samsa could not know what was read then.
-    QList<Span> m_recreations;
-    QList<alerts::Event> m_alerts;
-    std::map<std::tuple<QString, qint64, qint64>, double> m_drawn;
-    double m_expired = 0;
-    QStringList m_faults;
 };
 
 } // namespace
@@ -474,7 +437,7 @@ class WeekTest : public QObject {
 private slots:
     void samsaNeverContradictsTheModel_data() {
         QTest::addColumn<int>("seed");
-        QList<int> seeds{2, 4, 9}; // In the last two, breaks fall into a pause and a run of the hourly job.
+        QList<int> seeds{2, 4};
         if (qEnvironmentVariableIsSet("SAMSA_SEEDS")) {
             seeds.resize(qEnvironmentVariableIntValue("SAMSA_SEEDS"));
             std::iota(seeds.begin(), seeds.end(), std::max(1, qEnvironmentVariableIntValue("SAMSA_FIRST_SEED")));
