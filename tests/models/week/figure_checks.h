@@ -46,17 +46,24 @@ public:
             for (const auto& line : std::as_const(m_lines)) {
                 const bool mayBeGone = line.key.entity == u"clicks" || line.key.entity == u"analytics" ||
                                        (line.key.entity == u"scratch" && overlaps(recreations, {timeMs, away.toMs}));
-                m_findings.expect(mayBeGone || view.total(line.key, step.fromMs, step.toMs).isExact,
+                // The few messages of a quiet topic share long pieces, and a part of a piece is never called exact.
+                const series::Total total = view.total(line.key, step.fromMs, step.toMs);
+                const double error = std::abs(total.amount - line.truth->between(step.fromMs, step.toMs));
+                const bool isQuiet = line.key.entity == u"audit" || line.key.entity == u"auditor";
+                m_findings.expect(mayBeGone || total.isExact || (isQuiet && error <= 2 + undatedIn(line, step)),
                                   u"%1 from %2 was not reconstructed."_s.arg(line.key.entity, timeText(timeMs)));
             }
         }
     }
 
     void checkLags(const activity::GroupPast& past) {
+        const Topic& topic = *m_model.topics.constFind(m_model.groups.constFind(past.group)->topic);
         const QList<qint64> timesMs = past.period.boundaries();
         for (qsizetype i = 0; i + 1 < timesMs.size(); ++i) {
             const qint64 lag = past.lags[i], truth = m_model.lagAt(past.group, timesMs[i]);
-            m_findings.expect(lag == truth || (lag < 0 && past.group == u"analytics"),
+            const Span around{timesMs[i] - past.period.stepMs, timesMs[i] + past.period.stepMs};
+            const bool mayBeUnknown = past.group == u"analytics" || topic.undatedIn(around) > 0;
+            m_findings.expect(lag == truth || (lag < 0 && mayBeUnknown),
                               u"The lag of %1 at %2 is %3, and %4 in the model."_s.arg(past.group, timeText(timesMs[i]))
                                   .arg(lag)
                                   .arg(truth));
@@ -114,6 +121,13 @@ private:
         qint64 commitMs = 0;
     };
 
+    /// Only a Samsa that watches can tell when resent messages arrived.
+    [[nodiscard]] double undatedIn(const Line& line, const Span& span) const {
+        if (line.key.scope != Scope::Topic || !overlaps(disturbed, span))
+            return 0;
+        return static_cast<double>(m_model.topics.constFind(line.key.entity)->undatedIn(span));
+    }
+
     void load(series::PastView& view, const Span& span, int columns) {
         QList<SeriesKey> keys;
         for (const auto& line : std::as_const(m_lines))
@@ -129,7 +143,8 @@ private:
             const double truth = line.truth->between(span.fromMs, span.toMs);
             // Nobody knows when between two polls, or two commits, a message came.
             const double fastest = isRead ? std::min(line.fastest, 200.0) : line.fastest;
-            const double tolerance = 2 + fastest * static_cast<double>(line.commitMs + kPollMaxMs) / 1000;
+            const double tolerance =
+                2 + undatedIn(line, span) + fastest * static_cast<double>(line.commitMs + kPollMaxMs) / 1000;
             const QString said =
                 u"%1 from %2: Samsa counts %3, and the model %4."_s.arg(line.key.entity, timeText(span.fromMs))
                     .arg(total.amount)

@@ -59,6 +59,21 @@ struct Topic {
     QList<std::pair<qint64, qint64>> resent = {}; ///< Their offsets, as [first, second).
 
     [[nodiscard]] double fastest() const { return rate * (1 + waves); }
+
+    /// For an offset that has not been written yet, it is the next tick.
+    [[nodiscard]] qint64 arrivalMs(int partition, qint64 offset) const {
+        const auto endOf = [partition](const auto& each) { return each.at(partition); };
+        const auto tick = std::ranges::upper_bound(endsAfterTicks, offset, {}, endOf);
+        return kStartMs + (tick - endsAfterTicks.begin()) * kTickMs;
+    }
+
+    /// How many resent messages may have arrived in that time, as far as their neighbours' timestamps tell.
+    [[nodiscard]] qint64 undatedIn(const Span& span) const {
+        qint64 count = 0;
+        for (const auto& [first, end] : resent)
+            count += overlaps({span}, {arrivalMs(0, first - 1), arrivalMs(0, end)}) ? end - first : 0;
+        return count;
+    }
 };
 
 struct Group {

@@ -94,10 +94,7 @@ private:
     }
 
     static qint64 timestampOf(const Topic& topic, int partition, qint64 offset) {
-        const auto endOf = [partition](const auto& ends) { return ends.at(partition); };
-        const auto tick = std::ranges::upper_bound(topic.endsAfterTicks, offset, {}, endOf);
-        const qint64 arrivedMs = kStartMs + (tick - topic.endsAfterTicks.begin()) * kTickMs - 1;
-        return arrivedMs - (isResent(topic, partition, offset) ? kResentAgeMs : 0);
+        return topic.arrivalMs(partition, offset) - 1 - (isResent(topic, partition, offset) ? kResentAgeMs : 0);
     }
 
     const ModelCluster& m_model;
