@@ -107,9 +107,11 @@ void NoticeBar::setEndMargin(int margin) {
 void NoticeBar::place() {
     m_text->lines(0)->setWordWrap(false);
     const int wanted = sizeHint().width();
-    const int width = std::min(std::max(300, wanted), parentWidget()->width() - 32);
+    constexpr int kWidthMin = 300;
+    const int widthInStrip = std::max(kWidthMin, parentWidget()->width() - m_endMargin - 16);
     // A failure ends with what to do about it, so it may cover the page rather than be cut.
-    const bool wraps = m_tone == theme::Tone::Bad && wanted > width;
+    const bool wraps = m_tone == theme::Tone::Bad && wanted > widthInStrip;
+    const int width = std::min({std::max(kWidthMin, wanted), widthInStrip, parentWidget()->width() - 32});
     if (wraps)
         wrap(*m_text, m_text->sizeHint().width() - (wanted - width));
     const int height = sizeHint().height() + (wraps ? theme::kGap : 0);

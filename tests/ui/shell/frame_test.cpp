@@ -181,6 +181,16 @@ private slots:
         QCOMPARE(presses, 1);
     }
 
+    void aLongNoticeCoversNoButtonOfTheStatusBar() {
+        Rig rig;
+        rig.window->go(Rig::at("dev", "overview"));
+        rig.window->notify({u"An alert is firing. "_s.repeated(50), ui::theme::Tone::Warn});
+        const auto* bar = rig.window->findChild<ui::shell::StatusBar*>();
+        const QRect notice = rig.window->findChild<ui::widgets::NoticeBar*>()->geometry();
+        for (const auto* button : bar->findChildren<QAbstractButton*>())
+            QVERIFY(!button->isVisible() || !notice.intersects(button->geometry().translated(bar->pos())));
+    }
+
     void aNoticeLeadsToItsResultAndKeepsItsUndo() {
         Rig rig;
         rig.window->go(Rig::at("dev", "overview"));

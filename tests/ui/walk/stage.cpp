@@ -164,7 +164,6 @@ Stage::~Stage() {
     m_services.reset();
 }
 
-/// The monitor is not in charge, so that no notice of an alert covers other pages.
 void Stage::fillAlerts() {
     using Kind = problems::Problem::Kind;
     auto& monitor = *m_services->alerts(m_cluster);
@@ -172,7 +171,8 @@ void Stage::fillAlerts() {
         qFatal("the alert rules were not read");
     if (m_state == State::Empty)
         return;
-    monitor.setInCharge(false);
+    // The notice of the firing rule would replace the status line of every page.
+    QObject::disconnect(m_services.get(), &workbench::Services::alertReported, m_window.get(), nullptr);
     for (const auto kind : {Kind::Unreachable, Kind::BrokerDown, Kind::Offline})
         monitor.set(alerts::defaultRule(kind));
     monitor.set(alerts::defaultRule(Kind::Stalled, longTopic()));
