@@ -97,6 +97,11 @@ History Inquirer::historyOf(const timeline::Timeline& timeline, const QString& i
     history.lag = group->lagFigure();
     history.problem = whyLagIsUnknown(*group);
     history.idleNote = idleNoteOf(*group);
+    if (group->type == u"connect") { // Workers rebalance for every change to a connector, which holds up no reading.
+        history.rebalancingSinceMs = 0;
+        history.rebalancesMs.clear();
+        history.departed.clear();
+    }
     history.partitions.reserve(record->partitions.size());
     for (const auto& progress : record->partitions) {
         PartitionHistory& partition = history.partitions.emplaceBack(PartitionHistory{progress});

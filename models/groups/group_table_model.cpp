@@ -48,6 +48,8 @@ QVariant lagCell(const Row& row, bool inTime, int role) {
 /// What the diagnosis adds to the group's status: the cause while it agrees with the record, and the problem's start.
 QString reasonText(const Diagnosis& diagnosis, const problems::Problem* problem, qint64 nowMs) {
     constexpr qint64 kWithinDayMs = 20 * 3'600'000LL;
+    if (problem == nullptr && diagnosis.cause() == Cause::None && diagnosis.partitions.isEmpty())
+        return diagnosis.first().evidence; // It says why the group reads no topic.
     if (problem == nullptr || diagnosis.lag.certainty.kind == Certainty::Kind::Stale)
         return diagnosis.cause() == Cause::None ? QString() : diagnosis.headline();
     const bool agrees = problem->recoveringSinceMs == 0 && nameOf(diagnosis.progress().cause) == problem->cause;

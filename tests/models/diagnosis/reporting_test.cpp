@@ -25,6 +25,14 @@ private slots:
         QVERIFY(summary[u"evidence"].toString().contains(u"may also commit less often"));
     }
 
+    void theRebalancesOfConnectWorkersRaiseNoAlarm() {
+        Scene scene;
+        scene.type = u"connect"_s;
+        scene.state = u"CompletingRebalance"_s;
+        scene.consumers = {{.name = u"worker"_s, .partitions = {}, .runs = false}};
+        QCOMPARE(scene.watch(120).cause(), Cause::None);
+    }
+
     void aChangeJustBeforeReplacesTheGuess() {
         using models::timeline::ClusterChange;
         Scene scene;
