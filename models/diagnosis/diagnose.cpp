@@ -137,7 +137,7 @@ Finding remainderFinding(const Examination& examination, Remainder remainder, co
         // A member that commits other partitions is not silent, so no time can be promised for it.
         const qint64 quietMs = reader.member != nullptr ? silenceMs(history, reader) : stillMs(history, first);
         const qint64 neededMs = reader.member != nullptr
-                                    ? stuckAfterMs(reader, readers)
+                                    ? stuckAfterMs(history, reader, readers)
                                     : std::max(abandonedAfterMs(history, reader), returnAwaitedMs(examination));
         if (const qint64 leftMs = neededMs - quietMs; leftMs > 0 && !history.isShare &&
                                                       !reader.isEarly(history, first) &&

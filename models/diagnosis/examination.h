@@ -97,7 +97,7 @@ qint64 silenceMs(const History& history, const Reader& reader);
 /// Some clients commit the offset of the last message instead of the next one, so their lag never falls below 1.
 bool mayBeOffByOne(const History& history, const PartitionHistory& partition);
 /// How long the reader must be silent to count as stuck.
-qint64 stuckAfterMs(const Reader& reader, const QList<Reader>& readers);
+qint64 stuckAfterMs(const History& history, const Reader& reader, const QList<Reader>& readers);
 // throttling.cpp. A quota that fits only loosely is a second cause, so it is looked for after the others.
 enum class QuotaFit { Close, Loose };
 void findThrottling(Examination& examination, const QList<Reader>& readers, QuotaFit fit);

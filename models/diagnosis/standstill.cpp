@@ -16,7 +16,8 @@ namespace {
 constexpr qint64 kPassedOverMinMs = 30'000;
 /// Without any commit to compare with.
 constexpr qint64 kUnexplainedSilenceMs = 150'000;
-/// The same for a group that had nothing to read. Kafka Connect, which has the slowest default, commits each minute.
+/// The same for a group that had nothing to read, and has never been seen to commit. Kafka Connect, which has the
+/// slowest default, commits each minute.
 constexpr qint64 kFirstCommitDueMs = 70'000;
 /// Beyond this, neither a timer nor another partition is a likely excuse.
 constexpr qint64 kBeyondDoubtMs = 15 * 60'000;
@@ -80,6 +81,13 @@ bool wasIdleBefore(const Reader& reader) {
     return std::ranges::all_of(reader.partitions, [](const auto* each) {
         return each->clearMs - std::max(each->commits.stillSinceMs(), each->ownerSinceMs) >= kIdleMs;
     });
+}
+
+/// How long a reader may be silent whose own commits are too few to time. A commit that came soon after its messages
+/// does not rule out a slow timer, so every earlier run counts against the short limit.
+qint64 unexplainedSilenceMs(const History& history, const Reader& reader) {
+    const bool hasCommitted = !history.runs.isEmpty() || !reader.commits.isEmpty();
+    return !hasCommitted && wasIdleBefore(reader) ? kFirstCommitDueMs : kUnexplainedSilenceMs;
 }
 
 /// Members of one group run the same code, so those that commit show how often the others should.
@@ -223,7 +231,7 @@ void findStuckPartitions(Examination& examination, const QList<Reader>& readers)
         circling);
 }
 
-qint64 stuckAfterMs(const Reader& reader, const QList<Reader>& readers) {
+qint64 stuckAfterMs(const History& history, const Reader& reader, const QList<Reader>& readers) {
     if (const qint64 ownMs = reader.patienceMs(); ownMs >= 0)
         return std::max(kSilenceMinMs, ownMs);
     const qint64 peersMs = peersPatienceMs(readers);
@@ -232,7 +240,7 @@ qint64 stuckAfterMs(const Reader& reader, const QList<Reader>& readers) {
     qint64 intervalMs = std::max(reader.usualWaitMs, collectedMs(reader));
     for (const auto& peer : readers)
         intervalMs = std::max({intervalMs, peer.usualWaitMs, collectedMs(peer)});
-    return std::max(wasIdleBefore(reader) ? kFirstCommitDueMs : kUnexplainedSilenceMs, intervalMs * 5 / 2);
+    return std::max(unexplainedSilenceMs(history, reader), intervalMs * 5 / 2);
 }
 
 void findStuckShareGroup(Examination& examination, const QList<Reader>& readers) {
@@ -246,7 +254,7 @@ void findStuckShareGroup(Examination& examination, const QList<Reader>& readers)
     const qint64 lastedMs = silenceMs(history, *reader);
     Partitions stuck = examination.waiting(reader->partitions);
     stuck.removeIf([](const PartitionHistory* each) { return !each->hasCommit || each->lag <= kMarkersMax; });
-    if (stuck.isEmpty() || lastedMs < stuckAfterMs(*reader, {}))
+    if (stuck.isEmpty() || lastedMs < stuckAfterMs(history, *reader, {}))
         return;
     stuck = examination.explain(stuck, Cause::Stuck, Text::tr("stalled"), history.nowMs - lastedMs);
     if (stuck.isEmpty())
@@ -273,7 +281,7 @@ void findStuckMembers(Examination& examination, const QList<Reader>& readers) {
     Partitions stuck;
     QList<const Reader*> silent;
     for (const auto& reader : readers)
-        if (reader.member != nullptr && silenceMs(history, reader) >= stuckAfterMs(reader, readers)) {
+        if (reader.member != nullptr && silenceMs(history, reader) >= stuckAfterMs(history, reader, readers)) {
             const Partitions waiting = examination.waiting(reader.partitions);
             stuck += waiting;
             if (!examination.reported(waiting).isEmpty())

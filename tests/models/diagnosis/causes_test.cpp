@@ -318,6 +318,28 @@ const Plot kCalms[] = {
          s.setRates(1);
          s.watch(300);
      }},
+    {"it commits every two minutes, did so just after a message, and was then idle", "calm",
+     [](Scene& s) {
+         s.addPartitions({0, 0});
+         s.addMembers({100}, 120'000);
+         s.consumers[0].nextCommitMs = s.nowMs + 40'000;
+         s.watch(30);
+         s.write(0, 5);
+         s.watch(255);
+         s.setRates(1);
+         s.watch(400);
+     }},
+    {"it commits every five minutes, and was idle for half an hour", "calm",
+     [](Scene& s) {
+         s.addPartitions({1, 1});
+         s.addMembers({100}, 300'000);
+         s.watch(1000);
+         s.setRates(0);
+         s.watch(1800);
+         s.forgetVerdicts();
+         s.setRates(1);
+         s.watch(700);
+     }},
     {"it commits every two minutes", "calm",
      [](Scene& s) {
          startUsual(s, {100, 100}, 120'000);
