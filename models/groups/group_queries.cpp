@@ -4,6 +4,7 @@
 #include "models/diagnosis/diagnosis.h"
 #include "models/diagnosis/inquirer.h"
 #include "models/groups/group_table_model.h"
+#include "models/groups/one_look.h"
 #include "models/groups/protocol_tables.h"
 #include "models/groups/text.h"
 #include "models/operations/operation.h"
@@ -28,15 +29,9 @@ PlainCell optionalCell(const QString& text) {
     return text.isEmpty() ? operations::nullCell() : PlainCell{text};
 }
 
-/// One look cannot show a trend, so it diagnoses only a group that has read everything, or has lost messages.
-diagnosis::Cause causeAtOneLook(const session::Group& group) {
-    if (std::ranges::any_of(group.partitions, [](const auto& each) { return each.deletedUnread > 0; }))
-        return diagnosis::Cause::Expired;
-    return group.lag == 0 ? diagnosis::Cause::None : diagnosis::Cause::Unknown;
-}
-
-PlainCell statusCell(const session::Group& group) {
-    const auto status = diagnosis::statusOf(group, {.findings = {diagnosis::Finding{causeAtOneLook(group)}}}, nullptr);
+PlainCell statusCell(const session::Group& group, qint64 nowMs) {
+    const diagnosis::Finding finding{causeAtOneLook(group, nowMs)};
+    const auto status = diagnosis::statusOf(group, {.findings = {finding}}, nullptr);
     using Level = diagnosis::GroupStatus::Level;
     if (status.level == Level::Unknown)
         return wordCell(status.label, status.name, CellState::Quiet);
@@ -77,7 +72,7 @@ PlainRow groupRow(const session::Group& group, qint64 nowMs) {
              known(group.partitions.size()),
              operations::figureCell(group.lagFigure()),
              operations::figureCell(group.timeLagFigure(nowMs), operations::Unit::Milliseconds),
-             statusCell(group)}};
+             statusCell(group, nowMs)}};
 }
 
 /// Says why a group's lag is not exact. Empty if there is nothing to explain.

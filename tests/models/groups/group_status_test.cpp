@@ -1,5 +1,6 @@
 #include "models/diagnosis/group_status.h"
 #include "models/groups/group_table_model.h"
+#include "models/groups/one_look.h"
 #include "models/problems/problem.h"
 #include "tests/support/test_registry.h"
 
@@ -60,6 +61,28 @@ private slots:
         m_group.lagCertainty = Certainty::atLeast(u"it lies beyond the end"_s);
         m_group.partitions[1].isPastEnd = true;
         QCOMPARE(statusFor(Cause::Unknown), u"past-end|past the end|warning");
+    }
+
+    void oneLookSaysWhatTheOldestMessageAndTheMembersShow() {
+        constexpr qint64 kNowMs = 1'800'000'000'000;
+        const auto causeWithAge = [this](qint64 ageMs) {
+            m_group.partitions[0].lag = 0;
+            m_group.partitions[1].committed = 10;
+            m_group.partitions[1].lag = m_group.lag;
+            m_group.partitions[1].unreadSinceMs = kNowMs - ageMs;
+            m_group.unreadSinceMs = kNowMs - ageMs;
+            return models::groups::causeAtOneLook(m_group, kNowMs);
+        };
+        QCOMPARE(causeWithAge(4000), Cause::Unknown);
+        QCOMPARE(causeWithAge(600'000), Cause::NoMembers);
+        m_group.hasProtocol = false;
+        QCOMPARE(causeWithAge(600'000), Cause::Unknown);
+        m_group.members.resize(1);
+        QCOMPARE(causeWithAge(600'000), Cause::Unknown);
+        QCOMPARE(causeWithAge(-600'000), Cause::Unknown);
+        QCOMPARE(causeWithAge(4000), Cause::None);
+        m_group.partitions[1].unreadAtLeast = true;
+        QCOMPARE(models::groups::causeAtOneLook(m_group, kNowMs), Cause::Unknown);
     }
 
     void agesOfMessages() {
